@@ -15,7 +15,7 @@ usage: ./build.sh COMMAND
                    make the page ready for a host, in target/site/; see docs/hosting.md
   test [STAGE...]  run all checks and tests, or only these stages:
                      fmt workflows clippy clippy-wasm doc native wasm-firefox wasm-chrome wasm-node
-                     build sizes tsc eslint prettier unit e2e webkit
+                     build sizes tsc eslint prettier unit e2e webkit crates
                    and only by name, before a release:
                      hosts    follows the recipes in docs/embedding/ with the tools that they are for
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
@@ -45,7 +45,7 @@ TARGET_DIR=${CARGO_TARGET_DIR:-target}
 readonly TARGET_DIR
 readonly LOGS=target/test-logs
 readonly STAGES=(fmt workflows clippy clippy-wasm doc native wasm-firefox wasm-chrome wasm-node
-  build sizes tsc eslint prettier unit e2e webkit)
+  build sizes tsc eslint prettier unit e2e webkit crates)
 
 # ---------------------------------------------------------------------------------------------- building
 
@@ -102,6 +102,7 @@ build() {
   done
   note "tools/bundle.mjs: www/ -> dist/"
   node tools/bundle.mjs www dist
+  node tools/crate-page.mjs
   exec 9>&-
 }
 
@@ -149,6 +150,7 @@ wasm_tests() {
 stage_fmt() {
   need_component fmt rustfmt
   cargo fmt --all --check
+  rustfmt --edition 2024 --check templates/*/src/*.rs
 }
 stage_workflows() {
   need_actionlint
@@ -157,7 +159,7 @@ stage_workflows() {
 }
 stage_clippy() {
   need_component clippy clippy
-  cargo clippy --locked --all-targets -- -D warnings
+  cargo clippy --locked --all-targets --features serve -- -D warnings
 }
 stage_clippy-wasm() {
   need_component clippy clippy
@@ -225,6 +227,14 @@ stage_webkit() {
   build
   guard 300 node --test --test-reporter=spec tests/webkit/stage.test.js
 }
+stage_crates() {
+  need_npm all
+  need_browsers
+  build
+  cargo build --locked
+  # The first build of a new crate prints nothing.
+  guard 1500 node --test --test-concurrency=1 --test-reporter=spec tests/crates/*.test.js
+}
 
 stage_hosts() {
   need_npm all
@@ -245,7 +255,7 @@ count() {
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
-  unit | webkit | hosts) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
+  unit | webkit | crates | hosts) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
   e2e) awk '/^  [0-9]+ passed/ { p = $1 } /^  [0-9]+ (failed|flaky|interrupted|did not run)/ { f += $1 } END { print p + 0, f + 0 }' "$log" ;;
   esac
 }
@@ -312,8 +322,10 @@ run_tests() {
 release() {
   case $1 in
   crate)
-    need_rust
-    cargo publish --locked "${@:2}"
+    # The crate contains the built page, which git ignores. So cargo cannot check that everything is committed.
+    [ -z "$(git status --porcelain)" ] || die "There are uncommitted changes: commit them first."
+    build
+    cargo publish --locked --allow-dirty "${@:2}"
     ;;
   npm)
     build
@@ -331,6 +343,7 @@ package() {
   [ "$(grep -m 1 '^## ' CHANGELOG.md)" = "## $version" ] || die "CHANGELOG.md must begin with $version, the version in Cargo.toml."
   [ "${1:-v$version}" = "v$version" ] || die "The tag $1 does not fit the version in Cargo.toml, $version."
   say "crate"
+  build
   cargo package --locked --allow-dirty
   # The examples of README.md and of the documentation, as programs that depend on the packed crate.
   unpacked=$(mktemp -d)

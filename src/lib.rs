@@ -37,12 +37,14 @@
 //! | --- | --- |
 //! | [`types`], [`rng`], [`quorum`], [`kv`] | names, times and small collections; random numbers; majorities; the key-value store |
 //! | [`protocol`] | the interface between a protocol and the simulation |
+//! | [`node`] | a smaller interface, for a protocol of your own |
 //! | [`raft`], [`multi_paxos`], [`single_server`], `more_protocols`, [`sim`] | the protocols; the simulated network, disks, clocks and clients |
 //! | [`check`], [`metrics`] | invariants, linearizability, the model checker; statistics of each node |
 //! | [`playground`] | one interface for a run of any protocol: settings, views, time travel, branches, explanations |
 //! | [`scenario`] | scenario files: settings, a script, and what it expects |
 //! | `exercise` | makes up exercises for learners, with their right answers |
 //! | [`search`] | finds runs that break an invariant, and shrinks them |
+//! | `test_cluster` | tests a protocol of your own |
 //! | `wasm`, `cli` | the bindings for the web page; the command line |
 //!
 //! `ARCHITECTURE.md` says more about the design. To learn how Raft works here, start with [`raft`].
@@ -83,11 +85,11 @@ pub mod cli;
 pub mod exercise;
 pub mod kv;
 pub mod metrics;
-#[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
+#[cfg(feature = "all-protocols")]
 pub mod more_protocols;
 pub mod multi_paxos;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod node;
+mod panics;
 pub mod playground;
 pub mod protocol;
 pub mod quorum;
@@ -105,6 +107,19 @@ pub mod types;
 mod typescript_tests;
 #[cfg(target_arch = "wasm32")]
 pub mod wasm;
+
+/// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page it
+/// returns at once, and the page calls the simulation.
+#[cfg(feature = "cli")]
+pub fn main() -> std::process::ExitCode {
+    #[cfg(not(target_arch = "wasm32"))]
+    return cli::main();
+    #[cfg(target_arch = "wasm32")]
+    {
+        wasm::start();
+        std::process::ExitCode::SUCCESS
+    }
+}
 
 /// Runs the example of the README as a test.
 #[cfg(doctest)]

@@ -5,11 +5,6 @@
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-#[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    raft_playground::cli::main()
+    raft_playground::main()
 }
-
-/// The wasm build needs a `main`, but the page only uses the library.
-#[cfg(target_arch = "wasm32")]
-fn main() {}

@@ -14,7 +14,6 @@
 //! down. `multi_paxos` and `raft` solve this with more servers. The server does not recognize retries either: it
 //! applies a request again if the client sends it again.
 
-use std::hash::Hash;
 use std::sync::Arc;
 
 use crate::kv::{Outcome, Request, Store, schedule_text};
@@ -28,7 +27,7 @@ use crate::protocol::{
     Protocol, TimerName,
 };
 use crate::rng::StableHasher;
-use crate::types::{ClientId, NodeId, NodeSet, PersistentVec, Renaming};
+use crate::types::{ClientId, NodeId, PersistentVec};
 
 /// The state of the server in memory. A crash deletes it, and [`Protocol::from_disk`] restores it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -181,6 +180,10 @@ impl Protocol for SingleServer {
         membership_labels: &[],
     };
 
+    fn why_not_linearizable(_: &Config) -> Option<&'static str> {
+        Some("a request that is sent again may be carried out twice")
+    }
+
     fn node_count(_: &Config) -> u8 {
         1
     }
@@ -293,28 +296,5 @@ impl Explorable for SingleServer {
         match timer {}
     }
 
-    fn interchangeable(_: &Config, _: &[Option<SingleServer>]) -> Vec<NodeSet> {
-        Vec::new()
-    }
-
-    fn fold_node(&self, _: u64, hasher: &mut StableHasher) {
-        self.hash(hasher);
-    }
-
-    /// The state contains no node IDs.
-    fn fold_names(&self, _: &Renaming, _: &mut StableHasher) {}
-
-    fn fold_disk(disk: &Disk, hasher: &mut StableHasher) {
-        disk.hash(hasher);
-    }
-
-    fn fold_disk_names(_: &Disk, _: &Renaming, _: &mut StableHasher) {}
-
     fn fold_invariant_state((): &(), _: &mut StableHasher) {}
-
-    fn fold_invariant_state_names((): &(), _: &Renaming, _: &mut StableHasher) {}
-
-    fn is_stale(&self, _: &Disk, _: NodeId, message: &Message) -> bool {
-        match *message {}
-    }
 }

@@ -24,62 +24,85 @@
 //! cluster.expect("waits c1");
 //! ```
 //!
-//! All functions panic with one clear text if something is wrong, so tests need no other checks.
+//! All functions panic with one clear text if something is wrong, so tests need no other checks. The text has a scenario
+//! that shows the failure, and the commands that replay it. The scenario is also written to `target/failures/`, with the
+//! name of the test.
 
+use std::fmt::Display;
 use std::marker::PhantomData;
 use std::ops::Range;
 
-use crate::check::explore::{Bounds, Search, Status};
-use crate::node::{Member, Node};
+use crate::check::LIVENESS;
+pub use crate::check::explore::Bounds;
+use crate::check::explore::{Search, Status};
+use crate::node::{HasMember, Member};
 use crate::playground::settings::Settings;
 use crate::playground::{self, Playground};
-use crate::scenario::{Condition, Scenario};
-use crate::search::{Shrinker, SwarmConfig, counterexample_scenario};
-use crate::types::{NodeId, Span};
+use crate::protocol::FromSizes;
+use crate::protocol::explore::Explorable;
+use crate::scenario::{Condition, Line, Scenario, ScriptAction, Wait};
+use crate::search::{FailingRun, Shrinker, SwarmConfig, counterexample_scenario};
+use crate::sim::{Links, Refused};
+use crate::types::{NodeId, Span, Time};
 
-/// How long [`TestCluster::wait_for`] waits.
+/// How long [`Harness::wait_for`] waits.
 const LONGEST_WAIT: Span = Span::secs(60);
-/// How long the faults of a run in [`TestCluster::swarm`] last.
+/// How long the faults of a run in [`Harness::swarm`] last.
 const FAULTS: Span = Span::secs(10);
+/// With more messages in flight, a test fails before it runs out of memory.
+const MAX_MESSAGES: usize = 5_000;
+/// Where the scenarios of failed tests go.
+const FAILURES: &str = "target/failures";
 
-/// A running cluster of the protocol `N`, in virtual time.
-pub struct TestCluster<N> {
+/// A running cluster of a [`Node`](crate::node::Node), in virtual time.
+pub type TestCluster<N> = Harness<Member<N>>;
+
+/// A running cluster of any [`Protocol`](crate::protocol::Protocol), in virtual time. It registers the protocol, so two
+/// protocols in one test program need different names.
+pub struct Harness<P> {
     cluster: Playground,
-    protocol: PhantomData<fn() -> N>,
+    protocol: PhantomData<fn() -> P>,
 }
 
-fn settings_of<N: Node>(servers: u8) -> Settings {
-    playground::add::<Member<N>>();
-    let mut settings = Settings { protocol: N::NAME.to_string(), ..Settings::default() };
-    settings.set("num_nodes", &servers.to_string()).unwrap_or_else(|why| panic!("{why}"));
-    settings
-}
-
-/// Ends the test with a scenario that shows the failure.
-fn fail(why: &str, scenario: &Scenario) -> ! {
-    panic!("{why}\n\nSave this as failure.toml, and replay it with `cargo run -- run failure.toml`:\n\n{scenario}")
-}
-
-impl<N: Node> TestCluster<N> {
+impl<P: Explorable<Config: FromSizes>> Harness<P> {
     /// Starts a cluster with so many servers, from 1 to 9, and three clients.
     ///
     /// # Panics
     ///
-    /// If a cluster cannot have so many servers.
+    /// If a cluster cannot have so many servers, or a server breaks a guarantee when it starts.
+    #[track_caller]
     pub fn new(servers: u8) -> Self {
-        let cluster = playground::open(&settings_of::<N>(servers)).unwrap_or_else(|why| panic!("{why}"));
-        TestCluster { cluster, protocol: PhantomData }
+        Self::with_settings(&format!("{}={servers}", P::Config::PROCESSES[0].name))
+    }
+
+    /// Starts a cluster with the settings of a scenario file: `num_nodes=3 seed=7 network.loss=20%`.
+    ///
+    /// # Panics
+    ///
+    /// If a setting is invalid, or a server breaks a guarantee when it starts.
+    #[track_caller]
+    pub fn with_settings(pairs: &str) -> Self {
+        playground::add::<P>();
+        let mut settings = Settings { protocol: P::VOCABULARY.protocol.to_string(), ..Settings::default() };
+        for pair in pairs.split_whitespace() {
+            let (name, value) = or_panic(pair.split_once('=').ok_or(format!("`{pair}`: expected NAME=VALUE")));
+            or_panic(settings.set(name, value));
+        }
+        let harness = Harness { cluster: or_panic(playground::open(&settings)), protocol: PhantomData };
+        harness.check();
+        harness
     }
 
     /// Lets time pass: `1s`, `250ms`.
     ///
     /// # Panics
     ///
-    /// If a guarantee breaks. The text contains a scenario that shows it.
+    /// If a guarantee breaks, or thousands of messages are in flight.
+    #[track_caller]
     pub fn run(&mut self, span: &str) {
-        let span: Span = span.parse().unwrap_or_else(|why| panic!("{why}"));
-        self.cluster.advance(span).unwrap_or_else(|why| panic!("{why}"));
-        self.check();
+        let end = self.cluster.moment().at + or_panic(span.parse::<Span>());
+        while self.step_until(end) {}
+        or_panic(self.cluster.advance_to(end.into()));
     }
 
     /// Carries out a step: `crash leader`, `partition n1 | n2 n3`, `put c1 a 1`. `docs/scenarios.md` lists all of them.
@@ -87,25 +110,12 @@ impl<N: Node> TestCluster<N> {
     /// # Panics
     ///
     /// If the step is not possible now, or if a guarantee breaks.
+    #[track_caller]
     pub fn apply(&mut self, step: &str) {
-        self.cluster.apply(step).unwrap_or_else(|why| panic!("`{step}`: {why}"));
+        if let Err(why) = self.cluster.apply(step) {
+            self.fail(&format!("`{step}`: {why}"));
+        }
         self.check();
-    }
-
-    fn check(&self) {
-        if let Some(broken) = self.cluster.checks().into_iter().find(|check| check.violation.is_some()) {
-            let why = broken.violation.map_or(String::new(), |violation| violation.text);
-            fail(&format!("{}: {why}", broken.invariant), &Scenario::from_run(&self.cluster));
-        }
-    }
-
-    fn seen(&self, condition: &str) -> Result<(), String> {
-        let words: Vec<&str> = condition.split_whitespace().collect();
-        match Condition::parse(&words) {
-            Ok((parsed, [])) => parsed.check(&self.cluster),
-            Ok((_, rest)) => panic!("`{condition}`: unexpected `{}`", rest.join(" ")),
-            Err(why) => panic!("`{condition}`: {why}"),
-        }
     }
 
     /// Checks a condition: `leader`, `kv n1 a = 1`, `answer c1 = OK`. `docs/scenarios.md` lists all of them.
@@ -113,9 +123,13 @@ impl<N: Node> TestCluster<N> {
     /// # Panics
     ///
     /// If it does not hold.
+    #[track_caller]
     pub fn expect(&self, condition: &str) {
-        if let Err(seen) = self.seen(condition) {
-            fail(&format!("`{condition}` does not hold: {seen}"), &Scenario::from_run(&self.cluster));
+        let parsed = parse_condition(condition);
+        if let Err(seen) = parsed.check(&self.cluster) {
+            let (mut scenario, moment) = (self.scenario(), self.cluster.moment());
+            scenario.script.push(Line { wait: Some(Wait::At(moment)), action: Some(ScriptAction::Expect(parsed)) });
+            fail(&format!("`{condition}` does not hold at {}: {seen}", moment.at), &scenario);
         }
     }
 
@@ -123,73 +137,151 @@ impl<N: Node> TestCluster<N> {
     ///
     /// # Panics
     ///
-    /// If it does not hold within 60 s of virtual time, or if a guarantee breaks before.
+    /// If it does not hold within 60 s of virtual time, or as [`Harness::run`].
+    #[track_caller]
     pub fn wait_for(&mut self, condition: &str) {
-        let end = self.cluster.moment().at + LONGEST_WAIT;
-        while self.seen(condition).is_err() && self.cluster.step_until(end).unwrap_or_else(|why| panic!("{why}")) {
-            self.check();
-        }
+        let (parsed, end) = (parse_condition(condition), self.cluster.moment().at + LONGEST_WAIT);
+        while parsed.check(&self.cluster).is_err() && self.step_until(end) {}
         self.expect(condition);
     }
 
-    /// The servers that run, in order.
-    pub fn nodes(&self) -> impl Iterator<Item = &N> {
-        self.states().iter().flatten().map(|member| &member.node)
-    }
-
-    /// The state of a server: `node(1)` is that of n1. None if it is down.
-    pub fn node(&self, number: u8) -> Option<&N> {
-        Some(&self.states().get(NodeId(number).index())?.as_ref()?.node)
-    }
-
-    fn states(&self) -> &[Option<Member<N>>] {
-        self.cluster.states::<Member<N>>().expect("the cluster runs this protocol")
-    }
-
-    /// Runs one cluster for each seed. Servers crash, messages get lost, disks and clocks are slow, all at random. Then the
-    /// faults end, and all clients must get their answers.
+    /// Ends the test with the run so far, for a check of your own.
     ///
     /// # Panics
     ///
-    /// If a guarantee breaks, a client gets no answer in the end, or the protocol itself panics. The text contains a short
-    /// scenario that shows it.
-    pub fn swarm(servers: u8, seeds: Range<u64>) {
-        let settings = Settings { traffic: true, ..settings_of::<N>(servers) };
+    /// Always.
+    #[track_caller]
+    pub fn fail(&self, why: &str) -> ! {
+        fail(why, &self.scenario())
+    }
+
+    /// The state of each server, in order. None for a server that is down.
+    ///
+    /// # Panics
+    ///
+    /// If another protocol has the same name.
+    pub fn states(&self) -> &[Option<P>] {
+        self.cluster.states::<P>().expect("no other protocol has the same name")
+    }
+
+    /// Runs a new cluster for each seed, with the settings of this one; all others are random. For 10 s servers crash,
+    /// the network splits, messages get lost, and disks and clocks are slow. Then the faults end, and all clients must
+    /// get answers within 10 s.
+    ///
+    /// # Panics
+    ///
+    /// If a guarantee breaks, or a client gets no answer in the end.
+    #[track_caller]
+    pub fn swarm(&self, seeds: Range<u64>) {
+        let settings = self.cluster.settings().clone();
         let config = SwarmConfig { settings, span: FAULTS, invariant: None, randomize: true };
         for seed in seeds {
-            let result = match config.run(seed) {
-                Ok(result) => result,
-                Err(why) => panic!("{why}"),
-            };
-            let Err(failed) = result else { continue };
-            let shrunk = failed.failing_run().and_then(Result::ok).and_then(|run| Shrinker::new(run).ok()).map(
-                |mut shrinker| {
-                    while shrinker.advance(u64::MAX) {}
-                    shrinker.scenario()
-                },
-            );
-            fail(&format!("seed {seed}: {}", failed.failure), &shrunk.unwrap_or_else(|| failed.scenario(FAULTS)));
+            let Err(mut failed) = or_panic(config.run(seed)) else { continue };
+            if failed.invariant() == LIVENESS {
+                failed = config.shrink_liveness(failed);
+            }
+            let scenario = failed.failing_run().and_then(shrink).unwrap_or_else(|| failed.scenario(FAULTS));
+            fail(&format!("seed {seed}: {}", failed.failure), &scenario);
         }
     }
 
-    /// Tries every order of events within these bounds: messages arrive in any order, timers run out at any time.
-    /// Returns how many different states there are.
+    /// Tries every order of events from this moment on, within these bounds: messages arrive in any order, timers run out
+    /// at any time. Checks all guarantees, also linearizability, unless [`Bounds::invariants`] names some. Returns how
+    /// many different states there are.
     ///
     /// # Panics
     ///
-    /// If a guarantee breaks. The text contains the shortest schedule that breaks it. Also if there are more states than
-    /// [`Bounds::states`].
-    pub fn explore(servers: u8, bounds: Bounds) -> u64 {
-        let cluster = playground::open(&settings_of::<N>(servers)).unwrap_or_else(|why| panic!("{why}"));
+    /// If a guarantee breaks, with the shortest schedule. Also if there are more states than [`Bounds::states`].
+    #[track_caller]
+    pub fn explore(&self, mut bounds: Bounds) -> u64 {
+        if bounds.invariants.is_empty() {
+            bounds.invariants = self.cluster.checks().iter().map(|check| check.invariant.to_string()).collect();
+        }
         let most = bounds.states;
-        let mut explorer = cluster.explore(bounds, Search::Breadth).unwrap_or_else(|why| panic!("{why}"));
+        let mut explorer = or_panic(self.cluster.explore(bounds, Search::Breadth));
         while explorer.advance(u64::MAX) == Status::Running {}
         if let Some(found) = explorer.found() {
-            let why = format!("{}: {}", found.invariant, found.text);
-            let scenario = counterexample_scenario(&cluster, &found, "").unwrap_or_else(|why| panic!("{why}"));
-            fail(&why, &scenario);
+            let scenario = or_panic(counterexample_scenario(&self.cluster, &found, ""));
+            fail(&format!("{} is broken: {}", found.invariant, found.text), &scenario);
         }
         assert!(explorer.status() != Status::Full, "there are more than {most} states: use tighter bounds");
         explorer.progress().states
     }
+
+    /// Takes the next step if it is due by `end`, and checks it.
+    #[track_caller]
+    fn step_until(&mut self, end: Time) -> bool {
+        let has_stepped = or_panic(self.cluster.step_until(end));
+        self.check();
+        if self.cluster.steps().is_multiple_of(1_000) && self.cluster.delivery_steps(Links::All).len() > MAX_MESSAGES {
+            self.fail(&format!(
+                "more than {MAX_MESSAGES} messages are in flight: does each message cause several new ones?"
+            ));
+        }
+        has_stepped
+    }
+
+    #[track_caller]
+    fn check(&self) {
+        if self.cluster.has_violation()
+            && let Some(violation) = self.cluster.view(None).violation
+        {
+            let whole = self.scenario();
+            let scenario = shrink(FailingRun::from_scenario(&whole)).unwrap_or(whole);
+            fail(&format!("{} is broken: {}", violation.invariant, violation.text), &scenario);
+        }
+    }
+
+    /// The run so far. It has no hash, because the next version of the protocol will replay it.
+    fn scenario(&self) -> Scenario {
+        Scenario { hash: None, ..Scenario::from_run(&self.cluster) }
+    }
+}
+
+impl<P: Explorable<Config: FromSizes> + HasMember> Harness<P> {
+    /// The servers that run, in order.
+    pub fn nodes(&self) -> impl Iterator<Item = &P::Node> {
+        self.states().iter().flatten().map(|state| &state.member().node)
+    }
+
+    /// The state of a server: `node(1)` is that of n1. None if it is down.
+    pub fn node(&self, number: u8) -> Option<&P::Node> {
+        Some(&self.states().get(NodeId(number).index())?.as_ref()?.member().node)
+    }
+}
+
+/// Like `unwrap`, with the sentence of the error and the line of the test.
+#[track_caller]
+fn or_panic<T>(result: Result<T, impl Display>) -> T {
+    match result {
+        Ok(value) => value,
+        Err(why) => panic!("{why}"),
+    }
+}
+
+#[track_caller]
+fn parse_condition(text: &str) -> Condition {
+    match Condition::parse(&text.split_whitespace().collect::<Vec<_>>()) {
+        Ok((condition, [])) => condition,
+        Ok((_, rest)) => panic!("`{text}`: unexpected `{}`", rest.join(" ")),
+        Err(why) => panic!("`{text}`: {why}"),
+    }
+}
+
+/// None if the run does not fail again, for example because the protocol is not deterministic.
+fn shrink(run: Result<FailingRun, Refused>) -> Option<Scenario> {
+    let mut shrinker = run.and_then(Shrinker::new).ok()?;
+    while shrinker.advance(u64::MAX) {}
+    Some(shrinker.scenario())
+}
+
+/// Ends the test with a scenario that shows the failure.
+#[track_caller]
+fn fail(why: &str, scenario: &Scenario) -> ! {
+    // A test runs in a thread with its name.
+    let test = std::thread::current().name().unwrap_or("failure").replace("::", "-");
+    let file = format!("{FAILURES}/{test}.toml");
+    let written = std::fs::create_dir_all(FAILURES).and_then(|()| std::fs::write(&file, scenario.to_string()));
+    let (hint, file) = if written.is_ok() { ("", &*file) } else { ("Save this as failure.toml.\n", "failure.toml") };
+    panic!("{why}\n\n{scenario}\n{hint}Replay it: cargo run -- run {file}\nWatch it:  cargo run -- serve {file}\n")
 }

@@ -849,8 +849,6 @@ export interface ProcessKind {
 export interface ProtocolCard {
   /** How many processes of each kind a cluster can have, including clients. */
   counts: Array<ProcessKind>;
-  /** Whether this build can run it. */
-  runnable: boolean;
   /** The name in settings and files: `raft`. */
   protocol: string;
   /** The name for people: `Raft`. */

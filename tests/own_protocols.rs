@@ -6,15 +6,18 @@
 use std::panic::catch_unwind;
 use std::sync::Arc;
 
-use raft_playground::check::explore::Bounds;
-use raft_playground::kv::Request;
+use raft_playground::kv::{Command, KvError};
 use raft_playground::more_protocols::{Eventual, TwoPhaseCommit, Viewstamped};
-use raft_playground::node::{Context, Entry, Node};
-use raft_playground::test_cluster::TestCluster;
+use raft_playground::node::{Context, Entry, Node, NodeId, Request};
+use raft_playground::scenario::{Run, Scenario};
+use raft_playground::test_cluster::{Bounds, Harness, TestCluster};
 
 /// What `raft-playground new-protocol` writes, with its tests.
-#[path = "../src/cli/new_protocol/lib.rs"]
+#[path = "../templates/protocol/src/lib.rs"]
 pub mod template;
+
+#[path = "../examples/full_protocol.rs"]
+pub mod full_protocol;
 
 #[test]
 fn in_viewstamped_replication_the_next_server_takes_over_with_all_committed_entries() {
@@ -61,40 +64,87 @@ fn an_eventually_consistent_store_answers_on_both_sides_of_a_partition_and_becom
 
 #[test]
 fn random_faults_break_none_of_these_protocols() {
-    TestCluster::<Viewstamped>::swarm(5, 0..40);
-    TestCluster::<TwoPhaseCommit>::swarm(3, 0..40);
-    TestCluster::<Eventual>::swarm(4, 0..40);
+    TestCluster::<Viewstamped>::new(5).swarm(0..40);
+    TestCluster::<TwoPhaseCommit>::new(3).swarm(0..40);
+    TestCluster::<Eventual>::new(4).swarm(0..40);
 }
 
 #[test]
 fn every_schedule_of_a_small_cluster_keeps_the_guarantees() {
     let bounds = Bounds { epochs: 2, slots: 1, requests: 1, ..Bounds::default() };
-    assert!(TestCluster::<Viewstamped>::explore(3, bounds.clone()) > 100);
-    assert!(TestCluster::<TwoPhaseCommit>::explore(3, Bounds { beats: 1, ..bounds }) > 100);
+    assert!(TestCluster::<Viewstamped>::new(3).explore(bounds.clone()) > 100);
+    assert!(TestCluster::<TwoPhaseCommit>::new(3).explore(Bounds { beats: 1, ..bounds }) > 100);
 }
 
-/// A wrong protocol: each server commits what it hears first.
+#[test]
+fn a_node_inside_of_a_full_protocol_keeps_its_checks_and_gets_an_option() {
+    let start = |batching: bool| {
+        let settings = format!("num_nodes=3 network.latency=10ms batching={batching}");
+        Harness::<full_protocol::Batching>::with_settings(&settings)
+    };
+    for (batching, entries) in [(false, 1), (true, 0)] {
+        let mut cluster = start(batching);
+        cluster.apply("put c1 a 1 to n1");
+        cluster.run("15ms");
+        assert_eq!(cluster.node(1).map(|server| server.log().len()), Some(entries));
+        cluster.wait_for("answer c1 = OK");
+    }
+    start(true).swarm(0..10);
+    assert!(start(true).explore(Bounds { epochs: 1, requests: 1, reads: 1, ..Bounds::default() }) > 50);
+}
+
+/// A wrong protocol: each server commits what it hears first. The number of servers selects another mistake, so that the
+/// simulation is compiled only once.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct FirstCome {
+struct Wrong {
     log: Vec<Entry>,
 }
 
-impl Node for FirstCome {
-    const NAME: &'static str = "first_come";
-    type Message = Arc<Request>;
-    type Disk = Vec<Entry>;
+const FORGETS_READS: u8 = 1;
+const DISAGREES: u8 = 2;
+const PANICS_ON_MESSAGE: u8 = 3;
+const PANICS_ON_RESTART: u8 = 4;
+const PANICS_ON_START: u8 = 5;
+const STOPS_AFTER_CRASH: u8 = 6;
 
-    fn start(disk: &Vec<Entry>, _: &mut Context<Self>) -> Self {
-        FirstCome { log: disk.clone() }
+fn has(mistake: u8, context: &Context<Wrong>) -> bool {
+    context.all().count() == usize::from(mistake)
+}
+
+impl Node for Wrong {
+    const NAME: &'static str = "wrong";
+    const TOLERATES_PARTIAL_PARTITIONS: bool = false;
+    type Message = Arc<Request>;
+    /// Whether the server has run before.
+    type Disk = bool;
+
+    fn start(has_run: &bool, context: &mut Context<Self>) -> Self {
+        assert!(!has(PANICS_ON_START, context), "cannot start");
+        assert!(!(*has_run && has(PANICS_ON_RESTART, context)), "cannot restart");
+        context.save(true);
+        // A log that is not empty at the start must not turn a check off.
+        let first = Entry { epoch: 0, request: Request::noop() };
+        Wrong { log: if *has_run && has(STOPS_AFTER_CRASH, context) { Vec::new() } else { vec![first] } }
     }
 
     fn request(&mut self, request: Arc<Request>, context: &mut Context<Self>) {
-        context.send_to_all(request.clone());
-        self.add(request, context);
+        if self.log.is_empty() {
+            return;
+        }
+        match &request.command {
+            Command::Get { key } if has(FORGETS_READS, context) => {
+                context.answer(&request, Err(KvError::KeyNotFound(key.clone())));
+            }
+            _ if context.id() != NodeId(1) && !has(DISAGREES, context) => context.redirect(&request, Some(NodeId(1))),
+            _ => {
+                context.send_to_all(request.clone());
+                self.log.push(Entry { epoch: 0, request });
+            }
+        }
     }
 
-    fn deliver(&mut self, _: raft_playground::types::NodeId, request: Arc<Request>, context: &mut Context<Self>) {
-        self.add(request, context);
+    fn deliver(&mut self, _: NodeId, _: Arc<Request>, context: &mut Context<Self>) {
+        assert!(!has(PANICS_ON_MESSAGE, context), "cannot read");
     }
 
     fn log(&self) -> &[Entry] {
@@ -104,40 +154,68 @@ impl Node for FirstCome {
     fn committed(&self) -> usize {
         self.log.len()
     }
-}
 
-impl FirstCome {
-    fn add(&mut self, request: Arc<Request>, context: &mut Context<Self>) {
-        self.log.push(Entry { epoch: 0, request });
-        context.save(self.log.clone());
+    fn can_serve(_: NodeId, reached: usize, all: usize) -> bool {
+        reached == all
     }
 }
 
-/// The text of a failed test.
-fn failure_of(test: fn()) -> String {
-    let error = catch_unwind(test).expect_err("the protocol is wrong");
-    error.downcast_ref::<String>().expect("a text").clone()
+/// The first line of a failed test, and the scenario in the file that it names.
+fn failure_of(mistake: u8, test: fn(TestCluster<Wrong>)) -> (String, Scenario) {
+    let error = catch_unwind(|| test(TestCluster::new(mistake))).expect_err("the protocol is wrong");
+    let text = error.downcast_ref::<String>().expect("a text");
+    let file = text.lines().find_map(|line| line.strip_prefix("Replay it: cargo run -- run ")).expect(text);
+    let saved = std::fs::read_to_string(file).expect("the file is written");
+    assert!(text.contains(&saved), "{text}");
+    (text.lines().next().expect("a line").to_string(), Scenario::parse(&saved).expect(&saved))
 }
 
 #[test]
-fn a_wrong_protocol_fails_with_a_short_scenario_and_the_command_that_replays_it() {
-    let found_by = [
-        ("a swarm", failure_of(|| TestCluster::<FirstCome>::swarm(3, 0..20))),
-        ("an exploration", failure_of(|| assert!(TestCluster::<FirstCome>::explore(3, Bounds::default()) > 0))),
-        (
-            "a test",
-            failure_of(|| {
-                let mut cluster = TestCluster::<FirstCome>::new(2);
-                cluster.apply("put c1 a 1 to n1");
-                cluster.apply("put c2 a 2 to n2");
-                cluster.run("1s");
-            }),
-        ),
+fn every_kind_of_test_reports_every_mistake_with_a_short_scenario_that_repeats_it() {
+    let tests: [fn(TestCluster<Wrong>); 3] = [
+        |cluster| cluster.swarm(0..20),
+        |cluster| _ = cluster.explore(Bounds { slots: 3, reads: 1, crashes: 1, ..Bounds::default() }),
+        |mut cluster| {
+            cluster.apply("traffic on");
+            cluster.run("10s");
+            cluster.apply("crash n1");
+            cluster.apply("restart n1");
+        },
     ];
-    for (search, text) in found_by {
-        assert!(text.contains("agreement"), "{search}: {text}");
-        assert!(text.contains("`cargo run -- run failure.toml`"), "{search}: {text}");
-        let script = text.split("script = '''").nth(1).unwrap_or_else(|| panic!("{search}: {text}"));
-        assert!(search == "a test" || script.lines().count() < 12, "{search}: {text}");
+    for (mistake, guarantee, text) in [
+        (FORGETS_READS, "linearizability", "key not found"),
+        (DISAGREES, "agreement", "as entry 2"),
+        (PANICS_ON_MESSAGE, "no-panic", "panics: cannot read (tests/own_protocols.rs:"),
+        (PANICS_ON_RESTART, "no-panic", "panics: cannot restart"),
+        (PANICS_ON_START, "no-panic", "n1 panics: cannot start"),
+    ] {
+        for test in tests {
+            let (why, scenario) = failure_of(mistake, test);
+            assert!(why.contains(guarantee) && why.contains(text), "expected {text}: {why}");
+            assert!(scenario.script.len() <= 8, "{scenario}");
+            let mut run = Run::new(&scenario).expect("valid settings");
+            assert_eq!(run.play(&mut |_| ()), Ok(()), "{scenario}");
+            assert_eq!(run.cluster().view(None).broken, [guarantee]);
+        }
     }
+}
+
+#[test]
+fn a_cluster_that_does_not_recover_is_reported_with_the_one_fault_that_matters() {
+    let (why, scenario) = failure_of(STOPS_AFTER_CRASH, |cluster| cluster.swarm(0..20));
+    assert!(why.contains("no progress"), "{why}");
+    assert!(scenario.script.len() <= 8 && scenario.script[0].to_string().ends_with("crash n1"), "{scenario}");
+    let mut run = Run::new(&scenario).expect("valid settings");
+    assert_eq!(run.play(&mut |_| ()), Ok(()));
+    assert!(run.cluster().view(None).nodes.iter().all(|node| node.up), "all faults are repaired: {scenario}");
+}
+
+#[test]
+fn the_scenario_of_a_failed_expectation_fails_in_the_same_way() {
+    let (why, scenario) = failure_of(DISAGREES, |mut cluster| {
+        cluster.apply("put c1 a 1 to n1");
+        cluster.wait_for("kv n2 a = 1");
+    });
+    let failure = Run::new(&scenario).expect("valid settings").play(&mut |_| ()).expect_err("it fails");
+    assert!(why.contains("kv n2 a = 1") && failure.to_string().contains("kv n2 a = 1"), "{why}, {failure}");
 }

@@ -39,11 +39,13 @@ export async function recordStories(from, to) {
     await writeFile(join(to, file.replace('.toml', '.json')), JSON.stringify(packRecording(recording)));
     names.push(file.replace('.toml', ''));
   }
+  const protocols = (await wasm.loadFull()).protocols();
   // A module for each recording: so every bundler can include them, and a figure loads only its own.
   const entries = names.map((name) => `  ${name}: () => import('./${name}.json'),\n`);
   const module = `export const recordings = {\n${entries.join('')}};
-export const settingNames = ${JSON.stringify(settingNames(wasm.protocols))};\n`;
+export const settingNames = ${JSON.stringify(settingNames(protocols))};\n`;
   await writeFile(join(to, 'index.js'), module);
+  await writeFile(join(to, 'protocols.js'), `export const protocols = ${JSON.stringify(protocols)};\n`);
   await writeFile(join(to, 'questions.js'), `export const questions = ${JSON.stringify(questions)};\n`);
 }
 

@@ -119,6 +119,7 @@ function renderTitle(host, { vocabulary, view }) {
 export function openComparison(host, app, comparison) {
   const body = openDialog(host, 'Compare protocols', 'comparison');
   const { protocols, vocabulary } = app.session;
+  const others = protocols.filter(({ protocol }) => protocol !== vocabulary.protocol);
   const isComparing = comparison.protocols.length > 0;
   const show = (/** @type {string[]} */ chosen) => {
     comparison.show(chosen);
@@ -130,22 +131,20 @@ export function openComparison(host, app, comparison) {
     show(data.getAll('protocol').map(String));
   };
   render(
-    html`<form @submit=${submit}>
-      <p>Other protocols run next to ${vocabulary.title}, with the same clients, seed and faults.</p>
-      ${protocols
-        .filter(({ protocol }) => protocol !== vocabulary.protocol)
-        .map(
-          ({ protocol, title, sentence }) =>
-            html`<label class="check comparison-choice"
-              ><input
-                type="checkbox"
-                name="protocol"
-                value=${protocol}
-                ?checked=${!isComparing || comparison.protocols.includes(protocol)}
-              />
-              <span><strong>${title}</strong> <span class="muted">${sentence}</span></span></label
-            >`,
-        )}
+    html`<form @submit=${submit} @change=${() => limitChoices(body)}>
+      <p>Up to two other protocols run next to ${vocabulary.title}, with the same clients, seed and faults.</p>
+      ${others.map(
+        ({ protocol, title, sentence }, at) =>
+          html`<label class="check comparison-choice"
+            ><input
+              type="checkbox"
+              name="protocol"
+              value=${protocol}
+              ?checked=${isComparing ? comparison.protocols.includes(protocol) : at < MAX_OTHERS}
+            />
+            <span><strong>${title}</strong> <span class="muted">${sentence}</span></span></label
+          >`,
+      )}
       <div class="row">
         <button type="submit" class="primary">Restart side by side</button>
         ${
@@ -157,4 +156,12 @@ export function openComparison(host, app, comparison) {
     </form>`,
     body,
   );
+  limitChoices(body);
+}
+
+/** Disables the other boxes while no more clusters fit. @param {HTMLElement} form */
+function limitChoices(form) {
+  const boxes = [...form.querySelectorAll('input')];
+  const isFull = boxes.filter((box) => box.checked).length >= MAX_OTHERS;
+  for (const box of boxes) box.disabled = isFull && !box.checked;
 }

@@ -25,6 +25,8 @@ const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`
 /** @param {Wasm} wasm @param {import('./texts/languages.js').Language} language of the stage */
 async function start(wasm, language) {
   const query = new URLSearchParams(location.search);
+  if (query.has('protocol') || query.has('beside'))
+    (await import('./app/protocol-list.js')).listAllProtocols(wasm.protocols);
   const options = parseOptions((name) => query.get(name), wasm.protocols, []);
   await wasm.load(options.settings.protocol, options.settings.bug !== undefined);
   const session = new Session(wasm, options.settings);

@@ -65,6 +65,8 @@ jobs:
       id-token: write
     steps:
       - uses: actions/checkout@v7
+      # The crate contains the page. Build it before the token is there, which expires soon.
+      - run: ./build.sh build
       - uses: rust-lang/crates-io-auth-action@v1
         id: crates-io
       - run: ./build.sh release crate

@@ -5,9 +5,12 @@
 //! because they change nothing. A run that starts with data on its disks is not checked, because the requests behind
 //! this data are unknown.
 
+use std::hash::Hash;
+
 use super::linearizability::{OnlineChecker, Op};
 use crate::kv::{Read, Request, outcome_text};
 use crate::protocol::{Answer, Protocol};
+use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::{ClientId, SortedMap, Text};
 
@@ -43,6 +46,15 @@ impl ClientChecker {
         self.checks
     }
 
+    /// Hashes everything that decides whether later answers are linearizable.
+    pub(super) fn fold(&self, hasher: &mut StableHasher) {
+        self.pending.hash(hasher);
+        for (key, checker) in self.keys.iter() {
+            key.hash(hasher);
+            checker.fold(hasher);
+        }
+    }
+
     /// Checks the answers of the last step.
     ///
     /// # Errors
@@ -51,7 +63,8 @@ impl ClientChecker {
     pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>) -> Result<(), String> {
         if !self.started {
             self.started = true;
-            self.disabled = cluster.states().iter().flatten().any(|state| state.last_slot() > 0);
+            self.disabled = !cluster.setup().initial_disks.is_empty()
+                && cluster.states().iter().flatten().any(|state| state.last_slot() > 0);
         }
         if self.disabled {
             return Ok(());

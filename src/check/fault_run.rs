@@ -35,7 +35,7 @@ pub struct Passed {
 pub enum Failed {
     /// An invariant is broken.
     Broken(Violation),
-    /// The program panicked, with this message.
+    /// The program panicked, with this message. See [`Protocol::CATCH_PANICS`] for the panics of nodes.
     Panicked(String),
     /// The faults have ended, but no node leads or a client gets no answer.
     Stuck {
@@ -168,6 +168,11 @@ impl<P: Protocol> FaultRun<P> {
         Ok(self)
     }
 
+    /// The planned faults and repairs. Change them only before the run advances.
+    pub fn planned_steps(&mut self) -> &mut Vec<PlannedStep> {
+        &mut self.plan.steps
+    }
+
     /// The steps of the plan that took effect so far.
     pub fn taken(&self) -> &[TimedStep] {
         &self.taken
@@ -191,6 +196,12 @@ impl<P: Protocol> FaultRun<P> {
     }
 
     fn advance_to(&mut self, limit: u64) -> Option<Result<Passed, Failed>> {
+        // A node can break a guarantee when it starts.
+        if self.cluster.steps() == 0
+            && let Err(violation) = self.checker.check(&self.cluster)
+        {
+            return Some(Err(Failed::Broken(violation)));
+        }
         while let Some((at, step)) = self.plan.steps.get(self.next).cloned() {
             match self.run_schedule(at, limit) {
                 Ok(true) => {}

@@ -6,13 +6,15 @@
 use super::client_checker::{self, ClientChecker, LINEARIZABILITY};
 use super::liveness::MissingProgress;
 use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol};
-use crate::sim::Cluster;
+use crate::rng::StableHasher;
+use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::{NodeId, Time};
 
 /// A broken invariant.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Violation {
-    /// The name of the invariant, such as `election-safety`; or [`LINEARIZABILITY`] or [`LIVENESS`](super::LIVENESS).
+    /// The name of the invariant, such as `election-safety`; or [`LINEARIZABILITY`], [`NO_PANIC`] or
+    /// [`LIVENESS`](super::LIVENESS).
     pub invariant: &'static str,
     /// What the invariant says.
     pub sentence: &'static str,
@@ -34,6 +36,12 @@ pub struct Violation {
 
 /// The most invariants that a protocol may have.
 const MAX_INVARIANTS: usize = 16;
+
+/// The name of the check that no node panics; see [`Protocol::CATCH_PANICS`].
+pub const NO_PANIC: &str = "no-panic";
+const NO_PANIC_SENTENCE: &str = "The code of the protocol never panics.";
+const NO_PANIC_SECTION: &str = "any protocol";
+const NO_PANIC_BIT: u64 = 1 << MAX_INVARIANTS;
 
 /// Checks invariants, and remembers what they need to know of earlier steps.
 #[derive(Clone, Debug)]
@@ -83,23 +91,39 @@ impl<P: Protocol> InvariantChecker<P> {
         &self.checks[..P::invariants().len()]
     }
 
-    /// Linearizability, described like an invariant: its name, sentence and section, and how many answers were checked.
-    /// `None` if it is disabled or the configuration does not guarantee it.
-    pub fn linearizability_status(&self) -> Option<(&'static str, &'static str, &'static str, u64)> {
-        let clients = self.clients.as_ref().filter(|clients| CHECKS_CLIENTS && clients.is_enabled())?;
-        Some((LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION, clients.checks()))
+    /// The checks that any protocol has, unless they are off: [`LINEARIZABILITY`] and [`NO_PANIC`]. Each is described like
+    /// an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
+    pub fn general_checks(&self, steps: u64) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
+        let clients = self.clients.as_ref().filter(|clients| CHECKS_CLIENTS && clients.is_enabled());
+        let clients = clients
+            .map(|clients| (LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION, clients.checks()));
+        clients.into_iter().chain(self.checks_panics().then_some((
+            NO_PANIC,
+            NO_PANIC_SENTENCE,
+            NO_PANIC_SECTION,
+            steps,
+        )))
+    }
+
+    fn checks_panics(&self) -> bool {
+        P::CATCH_PANICS && self.enabled & NO_PANIC_BIT != 0
+    }
+
+    /// The bit of a check in `enabled`.
+    fn bit(name: &str) -> Option<u64> {
+        let place = P::invariants().iter().position(|invariant| invariant.name == name);
+        place.map(|place| 1 << place).or((P::CATCH_PANICS && name == NO_PANIC).then_some(NO_PANIC_BIT))
+    }
+
+    /// Hashes what the check of linearizability knows of earlier answers, if it is on.
+    pub(super) fn fold_answers(&self, hasher: &mut StableHasher) {
+        self.clients.iter().for_each(|clients| clients.fold(hasher));
     }
 
     /// Checks every invariant after every step from now on, even if nothing has changed that it depends on. This finds
     /// the same violations, but takes longer. Tests compare both.
     pub fn disable_change_detection(&mut self) {
         self.detects_changes = false;
-    }
-
-    /// Stops checking linearizability. The model checker does so, because it keeps a copy of the checker for each
-    /// state.
-    pub fn disable_linearizability(&mut self) {
-        self.clients = None;
     }
 
     /// Checks only these invariants from now on. A bug often breaks several invariants: so the one that you look for is
@@ -110,11 +134,10 @@ impl<P: Protocol> InvariantChecker<P> {
     /// One sentence if the protocol has no invariant of such a name.
     pub fn check_only(&mut self, names: &[impl AsRef<str>]) -> Result<(), String> {
         let bit = |name: &str| {
-            let place = P::invariants().iter().position(|invariant| invariant.name == name);
-            let bit = place.map(|place| 1 << place).or_else(|| (name == LINEARIZABILITY).then_some(0));
+            let bit = Self::bit(name).or_else(|| (name == LINEARIZABILITY).then_some(0));
             bit.ok_or_else(|| {
                 let known = P::invariants().iter().map(|invariant| invariant.name).chain([LINEARIZABILITY]);
-                let known: Vec<&str> = known.collect();
+                let known: Vec<&str> = known.chain(P::CATCH_PANICS.then_some(NO_PANIC)).collect();
                 format!("{} has no invariant `{name}`: expected {}", P::VOCABULARY.title, known.join(", "))
             })
         };
@@ -131,8 +154,7 @@ impl<P: Protocol> InvariantChecker<P> {
         if name == LINEARIZABILITY {
             self.clients = None;
         }
-        let place = P::invariants().iter().position(|invariant| invariant.name == name);
-        self.enabled &= !place.map_or(0, |place| 1 << place);
+        self.enabled &= !Self::bit(name).unwrap_or(0);
     }
 
     /// Checks what the last step of the cluster has changed. Call this after every step, because invariants compare a
@@ -142,6 +164,9 @@ impl<P: Protocol> InvariantChecker<P> {
     ///
     /// The first broken invariant.
     pub fn check(&mut self, cluster: &Cluster<P>) -> Result<(), Violation> {
+        if self.checks_panics() {
+            check_no_panic(cluster)?;
+        }
         for changed in cluster.changed_nodes().iter() {
             self.check_node(cluster, changed)?;
         }
@@ -202,4 +227,21 @@ impl<P: Protocol> InvariantChecker<P> {
         P::remember(&mut self.invariant_state, &change);
         Ok(())
     }
+}
+
+fn check_no_panic<P: Protocol>(cluster: &Cluster<P>) -> Result<(), Violation> {
+    cluster.events().iter().try_for_each(|event| match event {
+        StepEvent::Sim(SimEvent::Panicked(node, text, _)) => Err(Violation {
+            invariant: NO_PANIC,
+            sentence: NO_PANIC_SENTENCE,
+            section: NO_PANIC_SECTION,
+            text: format!("{} panics: {text}", P::node_name(cluster.config(), *node)),
+            claims: vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }],
+            at: cluster.now(),
+            steps: cluster.steps(),
+            checks: u32::try_from(cluster.steps()).unwrap_or(u32::MAX),
+            missing_progress: None,
+        }),
+        _ => Ok(()),
+    })
 }

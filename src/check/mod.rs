@@ -11,6 +11,6 @@ pub mod replay;
 mod requests;
 
 pub use client_checker::LINEARIZABILITY;
-pub use invariants::{InvariantChecker, Violation};
+pub use invariants::{InvariantChecker, NO_PANIC, Violation};
 pub use liveness::{LIVENESS, MissingProgress, PATIENCE, Stuck};
 pub use requests::{RequestLog, RequestRow, RunPosition};

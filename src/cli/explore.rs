@@ -14,7 +14,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
 use crate::cli::run::{read_scenario, write_file};
-use crate::cli::{SettingArgs, cores};
+use crate::cli::{SettingArgs, cores, program};
 
 /// How many moves to try before the progress is updated.
 const MOVES_PER_SLICE: u64 = 50_000;
@@ -76,6 +76,9 @@ struct Limits {
     /// Client requests
     #[arg(long, value_name = "N", default_value_t = 2)]
     requests: u8,
+    /// Client reads; with at least one, the answers must be linearizable
+    #[arg(long, value_name = "N", default_value_t = 0)]
+    reads: u8,
     /// Crashes, each followed by a restart
     #[arg(long, value_name = "N", default_value_t = 0)]
     crashes: u8,
@@ -166,6 +169,7 @@ impl Explore {
             epochs: limits.terms,
             slots: limits.log,
             requests: limits.requests,
+            reads: limits.reads,
             crashes: limits.crashes,
             losses: limits.losses,
             duplicates: limits.duplicates,
@@ -198,6 +202,9 @@ impl Explore {
             };
             println!("{bytes} bytes per state{symmetry}");
         }
+        if self.limits.reads == 0 && self.invariant.is_empty() {
+            println!("Linearizability is not checked without reads: add --reads 1.");
+        }
         match (status, explorer.found()) {
             (Status::Found, Some(found)) => {
                 println!("\n{} is broken after {} moves: {}", found.invariant, found.moves, found.text);
@@ -206,7 +213,7 @@ impl Explore {
                     println!("\n{scenario}");
                 }
                 if let Some(out) = &self.out {
-                    println!("Run it with: raft-playground run {}", out.display());
+                    println!("Run it with: {} run {}", program(), out.display());
                 }
             }
             (Status::Full, _) => {

@@ -11,10 +11,15 @@ mod check;
 mod event_printer;
 mod exercise;
 mod explore;
+mod lab_mistakes;
 mod metrics;
+mod new_crate;
+mod new_lab;
 mod new_protocol;
 mod run;
 mod scenarios;
+#[cfg(feature = "serve")]
+mod serve;
 mod shrink;
 mod summary;
 mod swarm;
@@ -25,6 +30,7 @@ mod why;
 
 use std::process::ExitCode;
 
+use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
 use crate::sim::Refused;
 use clap::{Args, Parser, Subcommand};
@@ -58,6 +64,11 @@ enum Command {
     New(scenarios::New),
     /// Write a crate with a small protocol of your own to start from
     NewProtocol(new_protocol::NewProtocol),
+    /// Write a programming lab in eight stages, for a class
+    NewLab(new_lab::NewLab),
+    /// Show your protocol in the page, and rebuild it whenever you save a file
+    #[cfg(feature = "serve")]
+    Serve(serve::Serve),
     /// Repeat a saved run, and check that it is the same
     Replay(run::Replay),
     /// Run a cluster with steps from the command line
@@ -89,6 +100,9 @@ struct SettingArgs {
 impl SettingArgs {
     fn settings(&self) -> Result<Settings, Refused> {
         let mut settings = Settings::default();
+        if let Some(own) = own_protocol() {
+            settings.protocol = own.to_string();
+        }
         for (name, value) in self.pairs()? {
             settings.set(name, value)?;
         }
@@ -99,6 +113,11 @@ impl SettingArgs {
         let incomplete = |pair: &str| Refused(format!("`--set {pair}` is not complete: expected NAME=VALUE"));
         self.set.iter().map(|pair| pair.split_once('=').ok_or_else(|| incomplete(pair))).collect()
     }
+}
+
+/// How the user starts this program, for commands that it prints.
+fn program() -> &'static str {
+    if own_protocol().is_some() { "cargo run --" } else { "raft-playground" }
 }
 
 /// The default number of threads.
@@ -125,12 +144,14 @@ fn exit_on_broken_pipe() {
 /// Parses the arguments of the process, runs the command and returns its exit status.
 pub fn main() -> ExitCode {
     exit_on_broken_pipe();
-    crate::more_protocols::add_all();
     let result = match Cli::parse().command {
         Command::Run(run) => run.run(),
         Command::List => Ok(scenarios::list()),
         Command::New(new) => new.run(),
         Command::NewProtocol(new) => new.run(),
+        Command::NewLab(new) => new.run(),
+        #[cfg(feature = "serve")]
+        Command::Serve(serve) => serve.run(),
         Command::Replay(replay) => replay.run(),
         Command::Watch(watch) => watch.run(),
         Command::Why(why) => why.run(),

@@ -1,30 +1,34 @@
 //! `raft-playground new-protocol`: a crate with a small protocol, to start from.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
 
-use crate::cli::run::write_file;
+use crate::cli::new_crate::NewCrate;
+use crate::playground;
 use crate::sim::Refused;
 
-/// The files of the crate.
-const FILES: [(&str, &str); 4] = [
-    ("Cargo.toml", include_str!("new_protocol/Cargo.toml.txt")),
-    ("scenario.toml", include_str!("new_protocol/scenario.toml")),
-    ("src/lib.rs", include_str!("new_protocol/lib.rs")),
-    ("src/main.rs", include_str!("new_protocol/main.rs")),
+const FILES: [(&str, &str); 3] = [
+    ("scenario.toml", include_str!("../../templates/protocol/scenario.toml")),
+    ("src/lib.rs", include_str!("../../templates/protocol/src/lib.rs")),
+    ("src/main.rs", include_str!("../../templates/protocol/src/main.rs")),
 ];
+
+/// With these names the crate would not compile: keywords of Rust, names that cargo uses, and types of the template.
+const RESERVED: &str = "abstract as async await become box break const continue crate do dyn else enum extern false final \
+    fn for gen if impl in let loop macro match mod move mut override priv pub ref return self static struct super trait \
+    true try type typeof unsafe unsized use virtual where while yield \
+    build core deps examples incremental raft_playground std test \
+    arc context entry node node_id option request test_cluster vec";
 
 #[derive(Args)]
 pub(crate) struct NewProtocol {
     /// The name of the protocol and of its folder, such as my_protocol
     #[arg(value_name = "NAME")]
     name: String,
-
-    /// Use the library in this folder, and not the published one
-    #[arg(long, value_name = "FOLDER")]
-    library: Option<PathBuf>,
+    #[command(flatten)]
+    new_crate: NewCrate,
 }
 
 impl NewProtocol {
@@ -36,23 +40,11 @@ impl NewProtocol {
             let expected = "expected small letters, digits and `_`, such as my_protocol";
             return Err(Refused(format!("`{name}` cannot be the name of a protocol: {expected}")));
         }
-        let folder = Path::new(name);
-        if folder.exists() {
-            return Err(Refused(format!("{name} already exists: expected a new name")));
+        if RESERVED.split(' ').any(|word| word == name) || playground::card(name).is_ok() {
+            return Err(Refused(format!("the name `{name}` is taken: expected another one, such as my_{name}")));
         }
-        let library = match &self.library {
-            Some(path) => {
-                let path = std::path::absolute(path).unwrap_or_else(|_| path.clone());
-                format!("{{ path = {:?} }}", path.display().to_string())
-            }
-            None => format!("\"{}\"", env!("CARGO_PKG_VERSION")),
-        };
-        std::fs::create_dir_all(folder.join("src"))
-            .map_err(|error| Refused(format!("{name} cannot be created: {error}")))?;
-        for (file, text) in FILES {
-            let text = text.replace("my_protocol", name).replace("MyProtocol", &type_name(name));
-            write_file(&folder.join(file), &text.replace("LIBRARY", &library))?;
-        }
+        let rename = |text: &str| text.replace("my_protocol", name).replace("MyProtocol", &type_name(name));
+        self.new_crate.write(Path::new(name), name, &FILES.map(|(file, text)| (file, rename(text))))?;
         println!("Wrote a protocol to {name}/. Test it with: cd {name} && cargo test");
         Ok(ExitCode::SUCCESS)
     }

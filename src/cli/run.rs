@@ -13,7 +13,7 @@ use clap::Args;
 use crate::cli::event_printer::EventPrinter;
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{metrics, summary};
+use crate::cli::{metrics, program, summary};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -136,7 +136,7 @@ impl Run {
         eprintln!("raft-playground: {failure}");
         let (seed, step) = (cluster.settings().seed, cluster.steps());
         let span = self.span.as_ref().map(|span| format!(" --for {span}")).unwrap_or_default();
-        eprintln!("seed {seed}, step {step}; repeat it with: raft-playground run {} --seed {seed}{span}", self.file);
+        eprintln!("seed {seed}, step {step}; repeat it with: {} run {} --seed {seed}{span}", program(), self.file);
     }
 }
 

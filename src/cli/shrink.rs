@@ -10,6 +10,7 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
+use crate::cli::program;
 use crate::cli::run::{read_scenario, write_file};
 
 /// How many steps to simulate before the progress is updated.
@@ -58,7 +59,7 @@ impl Shrink {
         } else if let Some(out) = &self.out {
             println!("{title}");
             println!("Shrunk from {from} steps to {left}, after {trials} trials.");
-            println!("Run it with: raft-playground run {}", out.display());
+            println!("Run it with: {} run {}", program(), out.display());
         } else {
             print!("{text}");
         }

@@ -16,9 +16,9 @@ use indicatif::{ProgressBar, ProgressStyle};
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use serde_json::json;
 
-use crate::cli::SettingArgs;
 use crate::cli::run::write_file;
 use crate::cli::shrink::shrink_with_progress;
+use crate::cli::{SettingArgs, program};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -90,7 +90,7 @@ impl Swarm {
         }
         let summary = self.run_seeds(&config, &seeds)?;
         for (seed, failed) in &summary.failed {
-            self.report_failure(*seed, failed)?;
+            self.report_failure(&config, *seed, failed)?;
         }
         let SwarmSummary { runs, total, failed } = &summary;
         if self.json {
@@ -160,9 +160,9 @@ impl Swarm {
         Ok(summary)
     }
 
-    fn report_failure(&self, seed: u64, failed: &FailedSeed) -> Result<(), Refused> {
+    fn report_failure(&self, config: &SwarmConfig, seed: u64, failed: &FailedSeed) -> Result<(), Refused> {
         let command = self.repeat_command(seed);
-        let shrunk = if self.shrink { self.write_shrunk(seed, failed)? } else { None };
+        let shrunk = if self.shrink { self.write_shrunk(config, seed, failed)? } else { None };
         let file = shrunk.as_ref().map(|(file, _)| file.display().to_string());
         if self.json {
             println!(
@@ -177,17 +177,21 @@ impl Swarm {
         eprintln!("repeat it with: {command}");
         if let (Some(file), Some((_, scenario))) = (file, &shrunk) {
             eprintln!("shrunk to {} lines: {}", scenario.script.len(), scenario.title);
-            eprintln!("run them with: raft-playground run {file}");
+            eprintln!("run them with: {} run {file}", program());
         }
         Ok(())
     }
 
-    /// Writes the shrunk run to a file. If `liveness` is broken without an injected bug, writes the whole run, because
-    /// it cannot be shrunk. Returns `None` if the program itself failed.
-    fn write_shrunk(&self, seed: u64, failed: &FailedSeed) -> Result<Option<(PathBuf, Scenario)>, Refused> {
+    /// Writes the shrunk run to a file. Returns `None` if the program itself failed.
+    fn write_shrunk(
+        &self,
+        config: &SwarmConfig,
+        seed: u64,
+        failed: &FailedSeed,
+    ) -> Result<Option<(PathBuf, Scenario)>, Refused> {
         let scenario = match failed.failing_run() {
             Some(run) => shrink_with_progress(&mut Shrinker::new(run?)?)?,
-            None if failed.invariant() == LIVENESS => failed.scenario(self.span.parse()?),
+            None if failed.invariant() == LIVENESS => config.shrink_liveness(failed.clone()).scenario(config.span),
             None => return Ok(None),
         };
         let file = self.out.join(format!("swarm-{seed}.toml"));
@@ -197,7 +201,7 @@ impl Swarm {
 
     /// The command that repeats the run of one seed.
     fn repeat_command(&self, seed: u64) -> String {
-        let mut command = format!("raft-playground swarm --seeds {seed}..{} --for {}", seed + 1, self.span);
+        let mut command = format!("{} swarm --seeds {seed}..{} --for {}", program(), seed + 1, self.span);
         for (flag, value) in [("--protocol", &self.protocol), ("--bug", &self.bug), ("--invariant", &self.invariant)] {
             command.extend(value.iter().map(|value| format!(" {flag} {}", shell_quoted(value))));
         }

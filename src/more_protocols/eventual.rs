@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use crate::kv::{Command, KvError, Outcome, Request};
 use crate::node::{Context, Node};
-use crate::protocol::view::{MessageWord, Shape};
+use crate::protocol::view::{MessageView, MessageWord, Shape};
 use crate::types::{NodeId, SortedMap, Text};
 
 /// How often a server tells the others what it has, in milliseconds.
@@ -62,8 +62,13 @@ impl Node for Eventual {
     type Message = Writes;
     type Disk = Writes;
 
-    fn kind(_: &Writes) -> &'static str {
-        "Writes"
+    fn view_message(writes: &Writes, view: &mut MessageView) {
+        (view.shape, view.label) = match writes.iter().collect::<Vec<_>>()[..] {
+            [] => (Shape::Dot, String::new()),
+            [(key, (_, Some(value)))] => (Shape::Square, format!("put {key} {value}")),
+            [(key, _)] => (Shape::Square, format!("delete {key}")),
+            _ => (Shape::Square, format!("{} keys", writes.len())),
+        };
     }
 
     fn start(disk: &Writes, context: &mut Context<Self>) -> Self {

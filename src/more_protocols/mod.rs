@@ -1,4 +1,4 @@
-//! Three more protocols, to compare with Raft, and as examples of [`Node`]. Each fits in one file.
+//! Three more protocols, to compare with Raft, and as examples of [`Node`](crate::node::Node).
 //!
 //! | protocol | what it shows |
 //! | --- | --- |
@@ -13,20 +13,3 @@ mod viewstamped;
 pub use eventual::Eventual;
 pub use two_phase_commit::TwoPhaseCommit;
 pub use viewstamped::Viewstamped;
-
-use crate::node::{Member, Node};
-use crate::playground::{add, card};
-
-/// Adds them to the registry, for the command line. The page does not have them: each would make it larger.
-pub fn add_all() {
-    add_if_new::<Viewstamped>();
-    add_if_new::<TwoPhaseCommit>();
-    add_if_new::<Eventual>();
-}
-
-/// A protocol of the user can have the same name, and is more important.
-fn add_if_new<N: Node>() {
-    if card(N::NAME).is_err() {
-        add::<Member<N>>();
-    }
-}

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::node::{Context, Entry, Node};
-use crate::protocol::view::{MessageWord, Shape};
+use crate::protocol::view::{MessageView, MessageWord, Shape};
 use crate::types::{NodeId, NodeSet};
 
 const COORDINATOR: NodeId = NodeId(1);
@@ -110,11 +110,9 @@ impl Node for TwoPhaseCommit {
     type Message = Message;
     type Disk = Disk;
 
-    fn kind(message: &Message) -> &'static str {
-        match message {
-            Message::Prepare { .. } => "Prepare",
-            Message::Promise { .. } => "Promise",
-            Message::Decision { .. } => "Decision",
+    fn view_message(message: &Message, view: &mut MessageView) {
+        if let Message::Prepare { request, .. } = message {
+            view.label = request.command.to_string();
         }
     }
 

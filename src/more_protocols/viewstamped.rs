@@ -12,9 +12,9 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::node::{Context, Entry, Node};
-use crate::protocol::view::{MessageWord, Shape};
+use crate::protocol::view::{MessageView, MessageWord, Shape};
 use crate::quorum::reached_by_majority;
-use crate::types::{NodeId, NodeSet, SortedMap};
+use crate::types::{NodeId, NodeSet, SortedMap, Term};
 
 /// How often the primary sends something, in milliseconds.
 const HEARTBEAT: u64 = 50;
@@ -100,8 +100,8 @@ impl Viewstamped {
         self.disk.view = view;
         self.offers = SortedMap::default();
         context.save(self.disk.clone());
-        context.send_to_all(Message::StartViewChange { view });
         let primary = self.primary(view);
+        context.all().filter(|to| *to != primary).for_each(|to| context.send(to, Message::StartViewChange { view }));
         if primary == self.id {
             self.offer(self.id, self.disk.clone(), context);
         } else {
@@ -169,28 +169,22 @@ impl Node for Viewstamped {
         MessageWord { name: "Prepare", shape: Shape::Square, reply: false, sentence: "New entries, or a heartbeat." },
         MessageWord { name: "PrepareOk", shape: Shape::Square, reply: true, sentence: "A backup has these entries." },
         MessageWord { name: "StartViewChange", shape: Shape::Triangle, reply: false, sentence: "Begin the next view." },
-        MessageWord {
-            name: "DoViewChange",
-            shape: Shape::Triangle,
-            reply: true,
-            sentence: "My log, for the next primary.",
-        },
+        MessageWord { name: "DoViewChange", shape: Shape::Triangle, reply: false, sentence: "This is my log." },
         MessageWord { name: "StartView", shape: Shape::Diamond, reply: false, sentence: "The log of the new view." },
-        MessageWord { name: "GetState", shape: Shape::Dot, reply: false, sentence: "I missed the start of this view." },
+        MessageWord { name: "GetState", shape: Shape::Diamond, reply: false, sentence: "I missed the new view." },
     ];
 
     type Message = Message;
     type Disk = Disk;
 
-    fn kind(message: &Message) -> &'static str {
-        match message {
-            Message::Prepare { .. } => "Prepare",
-            Message::PrepareOk { .. } => "PrepareOk",
-            Message::StartViewChange { .. } => "StartViewChange",
-            Message::DoViewChange { .. } => "DoViewChange",
-            Message::StartView { .. } => "StartView",
-            Message::GetState { .. } => "GetState",
-        }
+    fn view_message(message: &Message, shown: &mut MessageView) {
+        let Message::Prepare { view, entries, .. } = message else { return };
+        shown.epoch = Some(Term(*view).into());
+        (shown.shape, shown.label) = match &entries[..] {
+            [] => (Shape::Dot, String::new()),
+            [entry] => (Shape::Square, entry.request.command.to_string()),
+            _ => (Shape::Square, format!("{} entries", entries.len())),
+        };
     }
 
     fn start(disk: &Disk, context: &mut Context<Self>) -> Self {

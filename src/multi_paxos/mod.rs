@@ -183,6 +183,7 @@ impl Protocol for MultiPaxos {
     type InvariantState = InvariantState;
 
     const VOCABULARY: Vocabulary = view::VOCABULARY;
+    const CATCH_PANICS: bool = false;
 
     fn node_count(config: &Config) -> u8 {
         config.acceptors + config.leaders + config.replicas
@@ -310,6 +311,10 @@ impl Protocol for MultiPaxos {
     fn electable(config: &Config, _: &[Option<Self>], linked: &dyn Fn(NodeId, NodeId) -> bool) -> NodeSet {
         let reached = |leader: NodeId| config.all(Kind::Acceptor).filter(|id| linked(leader, *id)).count();
         config.all(Kind::Leader).filter(|id| reached(*id) > usize::from(config.acceptors) / 2).collect()
+    }
+
+    fn why_not_linearizable(_: &Config) -> Option<&'static str> {
+        Some("a request that is sent again may be carried out twice")
     }
 
     fn invariants() -> &'static [Invariant<Self>] {

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use super::member::{Message, Note, Timer};
-use super::{Member, Node};
+use super::{Envelope, Member, Node, Note, Timer};
 use crate::kv::{Outcome, Request};
+use crate::protocol::view::{ANY_MESSAGE, DescribeMessage};
 use crate::protocol::{Answer, Effects, TimerName};
 use crate::types::{NodeId, Spread};
 
@@ -35,9 +35,19 @@ impl<N: Node> Context<N> {
 
     /// Sends a message to another server. It leaves when everything that was saved before is on disk. A message to this
     /// server itself is ignored.
+    ///
+    /// # Panics
+    ///
+    /// If there is no such server: the first one is `NodeId(1)`. In a debug build also if [`Node::MESSAGES`] lists kinds,
+    /// but not this one.
+    #[track_caller]
     pub fn send(&mut self, to: NodeId, message: N::Message) {
+        assert!((1..=self.count).contains(&to.0), "there is no {to}: expected n1 to n{}", self.count);
+        let message = Envelope::<N>(message);
+        let is_listed = |kind| N::MESSAGES.iter().any(|word| word.name == kind);
+        debug_assert!(is_listed(ANY_MESSAGE) || is_listed(message.kind()), "`MESSAGES` lacks `{}`", message.kind());
         if to != self.id {
-            self.effects.send(to, Message::new(message));
+            self.effects.send(to, message);
         }
     }
 
@@ -50,17 +60,33 @@ impl<N: Node> Context<N> {
 
     /// Calls [`Node::timeout`] after a random time in this range, in milliseconds, unless the timer is set again
     /// before. Use it to wait for a message: if none comes, the server starts something new, such as an election.
+    ///
+    /// # Panics
+    ///
+    /// If the range ends at 0 or before its start.
+    #[track_caller]
     pub fn set_timer(&mut self, milliseconds: Range<u64>) {
         self.start_timer(Timer::Wait, milliseconds);
     }
 
     /// Like [`Context::set_timer`], for a server that only repeats something, such as a heartbeat. The model checker limits
-    /// how often that happens. A server has one timer, so this replaces the other one.
+    /// how often that happens. A server has one timer, so this replaces the other one. It fires once.
+    ///
+    /// # Panics
+    ///
+    /// If the time is 0.
+    #[track_caller]
     pub fn set_heartbeat(&mut self, milliseconds: u64) {
         self.start_timer(Timer::Repeat, milliseconds..milliseconds);
     }
 
+    #[track_caller]
     fn start_timer(&mut self, timer: Timer, milliseconds: Range<u64>) {
+        // With a timer of 0 ms that starts itself again, time would never pass.
+        assert!(
+            milliseconds.end >= milliseconds.start.max(1),
+            "a timer of {milliseconds:?} ms: expected a time such as 150..300"
+        );
         self.stop_timer();
         self.effects.arm(timer, Spread::millis(milliseconds.start, milliseconds.end));
     }
@@ -88,6 +114,6 @@ impl<N: Node> Context<N> {
 
     /// Adds a sentence to the list of events: `votes for n2`. The page writes the name of the server in front of it.
     pub fn tell(&mut self, event: impl Into<String>) {
-        self.effects.note_with(|| Note::Told(event.into()));
+        self.effects.note_with(|| Note::Text(event.into()));
     }
 }

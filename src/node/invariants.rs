@@ -1,20 +1,34 @@
 //! What must hold after every event, whatever the protocol is.
 
-use super::{Member, Node};
-use crate::protocol::{ANY_CHANGE, CheckResult, Contradiction, Invariant, NodeChange};
+use std::sync::Arc;
+
+use super::{Entry, Member, Node};
+use crate::kv::Request;
+use crate::protocol::{ANY_CHANGE, CheckResult, Contradiction, Invariant, NodeChange, Protocol};
 use crate::types::{NodeId, SortedMap};
 
 /// What the checks remember of earlier states.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Past {
-    /// A hash of the request in each committed place.
-    pub(super) committed: Vec<u64>,
+    /// The request in each committed place.
+    pub(super) committed: Vec<Arc<Request>>,
     /// The leader of each epoch.
     leaders: SortedMap<u64, NodeId>,
 }
 
-impl<N: Node> Member<N> {
-    pub(super) const INVARIANTS: &'static [Invariant<Self>] = &[
+/// A full [`Protocol`] that contains a [`Member`], and so keeps its invariants.
+///
+/// This is how a [`Node`] gets options, more timers or its own invariants without a rewrite: wrap its member, and pass
+/// inputs on to it with [`Effects::embed`](crate::protocol::Effects::embed). `examples/full_protocol.rs` shows how.
+pub trait HasMember: Protocol<InvariantState = Past> {
+    /// The protocol inside.
+    type Node: Node;
+
+    /// The server inside.
+    fn member(&self) -> &Member<Self::Node>;
+
+    /// `agreement` and `one-leader`, for [`Protocol::invariants`].
+    const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "agreement",
             sentence: "No two servers commit different requests in the same place of the log.",
@@ -32,29 +46,41 @@ impl<N: Node> Member<N> {
     ];
 }
 
-fn agreement<N: Node>(past: &Past, change: &NodeChange<'_, Member<N>>) -> CheckResult {
-    let Some(member) = change.state() else { return Ok(()) };
+impl<N: Node> HasMember for Member<N> {
+    type Node = N;
+
+    fn member(&self) -> &Self {
+        self
+    }
+}
+
+fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResult {
+    let Some(member) = change.state().map(P::member) else { return Ok(()) };
     let (log, committed) = (member.node.log(), member.node.committed());
     if committed > log.len() {
         let (id, last) = (change.node, log.len());
-        return Err(Contradiction::new(format_args!("{id} commits {committed} entries, but its log has only {last}")));
+        return Err(Contradiction::new(format_args!(
+            "{id} has committed entry {committed}, but the length of its log is {last}"
+        )));
     }
-    let differs = |(entry, known): (&super::Entry, &u64)| entry.request.digest() != *known;
+    let differs = |(entry, known): (&Entry, &Arc<Request>)| entry.request != *known;
     let Some(index) = log[..committed].iter().zip(&past.committed).position(differs) else { return Ok(()) };
     let (id, command) = (change.node, &log[index].request.command);
-    let slot = index as u64 + 1;
-    let found = Contradiction::new(format_args!(
-        "{id} commits `{command}` as entry {slot}, but another request was committed there"
-    ));
-    Err(found.has(id, slot, format_args!("{command}")))
+    let (slot, known) = (index as u64 + 1, &past.committed[index].command);
+    let before = if known == command { "another request".to_string() } else { format!("`{known}`") };
+    let found =
+        Contradiction::new(format_args!("{id} commits `{command}` as entry {slot}, but {before} was committed there"));
+    Err(found.has(id, slot, format_args!("{command}")).was(slot, format_args!("{known}")))
 }
 
-fn one_leader<N: Node>(past: &Past, change: &NodeChange<'_, Member<N>>) -> CheckResult {
-    let Some(member) = change.state().filter(|member| member.node.leader() == Some(change.node)) else { return Ok(()) };
+fn one_leader<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResult {
+    let Some(member) = change.state().map(P::member).filter(|member| member.node.leader() == Some(change.node)) else {
+        return Ok(());
+    };
     let epoch = member.node.epoch();
     match past.leaders.get(&epoch) {
         Some(other) if epoch > 0 && *other != change.node => {
-            let (id, word) = (change.node, N::EPOCH);
+            let (id, word) = (change.node, P::Node::EPOCH);
             let found = Contradiction::new(format_args!("{id} leads {word} {epoch}, but {other} led it before"));
             Err(found.has(id, 0, format_args!("leads {word} {epoch}")))
         }
@@ -62,11 +88,14 @@ fn one_leader<N: Node>(past: &Past, change: &NodeChange<'_, Member<N>>) -> Check
     }
 }
 
-pub(super) fn remember<N: Node>(past: &mut Past, change: &NodeChange<'_, Member<N>>) {
-    let Some(member) = change.state() else { return };
-    let committed = &member.node.log()[..member.node.committed().min(member.node.log().len())];
-    past.committed.extend(committed.iter().skip(past.committed.len()).map(|entry| entry.request.digest()));
-    if member.node.leader() == Some(change.node) {
-        past.leaders.add(member.node.epoch(), change.node);
+impl Past {
+    /// Records the leader and the committed requests after a step, for [`Protocol::remember`].
+    pub fn remember<P: HasMember>(&mut self, change: &NodeChange<'_, P>) {
+        let Some(Member { node, .. }) = change.state().map(P::member) else { return };
+        let new = node.log().iter().take(node.committed()).skip(self.committed.len());
+        self.committed.extend(new.map(|entry| entry.request.clone()));
+        if node.leader() == Some(change.node) {
+            self.leaders.add(node.epoch(), change.node);
+        }
     }
 }

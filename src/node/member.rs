@@ -3,28 +3,25 @@
 use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::hash::Hash;
-use std::marker::PhantomData;
 use std::sync::Arc;
 
-use super::invariants::{self, Past};
-use super::{Context, Node};
+use super::{Context, Entry, Envelope, HasMember, Node, Past, explain};
 use crate::kv::{Outcome, Request, Store, outcome_text};
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::protocol::view::{
-    AppliedRequest, DescribeMessage, DescribeNote, Epoch, EventText, Fact, Landmark, MessageView, NodeView, RoleMark,
-    Shape, Slot, SlotKind, Vocabulary, Weight, Window,
+    AppliedRequest, DescribeNote, Epoch, EventText, Fact, Landmark, NodeView, RoleMark, Slot, SlotKind, Vocabulary,
+    Weight, Window,
 };
-use crate::protocol::{Answer, Durable, Effects, FromSizes, Input, Invariant, NodeChange, Protocol, TimerName};
+use crate::protocol::{
+    Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, Protocol, TimerName,
+};
 use crate::rng::StableHasher;
-use crate::types::{ClientId, NodeId, NodeSet, Renaming, SortedMap};
-
-/// The longest text of a message that the page shows next to it, in characters.
-const LABEL_LENGTH: usize = 24;
+use crate::types::{ClientId, NodeId, NodeSet, SortedMap};
 
 /// A server of a cluster that runs the protocol `N`. It implements [`Protocol`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Member<N: Node> {
-    id: NodeId,
+    pub(super) id: NodeId,
     count: u8,
     /// The state that the protocol defines.
     pub node: N,
@@ -39,7 +36,7 @@ pub struct Member<N: Node> {
     unsaved: VecDeque<N::Disk>,
 }
 
-/// The number of servers.
+/// The configuration of a [`Member`]: the number of servers. [`FromSizes`] creates it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Cluster {
     count: u8,
@@ -82,50 +79,8 @@ impl TimerName for Timer {
 
     fn name(self) -> &'static str {
         match self {
-            Timer::Wait => "timer",
+            Timer::Wait => "main",
             Timer::Repeat => "heartbeat",
-        }
-    }
-}
-
-/// A message between two servers.
-#[derive(PartialEq, Eq, Hash, Debug)]
-pub struct Message<N: Node>(pub N::Message, PhantomData<fn() -> N>);
-
-impl<N: Node> Message<N> {
-    pub(super) fn new(message: N::Message) -> Self {
-        Message(message, PhantomData)
-    }
-}
-
-impl<N: Node> Clone for Message<N> {
-    fn clone(&self) -> Self {
-        Message::new(self.0.clone())
-    }
-}
-
-impl<N: Node> DescribeMessage for Message<N> {
-    fn kind(&self) -> &'static str {
-        N::kind(&self.0)
-    }
-
-    fn bytes(&self) -> u64 {
-        format!("{:?}", self.0).len() as u64
-    }
-
-    fn view(&self) -> MessageView {
-        let kind = self.kind();
-        let word = N::MESSAGES.iter().find(|word| word.name == kind);
-        let text = format!("{:?}", self.0);
-        let is_short = text.chars().count() <= LABEL_LENGTH;
-        MessageView {
-            kind,
-            shape: word.map_or(Shape::Dot, |word| word.shape),
-            reply: word.is_some_and(|word| word.reply),
-            sign: None,
-            epoch: None,
-            label: if is_short { text.clone() } else { String::new() },
-            facts: vec![Fact::new("content", text)],
         }
     }
 }
@@ -134,7 +89,7 @@ impl<N: Node> DescribeMessage for Message<N> {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Note {
     /// A sentence of the protocol.
-    Told(String),
+    Text(String),
     /// The server leads now: what the protocol calls a leader and an epoch, and the number of the epoch.
     Leads(&'static str, &'static str, u64),
     /// The server has committed its log up to this entry, as the leader.
@@ -151,7 +106,7 @@ impl DescribeNote for Note {
 
     fn describe(&self) -> EventText {
         match self {
-            Note::Told(text) => EventText::new(Weight::Story, "", text.clone()),
+            Note::Text(text) => EventText::new(Weight::Story, "", text.clone()),
             Note::Leads(role, _, 0) => EventText::new(Weight::Key, "", format!("is {role} now")).mark(Landmark::Leader),
             Note::Leads(role, epoch, number) => {
                 EventText::new(Weight::Key, "", format!("is {role} of {epoch} {number}")).mark(Landmark::Leader)
@@ -165,6 +120,11 @@ impl DescribeNote for Note {
             }
         }
     }
+}
+
+/// The index of a slot in [`Node::log`].
+fn index_of(slot: u64) -> Option<usize> {
+    usize::try_from(slot).ok()?.checked_sub(1)
 }
 
 /// The keys and values for the page.
@@ -186,13 +146,18 @@ fn with_context<N: Node, T>(
 }
 
 impl<N: Node> Member<N> {
+    pub(super) fn entry(&self, slot: u64) -> Option<&Entry> {
+        self.node.log().get(index_of(slot)?)
+    }
+
     /// Whether the server believes that it leads.
     fn leads(&self) -> bool {
         self.node.leader() == Some(self.id)
     }
 
-    /// Lets the protocol handle something. Then applies what it has committed, and answers the clients that wait here.
-    fn run(&mut self, out: &mut Effects<Self>, handle: impl FnOnce(&mut N, &mut Context<N>)) {
+    /// Calls a function of the node, and appends its effects to `out`. Then applies what it has committed, and answers
+    /// the clients that wait here.
+    pub fn run(&mut self, out: &mut Effects<Self>, handle: impl FnOnce(&mut N, &mut Context<N>)) {
         let before = (self.leads(), self.node.epoch(), self.node.committed());
         let ((), saves) = with_context(self.id, self.count, out, |context| handle(&mut self.node, context));
         self.unsaved.extend(saves);
@@ -211,8 +176,9 @@ impl<N: Node> Member<N> {
 
     /// Tells observers about a new leader and new committed entries.
     fn report(&self, (led, epoch, committed): (bool, u64, usize), out: &mut Effects<Self>) {
-        if self.leads() && (!led || epoch != self.node.epoch()) {
-            out.note(Note::Leads(N::ROLES[0], N::EPOCH, self.node.epoch()));
+        let now = self.node.epoch();
+        if self.leads() && (!led || epoch != now) {
+            out.note(Note::Leads(N::ROLES[0], N::EPOCH, now));
         }
         if self.leads() && self.node.committed() > committed {
             out.note(Note::Committed(self.node.committed() as u64));
@@ -244,7 +210,10 @@ impl<N: Node> Member<N> {
             if let Some((_, outcome)) = self.last.get(&client).filter(|(last, _)| *last == number) {
                 return out.reply(&request, Answer::Done(outcome.clone()));
             }
-            self.waiting.insert(client, number);
+            // A late copy of an earlier request must not replace the one that the client waits for.
+            if self.waiting.get(&client).is_none_or(|waiting| *waiting < number) {
+                self.waiting.insert(client, number);
+            }
         }
         self.run(out, |node, context| node.request(request, context));
     }
@@ -253,7 +222,7 @@ impl<N: Node> Member<N> {
 impl<N: Node> Protocol for Member<N> {
     type Config = Cluster;
     type Durable = Saved<N::Disk>;
-    type Message = Message<N>;
+    type Message = Envelope<N>;
     type Timer = Timer;
     type Note = Note;
     type InvariantState = Past;
@@ -329,7 +298,7 @@ impl<N: Node> Protocol for Member<N> {
             committed: false,
         });
         let (role, mark) = if self.leads() { (N::ROLES[0], RoleMark::Crown) } else { (N::ROLES[1], RoleMark::Plain) };
-        NodeView {
+        let mut view = NodeView {
             epoch: (self.node.epoch() > 0).then(|| epoch(self.node.epoch())),
             leader: self.node.leader(),
             slots: slots.collect(),
@@ -339,7 +308,9 @@ impl<N: Node> Protocol for Member<N> {
             store: self.node.store().or_else(|| Some(texts(&self.store))),
             facts: self.node.facts().into_iter().map(|(name, value)| Fact::new(name, value)).collect(),
             ..NodeView::new(role, mark)
-        }
+        };
+        self.node.view(&mut view);
+        view
     }
 
     fn last_committed(past: &Past) -> u64 {
@@ -347,9 +318,16 @@ impl<N: Node> Protocol for Member<N> {
     }
 
     fn has_committed(&self, past: &Past, slot: u64) -> bool {
-        let index = usize::try_from(slot).unwrap_or(usize::MAX).wrapping_sub(1);
-        let own = self.node.log().get(index).map(|entry| entry.request.digest());
-        own.is_some() && own == past.committed.get(index).copied()
+        let committed = index_of(slot).and_then(|index| past.committed.get(index));
+        self.entry(slot).is_some_and(|entry| Some(&entry.request) == committed)
+    }
+
+    fn explain_uncommitted(state: &ClusterState<'_, Self>, slot: u64, leader: Option<NodeId>) -> Explanation {
+        explain::uncommitted(state, slot, leader)
+    }
+
+    fn explain_no_leader(state: &ClusterState<'_, Self>) -> Explanation {
+        explain::no_leader(state)
     }
 
     fn why_not_linearizable(_: &Cluster) -> Option<&'static str> {
@@ -365,7 +343,9 @@ impl<N: Node> Protocol for Member<N> {
     fn electable(cluster: &Cluster, _: &[Option<Self>], linked: &dyn Fn(NodeId, NodeId) -> bool) -> NodeSet {
         let reached =
             |id: NodeId| NodeId::all(cluster.count).filter(|other| *other == id || linked(id, *other)).count();
-        let can_lead = |id: &NodeId| N::can_serve(*id, reached(*id), usize::from(cluster.count));
+        let can_lead = |id: &NodeId| {
+            N::TOLERATES_PARTIAL_PARTITIONS && N::can_serve(*id, reached(*id), usize::from(cluster.count))
+        };
         NodeId::all(cluster.count).filter(can_lead).collect()
     }
 
@@ -374,7 +354,7 @@ impl<N: Node> Protocol for Member<N> {
     }
 
     fn remember(past: &mut Past, change: &NodeChange<'_, Self>) {
-        invariants::remember(past, change);
+        past.remember(change);
     }
 }
 
@@ -388,29 +368,7 @@ impl<N: Node> Explorable for Member<N> {
         }
     }
 
-    fn interchangeable(_: &Cluster, _: &[Option<Self>]) -> Vec<NodeSet> {
-        Vec::new()
-    }
-
-    fn fold_node(&self, unflushed: u64, hasher: &mut StableHasher) {
-        (self, unflushed).hash(hasher);
-    }
-
-    fn fold_names(&self, _: &Renaming, _: &mut StableHasher) {}
-
-    fn fold_disk(disk: &Saved<N::Disk>, hasher: &mut StableHasher) {
-        disk.hash(hasher);
-    }
-
-    fn fold_disk_names(_: &Saved<N::Disk>, _: &Renaming, _: &mut StableHasher) {}
-
     fn fold_invariant_state(past: &Past, hasher: &mut StableHasher) {
         past.hash(hasher);
-    }
-
-    fn fold_invariant_state_names(_: &Past, _: &Renaming, _: &mut StableHasher) {}
-
-    fn is_stale(&self, _: &Saved<N::Disk>, _: NodeId, _: &Message<N>) -> bool {
-        false
     }
 }

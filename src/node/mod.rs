@@ -5,9 +5,8 @@
 //! the network, the disks, the pictures, and checks after every event.
 //!
 //! ```
-//! use raft_playground::node::{Context, Node};
+//! use raft_playground::node::{Context, Node, NodeId};
 //! use raft_playground::test_cluster::TestCluster;
-//! use raft_playground::types::NodeId;
 //!
 //! /// Every server says hello to all others, and counts what it hears.
 //! #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -48,28 +47,32 @@
 //!
 //! After every event: no two servers commit different requests in the same place (`agreement`), at most one server leads in
 //! each epoch (`one-leader`), and the answers to clients are linearizable, unless [`Node::WHY_NOT_LINEARIZABLE`] says why not.
+//! A panic crashes only its server, and breaks `no-panic`. So `assert!` adds a check of your own.
 //!
 //! # How to grow
 //!
 //! [`Member`] implements [`Protocol`](crate::protocol::Protocol), the full interface, for every [`Node`]. If a protocol
-//! needs more, such as several timers, options or snapshots, implement [`Protocol`](crate::protocol::Protocol) itself:
-//! `start` becomes `from_disk`, and the other functions become the inputs of `handle`.
+//! needs more, such as several timers or options, wrap its member in a protocol of your own: see [`HasMember`].
 
 mod context;
+mod explain;
 mod invariants;
 mod member;
+mod message;
 mod words;
 
 use std::fmt::Debug;
 use std::hash::Hash;
 use std::sync::Arc;
 
-use crate::kv::Request;
-use crate::protocol::view::MessageWord;
-use crate::types::NodeId;
+use crate::protocol::view::{MessageView, MessageWord, NodeView};
 
+pub use crate::kv::Request;
+pub use crate::types::{NodeId, NodeSet};
 pub use context::Context;
-pub use member::{Cluster, Member, Saved};
+pub use invariants::{HasMember, Past};
+pub use member::{Cluster, Member, Note, Saved, Timer};
+pub use message::Envelope;
 
 /// A protocol of your own. The implementing type is the state of one server in memory. A crash deletes it.
 ///
@@ -118,7 +121,7 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     }
 
     /// The number of the current epoch: a term in Raft, a view in Viewstamped Replication. 0 (the default) if there are
-    /// none.
+    /// none: then `one-leader` is not checked. So the first epoch is 1.
     fn epoch(&self) -> u64 {
         0
     }
@@ -143,6 +146,23 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
         Vec::new()
     }
 
+    /// Changes anything else that the page shows of this server, such as the votes that it counts.
+    fn view(&self, view: &mut NodeView) {
+        let _ = view;
+    }
+
+    /// Changes what the page shows of a message, such as its label. By default, the label is the name of its variant.
+    fn view_message(message: &Self::Message, view: &mut MessageView) {
+        let _ = (message, view);
+    }
+
+    // What the protocol promises after random faults.
+
+    /// Whether clients get answers even if single links stay cut, perhaps in one direction, as long as a server
+    /// [can serve](Node::can_serve). That is hard: Raft needs pre-vote and CheckQuorum for it. Safety is checked in any
+    /// case.
+    const TOLERATES_PARTIAL_PARTITIONS: bool = true;
+
     /// Whether a server that reaches so many servers, itself included, can lead the others, or answer clients alone. After
     /// random faults, the tests wait until clients have their answers. By default, a majority is enough.
     fn can_serve(server: NodeId, reached: usize, all: usize) -> bool {
@@ -160,14 +180,9 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     const EPOCH: &'static str = "epoch";
     /// What the protocol calls the server that leads, and the others.
     const ROLES: [&'static str; 2] = ["leader", "follower"];
-    /// All kinds of messages between servers, at most 14. By default, all messages have the kind `message`.
+    /// All kinds of messages between servers, at most 14, with their shapes, for the legend. Each has the name of a
+    /// variant of [`Node::Message`]. By default, all messages have the same shape.
     const MESSAGES: &'static [MessageWord] = &[words::MESSAGE];
-
-    /// The kind of a message, as in [`Node::MESSAGES`].
-    fn kind(message: &Self::Message) -> &'static str {
-        let _ = message;
-        words::MESSAGE.name
-    }
 
     /// Why clients may get answers that are not linearizable, as part of a sentence: `a server answers from its own copy`.
     /// None (the default) if the protocol guarantees it: then every answer is checked.

@@ -1,11 +1,15 @@
 //! The words for the page that a [`Node`] does not have to choose.
 
 use super::{Member, Node};
-use crate::protocol::view::{MessageWord, RoleMark, RoleWord, Shape, Vocabulary};
+use crate::protocol::view::{ANY_MESSAGE, MessageWord, RoleMark, RoleWord, Shape, Vocabulary};
 
-/// The kind of all messages, unless a protocol has its own kinds.
-pub(super) const MESSAGE: MessageWord =
-    MessageWord { name: "message", shape: Shape::Dot, reply: false, sentence: "A server tells another one something." };
+/// The row of the legend for all messages, unless a protocol lists its kinds.
+pub(super) const MESSAGE: MessageWord = MessageWord {
+    name: ANY_MESSAGE,
+    shape: Shape::Diamond,
+    reply: false,
+    sentence: "A server tells another one something.",
+};
 
 /// Every cluster has these two.
 const CLIENT_MESSAGES: [MessageWord; 2] = [
@@ -18,6 +22,7 @@ const MOST_MESSAGES: usize = 16;
 impl<N: Node> Member<N> {
     /// Those of the protocol, and those of clients.
     const ALL_MESSAGES: &'static [MessageWord; MOST_MESSAGES] = &{
+        assert!(N::MESSAGES.len() + 2 <= MOST_MESSAGES, "`MESSAGES` has more than 14 kinds");
         let mut all = [MESSAGE; MOST_MESSAGES];
         let mut count = 0;
         while count < N::MESSAGES.len() {
@@ -40,7 +45,7 @@ impl<N: Node> Member<N> {
         applied: "applied",
         next: "",
         matched: "",
-        main_timer: Some("timer"),
+        main_timer: Some("main"),
         lead_attempts: "",
         roles: &[
             RoleWord { name: N::ROLES[0], mark: RoleMark::Crown, sentence: "Decides for the others." },

@@ -4,6 +4,7 @@ use std::fmt::Debug;
 
 use serde::Serialize;
 
+use crate::check::NO_PANIC;
 use crate::check::explore::{Bounds, ExploreProgress, Explorer, Search, Status};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
@@ -98,7 +99,8 @@ pub(super) fn explore<P: Explorable>(
     search: Search,
 ) -> Result<Box<dyn AnyExplorer>, Refused> {
     // The checker no longer checks invariants that are violated already, so these could not be found.
-    if let Some(violation) = run.violations().iter().find(|violation| bounds.targets(violation.invariant)) {
+    let is_wanted = |name: &str| bounds.targets(name) || name == NO_PANIC && bounds.invariants.is_empty();
+    if let Some(violation) = run.violations().iter().find(|violation| is_wanted(violation.invariant)) {
         let name = violation.invariant;
         return Err(Refused(format!("{name} is already broken at this moment: explore from an earlier one")));
     }

@@ -7,7 +7,7 @@ use crate::playground::settings::Settings;
 use crate::protocol::FromSizes;
 use crate::protocol::explore::Explorable;
 use crate::sim::Refused;
-use crate::sim::faults::FaultConfig;
+use crate::sim::faults::{FaultConfig, PlannedStep};
 use crate::types::{Span, Time};
 
 /// The functions of this module for one protocol.
@@ -87,6 +87,9 @@ pub trait AnyFaultRun {
     /// Advances by about this many steps. Returns the result once the run has ended.
     fn advance(&mut self, steps: u64) -> Option<Result<Passed, Failed>>;
 
+    /// The planned faults and repairs. Change them only before the run advances.
+    fn planned_steps(&mut self) -> &mut Vec<PlannedStep>;
+
     /// The faults and requests that were applied so far.
     fn taken(&self) -> &[TimedStep];
 
@@ -97,6 +100,10 @@ pub trait AnyFaultRun {
 impl<P: Explorable> AnyFaultRun for FaultRun<P> {
     fn advance(&mut self, steps: u64) -> Option<Result<Passed, Failed>> {
         self.advance(steps)
+    }
+
+    fn planned_steps(&mut self) -> &mut Vec<PlannedStep> {
+        self.planned_steps()
     }
 
     fn taken(&self) -> &[TimedStep] {
@@ -119,7 +126,7 @@ pub fn start_fault_run(
     fault_config: &FaultConfig,
     invariant: Option<&str>,
 ) -> Result<Box<dyn AnyFaultRun>, Refused> {
-    let runner = entry(&settings.protocol)?.runner()?;
+    let runner = entry(&settings.protocol)?.runner;
     runner.fault_runner().start_fault_run(settings, span, fault_config, invariant)
 }
 
@@ -135,7 +142,7 @@ pub fn replay_actions(
     invariant: &str,
     max_steps: u64,
 ) -> Result<ReplayResult, Refused> {
-    let runner = entry(&settings.protocol)?.runner()?;
+    let runner = entry(&settings.protocol)?.runner;
     runner.fault_runner().replay_actions(settings, actions, end, invariant, max_steps)
 }
 
@@ -151,6 +158,6 @@ pub fn record_actions(
     invariant: &str,
     mode: RecordMode,
 ) -> Result<ReplayResult, Refused> {
-    let runner = entry(&settings.protocol)?.runner()?;
+    let runner = entry(&settings.protocol)?.runner;
     runner.fault_runner().record_actions(settings, steps, end, invariant, mode)
 }

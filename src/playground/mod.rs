@@ -43,7 +43,7 @@ pub use explore::{AnyExplorer, Schedule};
 #[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 pub use fault_runs::{AnyFaultRun, record_actions, replay_actions, start_fault_run};
 #[cfg(feature = "all-protocols")]
-pub use registry::{InvariantCard, add, invariants};
+pub use registry::{InvariantCard, add, invariants, own_protocol};
 pub use registry::{ProtocolCard, bugs, card, fuzzed_options, protocols};
 
 use crate::kv::Command;
@@ -72,7 +72,7 @@ pub struct Playground {
 ///
 /// If the settings are not valid.
 pub fn open(settings: &Settings) -> Result<Playground, SettingsError> {
-    let run = registry::entry(&settings.protocol)?.runner()?.open(settings)?;
+    let run = registry::entry(&settings.protocol)?.runner.open(settings)?;
     Ok(Playground { settings: settings.clone(), timeline: Timeline::from(run) })
 }
 
@@ -82,7 +82,7 @@ pub fn open(settings: &Settings) -> Result<Playground, SettingsError> {
 ///
 /// As [`open`].
 pub fn validate(settings: &Settings) -> Result<(), SettingsError> {
-    registry::entry(&settings.protocol)?.runner()?.validate(settings)
+    registry::entry(&settings.protocol)?.runner.validate(settings)
 }
 
 impl Playground {

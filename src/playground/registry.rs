@@ -1,9 +1,8 @@
 //! The registry of protocols. It is the only place that goes from a protocol's name to its type.
 //!
-//! Every build knows the names, sizes, options and words of the built-in protocols. Only builds with the feature
-//! `all-protocols` can run all of them: the code is compiled once for each protocol and is most of the wasm. So a page
-//! first loads a package that runs only Raft, and the full package when it is needed. Other crates add protocols of
-//! their own with [`add`].
+//! Builds without the feature `all-protocols` have only Raft: the code is compiled once for each protocol and is most of
+//! the wasm. So a page first loads a package with Raft alone, and the full package when it is needed. Other crates add
+//! protocols of their own with [`add`].
 
 use std::marker::PhantomData;
 #[cfg(feature = "all-protocols")]
@@ -14,16 +13,21 @@ use serde::Serialize;
 use super::any_run::AnyRun;
 #[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 use super::fault_runs::FaultRunner;
-use crate::multi_paxos::MultiPaxos;
 use crate::playground::settings::{CLIENTS, Settings, SettingsError};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::Vocabulary;
 use crate::protocol::{Bug, FromSizes, ProcessKind, ProtocolOption, TimerName};
 use crate::raft::Raft;
-use crate::single_server::SingleServer;
+#[cfg(feature = "all-protocols")]
+use crate::{
+    more_protocols::{Eventual, TwoPhaseCommit, Viewstamped},
+    multi_paxos::MultiPaxos,
+    node::Member,
+    single_server::SingleServer,
+};
 
-/// What the registry knows of a protocol that this build can run.
+/// What the registry knows of a protocol.
 pub(super) trait Runner: Sync {
     fn open(&self, settings: &Settings) -> Result<Box<dyn AnyRun>, SettingsError>;
     fn validate(&self, settings: &Settings) -> Result<(), SettingsError>;
@@ -119,66 +123,45 @@ pub(super) struct Entry {
     /// Without the clients.
     pub(super) processes: &'static [ProcessKind],
     timers: fn() -> Vec<&'static str>,
-    /// `None` if this build cannot run the protocol.
-    pub(super) runner: Option<&'static dyn Runner>,
+    pub(super) runner: &'static dyn Runner,
 }
 
 impl Entry {
-    const fn runnable<P: Explorable>() -> Entry
+    const fn of<P: Explorable>() -> Entry
     where
         P::Config: FromSizes,
     {
-        Entry { runner: Some(&Typed::<P>(PhantomData)), ..Entry::described::<P>() }
-    }
-
-    /// A protocol that only the full wasm package runs. The small one knows its name and loads the full one.
-    const fn in_full_build<P: Explorable>() -> Entry
-    where
-        P::Config: FromSizes,
-    {
-        #[cfg(feature = "all-protocols")]
-        return Entry::runnable::<P>();
-        #[cfg(not(feature = "all-protocols"))]
-        Entry::described::<P>()
-    }
-
-    const fn described<P: Explorable>() -> Entry
-    where
-        P::Config: FromSizes,
-    {
-        Entry { vocabulary: &P::VOCABULARY, processes: P::Config::PROCESSES, timers: timers::<P>, runner: None }
-    }
-
-    /// # Errors
-    ///
-    /// If this build cannot run the protocol.
-    pub(super) fn runner(&self) -> Result<&'static dyn Runner, SettingsError> {
-        self.runner.ok_or_else(|| {
-            let title = self.vocabulary.title;
-            let why = format!("this build does not run {title}: build it with the feature `all-protocols`");
-            SettingsError::InvalidValue { name: "protocol".to_string(), why }
-        })
+        let runner = &Typed::<P>(PhantomData);
+        Entry { vocabulary: &P::VOCABULARY, processes: P::Config::PROCESSES, timers: timers::<P>, runner }
     }
 
     fn card(&self) -> ProtocolCard {
         ProtocolCard {
             words: *self.vocabulary,
             counts: self.processes.iter().copied().chain([CLIENTS]).collect(),
-            runnable: self.runner.is_some(),
             timers: (self.timers)(),
         }
     }
 }
 
 /// The built-in protocols.
-static BUILT_IN: &[Entry] =
-    &[Entry::runnable::<Raft>(), Entry::in_full_build::<MultiPaxos>(), Entry::in_full_build::<SingleServer>()];
+#[cfg(feature = "all-protocols")]
+static BUILT_IN: &[Entry] = &[
+    Entry::of::<Raft>(),
+    Entry::of::<MultiPaxos>(),
+    Entry::of::<SingleServer>(),
+    Entry::of::<Member<Viewstamped>>(),
+    Entry::of::<Member<TwoPhaseCommit>>(),
+    Entry::of::<Member<Eventual>>(),
+];
+#[cfg(not(feature = "all-protocols"))]
+static BUILT_IN: &[Entry] = &[Entry::of::<Raft>()];
 
 #[cfg(feature = "all-protocols")]
 static ADDED: RwLock<Vec<Entry>> = RwLock::new(Vec::new());
 
 /// Adds a protocol to the registry. After that, scenarios, the command line and searches can use it by its name. It
-/// replaces a protocol that was added with the same name before.
+/// replaces a protocol with the same name.
 ///
 /// ```
 /// use raft_playground::playground::{add, open, settings::Settings};
@@ -195,7 +178,13 @@ where
 {
     let mut added = ADDED.write().unwrap_or_else(std::sync::PoisonError::into_inner);
     added.retain(|entry| entry.vocabulary.protocol != P::VOCABULARY.protocol);
-    added.push(Entry::runnable::<P>());
+    added.push(Entry::of::<P>());
+}
+
+/// The name of the first protocol that this program has [added](add). The command line uses it by default.
+#[cfg(feature = "all-protocols")]
+pub fn own_protocol() -> Option<&'static str> {
+    ADDED.read().unwrap_or_else(std::sync::PoisonError::into_inner).first().map(|entry| entry.vocabulary.protocol)
 }
 
 /// Every registered protocol. Protocols that were added come last.
@@ -203,8 +192,9 @@ pub(super) fn entries() -> Vec<Entry> {
     #[cfg(feature = "all-protocols")]
     let added = ADDED.read().unwrap_or_else(std::sync::PoisonError::into_inner).clone();
     #[cfg(not(feature = "all-protocols"))]
-    let added = Vec::new();
-    BUILT_IN.iter().copied().chain(added).collect()
+    let added: [Entry; 0] = [];
+    let is_kept = |entry: &&Entry| added.iter().all(|own| own.vocabulary.protocol != entry.vocabulary.protocol);
+    BUILT_IN.iter().filter(is_kept).chain(&added).copied().collect()
 }
 
 /// # Errors
@@ -212,10 +202,10 @@ pub(super) fn entries() -> Vec<Entry> {
 /// If there is no protocol with this name.
 pub(super) fn entry(protocol: &str) -> Result<Entry, SettingsError> {
     let all = entries();
-    // A protocol that was added can replace a built-in one.
-    all.iter().rev().find(|entry| entry.vocabulary.protocol == protocol).copied().ok_or_else(|| {
+    all.iter().find(|entry| entry.vocabulary.protocol == protocol).copied().ok_or_else(|| {
         let known: Vec<&str> = all.iter().map(|entry| entry.vocabulary.protocol).collect();
-        let why = format!("`{protocol}` is not a protocol: expected {}", known.join(", "));
+        let more = if cfg!(feature = "all-protocols") { "" } else { ", or a build with the feature `all-protocols`" };
+        let why = format!("`{protocol}` is not a protocol: expected {}{more}", known.join(", "));
         SettingsError::InvalidValue { name: "protocol".to_string(), why }
     })
 }
@@ -229,8 +219,6 @@ pub struct ProtocolCard {
     pub words: Vocabulary,
     /// How many processes of each kind a cluster can have, including clients.
     pub counts: Vec<ProcessKind>,
-    /// Whether this build can run it.
-    pub runnable: bool,
     /// The timers that a step can name. The first one is the main timer.
     #[serde(skip)]
     pub timers: Vec<&'static str>,
@@ -245,7 +233,7 @@ impl ProtocolCard {
     }
 }
 
-/// Every protocol, including those that this build cannot run.
+/// Every protocol of this build, and then those that were added.
 pub fn protocols() -> Vec<ProtocolCard> {
     entries().iter().map(Entry::card).collect()
 }
@@ -265,7 +253,7 @@ pub fn card(protocol: &str) -> Result<ProtocolCard, SettingsError> {
 ///
 /// If there is no such protocol.
 pub fn bugs(protocol: &str) -> Result<&'static [Bug], SettingsError> {
-    Ok(entry(protocol)?.runner.map_or(&[], Runner::bugs))
+    Ok(entry(protocol)?.runner.bugs())
 }
 
 /// An invariant of a protocol.
@@ -288,7 +276,7 @@ pub struct InvariantCard {
 /// If there is no such protocol.
 #[cfg(feature = "all-protocols")]
 pub fn invariants(protocol: &str) -> Result<Vec<InvariantCard>, SettingsError> {
-    Ok(entry(protocol)?.runner.map_or_else(Vec::new, Runner::invariants))
+    Ok(entry(protocol)?.runner.invariants())
 }
 
 /// The options that random fault runs may change, with the value that they set. None of them affects safety.
@@ -297,27 +285,10 @@ pub fn invariants(protocol: &str) -> Result<Vec<InvariantCard>, SettingsError> {
 ///
 /// If there is no such protocol.
 pub fn fuzzed_options(protocol: &str) -> Result<&'static [(&'static str, &'static str)], SettingsError> {
-    Ok(entry(protocol)?.runner.map_or(&[], Runner::fuzzed_options))
+    Ok(entry(protocol)?.runner.fuzzed_options())
 }
 
 /// The names of a protocol's timers.
 pub(super) fn timers<P: Explorable>() -> Vec<&'static str> {
     P::Timer::ALL.iter().map(|timer| timer.name()).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::playground::open;
-
-    #[test]
-    fn every_protocol_in_the_list_runs_or_is_refused_with_the_missing_feature() {
-        for card in protocols() {
-            let title = card.words.title;
-            let settings = Settings { protocol: card.words.protocol.to_string(), ..Settings::default() };
-            let error = open(&settings).map(drop).map_err(|error| error.to_string());
-            let missing = format!("this build does not run {title}: build it with the feature `all-protocols`");
-            assert_eq!(error, if card.runnable { Ok(()) } else { Err(missing) });
-        }
-    }
 }

@@ -135,6 +135,27 @@ impl<P: Protocol> Effects<P> {
         }
     }
 
+    /// Calls a protocol that is a part of this one, and appends its effects. See [`crate::node::HasMember`].
+    pub fn embed<Inner: Protocol, T>(&mut self, call: impl FnOnce(&mut Effects<Inner>) -> T) -> T
+    where
+        P::Message: From<Inner::Message>,
+        P::Timer: From<Inner::Timer>,
+        P::Note: From<Inner::Note>,
+        <P::Durable as Durable>::Write: From<<Inner::Durable as Durable>::Write>,
+    {
+        let mut inner = Effects { list: Vec::new(), keep_notes: self.keep_notes };
+        let result = call(&mut inner);
+        self.list.extend(inner.drain().map(|effect| match effect {
+            Effect::Persist(write) => Effect::Persist(write.into()),
+            Effect::Send { to, message, after } => Effect::Send { to, message: message.into(), after },
+            Effect::Arm { timer, within } => Effect::Arm { timer: timer.into(), within },
+            Effect::Disarm(timer) => Effect::Disarm(timer.into()),
+            Effect::Reply { client, seq, answer, after } => Effect::Reply { client, seq, answer, after },
+            Effect::Note(note) => Effect::Note(note.into()),
+        }));
+        result
+    }
+
     /// Removes and returns all effects, in order. Keeps the allocated memory.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect<P>> {
         self.list.drain(..)

@@ -69,6 +69,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// The protocol's own names for roles, messages, slots and epochs. The page and the command line use them.
     const VOCABULARY: Vocabulary;
 
+    /// Whether a panic in [`Protocol::from_disk`] or [`Protocol::handle`] crashes only this node and breaks the
+    /// guarantee `no-panic`. Then every tool reports it with its schedule. Otherwise a panic ends the simulation, which
+    /// is faster in the page.
+    const CATCH_PANICS: bool = true;
+
     // The cluster.
 
     /// The number of nodes in a new cluster, from 1 to [`MAX_NODES`](crate::types::MAX_NODES).
@@ -179,10 +184,11 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     }
 
     /// Why clients may see results that are not linearizable with this configuration, as part of a sentence without a
-    /// capital letter or a full stop. None if the protocol guarantees linearizability: then every answer is checked.
+    /// capital letter or a full stop. None (the default) if the protocol guarantees linearizability: then every answer
+    /// is checked.
     fn why_not_linearizable(config: &Self::Config) -> Option<&'static str> {
         let _ = config;
-        Some("a request that is sent again may be carried out twice")
+        None
     }
 
     /// Options and values that random fault runs choose from while a cluster runs: `("pre_vote", "true")`. List only

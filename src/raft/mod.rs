@@ -149,6 +149,7 @@ impl Protocol for Raft {
     type InvariantState = InvariantState;
 
     const VOCABULARY: Vocabulary = vocabulary::VOCABULARY;
+    const CATCH_PANICS: bool = false;
     const FUZZED_OPTIONS: &'static [(&'static str, &'static str)] = options::FUZZED_OPTIONS;
     const RECOVERY_OPTIONS: &'static [(&'static str, &'static str)] = options::RECOVERY_OPTIONS;
 

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::playground::ProtocolCard;
 use crate::protocol::FullBuild;
+use crate::protocol::view::ANY_MESSAGE;
 use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Ask, Condition, GoalLine};
 use crate::sim::{Links, MessageOp, Roles, Step};
@@ -151,7 +152,7 @@ impl ScriptAction {
         let (from, to) = link.split_once("->").ok_or_else(invalid)?;
         let (from, to) = (end(from)?, end(to)?);
         let kinds = card.messages();
-        if let Some(kind) = kind.filter(|kind| !kinds.contains(kind)) {
+        if let Some(kind) = kind.filter(|kind| !kinds.contains(kind) && !kinds.contains(&ANY_MESSAGE)) {
             return Err(format!("`{kind}` is not a message: expected {}", kinds.join(", ")));
         }
         Ok(ScriptAction::Message { op, from, to, kind: kind.map(ToString::to_string) })

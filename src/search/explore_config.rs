@@ -59,10 +59,11 @@ impl ExploreOptions {
 
 /// The names of the limits with their defaults. The defaults are enough to find most bugs in counting votes and
 /// entries, and a small cluster is explored within seconds.
-const LIMITS: [(&str, u8); 8] = [
+const LIMITS: [(&str, u8); 9] = [
     ("epochs", 1),
     ("slots", 2),
     ("requests", 1),
+    ("reads", 0),
     ("crashes", 0),
     ("losses", 0),
     ("duplicates", 0),
@@ -90,6 +91,7 @@ fn describe_limit(name: &str, words: &Vocabulary) -> (String, String) {
             );
         }
         "requests" => ("requests", "How many requests clients send, each to a leader."),
+        "reads" => ("reads", "How many reads clients send. With at least one, the answers must be linearizable."),
         "crashes" => ("crashes", "How often nodes crash and restart, all nodes together."),
         "losses" => (
             "losses",
@@ -222,11 +224,12 @@ impl ExploreConfig {
     pub fn bounds(&self, cluster: &Playground) -> Result<Bounds, Refused> {
         let view = cluster.view(None);
         let epoch = view.nodes.iter().filter_map(|card| card.node.epoch.as_ref()).map(|epoch| epoch.number).max();
-        let [epochs, slots, requests, crashes, losses, duplicates, beats, retries] = self.limits;
+        let [epochs, slots, requests, reads, crashes, losses, duplicates, beats, retries] = self.limits;
         Ok(Bounds {
             epochs: epoch.unwrap_or(0) + u64::from(epochs),
             slots: view.last_slot + u64::from(slots),
             requests,
+            reads,
             crashes,
             losses,
             duplicates,
@@ -280,7 +283,7 @@ mod tests {
             (
                 "terms",
                 "1",
-                "`terms` is not a bound: expected epochs, slots, requests, crashes, losses, duplicates, beats, retries, \
+                "`terms` is not a bound: expected epochs, slots, requests, reads, crashes, losses, duplicates, beats, retries, \
                  in_order, late, may, invariant, depth, states, search, seed",
             ),
         ] {

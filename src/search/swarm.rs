@@ -5,6 +5,7 @@
 
 use crate::check::LIVENESS;
 use crate::check::fault_run::{Failed, Passed};
+use crate::check::replay::TimedStep;
 use crate::playground::settings::Settings;
 use crate::playground::{self, AnyFaultRun};
 use crate::protocol::{Bug, Need};
@@ -118,12 +119,7 @@ impl SwarmConfig {
     ///
     /// As [`SwarmConfig::draw`].
     pub fn run(&self, seed: u64) -> Result<Result<Passed, FailedSeed>, Refused> {
-        let mut run = self.start(seed)?;
-        loop {
-            if let Some(end) = run.advance(u64::MAX) {
-                return Ok(end);
-            }
-        }
+        Ok(self.start(seed)?.finish())
     }
 }
 
@@ -169,7 +165,7 @@ fn kinds(need: Need) -> &'static [FaultKind] {
 /// The run of one seed.
 pub struct SeedRun {
     settings: Settings,
-    run: Box<dyn AnyFaultRun>,
+    pub(super) run: Box<dyn AnyFaultRun>,
 }
 
 /// A seed whose run failed.
@@ -178,7 +174,7 @@ pub struct FailedSeed {
     /// The settings of the run.
     pub settings: Settings,
     /// The faults and other steps that were applied to the cluster.
-    pub taken: Vec<crate::check::replay::TimedStep>,
+    pub taken: Vec<TimedStep>,
     /// Why the run failed.
     pub failure: Failed,
 }
@@ -192,6 +188,16 @@ impl SeedRun {
             taken: self.run.taken().to_vec(),
             failure,
         }))
+    }
+
+    /// Runs to the end.
+    #[expect(clippy::result_large_err, reason = "it returns once for a whole run")]
+    pub(super) fn finish(mut self) -> Result<Passed, FailedSeed> {
+        loop {
+            if let Some(end) = self.advance(u64::MAX) {
+                return end;
+            }
+        }
     }
 
     /// How many steps the run had so far.
@@ -231,7 +237,7 @@ impl FailedSeed {
     }
 
     /// The run in a form that can be shrunk. `None` if the program itself failed, and if `liveness` is broken even
-    /// without an injected bug: almost any remaining fault would be a reason for that, so the result would say nothing.
+    /// without an injected bug: then use [`SwarmConfig::shrink_liveness`].
     ///
     /// # Errors
     ///

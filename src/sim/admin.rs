@@ -82,6 +82,12 @@ impl<P: Protocol> Cluster<P> {
         if self.states[node.index()].take().is_none() {
             return Err(Refused::node(node, "is down already"));
         }
+        self.stop_host(node);
+        Ok(())
+    }
+
+    /// Stops the machine of a node that has lost its state.
+    pub(super) fn stop_host(&mut self, node: NodeId) {
         self.changed.insert(node);
         let host = &mut self.hosts[node.index()];
         host.timers.disarm_all();
@@ -91,7 +97,6 @@ impl<P: Protocol> Cluster<P> {
         let held = std::mem::take(&mut host.held);
         self.emit(SimEvent::Crashed(node, lost));
         self.events.extend(held.into_iter().map(|flight| StepEvent::Lost(flight, LossReason::Down)));
-        Ok(())
     }
 
     fn crash_during_write(&mut self, node: NodeId) -> Result<(), Refused> {

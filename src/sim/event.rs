@@ -80,6 +80,8 @@ pub enum SimEvent {
     Flushed(NodeId),
     /// A node crashed and lost this number of unflushed writes.
     Crashed(NodeId, usize),
+    /// The code of a node panicked, with this text. The node crashes next; see [`Protocol::CATCH_PANICS`].
+    Panicked(NodeId, String, FullBuild),
     /// A node restarted from its disk.
     Restarted(NodeId),
     /// A new node started with an empty disk.

@@ -80,6 +80,7 @@ impl SimEvent {
                     if *lost > 1 { format!(" and loses {}", count(lost - 1, "more write")) } else { String::new() };
                 (Some((*node).into()), Key, format!("crashes during a write to disk{more}"))
             }
+            SimEvent::Panicked(node, text, _) => (Some((*node).into()), Key, format!("panics: {text}")),
             SimEvent::Restarted(node) => (Some((*node).into()), Key, "restarts from its disk".to_string()),
             SimEvent::Started(node) => (Some((*node).into()), Key, "is started with an empty disk".to_string()),
             SimEvent::DiskChanged(node, op, backup_time, _) => {

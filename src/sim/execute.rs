@@ -3,10 +3,17 @@
 //!
 //! In most of these steps one node handles one input. Its effects are then applied in order.
 
-use crate::protocol::{Answer, Effect, Effects, Input, Protocol, TimerName};
+use crate::panics;
+use crate::protocol::{Answer, Effect, Effects, FullBuild, Input, Protocol, TimerName};
 use crate::sim::clients::ClientAction;
 use crate::sim::{ClientState, Cluster, Flight, LossReason, Payload, Refused, SimEvent, Step, StepEvent, schedule};
 use crate::types::{ClientId, MessageId, NodeId, Process, Time};
+
+/// Calls the code of a node. Returns the text of its panic, see [`Protocol::CATCH_PANICS`].
+#[inline(always)]
+fn call_node<P: Protocol, T>(call: impl FnOnce() -> T) -> Result<T, String> {
+    if P::CATCH_PANICS { panics::catch(call) } else { Ok(call()) }
+}
 
 impl<P: Protocol> Cluster<P> {
     pub(super) fn execute(&mut self, step: &Step) -> Result<(), Refused> {
@@ -148,8 +155,26 @@ impl<P: Protocol> Cluster<P> {
         let host = &mut self.hosts[id.index()];
         host.disk.start_node();
         let config = host.own_config.as_ref().map_or(&self.config, |own| &own.0);
-        self.states[id.index()] = Some(P::from_disk(id, config, host.disk.durable(), &mut effects));
+        match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut effects)) {
+            Ok(state) => self.states[id.index()] = Some(state),
+            Err(text) => return self.crash_after_panic(id, text),
+        }
         self.apply_effects(id, effects);
+    }
+
+    /// The state with which a node would start from its disk. None if it would panic.
+    pub fn state_after_restart(&self, id: NodeId) -> Option<P> {
+        let durable = self.host(id).disk.durable();
+        call_node::<P, _>(|| P::from_disk(id, self.config_of(id), durable, &mut Effects::default())).ok()
+    }
+
+    /// A panic ends the process of a node. The effects of its last input are lost.
+    fn crash_after_panic(&mut self, id: NodeId, text: String) {
+        panics::discard(self.states[id.index()].take());
+        if let Ok(full) = FullBuild::get() {
+            self.emit(SimEvent::Panicked(id, text, full));
+        }
+        self.stop_host(id);
     }
 
     /// Lets a node handle an input, and applies the effects. Does nothing if the node is down.
@@ -158,8 +183,10 @@ impl<P: Protocol> Cluster<P> {
         let Some(state) = &mut self.states[id.index()] else { return };
         self.changed.insert(id);
         let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
-        state.handle(config, input, &mut effects);
-        self.apply_effects(id, effects);
+        match call_node::<P, _>(|| state.handle(config, input, &mut effects)) {
+            Ok(()) => self.apply_effects(id, effects),
+            Err(text) => self.crash_after_panic(id, text),
+        }
     }
 
     /// Applies the effects of a node, in order. If writes are flushed at once, the node handles that, too.
@@ -202,7 +229,9 @@ impl<P: Protocol> Cluster<P> {
             let Some(state) = self.states[id.index()].as_mut().filter(|_| !receipts.is_empty()) else { break };
             let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
             for receipt in receipts {
-                state.handle(config, Input::Flushed(receipt), &mut effects);
+                if let Err(text) = call_node::<P, _>(|| state.handle(config, Input::Flushed(receipt), &mut effects)) {
+                    return self.crash_after_panic(id, text);
+                }
             }
         }
         self.effects = effects;

@@ -7,7 +7,7 @@ export type Operation = 'put' | 'get' | 'delete';
 
 /** The settings of a new cluster. All are optional. */
 export interface Settings {
-  /** `raft`, `multi_paxos` or `single_server`. */
+  /** A name from `protocols()`, such as `raft`. */
   protocol?: string;
   /** The source of all random numbers. A text if it is larger than 2^53. */
   seed?: number | string;

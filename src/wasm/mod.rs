@@ -106,8 +106,9 @@ extern "C" {
     fn object_entries(object: &JsValue) -> Result<js_sys::Array, JsValue>;
 }
 
-#[wasm_bindgen(start)]
-fn start() {
+/// With the feature `serve`, the `main` of the user is the start function, and calls this one.
+#[cfg_attr(not(feature = "serve"), wasm_bindgen(start))]
+pub(crate) fn start() {
     console_error_panic_hook::set_once();
 }
 

@@ -86,3 +86,20 @@ test('choosing the current protocol cancels the one that is loading', async ({ p
   await page.evaluate(() => /** @type {any} */ (window).raftPlayground.wasm.load('multi_paxos'));
   expect(await readProtocol(page)).toBe('raft');
 });
+
+test('the stage shows the copies of a store without a log', async ({ page }) => {
+  await openPage(page, '?story=diverge_and_converge&scene=6');
+  await expect(page.locator('.stage .entry:not(.overwritten)')).toHaveCount(3);
+  expect((await page.locator('.stage .entry').allTextContents()).sort()).toEqual(['x=2', 'x=3', 'x=3']);
+});
+
+test('a comparison offers all protocols, but only as many as fit', async ({ page }) => {
+  await openPage(page, '?view=lab');
+  await page.getByRole('button', { name: 'Compare protocols' }).click();
+  const third = page.getByRole('checkbox', { name: 'Two-phase commit' });
+  await expect(third).toBeDisabled();
+  await page.getByRole('checkbox', { name: 'Multi-Paxos' }).uncheck();
+  await third.check();
+  await page.getByRole('button', { name: 'Restart side by side' }).click();
+  await expect(page.locator('.column-title strong')).toHaveText(['Raft', 'Single server', 'Two-phase commit']);
+});

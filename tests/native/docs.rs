@@ -75,7 +75,8 @@ fn the_documented_guarantees_are_the_invariants_of_each_protocol() {
         let rows = invariants.iter().map(|card| vec![code(card.name), card.sentence.into(), card.section.into()]);
         let rows: Vec<Row> = rows.collect();
         if !rows.is_empty() {
-            check_table("checking.md", &format!("\n| {} | ", words.title), &rows);
+            let title = if ["raft", "multi_paxos"].contains(&words.protocol) { words.title } else { "Other protocols" };
+            check_table("checking.md", &format!("\n| {title} | "), &rows);
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::common::sources::{is_name_char, paths, read_files, without_comments_a
 /// The layers from the lowest to the highest. A module may only use modules of lower layers. An entry with `::` is a
 /// part of a module that has its own layer; the rest of this module is above all its parts.
 const LAYERS: [&[&str]; 18] = [
-    &["types"],
+    &["types", "panics"],
     &["rng"],
     &["kv", "quorum"],
     &["protocol"],
@@ -24,19 +24,19 @@ const LAYERS: [&[&str]; 18] = [
     &["playground"],
     &["scenario"],
     &["search", "exercise"],
-    &["more_protocols", "test_cluster"],
+    &["test_cluster"],
     &["bench"],
     &["wasm", "cli"],
     &["main"],
 ];
 
-const PROTOCOLS: &[&str] = &["raft", "multi_paxos", "single_server"];
+const PROTOCOLS: &[&str] = &["raft", "multi_paxos", "single_server", "more_protocols"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
 const PROTOCOL_USERS: [&str; 4] = ["playground::registry", "playground::tla_trace", "exercise::raft_node", "bench"];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.
-const CORE_LAYERS: usize = 6;
+const CORE_LAYERS: usize = 7;
 
 /// Not deterministic, or different between platforms: clocks, threads, input and output, the order of hash maps,
 /// floats.
@@ -128,6 +128,8 @@ fn every_module_uses_only_lower_layers_and_few_modules_use_the_protocols() {
 fn the_core_has_no_clocks_threads_input_output_hash_maps_or_floats() {
     let mut core = read_files("src", ".rs");
     core.retain(|(file, _)| layer_of(&module_of(file)).is_some_and(|(layer, _)| layer < CORE_LAYERS));
+    // Its job is to hide a difference between the platforms.
+    core.retain(|(file, _)| file != "panics.rs");
     let wrong: Vec<String> = core.iter().flat_map(|(file, source)| impurities(file, source)).collect();
     assert_none(&wrong);
 }

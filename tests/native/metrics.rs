@@ -81,7 +81,7 @@ fn the_metrics_agree_with_the_view() {
             }
         }
         assert!(run.metrics().answer.count > 50, "{protocol}: only {} answers", run.metrics().answer.count);
-        assert!(!run.metrics().leader_periods.is_empty(), "{protocol}: no node has led");
+        assert_eq!(run.metrics().leader_periods.is_empty(), protocol == "eventual", "{protocol}: no node has led");
     }
 }
 

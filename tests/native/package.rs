@@ -38,13 +38,22 @@ fn the_package_has_all_files_that_the_crate_includes() {
 }
 
 #[test]
-fn the_package_has_no_files_of_the_page_or_of_tests() {
+fn the_package_has_no_sources_of_the_page_or_of_tests() {
     let mut others = packed();
-    others.retain(|path| !path.starts_with("src/") && !path.starts_with("www/scenarios/"));
+    let folders = ["src/", "examples/", "templates/", "www/scenarios/", "www/pkg/page/"];
+    others.retain(|path| !folders.iter().any(|folder| path.starts_with(folder)));
     let added_by_cargo = [".cargo_vcs_info.json", "Cargo.lock", "Cargo.toml", "Cargo.toml.orig"];
     others.retain(|path| !added_by_cargo.contains(&path.as_str()));
     assert_eq!(
         others,
-        ["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "build.rs", "docs/your-own-protocol.md"]
+        [
+            "CHANGELOG.md",
+            "LICENSE-APACHE",
+            "LICENSE-MIT",
+            "README.md",
+            "build.rs",
+            "docs/scenarios.md",
+            "docs/your-own-protocol.md"
+        ]
     );
 }

@@ -39,7 +39,9 @@ fn answers(protocol: &str, requests: &[Command]) -> Vec<String> {
 
 #[test]
 fn every_protocol_answers_like_a_plain_store() {
-    let (protocols, mut random) = (protocols(), Random::new(1));
+    let (mut protocols, mut random) = (protocols(), Random::new(1));
+    // There, the last write wins.
+    protocols.retain(|protocol| *protocol != "eventual");
     for number in 0..10_000 {
         let requests = random_requests(&mut random);
         let mut store = Store::default();

@@ -72,7 +72,7 @@ fn a_fault_run_reports_why_a_cluster_does_not_recover() {
 #[test]
 fn a_fault_run_reports_a_panic() {
     let failed = failure(setup(Config { panics_at: 30, ..CORRECT }));
-    let Failed::Panicked(text) = &failed else { panic!("{failed}") };
-    assert!(text.contains("the test wants this node to panic"), "{text}");
-    assert!(failed.to_string().starts_with("the program panicked: "));
+    let Failed::Broken(violation) = &failed else { panic!("{failed}") };
+    assert_eq!(violation.invariant, "no-panic");
+    assert!(violation.text.contains("the test wants this node to panic"), "{failed}");
 }

@@ -12,7 +12,8 @@ const WORDS: &str = "who|ever, who|mever, who|m, what|ever is, no|body, some|bod
      in its own wo|rds, of which noth|ing, for that mat|ter, had a pa|rt in, sha|ll";
 
 /// The files and folders that are checked, in addition to the documents in the main folder.
-const PLACES: [&str; 8] = ["src", "www", "docs", "lessons", "tests", "benches", "tools", "build.sh"];
+const PLACES: [&str; 10] =
+    ["src", "examples", "templates", "www", "docs", "lessons", "tests", "benches", "tools", "build.sh"];
 
 /// Folders of generated files.
 const GENERATED: [&str; 3] = ["pkg", "target", "node_modules"];

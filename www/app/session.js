@@ -51,7 +51,7 @@ export class Session extends SessionQueries {
   /** Counts the runs that the user asked for: only the last one opens. */
   #requestCount = 0;
 
-  /** Every protocol that the page can run. @type {ProtocolCard[]} */
+  /** See `Wasm.protocols`. @type {ProtocolCard[]} */
   protocols;
   /** The words of the protocol that runs. @type {ProtocolCard} */
   vocabulary;

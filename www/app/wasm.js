@@ -34,16 +34,24 @@ import init, { Playground, protocols } from '../pkg/raft/raft.js';
  */
 export const isRefusal = (error) => error instanceof Error && error.constructor === Error;
 
+/** Adds the protocols that a list lacks, and returns it. @param {ProtocolCard[]} list @param {ProtocolCard[]} more */
+export function addProtocols(list, more) {
+  list.push(...more.filter(({ protocol }) => !list.some((known) => known.protocol === protocol)));
+  return list;
+}
+
 /** Both packages. */
 export class Wasm {
   #small;
+  /** The names of the protocols in the small package. */
+  #inSmall;
   #fetchFull;
   /** @type {WasmPackage | undefined} */
   #full;
   /** @type {Promise<WasmPackage> | undefined} */
   #loading;
 
-  /** @type {ProtocolCard[]} */
+  /** The protocols that are known so far; protocol-list.js adds all others. @type {ProtocolCard[]} */
   protocols;
   /** The memory of the small package, for benchmarks. */
   memory;
@@ -53,6 +61,7 @@ export class Wasm {
     this.#small = small.Playground;
     this.#fetchFull = fetchFull;
     this.protocols = small.protocols();
+    this.#inSmall = this.protocols.map(({ protocol }) => protocol);
     this.memory = small.memory;
   }
 
@@ -64,13 +73,14 @@ export class Wasm {
    * @throws {Error} if it cannot be loaded
    */
   async load(protocol = this.protocols[0].protocol, withBugs = false) {
-    const other = this.protocols.find((each) => each.protocol === protocol && !each.runnable);
-    if (this.#full || (!withBugs && !other)) return;
+    if (this.#full || (!withBugs && this.#inSmall.includes(protocol))) return;
     try {
       this.#loading ??= this.#fetchFull();
       this.#full = await this.#loading;
+      addProtocols(this.protocols, this.#full.protocols());
     } catch (error) {
       this.#loading = undefined;
+      const other = this.protocols.find((each) => each.protocol === protocol);
       const what = withBugs || !other ? 'The full simulation' : other.title;
       throw new Error(`${what} could not be loaded: ${errorMessage(error)}`, { cause: error });
     }
@@ -84,7 +94,7 @@ export class Wasm {
    * @returns {CoreClass}
    */
   coreClass(protocol = this.protocols[0].protocol, withBugs = false) {
-    const isSmall = !withBugs && (this.protocols.find((each) => each.protocol === protocol)?.runnable ?? true);
+    const isSmall = !withBugs && this.#inSmall.includes(protocol);
     return isSmall ? this.#small : (this.#full?.Playground ?? this.#small);
   }
 

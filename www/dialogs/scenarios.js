@@ -116,8 +116,9 @@ export async function openScenarios(host, app, autosave) {
 
   draw();
   body.querySelector('input')?.focus();
-  const loading = loadList().then(
-    (loaded) => {
+  const loading = Promise.all([loadList(), import('../app/protocol-list.js')]).then(
+    ([loaded, { listAllProtocols }]) => {
+      listAllProtocols(app.session.protocols);
       all = loaded;
       isLoaded = true;
     },

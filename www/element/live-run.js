@@ -3,6 +3,7 @@
 import { App } from '../app/app.js';
 import { Player } from '../app/player.js';
 import { SAY } from '../app/scenes.js';
+import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { removeConditions } from '../app/shipped-scenarios.js';
 import { loadWasm } from '../app/wasm.js';
@@ -75,7 +76,7 @@ export class LiveRun {
   static async open(context, { text, moment }, panelNames = []) {
     const { attributes, signal, root } = context;
     const wasm = await loadWasm();
-    const { settings, speed, errors } = attributes.read(wasm.protocols, panelNames);
+    const { settings, speed, errors } = attributes.read(listAllProtocols(wasm.protocols), panelNames);
     await wasm.load(settings.protocol, settings.bug !== undefined);
     const session = new Session(wasm, settings);
     const app = new App(session, new Player(session, !prefersStillness()));

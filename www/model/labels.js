@@ -57,10 +57,14 @@ export function thingLabel(thing, view, vocabulary) {
 
 /** @param {StoredEntry} entry @param {View} view @param {Vocabulary | undefined} vocabulary */
 function entryLabel({ id, index }, view, vocabulary) {
-  const slot = view.nodes.find((card) => card.id === id)?.node.slots.find((each) => each.index === index);
+  const node = view.nodes.find((card) => card.id === id)?.node;
+  // Without logs, the stage shows the store.
+  if (view.last_slot === 0) return `${id}: ${node?.store?.[index - 1]?.join('=') ?? ''}`;
+  const slot = node?.slots.find((each) => each.index === index);
   if (!slot) return '';
   const state = slot.committed ? 'committed' : 'not committed';
-  return `${id}: entry ${index}, ${slot.text}, ${vocabulary?.epoch ?? ''} ${slot.epoch.text}, ${state}`;
+  const epoch = slot.epoch.text && `${vocabulary?.epoch ?? ''} ${slot.epoch.text}, `;
+  return `${id}: entry ${index}, ${slot.text}, ${epoch}${state}`;
 }
 
 /**

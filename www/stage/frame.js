@@ -114,7 +114,18 @@ function frameNode(card, view, cuts) {
       isCommitted: committed,
     })),
     values: (node.store ?? []).map(([key, value]) => `${key}=${value}`).join(' '),
+    ...(view.last_slot === 0 && storeAsEntries(node.store ?? [])),
   };
+}
+
+/** Without logs, a column shows the store. Equal values have the same color. @param {[string, string][]} store */
+function storeAsEntries(store) {
+  const entries = store.map(([key, value], at) => {
+    const text = `${key}=${value}`;
+    const epoch = { number: value.charCodeAt(value.length - 1), text: '' };
+    return { index: at + 1, epoch, text, digest: text, isCommitted: false };
+  });
+  return { last: entries.length, entries };
 }
 
 /** `put x 7` as `x=7`. @param {string} text */

@@ -136,7 +136,7 @@ export function drawEntry(entry, width, height, epochWord) {
     ['rect', { class: 'entry-back', ...box }],
     ['rect', { class: 'entry-box', ...box }],
   ];
-  if (height > 8) {
+  if (height > 8 && epoch.text) {
     shapes.push(textAt('entry-text', text, 0, round(height / 2 - 0.2), fitSize(text, 4.2, width - 1.5)));
     shapes.push(textAt('entry-epoch', termText, 0, round(height / 2 + 3.1), fitSize(termText, 3, width - 1.5)));
     return shapes;
@@ -144,7 +144,7 @@ export function drawEntry(entry, width, height, epochWord) {
   const size = Math.min(4, height * 0.62);
   const baseline = round(height / 2 + size * 0.35);
   const isWide = textWidth(text, size) + textWidth(termText, size * 0.75) + 3 < width;
-  if (!isWide) {
+  if (!isWide || !epoch.text) {
     shapes.push(textAt('entry-text', text, 0, baseline, fitSize(text, size, width - 1)));
     return shapes;
   }

@@ -82,7 +82,7 @@ export function createFakeWasm() {
       Playground.runs -= 1;
     }
   }
-  const small = /** @type {any} */ ({ protocols: () => [{ ...vocabulary, counts, runnable: true }], Playground });
+  const small = /** @type {any} */ ({ protocols: () => [{ ...vocabulary, counts }], Playground });
   const noFullPackage = () => Promise.reject(new Error('there is no full package'));
   return { wasm: new Wasm(small, noFullPackage), countRuns: () => Playground.runs };
 }

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { App } from '../app/app.js';
 import { openAsBranch } from '../app/open-scenario.js';
 import { Player } from '../app/player.js';
+import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
 import * as small from '../pkg/raft/raft.js';
@@ -30,22 +31,15 @@ const PAXOS_SCENARIO = 'protocol = "multi_paxos"\nscript = "at 1s crash n1"\n';
 
 test('the small package is smaller and runs one protocol', () => {
   assert.ok(readWasm('raft').length < 0.85 * readWasm('all_protocols').length);
-  const [some, all] = [small.protocols(), full.protocols()];
-  assert.deepEqual(
-    some.map(({ runnable }) => runnable),
-    all.map(({ protocol }) => protocol === 'raft'),
-  );
-  assert.ok(all.every(({ runnable }) => runnable));
-  assert.deepEqual(
-    some.map((protocol) => ({ ...protocol, runnable: true })),
-    all,
-  );
+  assert.deepEqual(small.protocols(), full.protocols().slice(0, 1));
+});
+
+test('all protocols can be listed without the full package', () => {
+  assert.equal(JSON.stringify(listAllProtocols(small.protocols())), JSON.stringify(full.protocols()));
 });
 
 test('the small package refuses other protocols', () => {
-  assert.throws(() => new small.Playground({ protocol: 'single_server' }), { name: 'Error', message: /Single server/ });
-  assert.throws(() => small.Playground.open([['protocol', 'multi_paxos', true]]), { message: /Multi-Paxos/ });
-  assert.throws(() => new small.Playground({ protocol: 'zab' }), { message: /zab.*raft, multi_paxos, single_server/ });
+  assert.throws(() => new small.Playground({ protocol: 'single_server' }), { name: 'Error', message: /all-protocols/ });
   new small.Playground({ protocol: 'raft' }).free();
 });
 
@@ -63,7 +57,6 @@ test('the full package loads once, for the first run that needs it', async () =>
   const { wasm, countFetches } = createWasm();
   const session = new Session(wasm, {});
   assert.equal(await session.start({ protocol: 'raft', seed: 2 }), undefined);
-  assert.match(String(await session.start({ protocol: 'zab' })), /zab/);
   assert.equal(await session.open('script = "at 1s crash n1"'), undefined);
   assert.equal(countFetches(), 0);
   assert.equal(await session.start({ protocol: 'single_server' }), undefined);
@@ -72,6 +65,7 @@ test('the full package loads once, for the first run that needs it', async () =>
   assert.equal(session.vocabulary.protocol, 'multi_paxos');
   assert.equal(await session.start({}), undefined);
   assert.equal(session.vocabulary.protocol, 'raft');
+  assert.match(String(await session.start({ protocol: 'zab' })), /zab.*raft, multi_paxos, single_server/);
   assert.equal(countFetches(), 1);
 });
 
@@ -83,6 +77,7 @@ test('if the full package does not load, the run continues and the next start tr
   });
   const session = new Session(wasm, { seed: 5 });
   const { runId, view } = session;
+  listAllProtocols(session.protocols);
   const error = 'Multi-Paxos could not be loaded: Failed to fetch';
   assert.equal(await session.start({ protocol: 'multi_paxos' }), error);
   assert.equal(await session.open(PAXOS_SCENARIO), error);

@@ -2,6 +2,29 @@
 
 /** By the English sentence. @type {Record<string, string>} */
 export const sentences = {
+  // view_change
+  'These servers lead in turn. n1 is the first primary.': 'Diese Server führen reihum. n1 ist der erste Primary.',
+  'A client stores x=7. The copy for n2 gets lost.': 'Ein Client speichert x=7. Die Kopie für n2 geht verloren.',
+  'The primary crashes. n2 is next, but it lacks x=7.': 'Der Primary stürzt ab. n2 ist dran, hat aber x=7 nicht.',
+  'n2 hears nothing from n1. So it starts view 2.': 'n2 hört nichts von n1. Also beginnt es View 2.',
+  'n3 sends its log. n2 takes it over, and leads.': 'n3 schickt sein Log. n2 übernimmt es und führt.',
+  // coordinator_crash
+  'In two-phase commit, all servers must agree.': 'Beim Zwei-Phasen-Commit müssen alle Server zustimmen.',
+  'All promise to store x=7. Then n1 commits it.': 'Alle sagen x=7 zu. Dann bestätigt n1 es.',
+  'n2 and n3 promise to store y=8, too.': 'n2 und n3 sagen auch y=8 zu.',
+  'The coordinator crashes before it can decide.': 'Der Koordinator stürzt ab, bevor er entscheiden kann.',
+  'Did n1 commit y=8? The others must wait for it.': 'Hat n1 y=8 bestätigt? Die anderen müssen auf n1 warten.',
+  'Only n1 can end this. It restarts, and aborts y=8.': 'Nur n1 kann das beenden. Es startet neu und verwirft y=8.',
+  'The client asks again. Now y=8 is committed.': 'Der Client fragt noch einmal. Jetzt ist y=8 bestätigt.',
+  // diverge_and_converge
+  'These servers have no leader. Each one answers at once.':
+    'Diese Server haben keinen Leader. Jeder antwortet sofort.',
+  'A client stores x=1. n1 tells the others afterwards.': 'Ein Client speichert x=1. n1 sagt es danach den anderen.',
+  'The network splits. n1 is alone.': 'Das Netz zerfällt. n1 ist allein.',
+  'n1 still accepts x=2. It needs no majority.': 'n1 nimmt x=2 trotzdem an. Es braucht keine Mehrheit.',
+  'The other side accepts x=3. Now the copies differ.': 'Die andere Seite nimmt x=3 an. Die Kopien sind verschieden.',
+  'A client reads x from n1, and gets the old value.': 'Ein Client liest x bei n1 und bekommt den alten Wert.',
+  'The network works again. x=3 wins, and x=2 is lost.': 'Das Netz geht wieder. x=3 gewinnt, und x=2 ist verloren.',
   // election
   'Five servers must agree. So they elect a leader.': 'Fünf Server müssen sich einigen. Dazu wählen sie einen Leader.',
   'n1 is the first to ask the others for their votes.': 'n1 bittet die anderen als Erster um ihre Stimmen.',

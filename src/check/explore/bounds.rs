@@ -1,5 +1,6 @@
 //! The bounds of an exploration: what may happen, and how often.
 
+use crate::check::LINEARIZABILITY;
 use crate::sim::Step;
 
 /// The bounds of an exploration. Within them, the model checker tries every schedule.
@@ -9,8 +10,10 @@ pub struct Bounds {
     pub epochs: u64,
     /// The longest log, in slots. A state with a longer log is not explored further.
     pub slots: u64,
-    /// How many requests clients send, each to a leader.
+    /// How many writes clients send, each to a leader: `put a 1`, `put b 2` and so on.
     pub requests: u8,
+    /// How many times clients send `get a` to a leader. See [`Bounds::checks_linearizability`].
+    pub reads: u8,
     /// How many crashes happen, over all nodes. Each node restarts at once.
     pub crashes: u8,
     /// How many messages are lost. This matters only if links keep their order: otherwise any message can be late
@@ -50,6 +53,7 @@ impl Default for Bounds {
             epochs: 2,
             slots: 2,
             requests: 2,
+            reads: 0,
             crashes: 0,
             losses: 0,
             duplicates: 0,
@@ -76,6 +80,12 @@ impl Bounds {
         self.invariants.iter().any(|name| name == invariant)
     }
 
+    /// Whether the answers to clients are checked: if there are reads, or if [`Bounds::invariants`] asks for it. Earlier
+    /// answers are a part of each state then, so there are more states.
+    pub fn checks_linearizability(&self) -> bool {
+        self.targets(LINEARIZABILITY) || self.reads > 0 && self.invariants.is_empty()
+    }
+
     /// Whether nodes can be interchangeable. They are not if an extra step names a node, or if a client that retries
     /// draws the next node at random.
     pub(super) fn allows_symmetry(&self) -> bool {
@@ -88,6 +98,7 @@ impl Bounds {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Usage {
     pub requests: u8,
+    pub reads: u8,
     pub crashes: u8,
     pub losses: u8,
     pub duplicates: u8,

@@ -127,6 +127,8 @@ pub struct Explorer<P: Explorable> {
     space: SearchSpace,
     search: Search,
     root: State<P>,
+    /// The steps that led from the given cluster to `root`.
+    root_steps: Vec<Step>,
     visited: Visited,
     /// The states that are found but not explored.
     frontier: VecDeque<FrontierEntry<P>>,
@@ -178,12 +180,8 @@ impl<P: Explorable> Explorer<P> {
         if !bounds.invariants.is_empty() {
             checker.check_only(&bounds.invariants)?;
         }
-        checker.disable_linearizability();
-        if bounds.targets(LINEARIZABILITY) {
-            return Err(format!(
-                "{LINEARIZABILITY} depends on a whole run, but the model checker only sees single states: expected \
-                 another invariant, or a swarm"
-            ));
+        if !bounds.checks_linearizability() {
+            checker.disable(LINEARIZABILITY);
         }
         // A node that loses data from its disk may need a message that had no effect before.
         let changes_disks = bounds.extra_steps.iter().any(|step| matches!(step, Step::ChangeDisk(..)));
@@ -191,7 +189,8 @@ impl<P: Explorable> Explorer<P> {
         cluster.stop_recording();
         let renamings = renamings(&cluster, &bounds);
         let space = SearchSpace { bounds, renamings };
-        let mut root = State::new(cluster, checker);
+        let mut root_steps = Some(Vec::new());
+        let mut root = State::new(cluster, checker, &mut root_steps)?;
         let mut visited = Visited::default();
         visited.insert(root.fingerprint(&space), ROOT, 0, 0);
         let workspace = Workspace::new(&root);
@@ -199,6 +198,7 @@ impl<P: Explorable> Explorer<P> {
             space,
             search,
             root,
+            root_steps: root_steps.unwrap_or_default(),
             visited,
             frontier: VecDeque::from([(ROOT, Some(Box::new(workspace.save())))]),
             saved: 1,
@@ -335,7 +335,7 @@ impl<P: Explorable> Explorer<P> {
 
     /// Ends the exploration with a path that breaks an invariant. Replays the path to record its steps.
     fn report(&mut self, path: &[u16]) {
-        let mut trace = Some(Vec::new());
+        let mut trace = Some(self.root_steps.clone());
         let violation = self.replay(path, &mut trace).1.expect("the same path breaks the same invariant");
         self.found = Some(ErrorTrace { violation, steps: trace.unwrap_or_default(), moves: path.len() as u64 });
         self.status = Status::Found;

@@ -18,8 +18,10 @@ pub(super) enum Move {
     Flush(NodeId),
     /// A timer fires, given by its place in [`TimerName::ALL`].
     Timeout(NodeId, usize),
-    /// A client sends a request, which arrives at once.
+    /// A client sends a write, which arrives at once.
     Request(ClientId, NodeId),
+    /// A client sends a read, which arrives at once.
+    Read(ClientId, NodeId),
     /// A node crashes and restarts at once. For the other nodes, a longer downtime is the same as slow messages.
     Reboot(NodeId),
     /// A node starts that was down when the exploration started.
@@ -44,6 +46,9 @@ impl Move {
             Move::Request(client, node) => {
                 vec![Step::Request { client, command: command(used.requests), to: Some(node), read: None }]
             }
+            Move::Read(client, node) => {
+                vec![Step::Request { client, command: Command::Get { key: "a".into() }, to: Some(node), read: None }]
+            }
             Move::Reboot(node) => vec![Step::Crash(node), Step::Restart(node)],
             Move::Restart(node) => vec![Step::Restart(node)],
             Move::Retry(client) => vec![Step::Wake(client)],
@@ -57,6 +62,7 @@ impl Move {
     pub(super) fn count<P: Explorable>(self, used: &mut Usage) {
         match self {
             Move::Request(..) => used.requests += 1,
+            Move::Read(..) => used.reads += 1,
             Move::Reboot(_) | Move::Restart(_) => used.crashes += 1,
             Move::Retry(_) => used.retries += 1,
             Move::Duplicate(_) => used.duplicates += 1,
@@ -124,7 +130,8 @@ pub(super) fn enabled<P: Explorable>(space: &SearchSpace, state: &State<P>, move
             moves.push(Move::Reboot(node));
         }
     }
-    if used.requests < bounds.requests
+    let (can_write, can_read) = (used.requests < bounds.requests, used.reads < bounds.reads);
+    if (can_write || can_read)
         && let Some(client) =
             cluster.clients().iter().find(|client| client.pending.is_none() && client.queue.is_empty())
     {
@@ -134,7 +141,10 @@ pub(super) fn enabled<P: Explorable>(space: &SearchSpace, state: &State<P>, move
             running(*node).is_some_and(|state| (state.is_leader() || !needs_leader) && state.last_slot() < bounds.slots)
                 && cluster.client_endpoints().contains(node)
         };
-        moves.extend(nodes().filter(accepts_requests).map(|node| Move::Request(client.id, node)));
+        for node in nodes().filter(accepts_requests) {
+            moves.extend(can_write.then_some(Move::Request(client.id, node)));
+            moves.extend(can_read.then_some(Move::Read(client.id, node)));
+        }
     }
     if used.retries < bounds.retries {
         let waiting = cluster.clients().iter().filter(|client| client.pending.is_some());

@@ -75,8 +75,13 @@ pub(super) enum MoveError {
 }
 
 impl<P: Explorable> State<P> {
-    /// The state in which an exploration starts.
-    pub(super) fn new(cluster: Cluster<P>, checker: InvariantChecker<P>) -> Self {
+    /// The state in which an exploration starts: all answers have arrived at their clients. Appends these steps to
+    /// `trace`, if there is one. Fails if one of the answers is wrong.
+    pub(super) fn new(
+        cluster: Cluster<P>,
+        checker: InvariantChecker<P>,
+        trace: &mut Option<Vec<Step>>,
+    ) -> Result<Self, String> {
         let messages = cluster.network().flights().map(|flight| InFlight::new(flight.id, &flight.payload)).collect();
         let mut state = State {
             dirty_nodes: NodeSet::first(cluster.count()),
@@ -88,8 +93,10 @@ impl<P: Explorable> State<P> {
             dirty_clients: true,
             changed: NodeSet::EMPTY,
         };
-        state.deliver_to_clients(&mut None).expect("a message to a client breaks no invariant");
-        state
+        match state.deliver_to_clients(trace) {
+            Err(MoveError::Broken(violation)) => Err(format!("{}: explore from an earlier moment", violation.text)),
+            Ok(()) | Err(MoveError::Impossible) => Ok(state),
+        }
     }
 
     /// An independent copy.
@@ -151,7 +158,7 @@ impl<P: Explorable> State<P> {
         for step in next.steps::<P>(space, &self.used) {
             self.step(step, trace)?;
         }
-        if let Move::Request(client, node) = next {
+        if let Move::Request(client, node) | Move::Read(client, node) = next {
             // The id of the request is known only after it was sent.
             let link = (Process::Client(client), Process::Node(node));
             let request = self.messages.iter().rev().find(|message| message.link() == link);
@@ -235,6 +242,7 @@ impl<P: Explorable> State<P> {
         let mut unnamed = StableHasher::default();
         self.used.hash(&mut unnamed);
         P::fold_invariant_state(self.checker.invariant_state(), &mut unnamed);
+        self.checker.fold_answers(&mut unnamed);
         if !space.bounds.extra_steps.is_empty() {
             // Only an extra step can change links and settings.
             self.cluster.fold_environment(&mut unnamed);

@@ -26,7 +26,7 @@ pub struct Request {
 }
 
 /// An operation on a key.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Op {
     /// Sets the value, if the key has none.
     Put(Text),

@@ -7,13 +7,14 @@
 use std::collections::HashSet;
 
 use super::history::{Answer, Op};
+use crate::rng::StableHasher;
 use crate::types::Text;
 
 /// The most states to keep for a key.
 const MAX_STATES: usize = 2_000;
 
 /// A request without an answer so far.
-#[derive(Clone, Debug)]
+#[derive(Clone, Hash, Debug)]
 struct Pending {
     id: u64,
     op: Op,
@@ -53,6 +54,12 @@ impl OnlineChecker {
     /// Adds the call of a request. Ids must be unique.
     pub fn add_request(&mut self, id: u64, op: Op) {
         self.pending.push(Pending { id, op, given_up: false });
+    }
+
+    /// Hashes the pending requests and the possible states. The order of the states has no meaning.
+    pub fn fold(&self, hasher: &mut StableHasher) {
+        hasher.fold(StableHasher::of(&self.pending));
+        hasher.fold(self.states.iter().map(StableHasher::of).fold(0, u64::wrapping_add));
     }
 
     /// Records that the outcome of a request stays unknown.

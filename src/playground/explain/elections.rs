@@ -58,10 +58,11 @@ pub(super) fn try_election<P: Protocol>(run: &ObservedRun<P>, candidate: NodeId)
         let Some(step) = next_step(&cluster) else { break };
         cluster.apply(&step).ok()?;
         let Step::Deliver(message) = step else { continue };
-        // If this answer decides the election, the candidate has no tally afterwards.
+        // If this answer decides the election, the candidate has no tally afterwards. Some protocols never have one.
         if let Process::Node(voter) = message.from
             && message.to == candidate.into()
-            && cluster.states()[candidate.index()].as_ref().is_some_and(P::is_leader)
+            && (!P::VOCABULARY.has_elections()
+                || cluster.states()[candidate.index()].as_ref().is_some_and(P::is_leader))
         {
             election.supporters.insert(voter);
         }

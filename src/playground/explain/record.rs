@@ -271,6 +271,7 @@ impl Event {
                 }
             }
             SimEvent::Crashed(node, _)
+            | SimEvent::Panicked(node, ..)
             | SimEvent::Restarted(node)
             | SimEvent::Started(node)
             | SimEvent::Torn(node, _)

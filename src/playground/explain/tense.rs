@@ -38,6 +38,7 @@ const PAST: &[(&str, &str)] = &[
     ("forwards", "forwarded"),
     ("gets", "got"),
     ("gives", "gave"),
+    ("panics", "panicked"),
     ("goes", "went"),
     ("has", "had"),
     ("have", "had"),

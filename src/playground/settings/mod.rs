@@ -120,7 +120,7 @@ fn process_kinds() -> Vec<&'static str> {
 
 /// The options of all protocols, each with whether changing it can be unsafe.
 fn all_options() -> Vec<(&'static str, bool)> {
-    registry::entries().iter().filter_map(|entry| entry.runner).flat_map(|runner| runner.options()).collect()
+    registry::entries().iter().flat_map(|entry| entry.runner.options()).collect()
 }
 
 /// Sets the value for a name in a list that has the order of `names`.
@@ -173,10 +173,10 @@ impl Settings {
     fn set_option(&mut self, name: &str, value: &str) -> Result<bool, SettingsError> {
         let names: Vec<&str> = all_options().into_iter().map(|(name, _)| name).collect();
         let Some(index) = names.iter().position(|known| *known == name) else { return Ok(false) };
-        let runners = registry::entries().into_iter().filter_map(|entry| entry.runner);
+        let runners = registry::entries().into_iter().map(|entry| entry.runner);
         // The protocol may be set later, so another protocol with this option will do.
         let has_option = |runner: &&dyn Runner| runner.options().iter().any(|(known, _)| *known == name);
-        let own = registry::entry(&self.protocol).ok().and_then(|entry| entry.runner).filter(has_option);
+        let own = registry::entry(&self.protocol).ok().map(|entry| entry.runner).filter(has_option);
         let runner = own.or_else(|| runners.into_iter().find(has_option)).expect("a protocol has this option");
         let value = runner.normalize_option(name, value).map_err(|why| SettingsError::value(name, why))?;
         set_in_order(&mut self.options, &names, index, value);
@@ -211,9 +211,9 @@ impl Settings {
     #[must_use]
     pub fn expand_preset(mut self) -> Self {
         if std::mem::take(&mut self.practice)
-            && let Some(runner) = registry::entry(&self.protocol).ok().and_then(|entry| entry.runner)
+            && let Ok(entry) = registry::entry(&self.protocol)
         {
-            for (name, value) in runner.preset_options("practice") {
+            for (name, value) in entry.runner.preset_options("practice") {
                 if !self.options.iter().any(|(set, _)| *set == name) {
                     self.set_option(name, &value).expect("a value that the option has");
                 }

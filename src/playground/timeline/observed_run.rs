@@ -149,9 +149,9 @@ impl<P: Protocol> ObservedRun<P> {
         self.checker.invariant_state()
     }
 
-    /// See [`InvariantChecker::linearizability_status`].
-    pub fn linearizability_status(&self) -> Option<(&'static str, &'static str, &'static str, u64)> {
-        self.checker.linearizability_status()
+    /// See [`InvariantChecker::general_checks`].
+    pub fn general_checks(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
+        self.checker.general_checks(self.cluster.steps())
     }
 
     /// See [`InvariantChecker::check_counts`].

@@ -12,8 +12,8 @@ use crate::playground::view::{
     AnsweredRequest, CheckCard, ClientCard, LinkCard, LinkProperties, MessageCard, MessageDetails, NodeCard,
     RunningRequest, TimelineStatus, TimerCard, View, ViolationCard,
 };
-use crate::protocol::view::{DescribeMessage, NodeView, Window};
-use crate::protocol::{Effects, Invariant, Protocol, TimerName};
+use crate::protocol::view::{DescribeMessage, NodeView, RoleMark, Window};
+use crate::protocol::{Invariant, Protocol, TimerName};
 use crate::sim::{self, Client, ClientState, Cluster, FlightView, LinkRules, LinkTable, Timers};
 use crate::types::{MessageId, NodeId, Process, Time};
 
@@ -26,17 +26,19 @@ impl View {
     pub fn of<P: Protocol>(run: &ObservedRun<P>, from_slot: Option<u64>, with_messages: bool) -> View {
         let cluster = run.cluster();
         let links = &cluster.network().links;
-        let states: Vec<(NodeId, Cow<'_, P>)> = ids(cluster).map(|id| (id, state(cluster, id))).collect();
-        let last_slot = states.iter().map(|(_, state)| state.last_slot()).max().unwrap_or(0);
+        let states: Vec<Option<Cow<'_, P>>> = ids(cluster).map(|id| state(cluster, id)).collect();
+        let last_slot = states.iter().flatten().map(|state| state.last_slot()).max().unwrap_or(0);
         let from = from_slot.unwrap_or((last_slot + 1).saturating_sub(WINDOW)).max(1);
         let window = Window { from, count: WINDOW };
-        let node = |(id, state): &(NodeId, Cow<'_, P>)| {
-            let mut node = state.observe(cluster.config_of(*id), window);
+        let observe = |id: NodeId| {
+            let Some(state) = &states[id.index()] else { return NodeView::new("down", RoleMark::Plain) };
+            let mut node = state.observe(cluster.config_of(id), window);
             for slot in &mut node.slots {
                 slot.committed = state.has_committed(run.invariant_state(), slot.index);
             }
-            node_card(machine(cluster, *id), node, cluster.client_endpoints(), links)
+            node
         };
+        let node = |id| node_card(machine(cluster, id), observe(id), cluster.client_endpoints(), links);
         let mut messages: Vec<MessageCard> = Vec::new();
         if with_messages {
             messages.extend(run.recently_lost().map(|(at, message)| message_card(message.clone(), Some(*at), false)));
@@ -51,14 +53,15 @@ impl View {
             event_count: run.event_count(),
             hash: format!("{:016x}", cluster.trace_hash()),
             traffic: cluster.traffic(),
-            nodes: states.iter().map(node).collect(),
+            nodes: ids(cluster).map(node).collect(),
             messages,
             links: link_cards(links),
             network: link_properties(&links.ordinary),
             clients: cluster.clients().iter().map(client_card).collect(),
             committed: states
                 .iter()
-                .map(|(_, state)| state.committed())
+                .flatten()
+                .map(|state| state.committed())
                 .fold(P::last_committed(run.invariant_state()), u64::max),
             last_slot,
             violation: run.violation().map(violation_card),
@@ -93,15 +96,9 @@ fn held<P: Protocol>(cluster: &Cluster<P>) -> impl Iterator<Item = &sim::Flight<
     ids(cluster).flat_map(|id| &cluster.host(id).held)
 }
 
-/// The state of a node. If it is down, this is the state with which it would restart.
-fn state<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> Cow<'_, P> {
-    match &cluster.states()[id.index()] {
-        Some(state) => Cow::Borrowed(state),
-        None => {
-            let durable = cluster.host(id).disk.durable();
-            Cow::Owned(P::from_disk(id, cluster.config_of(id), durable, &mut Effects::default()))
-        }
-    }
+/// The state of a node. If it is down, this is the state with which it would restart, unless it would panic.
+fn state<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> Option<Cow<'_, P>> {
+    cluster.states()[id.index()].as_ref().map(Cow::Borrowed).or_else(|| cluster.state_after_restart(id).map(Cow::Owned))
 }
 
 /// The machine of a node, without the types of the protocol.
@@ -175,7 +172,7 @@ fn message_card(flight: FlightView, lost: Option<Time>, held: bool) -> MessageCa
 }
 
 impl CheckCard {
-    /// Every invariant of the protocol in its order, then the check of clients' answers.
+    /// Every invariant of the protocol in its order, then the checks that any protocol has.
     pub fn all<P: Protocol>(run: &ObservedRun<P>) -> Vec<CheckCard> {
         let card = |(invariant, count): (&Invariant<P>, &u32)| {
             let Invariant { name, sentence, section, .. } = *invariant;
@@ -184,14 +181,14 @@ impl CheckCard {
             CheckCard { invariant: name, sentence, section, checked, violation: violation.map(violation_card) }
         };
         let mut all: Vec<CheckCard> = P::invariants().iter().zip(run.check_counts()).map(card).collect();
-        all.extend(run.linearizability_status().map(|(invariant, sentence, section, checked)| CheckCard {
+        all.extend(run.general_checks().map(|(invariant, sentence, section, checked)| CheckCard {
             invariant,
             sentence,
             section,
             checked,
             violation: None,
         }));
-        // After a violation, the check of clients' answers has no status any more.
+        // After a violation, these checks have no status any more.
         let is_listed = |violation: &&Violation| P::invariants().iter().any(|each| each.name == violation.invariant);
         all.extend(run.violations().iter().filter(|violation| !is_listed(violation)).map(|violation| CheckCard {
             invariant: violation.invariant,

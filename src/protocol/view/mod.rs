@@ -11,7 +11,9 @@ mod event;
 mod vocabulary;
 
 pub use event::{AppliedRequest, DescribeNote, EventText, Landmark, LeadAttempt, Weight};
-pub use vocabulary::{AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary};
+pub use vocabulary::{
+    ANY_MESSAGE, AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary,
+};
 
 use serde::Serialize;
 

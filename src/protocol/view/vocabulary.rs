@@ -136,6 +136,9 @@ pub enum RoleMark {
     Absent,
 }
 
+/// The name of a [`MessageWord`] that stands for all kinds that the legend does not list.
+pub const ANY_MESSAGE: &str = "message";
+
 /// A kind of message in the legend.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -11,6 +11,7 @@
 
 pub(super) mod cluster_size;
 mod failing_run;
+mod liveness;
 mod passes;
 mod remove;
 mod rewrite;

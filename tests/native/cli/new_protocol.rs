@@ -1,4 +1,4 @@
-//! `new-protocol`. `tests/own_protocols.rs` compiles the protocol that it writes, and runs its tests.
+//! `new-protocol`. `tests/crates/` builds, tests and serves the crate that it writes.
 
 use std::fs::read_to_string;
 
@@ -7,8 +7,12 @@ use crate::common::cli::{empty_folder, program, stderr, stdout};
 #[test]
 fn new_protocol_writes_a_crate_with_the_chosen_name() {
     let folder = empty_folder("new_protocol");
-    let write =
-        |name: &str| program(&["new-protocol", name]).current_dir(&folder).output().expect("the program starts");
+    let write = |name: &str| {
+        program(&["new-protocol", name, "--library", "published"])
+            .current_dir(&folder)
+            .output()
+            .expect("the program starts")
+    };
     let output = write("two_rounds");
     assert_eq!((output.status.code(), stderr(&output).as_str()), (Some(0), ""));
     assert!(stdout(&output).ends_with("cd two_rounds && cargo test\n"));
@@ -16,10 +20,14 @@ fn new_protocol_writes_a_crate_with_the_chosen_name() {
     assert!(read("src/lib.rs").contains("pub struct TwoRounds {"));
     assert!(read("src/main.rs").contains("Member<two_rounds::TwoRounds>"));
     assert!(read("scenario.toml").contains("protocol = \"two_rounds\""));
-    assert!(read("Cargo.toml").contains(&format!("raft-playground = \"{}\"", env!("CARGO_PKG_VERSION"))));
+    assert!(read("Cargo.toml").contains(&format!("raft-playground = {{ version = \"{}\"", env!("CARGO_PKG_VERSION"))));
 
-    for (name, why) in [("two_rounds", "two_rounds already exists"), ("2pc", "`2pc` cannot be the name of a protocol")]
-    {
+    for (name, why) in [
+        ("two_rounds", "two_rounds already exists"),
+        ("raft", "is taken"),
+        ("loop", "is taken"),
+        ("2pc", "`2pc` cannot be the name of a protocol"),
+    ] {
         let output = write(name);
         assert_eq!(output.status.code(), Some(2));
         assert!(stderr(&output).contains(why), "{}", stderr(&output));

@@ -54,8 +54,7 @@ fn processes_have_the_names_of_their_protocol() {
 
 #[test]
 fn invalid_arguments_are_reported_in_one_sentence_with_status_2() {
-    let more = "viewstamped, two_phase_commit, eventual";
-    let unknown_protocol = format!("`zab` is not a protocol: expected {}, {more}", protocols().join(", "));
+    let unknown_protocol = format!("`zab` is not a protocol: expected {}", protocols().join(", "));
     let cases: &[(&[&str], &str)] = &[
         (&["watch", "--set", "nodes"], "`--set nodes` is not complete: expected NAME=VALUE"),
         (&["watch", "--set", "num_nodes=0"], "`num_nodes = 0` is out of range: expected 1 to 9 nodes"),

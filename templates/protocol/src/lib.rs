@@ -1,10 +1,8 @@
-//! A protocol of your own. The guide is `docs/your-own-protocol.md` of the Raft Playground.
+//! A protocol of your own. The guide is `docs/your-own-protocol.md`.
 
 use std::sync::Arc;
 
-use raft_playground::kv::Request;
-use raft_playground::node::{Context, Entry, Node};
-use raft_playground::types::NodeId;
+use raft_playground::node::{Context, Entry, Node, NodeId, Request};
 
 /// The server that decides the order of all requests.
 const LEADER: NodeId = NodeId(1);
@@ -69,6 +67,6 @@ mod tests {
     #[test]
     #[ignore = "this protocol tolerates no faults yet"]
     fn random_faults_break_nothing() {
-        TestCluster::<MyProtocol>::swarm(3, 0..100);
+        TestCluster::<MyProtocol>::new(3).swarm(0..100);
     }
 }

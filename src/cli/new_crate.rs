@@ -1,0 +1,67 @@
+//! Writes a crate that depends on the playground, from the files in `templates/`.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use crate::sim::Refused;
+
+const MANIFEST: &str = include_str!("../../templates/Cargo.toml.txt");
+/// What every new crate has. With the documents, its author needs nothing else.
+const COMMON: [(&str, &str); 3] = [
+    (".gitignore", "/target/\n"),
+    ("docs/your-own-protocol.md", include_str!("../../docs/your-own-protocol.md")),
+    ("docs/scenarios.md", include_str!("../../docs/scenarios.md")),
+];
+
+// No doc comment: clap would use it as the description of each command that has these arguments.
+#[derive(Args)]
+pub(super) struct NewCrate {
+    /// Depend on the playground in this folder, or on the `published` one [default: where this program comes from]
+    #[arg(long, value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+impl NewCrate {
+    /// Writes the crate `name` to a new folder, completely or not at all. Of two files with one path, the last counts.
+    pub(super) fn write(&self, folder: &Path, name: &str, files: &[(&str, String)]) -> Result<(), Refused> {
+        let library = self.library()?;
+        let dependency = match &library {
+            Some(path) => format!("path = {:?}", path.display().to_string()),
+            None => format!("version = \"{}\"", env!("CARGO_PKG_VERSION")),
+        };
+        let manifest = MANIFEST.replace("my_protocol", name).replace("LIBRARY", &dependency);
+        let refuse = |error: io::Error| match error.kind() {
+            io::ErrorKind::AlreadyExists => {
+                Refused(format!("{} already exists: expected a new name", folder.display()))
+            }
+            _ => Refused(format!("{} cannot be written: {error}", folder.display())),
+        };
+        std::fs::create_dir(folder).map_err(refuse)?;
+        let own = files.iter().map(|(file, text)| (*file, text.as_str()));
+        let written = own.chain(COMMON).chain([("Cargo.toml", &*manifest)]).try_for_each(|(file, text)| {
+            let path = folder.join(file);
+            std::fs::create_dir_all(path.parent().unwrap_or(folder))?;
+            std::fs::write(path, text)
+        });
+        written.inspect_err(|_| drop(std::fs::remove_dir_all(folder))).map_err(refuse)?;
+        if let Some(library) = library {
+            println!("The crate depends on the playground in {}; see --library.", library.display());
+        }
+        Ok(())
+    }
+
+    /// The folder of the library; none for the published one.
+    fn library(&self) -> Result<Option<PathBuf>, Refused> {
+        // Only a clone of the repository has build.sh. It can be ahead of the published crate.
+        let source = Path::new(env!("CARGO_MANIFEST_DIR"));
+        let Some(path) = &self.library else { return Ok(source.join("build.sh").exists().then(|| source.into())) };
+        if path == Path::new("published") {
+            return Ok(None);
+        }
+        let found = std::path::absolute(path).ok().filter(|path| path.join("Cargo.toml").exists());
+        let expected = "expected the folder of the playground, or `published`";
+        found.map(Some).ok_or_else(|| Refused(format!("{} has no Cargo.toml: {expected}", path.display())))
+    }
+}

@@ -1,0 +1,83 @@
+//! Catches panics, natively and in WebAssembly, so that a panic in a protocol does not end the program.
+
+use std::cell::Cell;
+use std::panic::PanicHookInfo;
+use std::sync::Once;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+thread_local! {
+    /// Whether [`catch`] is running.
+    static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
+    /// The text of the panic that is being caught.
+    static TEXT: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Calls a function. If it panics, returns the message and the place in one line: `no such entry (src/lib.rs:12)`.
+/// Then the caller must [`discard`] all data that the function could change.
+pub(crate) fn catch<T>(call: impl FnOnce() -> T) -> Result<T, String> {
+    let (mut call, mut result) = (Some(call), None);
+    call_with_hook(&mut || result = call.take().map(|call| call()));
+    result.ok_or_else(|| TEXT.take().unwrap_or_else(|| "no message".to_string()))
+}
+
+/// Disposes of data that a function was changing when it panicked. WebAssembly does not unwind, so there the data can
+/// be in a state in which it is not safe to drop.
+pub(crate) fn discard<T>(data: T) {
+    if cfg!(target_arch = "wasm32") {
+        std::mem::forget(data);
+    }
+}
+
+fn call_with_hook(call: &mut dyn FnMut()) {
+    static HOOK: Once = Once::new();
+    HOOK.call_once(install_hook);
+    let was_catching = IS_CATCHING.replace(true);
+    call_until_panic(call);
+    IS_CATCHING.set(was_catching);
+}
+
+/// Only a panic hook learns the place of a panic. All other panics go to the previous hook. So does the first caught
+/// one, for its backtrace; a search repeats it thousands of times.
+fn install_hook() {
+    let previous = std::panic::take_hook();
+    let is_first = AtomicBool::new(true);
+    std::panic::set_hook(Box::new(move |panic| {
+        if IS_CATCHING.get() {
+            TEXT.set(Some(describe(panic)));
+        }
+        if !IS_CATCHING.get() || is_first.swap(false, Ordering::Relaxed) {
+            previous(panic);
+        }
+    }));
+}
+
+fn describe(panic: &PanicHookInfo<'_>) -> String {
+    let payload = panic.payload();
+    let message = payload.downcast_ref::<String>().map(String::as_str).or(payload.downcast_ref::<&str>().copied());
+    let lines: Vec<&str> = message.unwrap_or("no message").lines().map(str::trim).collect();
+    let place = panic.location().map(|place| format!(" ({}:{})", place.file(), place.line()));
+    lines.join(", ") + &place.unwrap_or_default()
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn call_until_panic(call: &mut dyn FnMut()) {
+    let _ = std::panic::catch_unwind(std::panic::AssertUnwindSafe(call));
+}
+
+/// In WebAssembly a panic is a trap, which only JavaScript can catch. So the call goes through JavaScript.
+#[cfg(target_arch = "wasm32")]
+#[inline(never)]
+fn call_until_panic(call: &mut dyn FnMut()) {
+    use wasm_bindgen::prelude::*;
+
+    #[wasm_bindgen]
+    extern "C" {
+        #[wasm_bindgen(catch, js_namespace = ["Function", "prototype", "call"], js_name = call)]
+        fn call_from_js(call: &mut dyn FnMut()) -> Result<(), JsValue>;
+    }
+
+    // A trap leaves the stack pointer where it was. A function with a value on the stack restores it when it returns.
+    let on_stack = 0_u8;
+    let _ = call_from_js(&mut || call());
+    std::hint::black_box(&on_stack);
+}
