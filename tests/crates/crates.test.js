@@ -16,7 +16,7 @@ import { cargo, env, installLibrary, newCrate, playground } from './crate.js';
 const expect = quickExpect.configure({ timeout: 180_000 });
 const guide = readFileSync('docs/your-own-protocol.md', 'utf8');
 const [HELLO, HELLO_TEST] = [...guide.matchAll(/```rust\n(.*?)```/gs)].map(([, code]) => code);
-/** Panics when a server hears a third greeting: after a restart of another one. */
+/** Panics when a server hears a third greeting. */
 const PANICS = HELLO.replace('self.heard += 1;', 'self.heard += 1; assert!(self.heard < 3, "too many greetings");');
 
 installLibrary();
@@ -116,13 +116,14 @@ describe('a protocol of your own', () => {
       });
     });
     assert.deepEqual([...new Set(texts)], ['n1 panics: too many greetings (src/lib.rs:19)']);
+    await page.goto(`${url}?protocol=hello&nodes=5`);
     await openTab(page, 'Find bugs');
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(page.getByRole('tabpanel')).toContainText('panics: too many greetings');
   });
 
   test('the command that a failed test prints shows the panic on the stage, also in Firefox', async () => {
-    edit(PANICS + HELLO_TEST.replace('run("1s")', 'swarm(0..20)'));
+    edit(PANICS + HELLO_TEST.replace('new(3)', 'new(4)'));
     const { output } = cargo(folder, 'test');
     const [, file] = /cargo run -- serve (\S+)/.exec(output) ?? assert.fail(output);
     const address = await serve(file);

@@ -3,12 +3,17 @@
 /** By the English sentence. @type {Record<string, string>} */
 export const sentences = {
   // view_change
+  'Viewstamped Replication: a view change': 'Viewstamped Replication: ein View-Wechsel',
+  'Ask: could n2 become the leader in Raft?': 'Frage: Könnte n2 in Raft Leader werden?',
+  'Any majority has a server with each committed entry.': 'In jeder Mehrheit hat ein Server jeden bestätigten Eintrag.',
   'These servers lead in turn. n1 is the first primary.': 'Diese Server führen reihum. n1 ist der erste Primary.',
   'A client stores x=7. The copy for n2 gets lost.': 'Ein Client speichert x=7. Die Kopie für n2 geht verloren.',
   'The primary crashes. n2 is next, but it lacks x=7.': 'Der Primary stürzt ab. n2 ist dran, hat aber x=7 nicht.',
   'n2 hears nothing from n1. So it starts view 2.': 'n2 hört nichts von n1. Also beginnt es View 2.',
   'n3 sends its log. n2 takes it over, and leads.': 'n3 schickt sein Log. n2 übernimmt es und führt.',
   // coordinator_crash
+  'Two-phase commit blocks': 'Der Zwei-Phasen-Commit blockiert',
+  'Ask: what would two of three servers do in Raft?': 'Frage: Was täten zwei von drei Servern in Raft?',
   'In two-phase commit, all servers must agree.': 'Beim Zwei-Phasen-Commit müssen alle Server zustimmen.',
   'All promise to store x=7. Then n1 commits it.': 'Alle sagen x=7 zu. Dann bestätigt n1 es.',
   'n2 and n3 promise to store y=8, too.': 'n2 und n3 sagen auch y=8 zu.',
@@ -17,6 +22,11 @@ export const sentences = {
   'Only n1 can end this. It restarts, and aborts y=8.': 'Nur n1 kann das beenden. Es startet neu und verwirft y=8.',
   'The client asks again. Now y=8 is committed.': 'Der Client fragt noch einmal. Jetzt ist y=8 bestätigt.',
   // diverge_and_converge
+  'Eventual consistency: copies diverge and converge':
+    'Eventual Consistency: Kopien werden verschieden und wieder gleich',
+  'Ask: which value should win?': 'Frage: Welcher Wert soll gewinnen?',
+  'Both writes have the same counter, so the higher number of the server decides.':
+    'Beide Werte haben denselben Zähler, also entscheidet die höhere Nummer des Servers.',
   'These servers have no leader. Each one answers at once.':
     'Diese Server haben keinen Leader. Jeder antwortet sofort.',
   'A client stores x=1. n1 tells the others afterwards.': 'Ein Client speichert x=1. n1 sagt es danach den anderen.',
