@@ -39,7 +39,7 @@ const MAX_INVARIANTS: usize = 16;
 
 /// The name of the check that no node panics; see [`Protocol::CATCH_PANICS`].
 pub const NO_PANIC: &str = "no-panic";
-const NO_PANIC_SENTENCE: &str = "The code of the protocol never panics.";
+const NO_PANIC_SENTENCE: &str = "A node must not panic.";
 const NO_PANIC_SECTION: &str = "any protocol";
 const NO_PANIC_BIT: u64 = 1 << MAX_INVARIANTS;
 

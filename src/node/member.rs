@@ -176,9 +176,8 @@ impl<N: Node> Member<N> {
 
     /// Tells observers about a new leader and new committed entries.
     fn report(&self, (led, epoch, committed): (bool, u64, usize), out: &mut Effects<Self>) {
-        let now = self.node.epoch();
-        if self.leads() && (!led || epoch != now) {
-            out.note(Note::Leads(N::ROLES[0], N::EPOCH, now));
+        if self.leads() && (!led || epoch != self.node.epoch()) {
+            out.note(Note::Leads(N::ROLES[0], N::EPOCH, self.node.epoch()));
         }
         if self.leads() && self.node.committed() > committed {
             out.note(Note::Committed(self.node.committed() as u64));

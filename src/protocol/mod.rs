@@ -13,6 +13,8 @@
 //!
 //! # How to add a protocol
 //!
+//! [`Node`](crate::node::Node) is the short way, and `docs/your-own-protocol.md` is the guide. For the full interface:
+//!
 //! 1. Implement [`Protocol`] for the state of one node. `src/single_server.rs` is the smallest complete example.
 //! 2. Implement [`explore::Explorable`], so that the model checker can explore all schedules.
 //! 3. Implement [`FromSizes`] for its configuration, and register the protocol with

@@ -3,8 +3,10 @@
 import { chromium, expect as quickExpect, firefox } from '@playwright/test';
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { browsers } from '../../browsers.js';
@@ -27,6 +29,8 @@ describe('a protocol of your own', () => {
   let [folder, url] = ['', ''];
   /** @type {Page} */
   let page;
+  /** @type {import('node:child_process').ChildProcess[]} */
+  const servers = [];
 
   const edit = (/** @type {string} */ code) => writeFileSync(join(folder, 'src/lib.rs'), code);
   /** Undefined while the page reloads. @param {Page} page @returns {Promise<any>} */
@@ -37,7 +41,8 @@ describe('a protocol of your own', () => {
   /** @param {...string} args @returns {Promise<string>} the address */
   function serve(...args) {
     const server = spawn('cargo', ['run', '--', 'serve', '--port', '0', ...args], { cwd: folder, env });
-    cleanups.push(() => server.kill());
+    servers.push(server);
+    cleanups.push(() => server.kill('SIGKILL'));
     let output = '';
     return new Promise((done, fail) => {
       server.stderr.on('data', (text) => (output += text));
@@ -85,6 +90,17 @@ describe('a protocol of your own', () => {
       await new Promise((done) => get(url, { path }, (response) => done(response.resume().statusCode))),
       404,
     );
+  });
+
+  test('the server answers many connections that open at once', { timeout: 60_000 }, async () => {
+    // As on a busy machine: the connections wait until the server runs again.
+    servers[0].kill('SIGSTOP');
+    const sockets = Array.from({ length: 30 }, () => connect(Number(new URL(url).port), '127.0.0.1'));
+    await Promise.all(sockets.map((socket) => once(socket, 'connect')));
+    servers[0].kill('SIGCONT');
+    for (const socket of sockets) socket.write('GET /build.json HTTP/1.1\r\nHost: localhost\r\n\r\n');
+    await Promise.all(sockets.map((socket) => once(socket, 'data')));
+    for (const socket of sockets) socket.destroy();
   });
 
   test('the page shows the errors of the compiler', async () => {

@@ -4,20 +4,19 @@
 //! program, compiled to WebAssembly: its `main` registers the protocols.
 
 mod build;
+mod http;
 
-use std::io::Cursor;
+use std::net::TcpListener;
 use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use tiny_http::{Header, Server};
 
 use crate::cli::run::read_scenario;
 use crate::playground::own_protocol;
 use crate::sim::Refused;
 use build::Build;
-
-type Response = tiny_http::Response<Cursor<Vec<u8>>>;
+use http::Response;
 
 /// Cargo keeps the files of a library after it has compiled them.
 const LIBRARY: &str = env!("CARGO_MANIFEST_DIR");
@@ -52,18 +51,15 @@ impl Serve {
             }
             None => format!("/?protocol={protocol}&nodes=3&traffic=on&speed=1/100"),
         };
-        let server = (self.port..=u16::MAX).take(PORTS).find_map(|port| Server::http(("127.0.0.1", port)).ok());
+        let server = (self.port..=u16::MAX).take(PORTS).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
         let server = server.ok_or_else(|| Refused(format!("port {} is not free: try another --port", self.port)))?;
         let build = build::watch(folder.into(), self.file.as_ref().map(PathBuf::from))?;
-        println!("Open http://{}/ in a browser. The page reloads when you save a file.", server.server_addr());
-        for request in server.incoming_requests() {
-            let response = match request.url() {
-                "/" => Response::from_string("").with_status_code(302).with_header(header("Location", &start)),
-                url => self.respond(url, &build.lock().expect("no thread panics")),
-            };
-            // The browser may have closed the page.
-            let _ = request.respond(response.with_header(header("Cache-Control", "no-store")));
-        }
+        let address = server.local_addr().expect("the socket is bound");
+        println!("Open http://{address}/ in a browser. The page reloads when you save a file.");
+        http::serve(&server, &|url| match url {
+            "/" => Response::Redirect(start.clone()),
+            url => self.respond(url, &build.lock().expect("no thread panics")),
+        });
         Ok(ExitCode::SUCCESS)
     }
 
@@ -81,25 +77,6 @@ impl Serve {
             (name, _) if is_inside => std::fs::read(Path::new(PAGE).join(name)).ok(),
             _ => None,
         };
-        match content {
-            Some(content) => Response::from_data(content).with_header(header("Content-Type", content_type(&name))),
-            None => Response::from_string("Not found").with_status_code(404),
-        }
-    }
-}
-
-fn header(name: &str, value: &str) -> Header {
-    Header::from_bytes(name, value).expect("a header in ASCII")
-}
-
-fn content_type(name: &str) -> &'static str {
-    match name.rsplit('.').next() {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript",
-        Some("css") => "text/css",
-        Some("svg") => "image/svg+xml",
-        Some("json") => "application/json",
-        Some("wasm") => "application/wasm",
-        _ => "text/plain; charset=utf-8",
+        content.map_or(Response::NotFound, |content| Response::File(name, content))
     }
 }

@@ -221,7 +221,7 @@ impl Window {
 /// What the page shows of a message, apart from its sender, receiver and timing.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct MessageView {
-    /// The protocol's name for its kind: `AppendEntries`. Must be in [`Vocabulary::messages`].
+    /// The protocol's name for its kind: `AppendEntries`. [`Vocabulary::messages`] must have it, or [`ANY_MESSAGE`].
     pub kind: &'static str,
     /// How the page draws it.
     pub shape: Shape,

@@ -63,9 +63,9 @@ mod tests {
         cluster.wait_for("answer c2 = \"1\"");
     }
 
-    /// Your next step: remove `ignore`, and see how the protocol fails.
+    /// Your next step: remove `should_panic`, and see how the protocol fails.
     #[test]
-    #[ignore = "this protocol tolerates no faults yet"]
+    #[should_panic(expected = "Replay it")]
     fn random_faults_break_nothing() {
         TestCluster::<MyProtocol>::new(3).swarm(0..100);
     }
