@@ -37,6 +37,7 @@ pub use crate::check::explore::Bounds;
 use crate::check::explore::{Search, Status};
 use crate::node::{HasMember, Member};
 use crate::playground::settings::Settings;
+use crate::playground::view::NodeCard;
 use crate::playground::{self, Playground};
 use crate::protocol::FromSizes;
 use crate::protocol::explore::Explorable;
@@ -53,6 +54,8 @@ const FAULTS: Span = Span::secs(10);
 const MAX_MESSAGES: usize = 5_000;
 /// Where the scenarios of failed tests go.
 const FAILURES: &str = "target/failures";
+
+const SHRUNK: &str = "This is the smallest run that was found to fail in the same way. Its details can differ.";
 
 /// A running cluster of a [`Node`](crate::node::Node), in virtual time.
 pub type TestCluster<N> = Harness<Member<N>>;
@@ -129,7 +132,7 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
         if let Err(seen) = parsed.check(&self.cluster) {
             let (mut scenario, moment) = (self.scenario(), self.cluster.moment());
             scenario.script.push(Line { wait: Some(Wait::At(moment)), action: Some(ScriptAction::Expect(parsed)) });
-            fail(&format!("`{condition}` does not hold at {}: {seen}", moment.at), &scenario);
+            fail(&format!("`{condition}` does not hold at {}: {seen}\n{}", moment.at, self.describe()), &scenario);
         }
     }
 
@@ -181,7 +184,7 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
                 failed = config.shrink_liveness(failed);
             }
             let scenario = failed.failing_run().and_then(shrink).unwrap_or_else(|| failed.scenario(FAULTS));
-            fail(&format!("seed {seed}: {}", failed.failure), &scenario);
+            fail(&format!("seed {seed}: {}\n{SHRUNK}", failed.failure), &scenario);
         }
     }
 
@@ -228,8 +231,24 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
         {
             let whole = self.scenario();
             let scenario = shrink(FailingRun::from_scenario(&whole)).unwrap_or(whole);
-            fail(&format!("{} is broken: {}", violation.invariant, violation.text), &scenario);
+            fail(&format!("{} is broken: {}\n{SHRUNK}", violation.invariant, violation.text), &scenario);
         }
+    }
+
+    /// A line for each server, and one more if the cluster has come to rest.
+    fn describe(&self) -> String {
+        let view = self.cluster.view(None);
+        let servers = view.nodes.iter().map(|NodeCard { name, up, node, .. }| {
+            let role = if *up { node.role } else { "down" };
+            let epoch = node.epoch.as_ref().map(|epoch| format!(" in {} {}", P::VOCABULARY.epoch, epoch.text));
+            format!(
+                "\n{name}: {role}{}, {} of {} entries committed",
+                epoch.unwrap_or_default(),
+                node.committed,
+                node.last_slot
+            )
+        });
+        servers.chain(view.due.is_none().then(|| "\nNo message is in flight, and no timer runs.".to_string())).collect()
     }
 
     /// The run so far. It has no hash, because the next version of the protocol will replay it.

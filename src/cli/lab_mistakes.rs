@@ -99,6 +99,13 @@ pub(super) const MISTAKES: &[Mistake] = &[
         wrong: "self.stored[self.id.index()] = 0;",
     },
     Mistake {
+        stage: 6,
+        name: "late_ack",
+        sentence: "The primary counts an acknowledgement that was sent in an earlier view.",
+        right: "{ view, length } if view == self.disk.view",
+        wrong: "{ length, .. } if self.is_primary() && length <= self.disk.log.len()",
+    },
+    Mistake {
         stage: 7,
         name: "vote_not_saved",
         sentence: "A server forgets in a crash that it has entered a new view.",

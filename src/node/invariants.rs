@@ -60,7 +60,7 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
     if committed > log.len() {
         let (id, last) = (change.node, log.len());
         return Err(Contradiction::new(format_args!(
-            "{id} has committed entry {committed}, but the length of its log is {last}"
+            "{id} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
         )));
     }
     let differs = |(entry, known): (&Entry, &Arc<Request>)| entry.request != *known;

@@ -241,6 +241,54 @@ mod stage_6 {
         cluster.wait_for("same kv");
     }
 
+    /// A client sends a write to n1, and never repeats it.
+    #[track_caller]
+    fn write_once(cluster: &mut Cluster, client: &str, key: &str) {
+        cluster.apply(&format!("put {client} {key} 1 to n1"));
+        cluster.run("60ms");
+        for server in 1..=cluster.states().len() {
+            cluster.apply(&format!("loss {client}->n{server} 100%"));
+        }
+    }
+
+    #[test]
+    fn a_long_log_of_an_old_view_does_not_replace_a_committed_entry() {
+        let mut cluster = start("num_nodes=3");
+        cluster.apply("isolate n1");
+        write_once(&mut cluster, "c1", "a");
+        write_once(&mut cluster, "c2", "b");
+        cluster.run("2s");
+        request(&mut cluster, "put c3 c 1 to n2", "OK");
+        cluster.apply("crash leader");
+        cluster.apply("heal");
+        cluster.wait_for("kv n1 c = 1");
+    }
+
+    #[test]
+    fn an_acknowledgement_from_an_old_view_does_not_count() {
+        // Only n2 gets the first entry, and its answer takes half a minute.
+        let mut cluster = start("num_nodes=5");
+        cluster.apply("latency n2->n1 30s");
+        cluster.apply("partition n1 n2 | n3 n4 n5");
+        write_once(&mut cluster, "c1", "a");
+        cluster.apply("crash n2");
+        cluster.run("3s");
+        // The others lead in turn without this entry, until n1 is the primary again.
+        for server in 3..=5 {
+            cluster.apply("heal");
+            cluster.apply(&format!("crash n{server}"));
+            cluster.run("2s");
+            cluster.apply(&format!("restart n{server}"));
+            cluster.run("1s");
+        }
+        // Two of five servers get a new first entry. Then the old answer arrives.
+        cluster.apply("crash n4");
+        cluster.apply("crash n5");
+        write_once(&mut cluster, "c2", "b");
+        cluster.run("20s");
+        cluster.expect("no kv n1 b");
+    }
+
     #[test]
     fn three_servers_survive_random_faults() {
         Cluster::new(3).swarm(0..250);
