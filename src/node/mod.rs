@@ -4,7 +4,7 @@
 //! and when its timer runs out. Everything else is there: the key-value store, the answers to clients and their retries,
 //! the network, the disks, the pictures, and checks after every event.
 //!
-//! ```
+//! ```ignore-wasm32
 //! use raft_playground::node::{Context, Node, NodeId};
 //! use raft_playground::test_cluster::TestCluster;
 //!
