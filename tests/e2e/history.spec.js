@@ -58,3 +58,15 @@ test('a stale read is marked as a contradiction', async ({ page }) => {
   await contradicting.last().click();
   await expect(contradicting.last()).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('the chosen request stays chosen when the history grows', async ({ page }) => {
+  const read = () => page.evaluate(() => /** @type {any} */ (window).raftPlayground.session.apply('get c1 k'));
+  await openPage(page, '?speed=1&seed=7');
+  await openTab(page, 'History');
+  await read();
+  const bars = page.locator('.bar');
+  await bars.first().press('Home');
+  await read();
+  await expect(bars).toHaveCount(2);
+  expect(await bars.first().getAttribute('aria-pressed')).toBe('true');
+});

@@ -57,8 +57,9 @@ export class HistoryPanel {
   #handleReport() {
     const { status: report, isRunning } = this.#job;
     if (report && !isRunning) {
+      const before = this.#result && this.#shownKey(this.#result.report)?.key;
       this.#result = { report, branch: this.#checkedBranch };
-      if (!report.keys.some(({ key }) => key === this.#chosenKey)) this.#chooseKey(undefined);
+      if (this.#shownKey(report)?.key !== before) this.#chooseKey(undefined);
     }
     this.render();
   }
