@@ -62,7 +62,7 @@ impl Node for Eventual {
     type Message = Writes;
     type Disk = Writes;
 
-    fn view_message(writes: &Writes, view: &mut MessageView) {
+    fn show_message(writes: &Writes, view: &mut MessageView) {
         (view.shape, view.label) = match writes.iter().collect::<Vec<_>>()[..] {
             [] => (Shape::Dot, String::new()),
             [(key, (_, Some(value)))] => (Shape::Square, format!("put {key} {value}")),

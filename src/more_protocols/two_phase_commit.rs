@@ -110,7 +110,7 @@ impl Node for TwoPhaseCommit {
     type Message = Message;
     type Disk = Disk;
 
-    fn view_message(message: &Message, view: &mut MessageView) {
+    fn show_message(message: &Message, view: &mut MessageView) {
         if let Message::Prepare { request, .. } = message {
             view.label = request.command.to_string();
         }

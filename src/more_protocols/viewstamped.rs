@@ -177,7 +177,7 @@ impl Node for Viewstamped {
     type Message = Message;
     type Disk = Disk;
 
-    fn view_message(message: &Message, shown: &mut MessageView) {
+    fn show_message(message: &Message, shown: &mut MessageView) {
         let Message::Prepare { view, entries, .. } = message else { return };
         shown.epoch = Some(Term(*view).into());
         (shown.shape, shown.label) = match &entries[..] {

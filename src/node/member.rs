@@ -308,7 +308,7 @@ impl<N: Node> Protocol for Member<N> {
             facts: self.node.facts().into_iter().map(|(name, value)| Fact::new(name, value)).collect(),
             ..NodeView::new(role, mark)
         };
-        self.node.view(&mut view);
+        self.node.show(&mut view);
         view
     }
 

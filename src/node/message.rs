@@ -34,7 +34,7 @@ impl<N: Node> DescribeMessage for Envelope<N> {
         let label = if text.chars().count() <= LABEL_LENGTH { text.trim_matches('"') } else { kind }.to_string();
         let facts = vec![Fact::new("content", text)];
         let mut view = MessageView { kind, shape, reply, sign: None, epoch: None, label, facts };
-        N::view_message(&self.0, &mut view);
+        N::show_message(&self.0, &mut view);
         view
     }
 }

@@ -147,12 +147,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     }
 
     /// Changes anything else that the page shows of this server, such as the votes that it counts.
-    fn view(&self, view: &mut NodeView) {
+    fn show(&self, view: &mut NodeView) {
         let _ = view;
     }
 
     /// Changes what the page shows of a message, such as its label. By default, the label is the name of its variant.
-    fn view_message(message: &Self::Message, view: &mut MessageView) {
+    fn show_message(message: &Self::Message, view: &mut MessageView) {
         let _ = (message, view);
     }
 

@@ -18,11 +18,13 @@ impl SwarmConfig {
     pub fn shrink_liveness(&self, mut failed: FailedSeed) -> FailedSeed {
         let (seed, end) = (failed.settings.seed, Time::START + self.span);
         let start = || self.start(seed).expect("this seed has run before");
-        let mut is_stuck = |plan: &[PlannedStep]| {
+        let mut keep_if_stuck = |plan: &[PlannedStep]| {
             let mut again = start();
             *again.run.planned_steps() = plan.to_vec();
             let stuck = again.finish().err().filter(|again| again.invariant() == LIVENESS);
-            stuck.map(|stuck| failed = stuck).is_some()
+            let Some(stuck) = stuck else { return false };
+            failed = stuck;
+            true
         };
         // The plan, not the steps that were taken: a repair that had nothing to do may be needed in a shorter run.
         let mut plan = start().run.planned_steps().clone();
@@ -32,7 +34,7 @@ impl SwarmConfig {
             let mut first = 0;
             while first < count_faults(&plan) {
                 let shorter = [&plan[..first], &plan[count_faults(&plan).min(first + chunk)..]].concat();
-                if is_stuck(&shorter) { plan = shorter } else { first += chunk }
+                if keep_if_stuck(&shorter) { plan = shorter } else { first += chunk }
             }
             chunk /= 2;
         }
@@ -40,7 +42,7 @@ impl SwarmConfig {
         for kind in ["latency", "disk", "drift"] {
             let (of_kind, others): (Vec<_>, Vec<_>) =
                 plan.iter().cloned().partition(|(_, step)| step.to_string().starts_with(kind));
-            if count_faults(&of_kind) == 0 && is_stuck(&others) {
+            if count_faults(&of_kind) == 0 && keep_if_stuck(&others) {
                 plan = others;
             }
         }
