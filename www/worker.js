@@ -49,6 +49,7 @@ addEventListener('message', async ({ data }) => {
   try {
     (await runner).run(data);
   } catch (error) {
-    send({ error: errorMessage(error) });
+    // The package did not load. That is the answer to all commands, also to later ones.
+    send({ error: errorMessage(error), received: Infinity });
   }
 });

@@ -18,8 +18,10 @@ import { errorMessage } from '../model/format.js';
  */
 
 /**
- * @typedef {{ status: any, isRunning: boolean, elapsed: number } | { error: string }} JobReport `elapsed` is in
- *   milliseconds
+ * `elapsed` is in milliseconds. `received` counts the commands so far, so the page can tell that a report is older than
+ * its last command.
+ *
+ * @typedef {({ status: any, isRunning: boolean, elapsed: number } | { error: string }) & { received: number }} JobReport
  */
 
 /** Steps between two looks at the clock. */
@@ -34,7 +36,9 @@ export class JobRunner {
   /** @type {Job | undefined} */
   #job;
   #isRunning = false;
+  #isSliceScheduled = false;
   #elapsed = 0;
+  #received = 0;
 
   /**
    * @param {Record<string, (options: any) => Job>} kinds
@@ -49,6 +53,7 @@ export class JobRunner {
 
   /** @param {JobCommand} command */
   run(command) {
+    this.#received += 1;
     this.#try(() => {
       if (command.command === 'stop') {
         this.#isRunning = false;
@@ -63,13 +68,20 @@ export class JobRunner {
       } else if (command.command === 'skip') {
         this.#job?.skip?.();
       }
-      if (!this.#job || this.#isRunning) return;
+      if (!this.#job) return;
       this.#isRunning = true;
-      this.#clock.defer(this.#runSlice);
+      this.#scheduleSlice();
     });
   }
 
+  #scheduleSlice() {
+    if (this.#isSliceScheduled) return;
+    this.#isSliceScheduled = true;
+    this.#clock.defer(this.#runSlice);
+  }
+
   #runSlice = () => {
+    this.#isSliceScheduled = false;
     const job = this.#job;
     if (!this.#isRunning || !job) return;
     this.#try(() => {
@@ -79,12 +91,13 @@ export class JobRunner {
       this.#isRunning = hasMore;
       this.#elapsed += this.#clock.now() - began;
       this.#reportStatus();
-      if (hasMore) this.#clock.defer(this.#runSlice);
+      if (hasMore) this.#scheduleSlice();
     });
   };
 
   #reportStatus() {
-    this.#report({ status: this.#job?.status(), isRunning: this.#isRunning, elapsed: this.#elapsed });
+    const status = this.#job?.status();
+    this.#report({ status, isRunning: this.#isRunning, elapsed: this.#elapsed, received: this.#received });
   }
 
   /** Reports what is thrown. @param {() => void} work */
@@ -93,7 +106,7 @@ export class JobRunner {
       work();
     } catch (error) {
       this.#isRunning = false;
-      this.#report({ error: errorMessage(error) });
+      this.#report({ error: errorMessage(error), received: this.#received });
     }
   }
 }

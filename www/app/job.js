@@ -22,6 +22,9 @@ export class WorkerJob {
   #onChange;
   /** @type {JobWorker | undefined} */
   #worker;
+  /** How many commands went to this worker, and how many of them were for previous jobs. */
+  #sent = 0;
+  #sentBeforeStart = 0;
 
   /** @type {Status | undefined} the last report; undefined until the first one */
   status;
@@ -41,12 +44,13 @@ export class WorkerJob {
   start(kind, options) {
     this.status = undefined;
     this.elapsed = 0;
+    this.#sentBeforeStart = this.#sent;
     this.#send({ ...options, command: 'start', kind });
   }
 
   stop() {
     this.isRunning = false;
-    this.#worker?.postMessage({ command: 'stop' });
+    this.#post({ command: 'stop' });
     this.#onChange();
   }
 
@@ -64,6 +68,7 @@ export class WorkerJob {
   terminate() {
     this.#worker?.terminate();
     this.#worker = undefined;
+    this.#sent = this.#sentBeforeStart = 0;
     this.isRunning = false;
   }
 
@@ -78,13 +83,20 @@ export class WorkerJob {
     this.isRunning = true;
     try {
       this.#worker ??= this.#connect();
-      this.#worker.postMessage(command);
+      this.#post(command);
     } catch (error) {
       // For example if the element is on a page of another origin.
       this.isRunning = false;
       this.error = `The background worker could not start: ${errorMessage(error)}`;
     }
     this.#onChange();
+  }
+
+  /** @param {JobCommand} command */
+  #post(command) {
+    if (!this.#worker) return;
+    this.#worker.postMessage(command);
+    this.#sent += 1;
   }
 
   #connect() {
@@ -103,9 +115,12 @@ export class WorkerJob {
   /** @param {JobReport} report */
   #receive(report) {
     if ('error' in report) {
+      if (report.received <= this.#sentBeforeStart) return;
       this.error = report.error;
       this.isRunning = false;
     } else {
+      // A report from before the last command would undo that command. A newer one follows.
+      if (report.received < this.#sent) return;
       this.status = report.status;
       this.elapsed = report.elapsed;
       this.isRunning = report.isRunning;

@@ -88,7 +88,7 @@ test('the runner reports errors', () => {
   const { runner, reports, runDeferred } = createRunner({ fuzz: createJob(-1) });
   runner.run({ command: 'start', kind: 'fuzz' });
   while (runDeferred() > 0);
-  assert.deepEqual(reports.at(-1), { error: 'it fails' });
+  assert.deepEqual(reports.at(-1), { error: 'it fails', received: 1 });
   runner.run({ command: 'start', kind: 'unknown' });
   assert.ok(reports.at(-1).error);
 });
@@ -106,7 +106,8 @@ function createWorkerJob() {
       const worker = { commands: [], isTerminated: false };
       worker.postMessage = (/** @type {any} */ command) => worker.commands.push(command);
       worker.terminate = () => (worker.isTerminated = true);
-      worker.report = (/** @type {any} */ data) => worker.onmessage({ data });
+      worker.report = (/** @type {any} */ data) =>
+        worker.onmessage({ data: { received: worker.commands.length, ...data } });
       workers.push(worker);
       return worker;
     },
@@ -163,4 +164,64 @@ test('a worker that cannot start is an error', () => {
   job.start('fuzz', {});
   assert.match(job.error, /could not start: another origin/);
   assert.equal(job.isRunning, false);
+});
+
+/** The page's side and a runner. Messages between them wait until the test delivers them. */
+function connect(/** @type {Record<string, any>} */ jobs) {
+  const { job, workers } = createWorkerJob();
+  const { runner, reports, runDeferred } = createRunner(jobs);
+  const work = () => {
+    for (const command of workers[0].commands.splice(0)) runner.run(command);
+    return runDeferred();
+  };
+  const deliverReports = () => reports.splice(0).forEach(workers[0].report);
+  return { job, work, deliverReports };
+}
+
+test('a late report does not undo a stop or a resume', () => {
+  const { job, work, deliverReports } = connect({ fuzz: createJob(1000) });
+  job.start('fuzz', {});
+  work();
+  job.stop();
+  deliverReports();
+  assert.equal(job.isRunning, false);
+  work();
+  job.resume();
+  deliverReports();
+  assert.equal(job.isRunning, true);
+});
+
+test('a result or an error just before a stop is not lost', () => {
+  const { job, work, deliverReports } = connect({ fuzz: createJob(2) });
+  const stopTooLate = (/** @type {string} */ kind) => {
+    job.start(kind, {});
+    work();
+    job.stop();
+    work();
+    deliverReports();
+  };
+  stopTooLate('fuzz');
+  assert.deepEqual(job.status, { seeds: 2 });
+  stopTooLate('unknown');
+  assert.notEqual(job.error, '');
+});
+
+test('a new job gets neither the result nor the error of the previous one', () => {
+  for (const previous of [createJob(2), createJob(-1)]) {
+    const { job, work, deliverReports } = connect({ previous, next: createJob(1000) });
+    job.start('previous', {});
+    while (work() > 0);
+    job.start('next', {});
+    deliverReports();
+    assert.deepEqual([job.status, job.error, job.isRunning], [undefined, '', true]);
+  }
+});
+
+test('a stop and a resume between two slices do not double the slices', () => {
+  const { job, work } = connect({ fuzz: createJob(1000) });
+  job.start('fuzz', {});
+  work();
+  job.stop();
+  job.resume();
+  assert.equal(work(), 1);
 });
