@@ -8,12 +8,24 @@ use clap::Args;
 use crate::sim::Refused;
 
 const MANIFEST: &str = include_str!("../../templates/Cargo.toml.txt");
-/// What every new crate has. With the documents, its author needs nothing else.
-const COMMON: [(&str, &str); 3] = [
-    (".gitignore", "/target/\n"),
+/// With these documents, the author of a crate needs nothing else.
+const DOCUMENTS: [(&str, &str); 2] = [
     ("docs/your-own-protocol.md", include_str!("../../docs/your-own-protocol.md")),
     ("docs/scenarios.md", include_str!("../../docs/scenarios.md")),
 ];
+
+/// Makes links point to the repository if a new crate has no copy of their file.
+fn link_to_repository(document: &str) -> String {
+    const FOLDER: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/");
+    let mut parts = document.split("](");
+    let mut text = parts.next().unwrap_or_default().to_string();
+    for link in parts {
+        let copies = DOCUMENTS.iter().map(|(file, _)| file.trim_start_matches("docs/"));
+        let works = copies.chain(["#", "https:"]).any(|start| link.starts_with(start));
+        text.extend(["](", if works { "" } else { FOLDER }, link]);
+    }
+    text
+}
 
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args)]
@@ -39,8 +51,9 @@ impl NewCrate {
             _ => Refused(format!("{} cannot be written: {error}", folder.display())),
         };
         std::fs::create_dir(folder).map_err(refuse)?;
-        let own = files.iter().map(|(file, text)| (*file, text.as_str()));
-        let written = own.chain(COMMON).chain([("Cargo.toml", &*manifest)]).try_for_each(|(file, text)| {
+        let documents = DOCUMENTS.map(|(file, text)| (file, link_to_repository(text)));
+        let common = [(".gitignore", "/target/\n".to_string()), ("Cargo.toml", manifest)];
+        let written = files.iter().chain(&documents).chain(&common).try_for_each(|(file, text)| {
             let path = folder.join(file);
             std::fs::create_dir_all(path.parent().unwrap_or(folder))?;
             std::fs::write(path, text)

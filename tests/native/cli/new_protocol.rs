@@ -21,6 +21,10 @@ fn new_protocol_writes_a_crate_with_the_chosen_name() {
     assert!(read("src/main.rs").contains("Member<two_rounds::TwoRounds>"));
     assert!(read("scenario.toml").contains("protocol = \"two_rounds\""));
     assert!(read("Cargo.toml").contains(&format!("raft-playground = {{ version = \"{}\"", env!("CARGO_PKG_VERSION"))));
+    assert!(read("docs/your-own-protocol.md").contains("](scenarios.md)"));
+    for link in ["](#conditions)", "](https://toml.io)", "/blob/main/docs/bugs.md)"] {
+        assert!(read("docs/scenarios.md").contains(link), "{link}");
+    }
 
     for (name, why) in [
         ("two_rounds", "two_rounds already exists"),
