@@ -8,7 +8,9 @@ use std::sync::Arc;
 
 use raft_playground::kv::{Command, KvError};
 use raft_playground::more_protocols::{Eventual, TwoPhaseCommit, Viewstamped};
-use raft_playground::node::{Context, Entry, Node, NodeId, Request};
+use raft_playground::node::{Context, Entry, Member, Node, NodeId, Request};
+use raft_playground::protocol::view::{NodeView, Window};
+use raft_playground::protocol::{Effects, FromSizes, Protocol};
 use raft_playground::scenario::{Run, Scenario};
 use raft_playground::test_cluster::{Bounds, Harness, TestCluster};
 
@@ -60,6 +62,46 @@ fn an_eventually_consistent_store_answers_on_both_sides_of_a_partition_and_becom
     cluster.expect("kv n3 a = 2");
     cluster.apply("heal");
     cluster.wait_for("same kv");
+}
+
+/// Plays a script with three servers of Viewstamped Replication. Its expectations must hold.
+fn play_viewstamped(script: &str) -> Run {
+    let text = format!("protocol = 'viewstamped'\nnum_nodes = 3\nscript = '''\n{script}\n'''");
+    let mut run = Run::new(&Scenario::parse(&text).expect(&text)).expect("valid settings");
+    assert_eq!(run.play(&mut |_| ()), Ok(()), "{text}");
+    run
+}
+
+#[test]
+fn a_late_copy_of_a_request_does_not_take_the_answer_from_a_newer_one() {
+    // Only the last outcome of a client is kept. So the copy must be two requests old to reach the protocol.
+    play_viewstamped(
+        "put c1 a 1 to n1
+         duplicate c1->n1
+         delay c1->n1 5s
+         when answered c1 1 put c1 b 2 to n1
+         when answered c1 2 put c1 c 3 to n1
+         deliver c1->n1#3
+         deliver c1->n1
+         settle
+         expect answered c1 3
+         expect answer c1 = OK",
+    );
+}
+
+#[test]
+fn why_names_the_copies_of_an_entry_and_the_servers_that_are_down() {
+    let alone = "crash n3\nput c1 a 1 to n1\ndeliver c1->n1";
+    for (script, question, sentence) in [
+        (alone, "entry 1", "The primary n1 has not committed entry 1."),
+        (alone, "entry 1", "It is in the log of n1: 1 of 3 servers."),
+        (alone, "entry 1", "The log of n3 is not counted while n3 is down."),
+        ("settle\ncrash n1", "leader", "No running server is the primary."),
+        ("settle\ncrash n1", "leader", "n2 still follows n1, which is down."),
+    ] {
+        let answer = play_viewstamped(script).cluster().why(&question.parse().expect(question)).expect(question);
+        assert!(answer.reasons.iter().any(|reason| reason.text == sentence), "{sentence} {:#?}", answer.reasons);
+    }
 }
 
 #[test]
@@ -155,9 +197,20 @@ impl Node for Wrong {
         self.log.len()
     }
 
+    fn show(&self, view: &mut NodeView) {
+        view.slots.iter_mut().for_each(|slot| slot.text = "hidden".to_string());
+    }
+
     fn can_serve(_: NodeId, reached: usize, all: usize) -> bool {
         reached == all
     }
+}
+
+#[test]
+fn a_node_can_change_what_the_page_shows() {
+    let config = FromSizes::from_sizes(&[DISAGREES]);
+    let member = Member::<Wrong>::from_disk(NodeId(1), &config, &Default::default(), &mut Effects::default());
+    assert_eq!(member.observe(&config, Window { from: 1, count: 1 }).slots[0].text, "hidden");
 }
 
 /// The first line of a failed test, and the scenario in the file that it names.

@@ -23,8 +23,11 @@ pub(super) fn uncommitted<N: Node>(
     let count = Member::<N>::node_count(state.config);
     let copies = format!("It is in the log of {}: {} of {count} servers.", listed(holders.iter()), holders.len());
     let reasons = [format!("The {role} {id} has not committed entry {slot}."), copies];
+    // Only the protocol can read its disk.
+    let down = NodeId::all(count).filter(|id| state.nodes[id.index()].is_none());
+    let unknown = down.map(|id| format!("The log of {id} is not counted while {id} is down."));
     Explanation {
-        reasons: reasons.map(|text| Reason::new("", text)).into(),
+        reasons: reasons.into_iter().chain(unknown).map(|text| Reason::new("", text)).collect(),
         waiting: Some(id),
         waiting_for: NodeSet::first(count).minus(holders),
         ..Explanation::default()
