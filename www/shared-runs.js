@@ -1,6 +1,7 @@
 // Runs from links and dropped files, and the URL that names the current run.
 
 import { writeSettings } from './app/url-options.js';
+import { listenToDrops } from './ui/drop.js';
 
 /** @typedef {import('./app/app.js').App} App */
 /** @typedef {import('./app/share-link.js').TextOrError} TextOrError */
@@ -18,10 +19,12 @@ export class SharedRuns {
     this.#runId = app.session.runId;
     app.subscribe(() => this.#updateUrl());
     addEventListener('hashchange', () => app.load(() => this.openLink()));
-    // The first drag over the page loads the code before the drop.
-    const listenToDrops = async () =>
-      (await import('./dialogs/drop.js')).listenToDrops(document.body, (result) => this.#open(result));
-    addEventListener('dragenter', () => app.load(listenToDrops), { once: true });
+    listenToDrops((dropped) =>
+      app.load(async () => {
+        const { readDropped } = await import('./dialogs/files.js');
+        await this.#open(await readDropped(dropped));
+      }),
+    );
   }
 
   /** @returns {Promise<boolean>} whether the URL contains a run */

@@ -1,6 +1,6 @@
 // The two views of a run: the stage for everybody, and the Lab with all instruments.
 
-import { fetchScenario, removeConditions } from './app/shipped-scenarios.js';
+import { fetchChosenScenario, removeConditions } from './app/shipped-scenarios.js';
 import { StagePage } from './stage-page.js';
 import { pageUrl } from './ui/page-url.js';
 import { savePreference } from './ui/preferences.js';
@@ -83,8 +83,8 @@ export class Views {
 
   /** @param {string} name */
   async #openStory(name) {
-    const text = await fetchScenario(name);
-    if (!(await this.#app.open('open', removeConditions(text), true))) return;
+    const text = await fetchChosenScenario(name);
+    if (text === undefined || !(await this.#app.open('open', removeConditions(text), true))) return;
     this.#story = { name, runId: this.#app.session.runId };
   }
 

@@ -10,5 +10,19 @@ export async function fetchShipped(name) {
 /** The text of a shipped scenario. @param {string} name @returns {Promise<string>} */
 export const fetchScenario = async (name) => (await fetchShipped(`${name}.toml`)).text();
 
+let choiceCount = 0;
+
+/**
+ * The text of the scenario that the user chose.
+ *
+ * @param {string} name
+ * @returns {Promise<string | undefined>} undefined if the user has chosen another one meanwhile
+ */
+export async function fetchChosenScenario(name) {
+  const choice = (choiceCount += 1);
+  const text = await fetchScenario(name);
+  return choice === choiceCount ? text : undefined;
+}
+
 /** The small package cannot check conditions and answers. The build plays the stories with them. @param {string} text */
 export const removeConditions = (text) => text.replace(/^(?:expect|ask) .*\n/gm, '');

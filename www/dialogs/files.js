@@ -41,16 +41,14 @@ export async function readScenarioFile(file) {
 }
 
 /**
- * The text that was dropped, as a file or directly. Call this during the event: afterwards the browser empties it.
+ * The text that was dropped, as a file or directly.
  *
- * @param {Pick<DataTransfer, 'files' | 'getData'> | null} transfer
+ * @param {import('../ui/drop.js').Dropped} dropped
  * @returns {Promise<TextOrError>}
  */
-export async function readDropped(transfer) {
-  const files = [...(transfer?.files ?? [])];
+export async function readDropped({ files, text }) {
   if (files.length > 1) return { error: `Drop one file, not ${files.length}.` };
   if (files.length === 1) return readScenarioFile(files[0]);
-  const text = transfer?.getData('text/plain') ?? '';
   if (text.trim() === '') return { error: 'Drop a scenario file, or a text.' };
   if (text.length > MAX_BYTES) return { error: 'This text is larger than 400 kB, the maximum for a scenario.' };
   return readPastedText(text);

@@ -1,7 +1,7 @@
 // The list of shipped scenarios, by theme or as a search result. tools/bundle.mjs makes the list from the files.
 
 import { html, nothing, render } from 'lit-html';
-import { fetchScenario, fetchShipped } from '../app/shipped-scenarios.js';
+import { fetchChosenScenario, fetchShipped } from '../app/shipped-scenarios.js';
 import { errorMessage } from '../model/format.js';
 import { searchScenarios } from '../model/scenario-search.js';
 import { texts } from '../texts/lecture-editor.js';
@@ -38,7 +38,9 @@ export async function openScenarios(host, app, autosave) {
       return closeDialog(body);
     }
     try {
-      if (await app.open('open', await fetchScenario(name))) return closeDialog(body);
+      const text = await fetchChosenScenario(name);
+      if (text === undefined) return;
+      if (await app.open('open', text)) return closeDialog(body);
       error = app.feedback('open');
     } catch (reason) {
       error = `The scenario could not be loaded: ${errorMessage(reason)}.`;

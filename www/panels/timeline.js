@@ -60,7 +60,7 @@ export class Timeline {
   /**
    * `time` is where the pointer is.
    *
-   * @type {{ left: number, time: number, frame: number, wasPlaying: boolean } | undefined}
+   * @type {{ left: number, time: number, frame: number, wasPlaying: boolean, isReleased?: boolean } | undefined}
    */
   #drag;
   /** What screen readers read. */
@@ -289,11 +289,13 @@ export class Timeline {
 
   #startDrag = (/** @type {PointerEvent} */ event) => {
     const slider = /** @type {HTMLElement} */ (event.currentTarget);
-    if (event.button !== 0 || this.#drag) return;
+    if (event.button !== 0 || (this.#drag && !this.#drag.isReleased)) return;
     const { left, top } = slider.getBoundingClientRect();
     slider.setPointerCapture(event.pointerId);
     const { clock } = this.#app.player;
-    this.#drag = { left, time: 0, frame: 0, wasPlaying: clock.isPlaying };
+    // The drag before may still wait for the simulation. This one takes its place.
+    const { frame = 0, wasPlaying = clock.isPlaying } = this.#drag ?? {};
+    this.#drag = { left, time: 0, frame, wasPlaying };
     clock.isPlaying = false;
     const isOnMarks = event.clientY - top < this.#size.bandTop;
     this.#dragTo(this.#timeAt(event.clientX - left, isOnMarks));
@@ -301,7 +303,7 @@ export class Timeline {
 
   #movePointer = (/** @type {PointerEvent} */ event) => {
     const slider = /** @type {HTMLElement} */ (event.currentTarget);
-    if (this.#drag) this.#dragTo(this.#timeAt(event.clientX - this.#drag.left, false));
+    if (this.#drag && !this.#drag.isReleased) this.#dragTo(this.#timeAt(event.clientX - this.#drag.left, false));
     else slider.title = this.#tooltip(event.clientX - slider.getBoundingClientRect().left);
   };
 
@@ -337,19 +339,23 @@ export class Timeline {
     const drag = this.#drag;
     if (!drag) return;
     drag.frame = 0;
+    // The session would refuse, and the last place of the pointer would be lost.
+    if (this.#app.session.isTravelling) return this.#dragTo(drag.time);
     // A key may have started the clock during the drag. It plays after the drag.
     const { clock } = this.#app.player;
     drag.wasPlaying ||= clock.isPlaying;
     clock.isPlaying = false;
     this.#app.seekTime(drag.time);
+    if (drag.isReleased) this.#endDrag();
   }
 
   #endDrag = () => {
     const drag = this.#drag;
     if (!drag) return;
     if (drag.frame !== 0) {
+      drag.isReleased = true;
       cancelAnimationFrame(drag.frame);
-      this.#seek();
+      return this.#seek();
     }
     this.#drag = undefined;
     this.#app.player.clock.isPlaying ||= drag.wasPlaying;

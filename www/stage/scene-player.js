@@ -26,6 +26,8 @@ export class ScenePlayer {
   #isVisible = true;
   #frame = 0;
   #lastFrame = 0;
+  /** @type {Frame[]} */
+  #frames = [];
 
   /**
    * @param {HTMLElement} host
@@ -70,9 +72,10 @@ export class ScenePlayer {
     this.#stage.show(frames, epochWord);
     this.#time = isFinished || this.#reducedMotion.matches ? this.#stage.duration : 0;
     this.draw();
-    // Without the table, the sentence still says what happens.
+    this.#frames = frames;
+    // Imports of one file can resolve in any order. Without the table, the sentence still says what happens.
     import('./scene-table.js').then(
-      ({ showSceneTable }) => showSceneTable(this.#host, frames, epochWord, this.#language),
+      ({ showSceneTable }) => frames === this.#frames && showSceneTable(this.#host, frames, epochWord, this.#language),
       () => {},
     );
   }

@@ -8,7 +8,7 @@ const TEXT = 'num_nodes = 3\n# → ü\n';
 /** @param {BlobPart} content @param {string} [name] */
 const createFile = (content, name = 'mine.toml') => new File([content], name);
 /** @param {{ files?: File[], text?: string }} content */
-const createTransfer = ({ files = [], text = '' }) => ({ files: /** @type {any} */ (files), getData: () => text });
+const createTransfer = ({ files = [], text = '' }) => ({ files, text });
 
 test('a file name consists of title and time', () => {
   const names = {
@@ -50,6 +50,5 @@ test('a drop contains one file or one text', async () => {
   assert.deepEqual(await readDropped(createTransfer({ text: `http://x/${await encodeLink(TEXT)}` })), { text: TEXT });
   assert.match(await errorOf(createTransfer({ files: [createFile(TEXT), createFile(TEXT)] })), /one file, not 2/);
   assert.match(await errorOf(createTransfer({})), /Drop a scenario/);
-  assert.match(await errorOf(null), /Drop a scenario/);
   assert.match(await errorOf(createTransfer({ text: 'x'.repeat(MAX_BYTES + 1) })), /larger than 400 kB/);
 });

@@ -1,28 +1,23 @@
-// Opens files and texts that are dropped on the page. During the drag an overlay says so.
+// Accepts files and texts that are dropped on the page. During the drag an overlay says so.
 //
 // Things that are dragged within the page are ignored, and texts that are dragged into a field.
 
-import { readDropped } from './files.js';
+/** @typedef {{ files: File[], text: string }} Dropped */
 
 /**
  * Some browsers do not tell when a drag leaves the page. Then the overlay disappears after this time, in milliseconds.
  */
 const HIDE_AFTER = 1000;
 
-/**
- * @param {HTMLElement} target for the body, the whole page
- * @param {(result: import('../app/share-link.js').TextOrError) => void} onDrop
- */
-export function listenToDrops(target, onDrop) {
-  const overlay = target.ownerDocument.createElement('p');
+/** @param {(dropped: Dropped) => void} onDrop */
+export function listenToDrops(onDrop) {
+  const overlay = document.createElement('p');
   overlay.className = 'drop-overlay';
   overlay.textContent = 'Drop a scenario file to open it';
   // A popover is above open dialogs.
   overlay.popover = 'manual';
   overlay.hidden = true;
-  target.append(overlay);
-  // The body may be shorter than the window.
-  const area = target === target.ownerDocument.body ? target.ownerDocument : target;
+  document.body.append(overlay);
 
   /** What is dragged, if it belongs to this page. @type {EventTarget | null} */
   let source = null;
@@ -61,17 +56,19 @@ export function listenToDrops(target, onDrop) {
     dragenter: handleOver,
     dragover: handleOver,
     dragleave: ({ relatedTarget }) => {
-      const isStillOver = relatedTarget instanceof Node && area.contains(relatedTarget);
+      const isStillOver = relatedTarget instanceof Node && document.contains(relatedTarget);
       if (!isStillOver) hide();
     },
-    drop: async (event) => {
+    drop: (event) => {
       hide();
       if (!isForPage(event)) return;
       event.preventDefault();
-      onDrop(await readDropped(event.dataTransfer));
+      // The browser empties this after the event.
+      const transfer = /** @type {DataTransfer} */ (event.dataTransfer);
+      onDrop({ files: [...transfer.files], text: transfer.getData('text/plain') });
     },
   };
   for (const [type, listener] of Object.entries(listeners)) {
-    area.addEventListener(type, /** @type {EventListener} */ (listener));
+    document.addEventListener(type, /** @type {EventListener} */ (listener));
   }
 }
