@@ -7,11 +7,13 @@ import {
   openPage,
   openTab,
   pause,
+  pauseAt,
   playButton,
   protocolSelect,
   readProtocol,
   readSession,
   readView,
+  timeline,
   waitForLeader,
   waitFrames,
   waitUntilReady,
@@ -143,6 +145,7 @@ test('buttons do not move while the cluster runs', { tag: '@firefox' }, async ({
 test('Tab reaches each control, and each has a name', { tag: '@firefox' }, async ({ page }) => {
   await openPage(page);
   await pause(page);
+  await expect(timeline(page)).toBeVisible();
   await page.evaluate(() => {
     /** @param {Element} element */
     const nameOf = (element) => {
@@ -277,7 +280,7 @@ test('the keys of a menu work while its node is selected', async ({ page }) => {
 
 test('when a message with the focus arrives, its receiver gets the focus', { tag: '@firefox' }, async ({ page }) => {
   await openPage(page);
-  await pause(page);
+  await pauseAt(page, 0);
   // The cluster starts with an election: the first messages ask for votes.
   for (let i = 0; (await readView(page, 'messages')).length === 0 && i < 50; i += 1) await page.keyboard.press('s');
   await findInRing(page, /^RequestVote/)

@@ -104,6 +104,7 @@ test('the same works without a mouse', async ({ page }) => {
 
   // P opens the form that cuts nodes off: Space chooses, Enter cuts. H heals.
   await page.keyboard.press('p');
+  await expect(page.locator('.panel-network :focus')).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
   await expect.poll(async () => (await readView(page, 'nodes'))[0].isolated).toBe(true);

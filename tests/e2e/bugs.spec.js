@@ -29,7 +29,7 @@ test('a cluster can start with a bug, and a reload keeps it', async ({ page }) =
   const bug = await openBug(page, 'half_quorum');
   await bug.getByRole('button', { name: 'Restart with this bug' }).click();
   await expect.poll(() => readActiveBugs(page)).toEqual(['half_quorum']);
-  expect(new URL(page.url()).searchParams.get('bug')).toBe('half_quorum');
+  await expect(page).toHaveURL(/[?&]bug=half_quorum/);
   // All nodes start an election at the same time, and one vote of three is enough.
   await page.keyboard.press('Escape');
   await page.keyboard.press('a');
@@ -43,7 +43,7 @@ test('a URL can contain a bug, and another cluster has none', async ({ page }) =
   expect(await readActiveBugs(page)).toEqual(['forget_vote']);
   await protocolSelect(page).selectOption('multi_paxos');
   await expect.poll(() => readActiveBugs(page)).toEqual([]);
-  expect(new URL(page.url()).searchParams.has('bug')).toBe(false);
+  await expect(page).not.toHaveURL(/[?&]bug=/);
   await openPage(page, '?bug=nothing');
   await expect(page.locator('#settings-error')).toContainText('nothing');
 });

@@ -1,7 +1,17 @@
 // Play, single events, speed, the form in the header, errors, and what happens after a panic.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { findInRing, openPage, openTab, pause, playButton, readView, waitForLeader, waitFrames } from './page.js';
+import {
+  findInRing,
+  openPage,
+  openTab,
+  pause,
+  playButton,
+  readView,
+  timeline,
+  waitForLeader,
+  waitFrames,
+} from './page.js';
 
 const SETTINGS_ERROR = '#settings-error';
 
@@ -206,6 +216,8 @@ test('a long run does not fill the page with elements', async ({ page }) => {
   const countElements = () => page.evaluate(() => document.querySelectorAll('*').length);
   const readEventCount = () => readView(page, 'event_count');
   await expect.poll(readEventCount).toBeGreaterThan(1_000);
+  await expect(timeline(page)).toBeVisible();
+  await waitFrames(page, 10);
   const [elements, events] = [await countElements(), await readEventCount()];
   await expect.poll(readEventCount).toBeGreaterThan(2 * events);
   expect(await countElements()).toBeLessThan(elements + 400);

@@ -70,7 +70,7 @@ test('an element refuses a wrong attribute, and the cluster continues', async ({
 });
 
 test('events do not change the height of the element', { tag: '@firefox' }, async ({ page }) => {
-  await embed(page, 'nodes="3" traffic="on" speed="1/200" panels="log,inspector,events"');
+  await embed(page, 'nodes="3" traffic="on" speed="1/1000" panels="log,inspector,events"');
   const lines = page.locator('.events li');
   expect(await lines.count()).toBeLessThan(10);
   const readHeight = () =>

@@ -19,7 +19,7 @@ test('an explanation lists its causes, and a click goes to their moments', { tag
 
   // Events and timeline highlight the causes.
   await expect(page.locator('.events .cause').first()).toBeVisible();
-  expect(await page.locator('.track circle.cause').count()).toBeGreaterThan(1);
+  await expect.poll(() => page.locator('.track circle.cause').count()).toBeGreaterThan(1);
 
   const before = await readView(page, 'steps');
   const firstCause = page.locator('.causes li').first();

@@ -66,9 +66,11 @@ test('attributes, methods and links of the text drive a figure', async ({ page }
   await expect(sentence(page)).toContainText('n3 stores y=8.');
   const refused = figure(page).evaluate(
     (element) =>
-      new Promise((done) => element.addEventListener('refused', (event) => done(/** @type {any} */ (event).detail))),
+      new Promise((done) => {
+        element.addEventListener('refused', (event) => done(/** @type {any} */ (event).detail));
+        element.setAttribute('scene', '77');
+      }),
   );
-  await figure(page).evaluate((element) => element.setAttribute('scene', '77'));
   expect(await refused).toContain('“77”');
   await expect(sentence(page)).toContainText('n3 stores y=8.');
   await figure(page).evaluate((element) => /** @type {any} */ (element).open('election'));
@@ -148,6 +150,7 @@ test('the reader can change the cluster of a figure, from the same scene on', { 
   await expect
     .poll(() => figure(page).evaluate((element) => /** @type {any} */ (element).session?.view.nodes.length))
     .toBe(5);
+  await expect(figure(page).getByRole('button', { name: 'Try it yourself' })).toBeHidden();
   await expect(sentence(page)).toContainText('The network breaks.');
   await figure(page).locator('.stage').getByRole('button', { name: /^n1,/ }).click({ button: 'right' });
   await figure(page).getByRole('menuitem', { name: 'Crash', exact: true }).click();
@@ -173,10 +176,10 @@ test(
     await expectAccessible(page);
     await check.click();
     await expect(sentence(page)).toContainText('Not quite. A majority has entry 2, but it is of term 2');
-    await next.click();
-    await next.click();
-    await next.click();
-    await expect(sentence(page)).toContainText('Which servers will vote for n5?');
+    // A scene that still moves takes one more click.
+    await expect
+      .poll(() => next.click().then(() => sentence(page).textContent()))
+      .toContain('Which servers will vote for n5?');
     // A click on a node in the picture chooses it, too.
     await figure(page).locator('.head').nth(1).click();
     for (const name of ['n3', 'n4', 'n5']) await choose(name);
@@ -199,16 +202,18 @@ test('a figure out of view loads and does nothing', async ({ page }) => {
   await expect(sentence(page)).toContainText('n2 leads');
   await figure(page).evaluate((element) => /** @type {any} */ (element).play());
   await page.evaluate(() => scrollTo(0, 0));
-  const frames = await page.evaluate(async () => {
-    await new Promise((done) => setTimeout(done, 300));
-    let count = 0;
-    const { requestAnimationFrame: request } = window;
-    window.requestAnimationFrame = (callback) => ((count += 1), request(callback));
-    await new Promise((done) => setTimeout(done, 500));
-    window.requestAnimationFrame = request;
-    return count;
-  });
-  expect(frames).toBe(0);
+  const countFrames = () =>
+    page.evaluate(async () => {
+      let count = 0;
+      const { requestAnimationFrame: request } = window;
+      window.requestAnimationFrame = (callback) => ((count += 1), request(callback));
+      await new Promise((done) => setTimeout(done, 500));
+      window.requestAnimationFrame = request;
+      return count;
+    });
+  await expect.poll(countFrames).toBe(0);
+  // It has stopped, and not played to its end.
+  await expect(figure(page).locator('.stage-steps')).toContainText(/\b[1-3] of/);
 });
 
 test('a scenario between the tags runs, and a wrong one is refused with a sentence', async ({ page, pageErrors }) => {
@@ -245,9 +250,11 @@ test('a page can drive a figure in a frame with messages', async ({ page }) => {
     document.querySelector('iframe')?.contentWindow?.postMessage({ raftPlayground: 'goTo', arguments: [6] }, '*'),
   );
   await expect(frame.locator('.sentence')).toContainText('n3 stores y=8.');
-  const messages = await page.evaluate(() => /** @type {any} */ (window).messages);
-  expect(messages).toContainEqual({ raftPlayground: 'height', detail: 360 });
-  expect(messages).toContainEqual({ raftPlayground: 'scene', detail: expect.objectContaining({ number: 6 }) });
+  const readMessages = () => page.evaluate(() => /** @type {any} */ (window).messages);
+  await expect.poll(readMessages).toContainEqual({ raftPlayground: 'height', detail: 360 });
+  await expect
+    .poll(readMessages)
+    .toContainEqual({ raftPlayground: 'scene', detail: expect.objectContaining({ number: 6 }) });
 });
 
 test('"Embed" gives the snippet for the scene on screen, and pictures', async ({ page }) => {

@@ -2,6 +2,7 @@
 
 import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
+import { slowDown, slowMo } from './slow.js';
 
 /** For errors that a test causes on purpose. @typedef {{ allow(pattern: RegExp): void }} PageErrors */
 
@@ -13,8 +14,10 @@ export const test = base.extend(
   /** @type {import('@playwright/test').Fixtures<{ pageErrors: PageErrors }, {},
    *   import('@playwright/test').PlaywrightTestArgs & import('@playwright/test').PlaywrightTestOptions,
    *   import('@playwright/test').PlaywrightWorkerArgs & import('@playwright/test').PlaywrightWorkerOptions>} */ ({
+    launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, slowMo }),
     pageErrors: [
       async ({ context }, use) => {
+        await slowDown(context);
         // Most tests are about the Lab. Those about the stage open `?view=stage`.
         await context.addInitScript(() => {
           // A document without an address or in a sandbox has no storage.
@@ -44,6 +47,8 @@ export const test = base.extend(
  * @param {{ include?: string, onlyColors?: boolean }} [options]
  */
 export async function expectAccessible(page, { include, onlyColors = false } = {}) {
+  // Unlike Playwright, axe does not wait for its element.
+  if (include) await expect(page.locator(include)).toBeVisible();
   // The rules read the document and its styles, which are the same in both browsers. Firefox takes ten times as long.
   if (page.context().browser()?.browserType().name() === 'firefox') return;
   const axe = new AxeBuilder({ page });

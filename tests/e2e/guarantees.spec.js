@@ -40,7 +40,7 @@ settle
 /** @param {import('@playwright/test').Page} page */
 async function playTwoLeaders(page) {
   await openScenarioText(page, TWO_LEADERS);
-  if (await playButton(page, 'Play').isVisible()) await page.keyboard.press(' ');
+  await playButton(page, 'Play').click();
   await expect.poll(() => readView(page, 'broken')).toContain('election-safety');
   await expect(playButton(page, 'Play')).toBeVisible();
 }

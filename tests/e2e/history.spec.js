@@ -1,7 +1,7 @@
 // The panel "History": the requests of all clients, and the order in which they took effect.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { clientRow, openPage, openTab, pause, readView, sendRequest, waitForLeader } from './page.js';
+import { clientRow, openPage, openTab, pause, playScript, readView, sendRequest, waitForLeader } from './page.js';
 
 test('a linearizable history has an order, and a bar leads to its moment', { tag: '@firefox' }, async ({ page }) => {
   await openPage(page, '?speed=1&seed=7');
@@ -43,11 +43,7 @@ test('a stale read is marked as a contradiction', async ({ page }) => {
   await dialog.getByRole('searchbox').fill('stale read');
   await dialog.locator('.scenario').first().click();
   await expect(dialog).toBeHidden();
-  await page.evaluate(() => {
-    const { session, player } = /** @type {any} */ (window).raftPlayground;
-    const { lines } = session.scenario;
-    for (let i = 0; i < 20_000 && session.scriptPosition.next < lines.length; i += 1) player.nextEvent();
-  });
+  await playScript(page);
   await openTab(page, 'History');
   await expect(page.locator('.verdict')).toContainText('Not linearizable:');
   const contradicting = page.locator('.bar.contradiction');

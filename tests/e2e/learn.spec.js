@@ -27,10 +27,9 @@ test('each page is accessible, in light and dark, and fits on a phone', async ({
 
 test('a lesson works with keys alone, and the list shows what is done', { tag: '@firefox' }, async ({ page }) => {
   const press = async (/** @type {import('@playwright/test').Locator} */ target, /** @type {string} */ key) => {
+    await expect(target).toBeAttached();
     for (let presses = 0; presses < 60; presses += 1) {
-      // A figure loads when it comes near.
-      const isFocused = (await target.count()) > 0 && (await target.evaluate((element) => element.matches(':focus')));
-      if (isFocused) return page.keyboard.press(key);
+      if (await target.evaluate((element) => element.matches(':focus'))) return page.keyboard.press(key);
       await page.keyboard.press('Tab');
     }
     throw new Error(`Tab does not reach ${target}`);

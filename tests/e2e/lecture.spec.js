@@ -1,6 +1,6 @@
 // A lecture in two windows: the projector and the presenter's window, with the keys of a remote control.
 import { expect, expectAccessible, test } from './fixtures.js';
-import { openPage, readView, waitUntilReady } from './page.js';
+import { openPage, readView, stepScene, waitUntilReady } from './page.js';
 
 const sentence = (/** @type {import('@playwright/test').Page} */ page) => page.locator('.sentence');
 const card = (/** @type {import('@playwright/test').Page} */ page) => page.locator('.lecture-card');
@@ -9,14 +9,6 @@ const ask = async (/** @type {import('@playwright/test').Page} */ page, /** @typ
   await page.keyboard.press('/');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press(number);
-};
-/** Shows the end of the current scene, if it still moves, and then the next one. */
-const step = async (/** @type {import('@playwright/test').Page} */ page, key = 'PageDown') => {
-  const before = await sentence(page).textContent();
-  await expect(async () => {
-    await page.keyboard.press(key);
-    expect(await sentence(page).textContent()).not.toBe(before);
-  }).toPass();
 };
 
 test(
@@ -34,11 +26,11 @@ test(
     await presenter.keyboard.press('PageDown');
     await expect(sentence(page)).toContainText('One server, n1');
     await expect(presenter.locator('.presenter-next')).toContainText('A client stores x=1');
-    await step(page);
+    await stepScene(page);
     await expect(sentence(presenter)).toContainText('A client stores x=1');
     await expect.poll(() => readView(presenter, 'hash')).toBe(await readView(page, 'hash'));
-    await step(presenter);
-    await step(presenter, 'PageUp');
+    await stepScene(presenter);
+    await stepScene(presenter, 'PageUp');
     await expect(sentence(page)).toContainText('A client stores x=1');
 
     // What the lecturer changes happens in both windows.
@@ -57,7 +49,7 @@ test(
     await waitUntilReady(second);
     await expect(sentence(second)).toContainText('A client stores x=1');
     await page.close();
-    await step(second);
+    await stepScene(second);
     await expect(sentence(second)).toContainText('The server crashes');
   },
 );
@@ -65,7 +57,8 @@ test(
 test('questions are answered at any moment, and one key returns to the lecture', async ({ page }) => {
   await openPage(page, '?view=stage&lecture=ten_minutes');
   await page.keyboard.press('PageDown');
-  await step(page);
+  await expect(sentence(page)).toContainText('One server, n1');
+  await stepScene(page);
   const before = await sentence(page).textContent();
   const hash = await readView(page, 'hash');
   await ask(page, '5');
@@ -76,7 +69,7 @@ test('questions are answered at any moment, and one key returns to the lecture',
 
   await ask(page, '3');
   await expect(sentence(page)).toContainText('four servers');
-  await step(page);
+  await stepScene(page);
   await page.keyboard.press('Escape');
   await expect(sentence(page)).toHaveText(before ?? '');
   expect(await readView(page, 'hash')).toBe(hash);
@@ -92,8 +85,9 @@ test('one key asks the audience, the next step shows the answer, and the one aft
   const presenter = await opened;
   await waitUntilReady(presenter);
   await page.keyboard.press('PageDown');
-  await step(page);
-  await step(page);
+  await expect(sentence(page)).toContainText('One server, n1');
+  await stepScene(page);
+  await stepScene(page);
   // The presenter knows the answer before the audience.
   await expect(presenter.locator('.presenter-question')).toHaveText('Can a client read x now? No. n1 is down.');
 
@@ -122,7 +116,7 @@ test('a story shows the answer on its nodes while the next scene plays', async (
   await page.keyboard.press('PageDown');
   await expect(sentence(page)).toContainText('n2 refuses');
   await expect(page.locator('.tick.right')).toHaveCount(1);
-  await step(page);
+  await stepScene(page);
   await expect(sentence(page)).toContainText('Then n2 asks');
 });
 

@@ -143,7 +143,7 @@ test('a new node becomes a learner and then a voter', async ({ page }) => {
   const end = page.locator('.panel-rules button.primary');
   // The change must be committed before it can end.
   await expect(async () => {
-    if (await page.getByText('Change in progress:').isVisible()) await end.click();
+    if (await page.getByText('Change in progress:').isVisible()) await end.click({ timeout: 10_000 });
     await expect(page.locator('.member-set')).toHaveCount(0, { timeout: 500 });
   }).toPass();
   await expect.poll(() => readMark(page, 'n6')).toBe('plain');
@@ -165,7 +165,7 @@ test('members can change one at a time', async ({ page }) => {
   await expect(panel).toContainText(`One at a time: remove ${one}.`);
   // Until the first change is committed, the second one is refused.
   await expect(async () => {
-    if (await next.isEnabled()) await next.click();
+    if (await next.isEnabled()) await next.click({ timeout: 10_000 });
     await expect(next).toBeDisabled({ timeout: 1_000 });
   }).toPass();
   await expect.poll(() => readMark(page, one)).toBe('absent');
@@ -223,7 +223,7 @@ test('a node can crash while it writes to a slow disk', async ({ page }) => {
   await openNodeMenu(page, first);
   await page.getByRole('menuitem', { name: 'Set disk speed…' }).click();
   const form = page.locator('.action-form');
-  await form.locator('[name="value"]').fill('300ms..300ms');
+  await form.locator('[name="value"]').fill('5s..5s');
   await form.getByRole('button', { name: 'Set disk speed' }).click();
   await sendRequest(page, 'put', 'a', 'val_1');
   await expect(page.locator('.ring .disk').first()).toBeVisible();

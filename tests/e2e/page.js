@@ -4,6 +4,7 @@
 // the same.
 
 import { expect } from './fixtures.js';
+import { slowMo } from './slow.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -14,6 +15,8 @@ export const waitUntilReady = (page) => expect(page.locator('html')).toHaveAttri
 export async function openPage(page, query = '') {
   await page.goto(`/${query}`);
   await waitUntilReady(page);
+  // A slow user looks first, and the cluster plays on.
+  if (slowMo > 0) await page.waitForTimeout(6 * slowMo);
 }
 
 /** Waits for some frames, because a change is visible in the next one. @param {Page} page @param {number} count */
@@ -24,9 +27,44 @@ export const waitFrames = (page, count) =>
 
 // ---------------------------------------------------------------------------------------------------- state
 
-/** A field of the current view. @param {Page} page @param {string} field */
+/** A field of the view, after the current travel has ended. @param {Page} page @param {string} field */
 export const readView = (page, field) =>
-  page.evaluate((name) => /** @type {any} */ (window).raftPlayground.session.view[name], field);
+  page.evaluate(async (name) => {
+    const { session } = /** @type {any} */ (window).raftPlayground;
+    while (session.isTravelling) await new Promise((done) => setTimeout(done, 10));
+    return session.view[name];
+  }, field);
+
+/** On a busy computer even a short travel takes time, and the page refuses steps meanwhile. @param {Page} page */
+export const waitForTravel = (page) => readView(page, 'steps');
+
+/** Presses keys that travel in time, and waits after each. @param {Page} page @param {...string} keys */
+export async function travelWith(page, ...keys) {
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await waitForTravel(page);
+  }
+}
+
+/** Goes to another scene. If the current one still moves, that takes two presses. @param {Page} page */
+export async function stepScene(page, key = 'PageDown') {
+  const readScene = () => page.locator('.sentence').textContent();
+  const before = await readScene();
+  await expect.poll(() => travelWith(page, key).then(readScene)).not.toBe(before);
+}
+
+/** Plays the script to its end, event by event. @param {Page} page */
+export const playScript = (page) =>
+  page.evaluate(async () => {
+    const { session, player } = /** @type {any} */ (window).raftPlayground;
+    const { lines } = session.scenario;
+    player.pause();
+    while (session.isTravelling) await new Promise((done) => setTimeout(done, 10));
+    for (let i = 0; i < 20_000 && session.scriptPosition.next < lines.length; i += 1) {
+      if (session.scriptPosition.failed || (await player.nextEvent()) !== undefined) break;
+    }
+    return { ...session.scriptPosition, lineCount: lines.length };
+  });
 
 /** A field of the session. @param {Page} page @param {string} field */
 export const readSession = (page, field) =>
@@ -66,7 +104,7 @@ export async function pauseAt(page, time) {
   await pause(page);
   await page.evaluate((now) => {
     const { player } = /** @type {any} */ (window).raftPlayground;
-    player.travel((/** @type {any} */ session) => session.seekTime(now));
+    return player.travel((/** @type {any} */ session) => session.seekTime(now));
   }, time);
 }
 
@@ -90,6 +128,9 @@ export const findInRing = (page, name) => page.locator('.ring-host').getByRole('
 /** @param {Page} page */
 export const protocolSelect = (page) => page.getByRole('combobox', { name: 'Protocol' });
 
+/** It loads after the page is ready. @param {Page} page */
+export const timeline = (page) => page.getByRole('slider', { name: 'Time in the run' });
+
 /** The row of a client. @param {Page} page @param {string} client */
 export const clientRow = (page, client) =>
   page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: client, exact: true }) });
@@ -99,8 +140,11 @@ export const playButton = (page, name) => page.locator('.controls').getByRole('b
 
 /** @param {Page} page */
 export async function pause(page) {
-  if (await playButton(page, 'Pause').isVisible()) await page.keyboard.press('Space');
+  // The button may still show the state of an earlier frame.
+  const isPlaying = await page.evaluate(() => /** @type {any} */ (window).raftPlayground.player.isPlaying);
+  if (isPlaying) await page.keyboard.press('Space');
   await expect(playButton(page, 'Play')).toBeVisible();
+  await waitForTravel(page);
 }
 
 /** The visible panel, after it has loaded. @param {Page} page */

@@ -26,6 +26,7 @@ test('a lesson works with one thumb', async ({ page }) => {
   const figure = page.locator('raft-playground').last();
   await figure.scrollIntoViewIfNeeded();
   await figure.getByRole('button', { name: 'Start the task' }).tap();
+  await expect(figure.getByRole('button', { name: 'Hint' })).toBeVisible();
   await figure.getByRole('button', { name: /^n1,/ }).tap();
   const menu = figure.getByRole('menu', { name: 'n1' });
   await expect(menu).toContainText('n1, crashed');

@@ -1,6 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from './fixtures.js';
-import { findInRing, openPage, openScenarioText, openShareDialog, pauseAt, readSession, readView } from './page.js';
+import {
+  findInRing,
+  openPage,
+  openScenarioText,
+  openShareDialog,
+  pauseAt,
+  playScript,
+  readSession,
+  readView,
+  travelWith,
+} from './page.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -26,17 +36,6 @@ async function openScenario(page, title) {
     .click();
   await expect(dialog).toBeHidden();
 }
-
-/** Plays the script to its end, event by event. @param {Page} page */
-const playScript = (page) =>
-  page.evaluate(() => {
-    const { session, player } = /** @type {any} */ (window).raftPlayground;
-    const { lines } = session.scenario;
-    for (let i = 0; i < 20_000 && session.scriptPosition.next < lines.length; i += 1) {
-      if (session.scriptPosition.failed || player.nextEvent() !== undefined) break;
-    }
-    return { ...session.scriptPosition, lineCount: lines.length };
-  });
 
 // `cargo test scenarios::` plays every scenario. Here one of each theme and protocol is enough.
 test('scenarios open from the list, and their scripts succeed', async ({ page }) => {
@@ -81,7 +80,7 @@ test('S plays a script line by line', async ({ page }) => {
   await pauseAt(page, 0);
   expect(await readView(page, 'steps')).toBe(0);
   const { length } = (await readSession(page, 'scenario')).lines;
-  for (let i = 0; i < length; i += 1) await page.keyboard.press('s');
+  for (let i = 0; i < length; i += 1) await travelWith(page, 's');
   await expect(page.getByText('The script has ended')).toBeVisible();
   await expect(page.locator('.script [aria-current]')).toHaveCount(0);
   await expectAccessible(page);

@@ -10,6 +10,7 @@ import {
   playButton,
   readMoment,
   readView,
+  travelWith,
   waitForLeader,
   waitFrames,
   waitUntilReady,
@@ -33,7 +34,7 @@ async function openRun(page) {
   const leader = await waitForLeader(page);
   await pause(page);
   await page.keyboard.press('r');
-  await page.keyboard.press('Shift+ArrowRight');
+  await travelWith(page, 'Shift+ArrowRight');
   return leader;
 }
 
@@ -127,13 +128,12 @@ test(
 
     await openPage(page, '?seed=9');
     await pause(page);
-    await page.evaluate(async (content) => {
+    await page.evaluate((content) => {
       const data = new DataTransfer();
       data.items.add(new File([content], 'run.toml', { type: 'text/plain' }));
       const send = (/** @type {string} */ type) =>
         document.body.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
       send('dragenter');
-      await new Promise((done) => setTimeout(done, 300));
       send('dragover');
       send('drop');
     }, text);
@@ -146,8 +146,7 @@ test(
   { tag: '@firefox' },
   async ({ page }) => {
     const leader = await openRun(page);
-    await page.keyboard.press('Shift+ArrowLeft');
-    await page.keyboard.press('Shift+ArrowLeft');
+    await travelWith(page, 'Shift+ArrowLeft', 'Shift+ArrowLeft');
     await page.keyboard.press(leader === 'n1' ? '2' : '1');
     await page.keyboard.press('z');
     expect((await readView(page, 'timeline')).branches).toBe(2);

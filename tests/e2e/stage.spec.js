@@ -1,24 +1,13 @@
 // The page as a new visitor sees it: one figure, one sentence, and the steps of a story.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { openPage, readView } from './page.js';
+import { openPage, readView, stepScene } from './page.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
 const sentence = (/** @type {Page} */ page) => page.locator('.sentence');
 const steps = (/** @type {Page} */ page) => page.locator('.stage-steps');
 const openStory = (/** @type {Page} */ page, query = '') => openPage(page, `?view=stage${query}`);
-
-/** Finishes the current scene, and plays the next one to its end. @param {Page} page @param {string} [key] */
-async function nextScene(page, key = 'PageDown') {
-  const before = await steps(page).innerText();
-  await expect
-    .poll(async () => {
-      await page.keyboard.press(key);
-      return steps(page).innerText();
-    })
-    .not.toBe(before);
-}
 
 test('a visitor sees a story, and no instruments', async ({ page }) => {
   await openStory(page);
@@ -34,7 +23,7 @@ test(
   async ({ page }) => {
     await openStory(page);
     const first = await sentence(page).innerText();
-    await nextScene(page);
+    await stepScene(page);
     await expect(steps(page)).toContainText('2 of');
     await expect(sentence(page)).not.toHaveText(first, { useInnerText: true });
     await page.keyboard.press('PageUp');
@@ -106,7 +95,7 @@ test('what the user does becomes a scene', async ({ page }) => {
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(sentence(page)).toContainText('crashes');
   expect((await readView(page, 'nodes')).filter((/** @type {any} */ card) => !card.up)).toHaveLength(1);
-  await nextScene(page);
+  await stepScene(page);
   await expect(sentence(page)).toContainText('leader');
 });
 
@@ -134,7 +123,7 @@ test('a click on a node shows what it knows', async ({ page }) => {
   await openStory(page, '&story=partition&scene=2');
   await page.locator('.stage').getByRole('button', { name: /^n2,/ }).click();
   await expect(page.getByRole('status')).toContainText(/n2, leader, term 1, .*nextIndex: n1 2, .*matchIndex: n1 1/);
-  await nextScene(page);
+  await stepScene(page);
   await expect(page.locator('.stage-message')).toHaveCount(0);
 });
 

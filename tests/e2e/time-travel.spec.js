@@ -1,13 +1,21 @@
 import { expect, expectAccessible, test } from './fixtures.js';
-import { openPage, pause, pauseAt, playButton, readMoment, readView, waitForLeader } from './page.js';
+import {
+  openPage,
+  pause,
+  pauseAt,
+  playButton,
+  readMoment,
+  readView,
+  timeline,
+  travelWith,
+  waitForLeader,
+  waitForTravel,
+} from './page.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
 /** @param {Page} page @returns {Promise<any>} */
 const readTimeline = (page) => readView(page, 'timeline');
-
-/** @param {Page} page */
-const timeline = (page) => page.getByRole('slider', { name: 'Time in the run' });
 
 /** Without the time: it may be later than the last event. @param {Page} page */
 const readEvents = async (page) => (await readMoment(page)).slice(0, 2);
@@ -17,12 +25,13 @@ test('one event back and one forward is the same moment', async ({ page }) => {
   await waitForLeader(page);
   await pause(page);
   const [steps, hash] = await readEvents(page);
-  await page.keyboard.press('ArrowLeft');
+  await travelWith(page, 'ArrowLeft');
   await page.getByRole('button', { name: 'Previous event' }).click();
-  await page.keyboard.press(',');
+  await waitForTravel(page);
+  await travelWith(page, ',');
   expect(await readView(page, 'steps')).toBe(steps - 3);
   await page.getByRole('button', { name: 'Next event' }).click();
-  await page.keyboard.press('ArrowRight');
+  await travelWith(page, 'ArrowRight');
   await page.keyboard.press('s');
   expect(await readEvents(page)).toEqual([steps, hash]);
 });
@@ -30,15 +39,14 @@ test('one event back and one forward is the same moment', async ({ page }) => {
 test('Shift with an arrow key goes to key events, also to future ones', async ({ page }) => {
   await openPage(page);
   await pauseAt(page, 0);
-  await page.keyboard.press('Shift+ArrowRight');
+  await travelWith(page, 'Shift+ArrowRight');
   await waitForLeader(page);
   const elected = await readEvents(page);
-  await page.keyboard.press('Shift+ArrowRight');
+  await travelWith(page, 'Shift+ArrowRight');
   expect((await readView(page, 'nodes')).some((/** @type {any} */ { node }) => node.committed === 1)).toBe(true);
-  await page.keyboard.press('Shift+ArrowLeft');
+  await travelWith(page, 'Shift+ArrowLeft');
   expect(await readEvents(page)).toEqual(elected);
-  await page.keyboard.press('Shift+ArrowLeft');
-  await page.keyboard.press('Shift+ArrowLeft');
+  await travelWith(page, 'Shift+ArrowLeft', 'Shift+ArrowLeft');
   await expect(page.locator('.feedback')).toHaveText('This is the start.');
 });
 
@@ -63,7 +71,7 @@ test('the timeline can be dragged and has keys', { tag: '@firefox' }, async ({ p
   await page.mouse.down();
   await page.mouse.move(box.x + box.width * 0.25, box.y + box.height / 2, { steps: 5 });
   await page.mouse.up();
-  expect(await readView(page, 'now')).toBeLessThan(end * 0.6);
+  await expect.poll(() => readView(page, 'now')).toBeLessThan(end * 0.6);
   expect((await readTimeline(page)).end).toBe(end);
   await expect(page.locator('.timeline')).toContainText('In the past');
   await expect(track).toHaveAttribute('aria-valuetext', /term 1/);
@@ -79,9 +87,9 @@ test('a change in the past starts a branch, which can be compared, renamed and d
   const leader = await waitForLeader(page);
   await pause(page);
   await page.keyboard.press('r');
-  await page.keyboard.press('Shift+ArrowRight');
+  await travelWith(page, 'Shift+ArrowRight');
   const original = await readEvents(page);
-  for (let i = 0; i < 3; i += 1) await page.keyboard.press('Shift+ArrowLeft');
+  for (let i = 0; i < 3; i += 1) await travelWith(page, 'Shift+ArrowLeft');
   const other = leader === 'n1' ? 'n2' : 'n1';
   await page.keyboard.press(other.slice(1));
   await page.keyboard.press('x');
@@ -99,6 +107,7 @@ test('a change in the past starts a branch, which can be compared, renamed and d
   await dialog.getByRole('button', { name: 'Show' }).first().click();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
+  await waitForTravel(page);
   await timeline(page).focus();
   await page.keyboard.press('End');
   expect(await readEvents(page)).toEqual(original);
@@ -155,6 +164,7 @@ test('the dialog "Go to" accepts times and event numbers', async ({ page }) => {
 test('buttons do not move during time travel', async ({ page }) => {
   await openPage(page, '?traffic=on&speed=1');
   await waitForLeader(page);
+  await expect(timeline(page)).toBeVisible();
   const readPlaces = () =>
     page.locator('.controls button, .timeline button').evaluateAll((buttons) =>
       buttons.map((button) => {
@@ -164,7 +174,7 @@ test('buttons do not move during time travel', async ({ page }) => {
     );
   const before = await readPlaces();
   await pause(page);
-  await page.keyboard.press('Shift+ArrowLeft');
+  await travelWith(page, 'Shift+ArrowLeft');
   await page.keyboard.press('r');
   await page.keyboard.press('v');
   expect(await readPlaces()).toEqual(before);

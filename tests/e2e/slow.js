@@ -1,0 +1,84 @@
+// Makes parts of the page late on purpose, so that a race fails each time, and not once in a hundred runs.
+//
+//   SLOW=files,frames,messages,simulation playwright test --project=chromium
+//   SLOW=user playwright test --project=chromium
+//
+// A slow user gives the page time to catch up, so that needs a run of its own.
+
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** @type {Record<string, (context: import('@playwright/test').BrowserContext) => unknown>} */
+const PARTS = {
+  /** Each file takes one to three seconds, so files also arrive in another order. */
+  files: (context) =>
+    context.route(/^http/, async (route) => {
+      const [byte] = createHash('sha256').update(new URL(route.request().url()).pathname).digest();
+      // The service worker loads hundreds of files, a few at a time.
+      if (!route.request().serviceWorker()) await sleep(1000 + 8 * byte);
+      await route.fallback();
+    }),
+
+  /** Four frames per second: the document is behind the state. */
+  frames: (context) =>
+    context.addInitScript(() => {
+      /** @type {Map<number, FrameRequestCallback>} */
+      const waiting = new Map();
+      const request = requestAnimationFrame;
+      let count = 0;
+      window.requestAnimationFrame = (callback) => (waiting.set((count += 1), callback), count);
+      window.cancelAnimationFrame = (id) => waiting.delete(id);
+      setInterval(() => {
+        for (const [id, callback] of waiting) request((time) => waiting.delete(id) && callback(time));
+      }, 250);
+    }),
+
+  /** Workers and other windows get each message after half a second. */
+  messages: (context) =>
+    context.addInitScript(() => {
+      const later = setTimeout;
+      for (const { prototype } of [Worker, BroadcastChannel]) {
+        const { postMessage } = prototype;
+        prototype.postMessage = function (/** @type {unknown} */ message) {
+          later(postMessage.bind(this), 500, structuredClone(message));
+        };
+      }
+      // Messages that are on their way still arrive.
+      const { close } = BroadcastChannel.prototype;
+      BroadcastChannel.prototype.close = function () {
+        later(close.bind(this), 500);
+      };
+    }),
+
+  /** Each time slice ends as early as it can, and the next one waits: even a short travel takes several. */
+  simulation: (context) =>
+    context.addInitScript(() => {
+      const [now, later] = [performance.now.bind(performance), setTimeout];
+      let lost = 0;
+      performance.now = () => now() + (lost += 30);
+      const { postMessage } = MessagePort.prototype;
+      MessagePort.prototype.postMessage = function (/** @type {unknown} */ message) {
+        later(postMessage.bind(this), 20, message);
+      };
+    }),
+
+  /** The cluster plays on while the test waits; see `slowMo`. */
+  user: () => {},
+};
+
+const chosen = process.env.SLOW?.split(',').filter(Boolean) ?? [];
+const unknown = chosen.find((name) => !Object.hasOwn(PARTS, name));
+if (unknown) throw new Error(`SLOW has no part "${unknown}". Choose from: ${Object.keys(PARTS).join(', ')}.`);
+
+/** How long Playwright waits after each action, in milliseconds. */
+export const slowMo = chosen.includes('user') ? 700 : 0;
+
+/**
+ * Slows down parts of the pages that open from now on.
+ *
+ * @param {import('@playwright/test').BrowserContext} context
+ * @param {string[]} [parts] by default, those in the variable SLOW
+ */
+export async function slowDown(context, parts = chosen) {
+  for (const name of parts) await PARTS[name](context);
+}

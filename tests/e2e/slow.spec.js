@@ -1,0 +1,87 @@
+// With a slow network or computer, the page ends up with what the user did last.
+
+import { expect, test } from './fixtures.js';
+import { openPage, pauseAt, readSession, readView, timeline, waitForTravel, waitFrames } from './page.js';
+import { slowDown } from './slow.js';
+
+/**
+ * Holds back files.
+ *
+ * @param {import('@playwright/test').Page} page
+ * @param {string} pattern
+ * @returns {Promise<() => void>} lets them through
+ */
+async function holdFiles(page, pattern) {
+  let release = () => {};
+  const released = new Promise((done) => (release = () => done(undefined)));
+  await page.route(pattern, (route) => released.then(() => route.fallback()));
+  return release;
+}
+
+test('the table for screen readers shows the current scene, however late it loads', async ({ page }) => {
+  const release = await holdFiles(page, '**/scene-table-*.js');
+  await openPage(page, '?view=stage&story=partition&scene=6');
+  release();
+  const row = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'n3' }) });
+  await expect(row).toBeAttached();
+  await waitFrames(page, 2);
+  expect(await row.textContent()).toContain('y=8');
+});
+
+test('a file that is dropped at once opens in the page, not in the browser', async ({ page }) => {
+  await openPage(page);
+  const leftToBrowser = await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['num_nodes = 3'], 'run.toml'));
+    const types = ['dragenter', 'dragover', 'drop'].filter((type) =>
+      document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true })),
+    );
+    // As the browser does after the event.
+    dataTransfer.items.clear();
+    return types;
+  });
+  expect(leftToBrowser).toEqual([]);
+  await expect.poll(() => readView(page, 'nodes')).toHaveLength(3);
+});
+
+test('a story that arrives late does not replace the one that was chosen after it', async ({ page }) => {
+  await openPage(page, '?view=stage');
+  const release = await holdFiles(page, '**/partition.toml');
+  for (const words of ['split brain', 'figure 8']) {
+    await page.getByRole('button', { name: 'Stories' }).click();
+    await page.getByRole('searchbox').fill(words);
+    await page.locator('li .scenario').first().click();
+  }
+  const readTitle = async () => (await readSession(page, 'scenario')).title;
+  await expect.poll(readTitle).toContain('Figure 8');
+  const response = page.waitForResponse('**/partition.toml');
+  release();
+  await (await response).finished();
+  await waitFrames(page, 5);
+  expect(await readTitle()).toContain('Figure 8');
+});
+
+test('a drag of the timeline ends where the pointer is, even if the simulation is behind', async ({
+  page,
+  context,
+}) => {
+  await slowDown(context, ['simulation']);
+  await openPage(page, '?traffic=on&speed=1/1000');
+  await pauseAt(page, 2_000_000);
+  await timeline(page).hover();
+  await waitFrames(page, 3);
+  await page.mouse.down();
+  await waitFrames(page, 2);
+  await waitForTravel(page);
+  const wasBehind = await timeline(page).evaluate((track) => {
+    const { session } = /** @type {any} */ (window).raftPlayground;
+    session.seekTime(2_500_000);
+    const { left, bottom } = track.getBoundingClientRect();
+    for (const type of ['pointermove', 'pointerup'])
+      track.dispatchEvent(new PointerEvent(type, { pointerId: 1, clientX: left, clientY: bottom, bubbles: true }));
+    return session.isTravelling;
+  });
+  expect(wasBehind).toBe(true);
+  await waitFrames(page, 2);
+  expect(await readView(page, 'now')).toBe(0);
+});
