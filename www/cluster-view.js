@@ -15,7 +15,6 @@ import { Ring } from './ring/ring.js';
 import { focusedElement } from './ui/focus.js';
 import { closeMenu, isMenuOpen, openMenu } from './ui/menu.js';
 import { Tabs } from './ui/tabs.js';
-import { loadLateStyles } from './ui/styles.js';
 import { isLargeText } from './ui/theme.js';
 
 /** @typedef {import('./app/app.js').App} App */
@@ -128,12 +127,11 @@ export class ClusterView {
   /** Loads what the first frame does not need. @param {HTMLElement | null} timelineHost @param {typeof TABS} tabs */
   async #loadRest(timelineHost, tabs) {
     const app = this.#app;
-    const styles = loadLateStyles();
     // If one of these fails, the panel reports it when it opens.
     for (const { loadsEarly, load } of tabs) if (loadsEarly) Promise.resolve(load()).catch(() => {});
     if (!timelineHost) return;
     const addTimeline = async () => {
-      const [{ Timeline }] = await Promise.all([import('./panels/timeline.js'), styles]);
+      const { Timeline } = await import('./panels/timeline.js');
       if (!app.signal.aborted) this.#timeline = new Timeline(timelineHost, app);
     };
     this.#reportError(addTimeline(), 'timeline');

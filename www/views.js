@@ -174,7 +174,7 @@ export class Views {
   }
 
   #openLab() {
-    const load = () => Promise.all([import('./lab.js'), loadLabStyles()]);
+    const load = () => Promise.all([import('./lab.js'), loadLabStyles(), loadLateStyles()]);
     return (this.#lab ??= load().then(([{ openLab }]) => openLab(this.#app)));
   }
 

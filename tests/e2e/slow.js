@@ -1,9 +1,6 @@
-// Makes parts of the page late on purpose, so that a race fails each time, and not once in a hundred runs.
+// Makes parts of the page late on purpose, to expose races. CONTRIBUTING.md has the commands.
 //
-//   SLOW=files,frames,messages,simulation playwright test --project=chromium
-//   SLOW=user playwright test --project=chromium
-//
-// A slow user gives the page time to catch up, so that needs a run of its own.
+// One delay can hide another one. For example, a slow user gives the page time to catch up.
 
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -28,6 +28,15 @@ test('the table for screen readers shows the current scene, however late it load
   expect(await row.textContent()).toContain('y=8');
 });
 
+test('the Lab opens no menu without its styles', async ({ page }) => {
+  await page.route('**/late.css', (route) => setTimeout(() => route.fallback(), 1500));
+  await openPage(page);
+  await page.keyboard.press('2');
+  await page.keyboard.press('Enter');
+  const item = page.getByRole('menuitem').first();
+  expect(await item.evaluate((element) => getComputedStyle(element).backgroundColor)).not.toBe('rgba(0, 0, 0, 0)');
+});
+
 test('a file that is dropped at once opens in the page, not in the browser', async ({ page }) => {
   await openPage(page);
   const leftToBrowser = await page.evaluate(() => {
