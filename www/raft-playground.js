@@ -19,12 +19,14 @@ export class RaftPlayground extends Base {
   #observer;
   /** What it showed when it left the document. @type {import('./element/view.js').KeptRun | undefined} */
   #kept;
+  #isVisible = false;
 
   connectedCallback() {
     // A move within the page removes and adds the element at once. Then it keeps its run.
     if (this.#observer) return;
     createShadowRoot(this);
-    this.#observer = new IntersectionObserver(([{ isIntersecting }]) => this.#setVisible(isIntersecting), {
+    // A busy browser reports several changes at once, the newest one last.
+    this.#observer = new IntersectionObserver((entries) => this.#setVisible(Boolean(entries.at(-1)?.isIntersecting)), {
       rootMargin: NEAR,
     });
     this.#observer.observe(this);
@@ -43,12 +45,22 @@ export class RaftPlayground extends Base {
 
   /** @param {boolean} isVisible */
   async #setVisible(isVisible) {
+    this.#isVisible = isVisible;
     if (!this.#view && isVisible) {
-      const { ElementView } = await import('./element/view.js');
-      if (!this.#observer || this.#view) return;
-      this.#view = new ElementView(this, this.#kept);
+      const loaded = await import('./element/view.js').catch(() => this.#showLoadError());
+      if (!loaded || !this.#observer || this.#view) return;
+      this.#view = new loaded.ElementView(this, this.#kept);
     }
-    this.#view?.setVisible(isVisible);
+    this.#view?.setVisible(this.#isVisible);
+  }
+
+  /** The element's own children stay visible, such as a picture. */
+  #showLoadError() {
+    if (this.shadowRoot?.querySelector('[role="alert"]')) return;
+    const paragraph = document.createElement('p');
+    paragraph.setAttribute('role', 'alert');
+    paragraph.textContent = 'This figure could not be loaded. Reload the page.';
+    this.shadowRoot?.prepend(paragraph);
   }
 
   /** The run, for pages that want to control the cluster. Undefined while a recording plays. */

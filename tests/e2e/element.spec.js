@@ -118,6 +118,19 @@ test('the page around the element gets only the keys that it does not use', { ta
   expect(await takePageKeys()).toEqual(['q', 'q', 'Escape', 'Escape', 'F2', 'F2']);
 });
 
+test('the focus stays in the element if a message goes while its menu is open', async ({ page }) => {
+  await embed(page, 'nodes="3" speed="1/1000" panels="log"');
+  const element = page.locator('raft-playground');
+  await element.getByRole('button', { name: 'Next event' }).click();
+  const message = element.getByRole('button', { name: /^RequestVote/ }).first();
+  await message.press('Enter');
+  await expect(element.getByRole('menu')).toBeVisible();
+  await element.evaluate((host) => /** @type {any} */ (host).session.seekStep(0));
+  await expect(message).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(element.getByRole('group', { name: 'The cluster', exact: true })).toBeFocused();
+});
+
 test(
   'a removed element leaves no node, listener, timer or frame behind',
   { tag: '@firefox' },

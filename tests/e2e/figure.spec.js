@@ -216,6 +216,27 @@ test('a figure out of view loads and does nothing', async ({ page }) => {
   await expect(figure(page).locator('.stage-steps')).toContainText(/\b[1-3] of/);
 });
 
+test('a figure follows the newest report of whether it is in view', async ({ page }) => {
+  // A busy browser delivers several reports at once.
+  await page.addInitScript(() => {
+    window.IntersectionObserver = class extends IntersectionObserver {
+      /** @param {IntersectionObserverCallback} callback */
+      constructor(callback) {
+        super((entries, observer) => callback([{ ...entries[0], isIntersecting: false }, ...entries], observer));
+      }
+    };
+  });
+  await openDocument(page, '<raft-playground scenario="partition"></raft-playground>');
+  await expect(sentence(page)).toContainText('n2 leads');
+});
+
+test('a figure whose code does not load says so', async ({ page, pageErrors }) => {
+  pageErrors.allow(/Failed to load resource/);
+  await page.route('**/view-*.js', (route) => route.abort());
+  await openDocument(page, '<raft-playground scenario="partition"></raft-playground>');
+  await expect(figure(page).getByRole('alert')).toHaveText('This figure could not be loaded. Reload the page.');
+});
+
 test('a scenario between the tags runs, and a wrong one is refused with a sentence', async ({ page, pageErrors }) => {
   pageErrors.allow(/missing\.(json|toml)/);
   await openDocument(

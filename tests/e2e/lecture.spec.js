@@ -30,6 +30,7 @@ test(
     await expect(sentence(presenter)).toContainText('A client stores x=1');
     await expect.poll(() => readView(presenter, 'hash')).toBe(await readView(page, 'hash'));
     await stepScene(presenter);
+    await expect(sentence(page)).toContainText('The server crashes');
     await stepScene(presenter, 'PageUp');
     await expect(sentence(page)).toContainText('A client stores x=1');
 

@@ -18,8 +18,8 @@ const texts = books[document.documentElement.lang];
 function recordProgress(lesson) {
   const end = document.querySelector('.end');
   if (!end) return;
-  const observer = new IntersectionObserver(([{ isIntersecting }]) => {
-    if (!isIntersecting) return;
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     saveProgress(lesson, (progress) => ({ ...progress, isDone: true }));
     observer.disconnect();
   });

@@ -23,6 +23,8 @@ export function openMenu(host, at, title, actions, facts = '') {
   closeMenu();
   const { promise, resolve } = promiseWithResolver();
   const previousFocus = focusedElement();
+  // What had the focus may go meanwhile. Keys must still reach an embedded element then.
+  const group = previousFocus?.closest('[role="group"][tabindex="-1"]');
   const menu = createElement('div', { class: 'menu', role: 'menu', 'aria-label': title, tabindex: '0' });
   menu.append(createElement('div', { class: 'menu-title', role: 'presentation' }, title));
   if (facts) menu.append(createElement('div', { class: 'menu-facts', role: 'presentation' }, facts));
@@ -41,8 +43,9 @@ export function openMenu(host, at, title, actions, facts = '') {
     closeOpenMenu = undefined;
     controller.abort();
     menu.remove();
-    const canFocus = previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement;
-    if (restoresFocus && canFocus && previousFocus.isConnected) previousFocus.focus({ preventScroll: true });
+    const nextFocus = previousFocus?.isConnected ? previousFocus : group;
+    const canFocus = nextFocus instanceof HTMLElement || nextFocus instanceof SVGElement;
+    if (restoresFocus && canFocus) nextFocus.focus({ preventScroll: true });
     resolve(chosen);
   };
   closeOpenMenu = close;
