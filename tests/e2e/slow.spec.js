@@ -91,6 +91,5 @@ test('a drag of the timeline ends where the pointer is, even if the simulation i
     return session.isTravelling;
   });
   expect(wasBehind).toBe(true);
-  await waitFrames(page, 2);
-  expect(await readView(page, 'now')).toBe(0);
+  await expect.poll(() => readView(page, 'now')).toBe(0);
 });

@@ -10,6 +10,7 @@ import {
   travelWith,
   waitForLeader,
   waitForTravel,
+  waitFrames,
 } from './page.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -71,7 +72,10 @@ test('the timeline can be dragged and has keys', { tag: '@firefox' }, async ({ p
   await page.mouse.down();
   await page.mouse.move(box.x + box.width * 0.25, box.y + box.height / 2, { steps: 5 });
   await page.mouse.up();
-  await expect.poll(() => readView(page, 'now')).toBeLessThan(end * 0.6);
+  // The last move may wait for the travel of the one before.
+  await waitForTravel(page);
+  await waitFrames(page, 2);
+  expect(await readView(page, 'now')).toBeLessThan(end * 0.6);
   expect((await readTimeline(page)).end).toBe(end);
   await expect(page.locator('.timeline')).toContainText('In the past');
   await expect(track).toHaveAttribute('aria-valuetext', /term 1/);
