@@ -2,6 +2,7 @@
 
 import { expect, test } from './fixtures.js';
 import { openPage, pause, protocolSelect, readProtocol, readSession, readView, waitForLeader } from './page.js';
+import { holdFiles } from './slow.js';
 
 const [SMALL, FULL] = ['raft_bg.wasm', 'all_protocols_bg.wasm'];
 
@@ -64,13 +65,7 @@ test('a page that cannot load its protocol shows an error, and opens after a rel
 });
 
 test('choosing the current protocol cancels the one that is loading', async ({ page }) => {
-  /** @type {() => void} */
-  let finishLoading = () => {};
-  const loaded = new Promise((done) => (finishLoading = () => done(undefined)));
-  await page.route(`**/${FULL}`, async (route) => {
-    await loaded;
-    await route.continue();
-  });
+  const finishLoading = await holdFiles(page, `**/${FULL}`);
   await openPage(page, '?speed=1');
   await waitForLeader(page);
   const hash = await readView(page, 'hash');

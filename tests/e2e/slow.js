@@ -79,3 +79,17 @@ export const slowMo = chosen.includes('user') ? 700 : 0;
 export async function slowDown(context, parts = chosen) {
   for (const name of parts) await PARTS[name](context);
 }
+
+/**
+ * Holds back files.
+ *
+ * @param {import('@playwright/test').Page} page
+ * @param {string} pattern
+ * @returns {Promise<() => void>} lets them through
+ */
+export async function holdFiles(page, pattern) {
+  let release = () => {};
+  const released = new Promise((done) => (release = () => done(undefined)));
+  await page.route(pattern, (route) => released.then(() => route.fallback()));
+  return release;
+}

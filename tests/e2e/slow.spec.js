@@ -2,21 +2,7 @@
 
 import { expect, test } from './fixtures.js';
 import { openPage, pauseAt, readSession, readView, timeline, waitForTravel, waitFrames } from './page.js';
-import { slowDown } from './slow.js';
-
-/**
- * Holds back files.
- *
- * @param {import('@playwright/test').Page} page
- * @param {string} pattern
- * @returns {Promise<() => void>} lets them through
- */
-async function holdFiles(page, pattern) {
-  let release = () => {};
-  const released = new Promise((done) => (release = () => done(undefined)));
-  await page.route(pattern, (route) => released.then(() => route.fallback()));
-  return release;
-}
+import { holdFiles, slowDown } from './slow.js';
 
 test('the table for screen readers shows the current scene, however late it loads', async ({ page }) => {
   const release = await holdFiles(page, '**/scene-table-*.js');

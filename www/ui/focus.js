@@ -6,3 +6,6 @@ export function focusedElement() {
   while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
   return element;
 }
+
+/** The part of an embedded element that contains the focus, and can take it. */
+export const focusedGroup = () => focusedElement()?.closest('[role="group"][tabindex="-1"]');

@@ -3,7 +3,7 @@
 // A control that was clicked gives the focus back, so that the next key is a shortcut again. A control that was reached
 // with the Tab key keeps the focus until Esc or Tab.
 
-import { focusedElement } from './focus.js';
+import { focusedElement, focusedGroup } from './focus.js';
 import { commandFor, shortcutKey } from './keys.js';
 import { readPreference } from './preferences.js';
 
@@ -59,7 +59,7 @@ export function focusContextOf(target) {
 /** Removes the focus from a control. In an embedded element it stays inside, or the page around would get the keys. */
 function leaveControl() {
   const active = focusedElement();
-  const group = active?.closest('[role="group"][tabindex="-1"]');
+  const group = focusedGroup();
   if (group instanceof HTMLElement) group.focus({ preventScroll: true });
   else if (active instanceof HTMLElement || active instanceof SVGElement) active.blur();
 }

@@ -1,6 +1,6 @@
 // A popup menu. Arrow keys, Home and End move in it, Esc and a click elsewhere close it. At most one menu is open.
 
-import { focusedElement } from './focus.js';
+import { focusedElement, focusedGroup } from './focus.js';
 
 /** @typedef {import('../model/thing-actions.js').Action} Action */
 
@@ -24,7 +24,7 @@ export function openMenu(host, at, title, actions, facts = '') {
   const { promise, resolve } = promiseWithResolver();
   const previousFocus = focusedElement();
   // What had the focus may go meanwhile. Keys must still reach an embedded element then.
-  const group = previousFocus?.closest('[role="group"][tabindex="-1"]');
+  const group = focusedGroup();
   const menu = createElement('div', { class: 'menu', role: 'menu', 'aria-label': title, tabindex: '0' });
   menu.append(createElement('div', { class: 'menu-title', role: 'presentation' }, title));
   if (facts) menu.append(createElement('div', { class: 'menu-facts', role: 'presentation' }, facts));
