@@ -7,7 +7,7 @@ const nodeOnly = ['*.js', 'tools/**/*.mjs', 'www/test/**/*.js'];
 const nodeAndBrowser = ['tests/e2e/**/*.js', 'tests/{webkit,hosts,crates}/**/*.js', 'benches/**/*.mjs'];
 
 export default [
-  { ignores: ['dist/', 'target/', 'tools/*/target/', 'www/pkg/'] },
+  { ignores: ['dist/', 'target/', 'tools/*/target/', 'www/pkg/', 'tests/released/'] },
   js.configs.recommended,
   {
     linterOptions: { reportUnusedDisableDirectives: 'error' },

@@ -1,0 +1,1 @@
+//! Flags and `--json` fields of each release.

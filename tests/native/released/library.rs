@@ -1,0 +1,1 @@
+//! Rust paths and programs of each release.
