@@ -81,6 +81,7 @@ pub mod bench;
 pub mod check;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub mod cli;
+mod compat;
 #[cfg(all(feature = "all-protocols", feature = "bugs"))]
 pub mod exercise;
 pub mod kv;

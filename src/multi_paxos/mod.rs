@@ -45,6 +45,9 @@ pub use note::Note;
 pub use replica::Replica;
 pub use slots::Slots;
 
+#[doc(hidden)]
+pub use crate::compat::multi_paxos::*;
+
 use std::sync::Arc;
 
 use crate::kv::Request;

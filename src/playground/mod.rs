@@ -46,6 +46,9 @@ pub use fault_runs::{AnyFaultRun, record_actions, replay_actions, start_fault_ru
 pub use registry::{InvariantCard, add, invariants, own_protocol};
 pub use registry::{ProtocolCard, bugs, card, fuzzed_options, protocols};
 
+#[doc(hidden)]
+pub use crate::compat::playground::*;
+
 use crate::kv::Command;
 use crate::metrics::Metrics;
 use crate::playground::settings::{Settings, SettingsError};

@@ -127,6 +127,9 @@ pub use state::{Raft, Timer};
 pub use state_machine::{Applied, Session, StateMachine};
 pub use variables::TlaVariables;
 
+#[doc(hidden)]
+pub use crate::compat::raft::*;
+
 use bugs::RaftBug;
 
 use crate::kv::Read;

@@ -56,6 +56,9 @@ pub use run::{Failure, Observer, Run, StepOutcome, advance_to};
 pub use seek::{ReplayCheck, SeekTarget};
 pub use validate::Validator;
 
+#[doc(hidden)]
+pub use crate::compat::scenario::*;
+
 use std::fmt;
 
 use crate::playground::Playground;

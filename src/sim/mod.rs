@@ -43,3 +43,6 @@ pub use roles::Roles;
 pub use setup::Setup;
 pub use snapshot::ClusterSnapshot;
 pub use step::{DiskOp, Rule, Step};
+
+#[doc(hidden)]
+pub use crate::compat::sim::*;

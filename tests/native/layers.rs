@@ -86,7 +86,9 @@ fn wrong_imports(file: &str, source: &str) -> Vec<String> {
             layer == own || index < own_index && (may_use_protocols || !PROTOCOLS.contains(&layer))
         })
     };
-    let wrong = used_paths(file, source).into_iter().filter(|path| !is_allowed(path));
+    // A module may offer its old names to users, but not use them.
+    let source: Vec<&str> = source.lines().filter(|line| !line.starts_with("pub use crate::compat::")).collect();
+    let wrong = used_paths(file, &source.join("\n")).into_iter().filter(|path| !is_allowed(path));
     wrong.map(|path| format!("src/{file} uses {path}, which `{own}` may not know")).collect()
 }
 
@@ -117,8 +119,8 @@ fn assert_none(wrong: &[String]) {
 #[test]
 fn every_module_uses_only_lower_layers_and_few_modules_use_the_protocols() {
     let mut sources = read_files("src", ".rs");
-    // Tests may use everything.
-    sources.retain(|(file, _)| file != "lib.rs" && !file.ends_with("tests.rs"));
+    // Tests and the old names may use everything.
+    sources.retain(|(file, _)| file != "lib.rs" && !file.ends_with("tests.rs") && !file.starts_with("compat/"));
     assert!(sources.len() > 30, "only {} files were read", sources.len());
     let wrong: Vec<String> = sources.iter().flat_map(|(file, source)| wrong_imports(file, source)).collect();
     assert_none(&wrong);
@@ -175,6 +177,7 @@ fn wrong_imports_are_found() {
         ("scenario/run.rs", "use crate::search::Shrinker;"),
         ("wasm/mod.rs", "use crate::raft::Raft;"),
         ("wasm/mod.rs", "use crate::cli::main;"),
+        ("raft/log.rs", "use crate::compat::raft::Verdict;"),
     ] {
         assert_eq!(wrong_imports(file, source).len(), 1, "in {file}: {source}");
     }
@@ -185,6 +188,7 @@ fn wrong_imports_are_found() {
         ("playground/registry.rs", "use crate::raft::Raft; use super::open;"),
         ("bench.rs", "use crate::raft::Raft;"),
         ("main.rs", "use raft_playground::cli;"),
+        ("raft/mod.rs", "pub use crate::compat::raft::*;"),
     ] {
         assert_eq!(wrong_imports(file, source), Vec::<String>::new());
     }
