@@ -4,6 +4,7 @@
 // which also gives the sentence. A scene remembers its frames, so that it can be shown again without the simulation.
 
 import { eventSentence } from '../model/captions.js';
+import { sceneIds } from '../model/scene-ids.js';
 import { displayName } from '../model/selectors.js';
 import { frameOf } from '../stage/frame.js';
 
@@ -38,6 +39,9 @@ export const SAY = /^say (?:([\w-]+) )?"(.*)"$/;
 export const NOTE = /^note "(.*)"$/;
 const ASK = /^ask /;
 
+/** The name of each scene, or an empty text. @param {string[]} lines of a script */
+export const sceneNames = (lines) => lines.filter((line) => SAY.test(line)).map((line) => SAY.exec(line)?.[1] ?? '');
+
 export class Scenes {
   #session;
   /** @type {StoryScene[]} */
@@ -63,6 +67,11 @@ export class Scenes {
     return this.#current + 1;
   }
 
+  /** What a link calls the current scene. */
+  get id() {
+    return sceneIds(sceneNames(this.#session.scenario.lines))[this.#current] ?? String(this.number);
+  }
+
   /** The number of the last scene up to the current one that the script tells. */
   get scriptedNumber() {
     return this.#scenes.slice(0, this.number).filter(({ isScripted }) => isScripted).length;
@@ -70,7 +79,7 @@ export class Scenes {
 
   /** How many scenes the script has; undefined if the run has no script with scenes. */
   get total() {
-    const count = this.#session.scenario.lines.filter((line) => SAY.test(line)).length;
+    const count = sceneNames(this.#session.scenario.lines).length;
     return count > 0 ? Math.max(count, this.#scenes.length) : undefined;
   }
 
