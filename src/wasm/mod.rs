@@ -216,6 +216,8 @@ pub struct Playground {
     run: Run,
     /// How many events the run had when its size was checked last.
     checked: u64,
+    /// Whether `open` has started a seek that has neither ended nor been replaced.
+    is_opening: bool,
 }
 
 #[wasm_bindgen]
@@ -228,7 +230,7 @@ impl Playground {
     #[wasm_bindgen(constructor)]
     pub fn new(js_settings: JsSettings) -> Result<Playground, JsError> {
         let scenario = Scenario { settings: settings(&js_settings)?, ..Scenario::default() };
-        Ok(Playground { run: Run::new(&scenario).map_err(refuse)?, checked: 0 })
+        Ok(Playground { run: Run::new(&scenario).map_err(refuse)?, checked: 0, is_opening: false })
     }
 
     /// Opens a scenario at its start; `continue_seek` goes to the moment at which it opens. `entries` are the names and
@@ -242,7 +244,7 @@ impl Playground {
     pub fn open(entries: &JsEntries) -> Result<Playground, JsValue> {
         let mut run = Run::new(&scenario(entries)?).map_err(refuse)?;
         run.start_seek(SeekTarget::Opening);
-        Ok(Playground { run, checked: 0 })
+        Ok(Playground { run, checked: 0, is_opening: true })
     }
 
     /// Whether a saved scenario has replayed as the same run: 0 if it has or was not saved, 1 if the run is different,
@@ -307,7 +309,9 @@ impl Playground {
         Ok(settings.unchecked_into())
     }
 
-    /// Sends a client request.
+    /// Sends a client request at the current moment. `op` is `put`, `get` or `delete`, and only `put` has a `value`.
+    /// `to` names the node that the client asks first, and `by` the way to read, from `ProtocolCard.reads`. The answer
+    /// takes virtual time; then it is in `view().clients`.
     ///
     /// # Errors
     ///

@@ -3,8 +3,8 @@
 use wasm_bindgen::prelude::*;
 
 use super::limits::{MAX_SPAN, check_run};
-use super::{Playground, micros, plain, refuse};
-use crate::scenario::SeekTarget;
+use super::{Playground, micros, plain, refuse, text};
+use crate::scenario::{Run, SeekTarget};
 use crate::sim::Refused;
 use crate::types::Time;
 
@@ -21,8 +21,43 @@ extern "C" {
     pub type JsDifference;
 }
 
+impl Playground {
+    /// The run, after a scenario has come to the moment at which it opens.
+    pub(super) fn opened_run(&mut self) -> &mut Run {
+        if std::mem::take(&mut self.is_opening) {
+            // A run that misses the exact moment stops at the same time, and `replay_check` tells.
+            let _ = self.run.open();
+        }
+        &mut self.run
+    }
+}
+
 #[wasm_bindgen]
 impl Playground {
+    /// Lets the next event happen, or plays the next line of the script if it waits for the user. Returns false if
+    /// nothing will ever happen. After `open`, it starts from the moment at which the scenario opens.
+    pub fn step(&mut self) -> bool {
+        self.opened_run().step()
+    }
+
+    /// Advances virtual time by this many microseconds, and returns how many events and lines of the script there were.
+    /// It stops early when a guarantee breaks, and before a line that waits for the user. After `open`, it starts from
+    /// the moment at which the scenario opens.
+    ///
+    /// # Errors
+    ///
+    /// If the number is not a length of time, or is more than an hour.
+    pub fn tick(&mut self, micros: f64) -> Result<f64, JsError> {
+        let span = self::micros(micros).map_err(|_| {
+            refuse(format!("`{}` is not a length of time: expected microseconds, 0 or more", text(&micros.into())))
+        })?;
+        if span > MAX_SPAN {
+            return Err(refuse(format!("{span} at once would freeze the page: expected at most {MAX_SPAN}")));
+        }
+        #[allow(clippy::cast_precision_loss)]
+        self.opened_run().advance(span).map(|count| count as f64).map_err(refuse)
+    }
+
     /// Starts to seek; `continue_seek` does the work. `value` is a number of steps for `steps`, and a time in
     /// microseconds for `time` and `until`. See [`SeekTarget`].
     ///
@@ -57,6 +92,7 @@ impl Playground {
             }
         };
         self.run.start_seek(seek_target);
+        self.is_opening = false;
         Ok(())
     }
 
@@ -69,6 +105,7 @@ impl Playground {
     pub fn continue_seek(&mut self, max_events: u32) -> Result<Option<bool>, JsError> {
         let result = self.run.continue_seek(max_events.into()).map_err(|Refused(why)| why);
         let result = result.and_then(|arrived| check_run(&self.run, &mut self.checked).map(|()| arrived));
+        self.is_opening &= result == Ok(None);
         if result.is_err() {
             self.run.cancel_seek().map_err(refuse)?;
         }
@@ -81,6 +118,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn cancel_seek(&mut self) -> Result<(), JsError> {
+        self.is_opening = false;
         self.run.cancel_seek().map_err(refuse)
     }
 

@@ -5,19 +5,9 @@ use raft_playground::scenario::{Run, Scenario};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-use super::js::{advance, call, eval, get, get_path, playground, run_script, seek, try_call, try_construct};
-
-fn text(object: &JsValue, path: &str) -> String {
-    get_path(object, path).as_string().unwrap_or_else(|| panic!("{path} is not a text"))
-}
-
-fn number(object: &JsValue, path: &str) -> f64 {
-    get_path(object, path).as_f64().unwrap_or_else(|| panic!("{path} is not a number"))
-}
-
-fn view(cluster: &JsValue) -> JsValue {
-    call(cluster, "view", &[])
-}
+use super::js::{
+    advance, call, eval, get, get_path, number, playground, run_script, seek, text, try_call, try_construct, view,
+};
 
 fn length(value: JsValue) -> u32 {
     Array::from(&value).length()

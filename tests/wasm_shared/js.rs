@@ -35,11 +35,16 @@ pub(crate) fn playground(settings: &str) -> JsValue {
 
 /// `Playground.open(entries)`, and then goes to the moment at which the scenario opens.
 pub(crate) fn try_open(entries: &str) -> Result<JsValue, JsValue> {
-    let class = class();
-    let open: Function = get(&class, "open").unchecked_into();
-    let cluster = open.call1(&class, &eval(entries))?;
+    let cluster = try_open_at_start(entries)?;
     finish_seek(&cluster);
     Ok(cluster)
+}
+
+/// `Playground.open(entries)`.
+pub(crate) fn try_open_at_start(entries: &str) -> Result<JsValue, JsValue> {
+    let class = class();
+    let open: Function = get(&class, "open").unchecked_into();
+    open.call1(&class, &eval(entries))
 }
 
 /// Seeks in small slices. Returns false if there is no such moment.
@@ -107,4 +112,16 @@ pub(crate) fn field_names(object: &JsValue) -> Vec<String> {
     let mut names: Vec<String> = Object::keys(object).iter().filter_map(|name| name.as_string()).collect();
     names.sort();
     names
+}
+
+pub(crate) fn text(object: &JsValue, path: &str) -> String {
+    get_path(object, path).as_string().unwrap_or_else(|| panic!("{path} is not a text"))
+}
+
+pub(crate) fn number(object: &JsValue, path: &str) -> f64 {
+    get_path(object, path).as_f64().unwrap_or_else(|| panic!("{path} is not a number"))
+}
+
+pub(crate) fn view(cluster: &JsValue) -> JsValue {
+    call(cluster, "view", &[])
 }

@@ -6,6 +6,7 @@ mod api;
 mod declarations;
 #[path = "../native/common/exercise_hashes.rs"]
 mod exercise_hashes;
+mod front_end;
 mod js;
 #[path = "../native/common/metrics_example.rs"]
 mod metrics_example;
