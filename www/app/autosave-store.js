@@ -1,8 +1,10 @@
-// Stores the user's session in the browser, so that a reload loses nothing.
+// Stores the user's session in the browser, so that nothing is lost with the page.
 //
-// A session is a list of branches, each as the text of a scenario. A checksum detects damage. A session that is
-// damaged, or that a newer page has stored, moves to another key: it is never overwritten. Storage that is full or
-// forbidden is reported once.
+// A session is a list of branches, each as the text of a scenario. A checksum detects damage. The store overwrites only
+// the session that it continues: any other one, damaged or not, first moves to another key, and one of a newer version
+// stays where that version looks for it. Storage that is full or forbidden is reported once.
+
+import { FORMATS, NEWER, isNewer } from '../model/formats.js';
 
 /** @typedef {{ name: string, text: string }} SavedBranch */
 /** @typedef {{ branches: SavedBranch[], current: number }} SavedSession `current` is the index of the open branch */
@@ -10,25 +12,22 @@
  * @typedef {{ session: SavedSession, error?: undefined } | { error: string, backupKey: string, session?: undefined }}
  *   LoadResult
  */
+/** Keys with a number after `prefix`, of which the last `count` stay. @typedef {{ prefix: string, count: number }} Backups */
 
 export const KEY = 'raft-playground.work';
-/** A session that cannot be read moves to this key, with a number at the end. */
-const BACKUP_PREFIX = `${KEY}.aside.`;
-const MAX_BACKUPS = 3;
-const FORMAT = 1;
+/** For sessions that cannot be read. @type {Backups} */
+const ASIDE = { prefix: `${KEY}.aside.`, count: 3 };
+/** For sessions that other work has replaced. @type {Backups} */
+const EARLIER = { prefix: `${KEY}.earlier.`, count: 9 };
 
 const FULL = 'This browser’s storage is full, so changes are lost with the page. Save the run as a file.';
 const FORBIDDEN = 'This browser stores nothing for this page, so changes are lost with it. Save the run as a file.';
-const BLOCKED = 'Your last session is damaged and blocks the storage. Save this run as a file.';
 const DAMAGED = 'Your last session is damaged and was not opened.';
-const NEWER = 'A newer version of this page saved your last session, so it was not opened.';
 
 export class AutosaveStore {
   #openStorage;
-  /** Whether the stored session was read. Before that, saving could overwrite it. */
-  #isLoaded = false;
-  /** Whether a damaged session could not move to another key. */
-  #isBlocked = false;
+  /** The stored form of the session that `save` may overwrite. @type {string | undefined} */
+  #own;
   /** The backups of this visit. They are not deleted to make room. @type {Set<string>} */
   #newBackups = new Set();
   #lastError = '';
@@ -38,77 +37,121 @@ export class AutosaveStore {
     this.#openStorage = openStorage;
   }
 
+  /** @param {string} key */
+  #read(key) {
+    try {
+      return this.#openStorage().getItem(key);
+    } catch {
+      return null;
+    }
+  }
+
   /**
-   * The session of the last visit; undefined if there is none.
+   * The last session; undefined if there is none.
    *
    * @returns {LoadResult | undefined}
    */
   load() {
-    this.#isLoaded = true;
-    let storage;
-    let value;
-    try {
-      storage = this.#openStorage();
-      value = storage.getItem(KEY);
-    } catch {
-      return undefined;
-    }
+    const value = this.#read(KEY);
     if (value === null) return undefined;
     const session = deserialize(value);
     if (typeof session === 'object') return { session };
-    const backupKey = this.#moveToBackup(storage, value);
+    if (session === NEWER.session) return { error: session, backupKey: KEY };
+    const backupKey = this.#moveToBackup(ASIDE, value);
     return { error: `${session} It is still in this browser’s storage, under “${backupKey}”.`, backupKey };
   }
 
+  /** All sessions that can be read, newest first. @returns {SavedSession[]} */
+  list() {
+    try {
+      const keys = [...this.#backupKeys(ASIDE), ...this.#backupKeys(EARLIER), KEY].reverse();
+      const values = new Set(keys.map((key) => this.#read(key) ?? ''));
+      return [...values].map(deserialize).filter((session) => typeof session === 'object');
+    } catch {
+      return [];
+    }
+  }
+
+  /** Says which stored session the next ones continue. @param {SavedSession | undefined} session */
+  adopt(session) {
+    this.#own = session && serialize(session);
+  }
+
+  /** Whether the last session is still the one that this store continues. */
+  get isOwn() {
+    return this.#read(KEY) === this.#own;
+  }
+
   /**
-   * Replaces the stored session. A session without branches deletes it.
+   * Makes this the last session.
    *
    * @param {SavedSession} session
    * @returns {string | undefined} an error, unless the last call returned the same one
    */
   save(session) {
-    if (!this.#isLoaded) this.load();
-    let error = this.#isBlocked ? BLOCKED : undefined;
-    if (!error) {
-      try {
-        const storage = this.#openStorage();
-        if (session.branches.length === 0) storage.removeItem(KEY);
-        else this.#write(storage, serialize(session));
-      } catch (reason) {
-        error = isQuotaError(reason) ? FULL : FORBIDDEN;
-      }
+    let error;
+    try {
+      error = this.#replace(serialize(session));
+    } catch (reason) {
+      error = isQuotaError(reason) ? FULL : FORBIDDEN;
     }
     const isRepeated = error === this.#lastError;
     this.#lastError = error ?? '';
     return isRepeated ? undefined : error;
   }
 
-  /** Deletes old backups if there is no room for the session. @param {Storage} storage @param {string} value */
-  #write(storage, value) {
+  /** @param {string} value @returns {string | undefined} an error */
+  #replace(value) {
+    const storage = this.#openStorage();
+    const stored = storage.getItem(KEY);
+    // It is there if the user has resumed an earlier session, or has worked in another tab meanwhile.
+    const ownBackup = this.#backupKeys(EARLIER).find((key) => storage.getItem(key) === this.#own);
+    if (stored !== null && stored !== this.#own && stored !== value) {
+      const other = deserialize(stored);
+      if (other === NEWER.session) return other;
+      if (this.#moveToBackup(other === DAMAGED ? ASIDE : EARLIER, stored, ownBackup) === KEY) return FULL;
+    }
+    this.#write(value);
+    if (ownBackup) storage.removeItem(ownBackup);
+    this.#own = value;
+    return undefined;
+  }
+
+  /** Deletes old backups if there is no room for the session. @param {string} value */
+  #write(value) {
+    const storage = this.#openStorage();
     for (;;) {
       try {
         return storage.setItem(KEY, value);
       } catch (error) {
-        const oldest = isQuotaError(error) && backupKeys(storage).find((key) => !this.#newBackups.has(key));
-        if (!oldest) throw error;
+        const oldest = [ASIDE, EARLIER]
+          .flatMap((backups) => this.#deletableKeys(backups))
+          .find((key) => !this.#newBackups.has(key));
+        if (!oldest || !isQuotaError(error)) throw error;
         storage.removeItem(oldest);
       }
     }
   }
 
-  /** @param {Storage} storage @param {string} value @returns {string} the new key, or the old one if it cannot move */
-  #moveToBackup(storage, value) {
-    const keys = backupKeys(storage);
-    const key = `${BACKUP_PREFIX}${backupNumber(keys.at(-1) ?? `${BACKUP_PREFIX}0`) + 1}`;
+  /**
+   * @param {Backups} backups
+   * @param {string} value
+   * @param {string} [leaving] a backup that is deleted afterwards, and so does not count
+   * @returns {string} the new key, or the old one if it cannot move
+   */
+  #moveToBackup(backups, value, leaving) {
+    const storage = this.#openStorage();
+    const { prefix, count } = backups;
+    const key = prefix + (Number(this.#backupKeys(backups).at(-1)?.slice(prefix.length) ?? 0) + 1);
     try {
-      for (const old of keys.slice(0, Math.max(0, keys.length + 1 - MAX_BACKUPS))) storage.removeItem(old);
+      const others = this.#deletableKeys(backups).filter((other) => other !== leaving);
+      for (const old of others.slice(0, 1 - count)) storage.removeItem(old);
       // There may be no room for two copies, so the old one goes first.
       storage.removeItem(KEY);
       storage.setItem(key, value);
       this.#newBackups.add(key);
       return key;
     } catch {
-      this.#isBlocked = true;
       try {
         storage.setItem(KEY, value);
       } catch {
@@ -117,23 +160,26 @@ export class AutosaveStore {
       return KEY;
     }
   }
-}
 
-/** The keys of all backups, oldest first. @param {Storage} storage */
-function backupKeys(storage) {
-  const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '');
-  return keys
-    .filter((key) => key.startsWith(BACKUP_PREFIX) && Number.isSafeInteger(backupNumber(key)))
-    .sort((a, b) => backupNumber(a) - backupNumber(b));
-}
+  /** Oldest first. @param {Backups} backups */
+  #backupKeys({ prefix }) {
+    const storage = this.#openStorage();
+    const numberOf = (/** @type {string} */ key) => Number(key.slice(prefix.length));
+    return Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '')
+      .filter((key) => key.startsWith(prefix) && Number.isSafeInteger(numberOf(key)))
+      .sort((a, b) => numberOf(a) - numberOf(b));
+  }
 
-/** @param {string} key */
-const backupNumber = (key) => Number(key.slice(BACKUP_PREFIX.length));
+  /** What a newer version has stored is never deleted. @param {Backups} backups */
+  #deletableKeys(backups) {
+    return this.#backupKeys(backups).filter((key) => deserialize(this.#read(key) ?? '') !== NEWER.session);
+  }
+}
 
 /** @param {SavedSession} session */
 function serialize({ branches, current }) {
   const saved = branches.map(({ name, text }) => ({ name, text }));
-  return JSON.stringify({ format: FORMAT, sum: checksum(saved, current), saved, current });
+  return JSON.stringify({ format: FORMATS.session, sum: checksum(saved, current), saved, current });
 }
 
 /** @param {string} value @returns {SavedSession | string} the session, or why it cannot be read */
@@ -146,8 +192,8 @@ function deserialize(value) {
   }
   if (content === null || typeof content !== 'object') return DAMAGED;
   const { format, sum, saved, current } = content;
-  if (Number.isInteger(format) && format > FORMAT) return NEWER;
-  if (format !== FORMAT || !Array.isArray(saved) || saved.length === 0 || !saved.every(isBranch)) return DAMAGED;
+  if (isNewer('session', format)) return NEWER.session;
+  if (format !== 1 || !Array.isArray(saved) || saved.length === 0 || !saved.every(isBranch)) return DAMAGED;
   if (!Number.isInteger(current) || sum !== checksum(saved, current)) return DAMAGED;
   return { branches: saved, current: current in saved ? current : 0 };
 }

@@ -1,5 +1,7 @@
-// Saves the session shortly after each change, and when the page is closed. A reload opens it again. A new visit starts
-// afresh, and offers the last session in the list of scenarios.
+// Saves the session shortly after each change, and when the page is closed.
+//
+// Each tab keeps its own run, whatever it is, and a reload opens it again. For later visits the browser keeps only runs
+// that the user has changed, so opening and watching replace nothing. The list of scenarios offers these sessions.
 
 import { AutosaveStore } from './autosave-store.js';
 
@@ -10,61 +12,125 @@ import { AutosaveStore } from './autosave-store.js';
 const SAVE_EVERY = 2000;
 
 export class Autosave {
-  #store = new AutosaveStore();
+  #store;
+  #tabStore;
   #app;
-  /** The moment that was saved last. */
+  #runId = 0;
+  /** Counts the steps of the user. */
+  #stepCount = 0;
+  /** The value of `#edits` when the run opened, or when it was saved last. */
+  #savedEdits = '';
   #savedMoment = '';
-  /** The session of the last visit, unless it is open. @type {SavedSession | undefined} */
-  lastSession;
+  /** Whether the user has changed this run. */
+  #isEdited = false;
+  /** Whether a session is opening. It must not be saved without some of its branches. */
+  #isOpening = false;
+  /** @type {(error: string) => void} */
+  #onError = () => {};
 
   /** @param {App} app */
-  constructor(app) {
+  constructor(app, store = new AutosaveStore(), tabStore = new AutosaveStore(() => sessionStorage)) {
     this.#app = app;
+    this.#store = store;
+    this.#tabStore = tabStore;
+    const { session } = app;
+    this.#beginRun();
+    session.subscribe(() => session.runId === this.#runId || this.#beginRun());
+    session.onStep = () => {
+      this.#stepCount += 1;
+      this.save();
+    };
+  }
+
+  /** Changes with whatever the user changes: steps, and branches, which undo and redo also change. Time does not count. */
+  get #edits() {
+    return JSON.stringify([this.#stepCount, this.#app.session.branches().map(({ name }) => name)]);
+  }
+
+  /** @param {SavedSession} [continued] the stored session that this run may replace */
+  #beginRun(continued) {
+    this.#runId = this.#app.session.runId;
+    this.#savedEdits = this.#edits;
+    this.#isEdited = false;
+    this.#store.adopt(continued);
+  }
+
+  /** The sessions that the user can resume, newest first. */
+  get sessions() {
+    return this.#store.list();
   }
 
   /**
-   * Reads the last session, and opens it after a reload.
+   * After a reload, opens the run of this tab again.
    *
    * @param {boolean} isReload
    * @returns {Promise<string | undefined>} an error
    */
   async restore(isReload) {
-    const result = this.#store.load();
-    if (result?.error !== undefined) return result.error;
-    this.lastSession = result?.session;
-    return isReload && this.lastSession ? this.open(this.lastSession) : undefined;
+    const stored = this.#store.load();
+    const own = this.#tabStore.load()?.session;
+    this.#tabStore.adopt(own);
+    // Older versions kept no run for the tab, and a reload is how this one replaces them.
+    const session = isReload ? (own ?? stored?.session) : undefined;
+    return (session && (await this.open(session))) ?? stored?.error;
   }
 
   /**
    * Opens a session with all its branches.
    *
-   * @param {SavedSession} session
+   * @param {SavedSession} saved
    * @returns {Promise<string | undefined>} an error
    */
-  async open({ branches, current }) {
+  async open(saved) {
+    const { session } = this.#app;
+    this.#isOpening = true;
+    const { runId } = session;
+    const error = await this.#openBranches(saved).finally(() => (this.#isOpening = false));
+    // What did not open as it was saved stays in the storage, next to what the user makes of it.
+    if (session.runId !== runId) this.#beginRun(error === undefined && !session.notice ? saved : undefined);
+    return error;
+  }
+
+  /** @param {SavedSession} saved */
+  async #openBranches({ branches, current }) {
     const app = this.#app;
+    const { session } = app;
     const shown = branches[current];
-    if (!shown || !(await app.open('open', shown.text, true))) {
+    if (!(await app.open('open', shown.text, true))) {
       return `Your last session could not be opened: ${app.feedback('open').split('\n')[0]}`;
     }
     const others = branches.filter((branch) => branch !== shown);
     const canRun = await app.prepareFor('open', others);
-    const error = canRun ? await app.session.importBranches(others) : app.feedback('open');
+    // With its next update the stage records the scene of the run, which refuses changes meanwhile.
+    do await new Promise((done) => setTimeout(done));
+    while (session.isTravelling);
+    session.renameBranch(session.view.timeline.branch, shown.name);
+    const error = canRun ? await session.importBranches(others) : app.feedback('open');
     return error && `A branch of your last session could not be opened: ${error.split('\n')[0]}`;
+  }
+
+  save() {
+    const { session } = this.#app;
+    if (this.#isOpening || session.failure || session.isTravelling) return;
+    const { timeline, steps, now, hash } = session.view;
+    const edits = this.#edits;
+    const moment = [session.runId, edits, timeline.branch, steps, now, hash].join(' ');
+    if (moment === this.#savedMoment) return;
+    const isNewEdit = edits !== this.#savedEdits;
+    this.#savedMoment = moment;
+    this.#savedEdits = edits;
+    this.#isEdited ||= isNewEdit;
+    const saved = session.exportBranches();
+    this.#tabStore.save(saved);
+    // Time that passes here must not push aside what the user has done in another tab since.
+    const error = (isNewEdit || (this.#isEdited && this.#store.isOwn)) && this.#store.save(saved);
+    if (error) this.#onError(error);
   }
 
   /** @param {(error: string) => void} onError */
   start(onError) {
-    const save = () => {
-      const { session } = this.#app;
-      const { view } = session;
-      const { branch, branches } = view.timeline;
-      const moment = [session.runId, branch, branches, view.steps, view.now, view.hash].join(' ');
-      if (moment === this.#savedMoment || session.failure || session.isTravelling) return;
-      this.#savedMoment = moment;
-      const error = this.#store.save(session.exportBranches());
-      if (error) onError(error);
-    };
+    this.#onError = onError;
+    const save = () => this.save();
     setInterval(save, SAVE_EVERY);
     addEventListener('pagehide', save);
     document.addEventListener('visibilitychange', () => document.hidden && save());

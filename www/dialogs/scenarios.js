@@ -9,6 +9,7 @@ import { closeDialog, openDialog } from '../ui/dialog.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/autosave.js').Autosave} Autosave */
+/** @typedef {import('../app/autosave-store.js').SavedSession} SavedSession */
 /** @typedef {import('../model/scenario-search.js').ListedScenario} ListedScenario */
 
 /** @type {Promise<ListedScenario[]> | undefined} */
@@ -21,6 +22,16 @@ function loadList() {
   return list;
 }
 
+/** Enough to tell sessions apart: the title, the branches, and the last step. @param {SavedSession} session */
+function describeSession({ branches, current }) {
+  const { text } = branches[current];
+  const title = /^title = "(.*)"$/m.exec(text)?.[1];
+  const names = branches.map(({ name }) => name).join(', ');
+  const lastStep = [...text.matchAll(/^at \S+ (.*)$/gm)].at(-1)?.[1];
+  const parts = [title, branches.length === 1 ? 'One branch' : `${branches.length} branches: ${names}`, lastStep];
+  return parts.filter(Boolean).join(' · ');
+}
+
 /** @param {HTMLElement} host @param {App} app @param {Autosave} [autosave] */
 export async function openScenarios(host, app, autosave) {
   const body = openDialog(host, 'Scenarios', 'scenarios');
@@ -29,6 +40,7 @@ export async function openScenarios(host, app, autosave) {
   let isLoaded = false;
   let query = '';
   let error = '';
+  const [lastSession, ...earlierSessions] = autosave?.sessions ?? [];
   const titleOf = (/** @type {string} */ protocol) =>
     app.session.protocols.find((each) => each.protocol === protocol)?.title ?? protocol;
 
@@ -47,9 +59,8 @@ export async function openScenarios(host, app, autosave) {
     }
     draw();
   };
-  const resumeSession = async () => {
-    if (!autosave?.lastSession) return;
-    error = (await autosave.open(autosave.lastSession)) ?? '';
+  const resumeSession = async (/** @type {SavedSession} */ session) => {
+    error = (await autosave?.open(session)) ?? '';
     if (error === '') closeDialog(body);
     else draw();
   };
@@ -72,11 +83,21 @@ export async function openScenarios(host, app, autosave) {
         <span class="story">${story}</span>
       </button>
     </li>`;
-  const lastSession = (/** @type {import('../app/autosave-store.js').SavedSession} */ { branches }) =>
-    html`<button type="button" class="scenario" @click=${resumeSession}>
-      <strong>Resume last session</strong>
-      <span class="story">${branches.length === 1 ? 'One branch' : `${branches.length} branches`}</span>
+  const sessionButton = (/** @type {SavedSession} */ session, /** @type {string} */ label) =>
+    html`<button type="button" class="scenario" @click=${() => resumeSession(session)}>
+      <strong>${label}</strong>
+      <span class="story">${describeSession(session)}</span>
     </button>`;
+  const sessions = () =>
+    html`${sessionButton(lastSession, 'Resume last session')}
+    ${
+      earlierSessions.length > 0
+        ? html`<details class="earlier-sessions">
+            <summary>Earlier sessions</summary>
+            ${earlierSessions.map((session) => sessionButton(session, 'Resume'))}
+          </details>`
+        : nothing
+    }`;
   const show = (/** @type {string} */ panel) => () => {
     closeDialog(body);
     app.show(panel);
@@ -108,8 +129,7 @@ export async function openScenarios(host, app, autosave) {
           <label>Search <input type="search" autocomplete="off" .value=${query} @input=${search} /></label>
           <span class="muted">Enter opens the first one.</span>
         </form>
-        ${autosave?.lastSession && !isSearch ? lastSession(autosave.lastSession) : nothing}
-        ${app.canShow('lecture') && !isSearch ? lectures() : nothing}
+        ${lastSession && !isSearch ? sessions() : nothing} ${app.canShow('lecture') && !isSearch ? lectures() : nothing}
         ${error === '' ? nothing : html`<pre class="error" role="alert">${error}</pre>`}
         ${isSearch ? searchResult() : byTheme()}`,
       body,

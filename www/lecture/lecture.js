@@ -69,7 +69,9 @@ export class Lecture {
       crypto.randomUUID(),
     );
     stage.sequence = this;
+    const { onStep } = app.session;
     app.session.onStep = (step) => {
+      onStep?.(step);
       if (this.#isApplying) return;
       this.#lastHash = this.#hash;
       this.#steps.record({ do: 'change', step });

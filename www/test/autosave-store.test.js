@@ -1,28 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AutosaveStore, KEY } from '../app/autosave-store.js';
+import { fakeStorage } from './fake-storage.js';
 
-/** A storage with room for a number of characters. @param {Record<string, string>} [content] */
-function fakeStorage(content = {}, room = Infinity) {
-  const items = new Map(Object.entries(content));
-  return {
-    items,
-    room,
-    get length() {
-      return items.size;
-    },
-    key: (/** @type {number} */ at) => [...items.keys()][at] ?? null,
-    getItem: (/** @type {string} */ key) => items.get(key) ?? null,
-    removeItem: (/** @type {string} */ key) => void items.delete(key),
-    clear: () => items.clear(),
-    setItem(/** @type {string} */ key, /** @type {string} */ value) {
-      const others = [...items].filter(([other]) => other !== key);
-      const size = [...others, [key, value]].flat().join('').length;
-      if (size > this.room) throw new DOMException('full', 'QuotaExceededError');
-      items.set(key, value);
-    },
-  };
-}
 /** @param {Storage} storage */
 const storeIn = (storage) => new AutosaveStore(() => storage);
 
@@ -40,13 +20,11 @@ const VALUE = (() => {
   return storage.items.get(KEY) ?? '';
 })();
 
-test('a saved session loads again, and an empty session deletes it', () => {
+test('a saved session loads again', () => {
   const storage = fakeStorage();
   assert.equal(storeIn(storage).load(), undefined);
   assert.equal(storeIn(storage).save(session), undefined);
   assert.deepEqual(storeIn(storage).load(), { session });
-  assert.equal(storeIn(storage).save({ branches: [], current: 0 }), undefined);
-  assert.equal(storage.items.size, 0);
 });
 
 test('the format stays the same, so that old sessions open', () => {
@@ -91,11 +69,29 @@ test('the checksum detects each changed character', () => {
   }
 });
 
-test('a session of a newer version moves to a backup', () => {
+test('a session of a newer version stays where it is', () => {
   const newer = '{"format":2,"things":[]}';
   const storage = fakeStorage({ [KEY]: newer });
-  assert.match(storeIn(storage).load()?.error ?? '', /newer version/);
-  assert.equal(storage.items.get(`${KEY}.aside.1`), newer);
+  const store = storeIn(storage);
+  assert.match(store.load()?.error ?? '', /newer version/);
+  assert.match(store.save(session) ?? '', /newer version/);
+  assert.deepEqual(Object.fromEntries(storage.items), { [KEY]: newer });
+
+  // Earlier releases moved it to a backup.
+  const full = fakeStorage({ [`${KEY}.aside.1`]: newer }, VALUE.length + KEY.length);
+  assert.match(storeIn(full).save(session) ?? '', /storage is full/);
+  assert.deepEqual([...full.items.values()], [newer]);
+});
+
+test('other work moves the last session to a list of ten', () => {
+  const storage = fakeStorage();
+  const numbered = (/** @type {number} */ seed) => ({ branches: [{ name: 'a', text: `seed = ${seed}` }], current: 0 });
+  for (let seed = 1; seed <= 12; seed += 1) storeIn(storage).save(numbered(seed));
+  const store = storeIn(storage);
+  assert.deepEqual(store.list(), [12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map(numbered));
+  store.adopt(numbered(7));
+  store.save(numbered(70));
+  assert.deepEqual(store.list(), [70, 12, 11, 10, 9, 8, 6, 5, 4, 3].map(numbered));
 });
 
 test('saving before loading overwrites nothing', () => {
@@ -148,8 +144,7 @@ test('a damaged session without room for a backup is not overwritten', () => {
   const storage = fakeStorage({ [KEY]: 'damaged' }, KEY.length + 'damaged'.length);
   const store = storeIn(storage);
   assert.deepEqual(store.load()?.error?.includes(`“${KEY}”`), true);
-  storage.room = Infinity;
-  assert.match(store.save(session) ?? '', /blocks the storage/);
+  assert.match(store.save(session) ?? '', /storage is full/);
   assert.equal(store.save(session), undefined);
   assert.deepEqual(Object.fromEntries(storage.items), { [KEY]: 'damaged' });
 });

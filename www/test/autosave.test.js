@@ -1,0 +1,128 @@
+// What replaces the stored session, and what does not. The simulation is the real one.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { App } from '../app/app.js';
+import { AutosaveStore, KEY } from '../app/autosave-store.js';
+import { Autosave } from '../app/autosave.js';
+import { Player } from '../app/player.js';
+import { Scenes } from '../app/scenes.js';
+import { Session } from '../app/session.js';
+import { Wasm } from '../app/wasm.js';
+import { fakeStorage } from './fake-storage.js';
+import { fullPackage } from './packages.js';
+import { releasedFiles } from './released-files.js';
+import { shippedScenarios } from './shipped-scenarios.js';
+
+/** @param {Storage} storage of the browser @param {Storage} [own] of the tab, which makes this a reload */
+async function openTab(storage, own) {
+  const session = new Session(new Wasm(fullPackage, () => Promise.reject(new Error('all is loaded'))), {});
+  const app = new App(session, new Player(session));
+  const tabStorage = own ?? fakeStorage();
+  const autosave = new Autosave(app, new AutosaveStore(() => storage), new AutosaveStore(() => tabStorage));
+  const error = await autosave.restore(own !== undefined);
+  return { app, session, autosave, tabStorage, error };
+}
+
+/** A storage with a run in which the user has crashed n1. */
+async function storageWithWork() {
+  const storage = fakeStorage();
+  (await openTab(storage)).app.apply('caption', 'crash n1');
+  return storage;
+}
+
+/** The steps of each session, newest first. @param {Autosave} autosave */
+const stepsIn = ({ sessions }) =>
+  sessions.map(({ branches, current }) => branches[current].text.match(/crash n\d/g)?.join(', '));
+
+for (const { release, text } of releasedFiles('storage.json')) {
+  test(`the session of ${release} opens whole, and stays as it is`, async () => {
+    const { storage: content, meant } = JSON.parse(text);
+    const storage = fakeStorage(content);
+    const { session, autosave } = await openTab(storage);
+    assert.equal(await autosave.open(autosave.sessions[0]), undefined);
+    const branches = session.branches();
+    assert.deepEqual(new Set(branches.map(({ name }) => name)), new Set(meant.session.branches));
+    assert.equal(branches.find(({ current }) => current)?.name, meant.session.current);
+    assert.equal(session.view.hash, meant.session.hash);
+    assert.equal(session.notice, undefined);
+    await session.seekTime(session.view.now + 100_000);
+    autosave.save();
+    assert.deepEqual(Object.fromEntries(storage.items), content);
+  });
+}
+
+test('opening and watching replace nothing, and a reload shows what the tab showed', async () => {
+  const storage = await storageWithWork();
+  const before = new Map(storage.items);
+  const { app, session, autosave, tabStorage } = await openTab(storage);
+  const story = shippedScenarios.find(({ name }) => name === 'leader_crash')?.text ?? '';
+  const scenes = new Scenes(session);
+  for (const watch of [
+    () => session.seekTime(500_000),
+    () => app.start({ seed: '9' }),
+    () => app.open('open', 'opens_at = "1s"\nscript = "at 600ms crash n2"', true),
+    () => app.open('open', story, true),
+    () => scenes.next(),
+    () => scenes.next(),
+    () => scenes.next(),
+    () => scenes.back(),
+  ]) {
+    await watch();
+    autosave.save();
+    assert.deepEqual(storage.items, before, String(watch));
+  }
+  const reloaded = await openTab(storage, tabStorage);
+  reloaded.autosave.save();
+  assert.equal(reloaded.session.view.hash, session.view.hash);
+  assert.deepEqual(storage.items, before);
+});
+
+test('steps, undo and changes of branches continue one session, also after a reload', async () => {
+  const storage = await storageWithWork();
+  const first = await openTab(storage);
+  await first.autosave.open(first.autosave.sessions[0]);
+  first.app.apply('caption', 'crash n2');
+  assert.deepEqual(stepsIn(first.autosave), ['crash n1, crash n2']);
+
+  const { app, session, autosave } = await openTab(storage, first.tabStorage);
+  app.apply('caption', 'crash n3');
+  app.run('undo');
+  autosave.save();
+  assert.deepEqual(stepsIn(autosave), ['crash n1, crash n2']);
+  await autosave.open(autosave.sessions[0]);
+  app.renameBranch(session.view.timeline.branch, 'mine');
+  autosave.save();
+  assert.deepEqual(
+    autosave.sessions.map(({ branches }) => [branches.length, branches[0].name]),
+    [[2, 'mine']],
+  );
+});
+
+test('two tabs keep one session each, and only a step brings one to the front', async () => {
+  const storage = fakeStorage();
+  const [one, other] = [await openTab(storage), await openTab(storage)];
+  one.app.apply('caption', 'crash n1');
+  other.app.apply('caption', 'crash n2');
+  await one.session.seekTime(500_000);
+  one.autosave.save();
+  assert.deepEqual(stepsIn(one.autosave), ['crash n2', 'crash n1']);
+  one.app.apply('caption', 'crash n3');
+  assert.deepEqual(stepsIn(one.autosave), ['crash n1, crash n3', 'crash n2']);
+});
+
+test('a session that does not open whole is kept, whatever the user does next', async () => {
+  const good = { name: 'good', text: 'seed = 1\n' };
+  const bad = { name: 'bad', text: 'script = "explode n1"\n' };
+  for (const branches of [[bad], [good, bad]]) {
+    const storage = fakeStorage();
+    new AutosaveStore(() => storage).save({ branches, current: 0 });
+    const value = storage.getItem(KEY);
+    const { app, autosave, error } = await openTab(storage, fakeStorage());
+    assert.match(error ?? '', /could not be opened/);
+    autosave.save();
+    assert.equal(storage.getItem(KEY), value);
+    app.apply('caption', 'crash n1');
+    assert.deepEqual(autosave.sessions[1].branches, branches);
+  }
+});
