@@ -5,6 +5,7 @@ import { Marked } from 'marked';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { parse } from 'smol-toml';
+import { findScene } from '../www/model/scene-ids.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 import { books } from '../www/texts/books.js';
 import { loadLanguage } from '../www/texts/languages.js';
@@ -31,6 +32,7 @@ const FIGURE = /<p>(<raft-playground [^>]*>)<\/raft-playground><\/p>/g;
  * @property {string} [practice] the exercises at its end, each with its kind, level and seed: `who-can-win 1 7, who-can-win 2 3`
  * @property {string} [rules] of the exam: what each question is about, in their order
  * @property {string} text Markdown
+ * @property {string[]} questions those in the text, in English: the progress knows them by these words in all languages
  */
 
 /**
@@ -58,10 +60,20 @@ async function loadEdition(tag) {
 
 export const editions = await Promise.all(Object.keys(books).map(loadEdition));
 
-/** A translated lesson has the minutes and exercises of the original. @param {string} [tag] @returns {Promise<Lesson[]>} in their order */
-export async function readLessons(tag = 'en') {
-  const originals = tag === 'en' ? [] : await readLessons();
-  const folder = tag === 'en' ? FOLDER : join(FOLDER, tag);
+/** @param {string} text Markdown */
+const questionsIn = (text) =>
+  [...text.matchAll(/((?:^> .*\n)+)>\n> - \[/gm)].map(([, lines]) => lines.replace(/(?:^>|\s)+/gm, ' ').trim());
+
+/**
+ * A translated lesson has the minutes and exercises of the original.
+ *
+ * @param {string} [tag]
+ * @param {string} [root] the folder of the English lessons
+ * @returns {Promise<Lesson[]>} in their order
+ */
+export async function readLessons(tag = 'en', root = FOLDER) {
+  const originals = tag === 'en' ? [] : await readLessons('en', root);
+  const folder = tag === 'en' ? root : join(root, tag);
   const files = (await readdir(folder)).filter((file) => /^\d+-.*\.md$/.test(file)).sort();
   return Promise.all(
     files.map(async (file, at) => {
@@ -69,7 +81,8 @@ export async function readLessons(tag = 'en') {
       const entries = [...head.matchAll(/^(\w+): *(.*(?:\n .*)*)$/gm)].map(([, name, value]) => [name, value]);
       const name = file.replace(/^\d+-|\.md$/g, '');
       const original = originals.find((lesson) => lesson.name === name);
-      return { ...original, ...Object.fromEntries(entries), name, number: at + 1, text };
+      const questions = original?.questions ?? questionsIn(text);
+      return { ...original, ...Object.fromEntries(entries), name, number: at + 1, text, questions };
     }),
   );
 }
@@ -79,8 +92,8 @@ const QUESTION = /<blockquote>\s*<p>(.*?)<\/p>\s*<ul>(.*?)<\/ul>\s*<\/blockquote
 /** The first sentence of a choice is its button, and the others are the reason why it is right or wrong. */
 const CHOICE = /<li><input (checked)?[^>]*> *(.*?)\.\s+(.*?)<\/li>/gs;
 
-/** The progress knows a question by its number, which is the same in all languages. @param {string} html */
-function addQuestions(html) {
+/** @param {string} html @param {string[]} names of its questions */
+function addQuestions(html, names) {
   let number = 0;
   return html.replace(QUESTION, (_, question, choices) => {
     number += 1;
@@ -91,7 +104,7 @@ function addQuestions(html) {
         .trim();
       return `<button type="button" data-is-right="${checked === 'checked'}" data-reason="${text}">${choice}</button>`;
     });
-    return `<fieldset class="question" id="question-${number}"><legend>${question}</legend>${buttons.join('')}<p role="status"></p></fieldset>`;
+    return `<fieldset class="question" id="question-${number}" data-question="${escapeXml(names[number - 1])}"><legend>${question}</legend>${buttons.join('')}<p role="status"></p></fieldset>`;
   });
 }
 
@@ -103,12 +116,15 @@ export const figuresOf = (text) =>
     ),
   );
 
-/** What a shipped scenario says in its scenes, how often it asks, and its task. @param {string} from the page's sources @param {string} name */
+/** What a shipped scenario says in its scenes, what it asks, and its task. @param {string} from the page's sources @param {string} name */
 export async function readStory(from, name) {
   const { script } = parse(await readFile(join(from, 'scenarios', `${name}.toml`), 'utf8'));
-  const sentences = [...String(script).matchAll(/^say (?:[\w-]+ )?"(.*)"$/gm)].map(([, sentence]) => sentence);
+  const says = [...String(script).matchAll(/^say (?:([\w-]+) )?"(.*)"$/gm)];
+  const names = says.map(([, sceneName = '']) => sceneName);
+  const sentenceOf = (/** @type {string} */ scene) => says[findScene(names, scene) - 1]?.[2];
+  const questions = [...String(script).matchAll(/^ask "(.*?)" /gm)].map(([, question]) => question);
   const [, task] = /^goal "(.*?)" /m.exec(String(script)) ?? [];
-  return { sentences, questions: String(script).match(/^ask /gm)?.length ?? 0, task };
+  return { sentenceOf, questions, task };
 }
 
 /** @param {string} name of a term */
@@ -138,10 +154,10 @@ async function addPictures({ folder, texts, stage, translate }, from, html) {
   );
   return html.replace(FIGURE, (_, tag) => {
     const [{ scenario, scene = '1', controls }] = figuresOf(tag);
-    const { sentences, task } = stories.get(scenario) ?? { sentences: [] };
+    const { sentenceOf, task } = stories.get(scenario) ?? {};
     const button = task ? stage.task.start : stage.tryIt;
     const hint = task || controls === 'full' ? `\n<p class="hint">${texts.hint(button)}</p>` : '';
-    const sentence = sentences[Number(scene) - 1];
+    const sentence = sentenceOf?.(scene);
     const picture = `<img src="${wayTo(folder)}pictures/${scenario}-${scene}.svg" alt="${escapeXml(translate(sentence ?? ''))}" loading="lazy" />`;
     return `${tag}${sentence ? picture : ''}</raft-playground>${hint}`;
   });
@@ -195,13 +211,14 @@ ${content}
 }
 
 /** @param {Edition} edition @param {string} from @param {Lesson} lesson @param {Lesson[]} lessons @param {string} end after its text */
-async function lessonPage(edition, from, { name, number, title, idea, section, minutes, text }, lessons, end) {
+async function lessonPage(edition, from, lesson, lessons, end) {
+  const { name, number, title, idea, section, minutes, text, questions } = lesson;
   const { texts } = edition;
   const next = lessons[number];
   const after = next
     ? `<a class="next" href="${next.name}.html"><span>${texts.next}</span> ${escapeXml(next.title)}</a>`
     : `<a class="next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
-  const withQuestions = addQuestions(linkTerms(edition, (await new Marked().parse(text)) + end));
+  const withQuestions = addQuestions(linkTerms(edition, (await new Marked().parse(text)) + end), questions);
   const html = await addPaper(from, await addPictures(edition, from, withQuestions), edition);
   return pageOf(edition, {
     title,
@@ -215,22 +232,26 @@ ${html}
   });
 }
 
-/** How many questions a lesson asks: in its text, in its figures and at its end. @param {string} from @param {Lesson} lesson */
-async function countQuestions(from, { text, practice }) {
-  const names = new Set(
-    figuresOf(text).flatMap(({ scenario, questions }) => (questions === undefined ? [] : [scenario])),
-  );
-  const stories = await Promise.all([...names].map((name) => readStory(from, name)));
-  const inText = text.match(/^> - \[x\]/gm)?.length ?? 0;
-  // The task at its end also counts.
-  return stories.reduce((sum, { questions }) => sum + questions, inText + parsePractice(practice).length + 1);
+/**
+ * What a lesson asks in its text, in its figures and at its end, by the names that the progress stores.
+ *
+ * @param {string} from
+ * @param {Lesson} lesson
+ */
+export async function listQuestions(from, { text, questions, practice }) {
+  const inFigures = figuresOf(text).map(async (figure) => {
+    const story = await readStory(from, figure.scenario);
+    return [figure.questions === undefined ? [] : story.questions, story.task ?? []].flat();
+  });
+  const exercises = parsePractice(practice).map(({ kind, level, seed }) => `${kind} ${level} ${seed}`);
+  return [...new Set([...questions, ...(await Promise.all(inFigures)).flat(), ...exercises])];
 }
 
 /** @param {Edition} edition @param {string} from @param {Lesson[]} lessons */
 async function indexPage(edition, from, lessons) {
   const { texts } = edition;
   const items = lessons.map(
-    async (lesson) => `<li data-lesson="${lesson.name}" data-questions="${await countQuestions(from, lesson)}">
+    async (lesson) => `<li data-lesson="${lesson.name}" data-questions="${(await listQuestions(from, lesson)).length}">
   <a href="${lesson.name}.html">${escapeXml(lesson.title)}</a>
   <p>${escapeXml(lesson.idea)}</p>
   <p class="facts">${texts.minutes(lesson.minutes)}<span class="result"></span></p>
@@ -296,7 +317,7 @@ async function makeEdition(edition, from, to, simulation) {
   const folder = join(to, edition.folder);
   await mkdir(folder, { recursive: true });
   for (const lesson of lessons) {
-    const end = exercisesHtml(lesson.practice, simulation, edition) + resultHtml(lesson.rules, edition.texts);
+    const end = exercisesHtml(lesson.practice, simulation, edition) + resultHtml(lesson, edition.texts);
     await writeFile(join(folder, `${lesson.name}.html`), await lessonPage(edition, from, lesson, lessons, end));
   }
   await writeFile(join(folder, 'index.html'), await indexPage(edition, from, lessons));

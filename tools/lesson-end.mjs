@@ -17,6 +17,18 @@ export const parsePractice = (practice = '') =>
 /** @param {string} [rules] a list in Markdown */
 export const parseRules = (rules = '') => [...rules.matchAll(/^ *- (.*)$/gm)].map(([, rule]) => rule);
 
+/**
+ * Each list of rules that the exam ever had, oldest first: `rules_1`, `rules_2` and so on, and then `rules`.
+ *
+ * @param {import('./book.mjs').Lesson} lesson
+ */
+export function ruleListsOf(lesson) {
+  const fields = /** @type {Record<string, any>} */ (lesson);
+  const lists = [];
+  while (fields[`rules_${lists.length + 1}`]) lists.push(fields[`rules_${lists.length + 1}`]);
+  return lesson.rules ? [...lists, lesson.rules].map(parseRules) : [];
+}
+
 /** @param {string | undefined} practice @param {Simulation} simulation @param {import('./book.mjs').Edition} edition */
 export function exercisesHtml(practice, simulation, { tag, texts }) {
   const words = texts.practice;
@@ -29,11 +41,11 @@ export function exercisesHtml(practice, simulation, { tag, texts }) {
   return exercises.length > 0 ? `<h2>${words.exercises}</h2>\n${exercises.join('')}` : '';
 }
 
-/** The place for the result, with the rule that each question is about. www/learn/exam.js shows it. @param {string | undefined} rules @param {import('./book.mjs').Edition['texts']} texts */
-export function resultHtml(rules, { exam }) {
-  const items = parseRules(rules).map((rule) => `<li>${escapeXml(rule)}</li>`);
+/** The place for the result, with the rule that each question is about. www/learn/exam.js shows it. @param {import('./book.mjs').Lesson} lesson @param {import('./book.mjs').Edition['texts']} texts */
+export function resultHtml(lesson, { exam }) {
+  const items = parseRules(lesson.rules).map((rule) => `<li>${escapeXml(rule)}</li>`);
   if (items.length === 0) return '';
-  return `<section id="result">
+  return `<section id="result" data-rules="${escapeXml(JSON.stringify(ruleListsOf(lesson)))}">
 <h2>${exam.title}</h2>
 <p>${exam.about}</p>
 <ul>${items.join('')}</ul>

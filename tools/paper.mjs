@@ -1,6 +1,7 @@
 // What a printed lesson shows in place of its figures: pictures with their sentences, and the questions of the stories.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { sceneIds } from '../www/model/scene-ids.js';
 import { choiceLabel } from '../www/stage/quiz.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 
@@ -8,7 +9,7 @@ import { escapeXml } from '../www/stage/to-svg.js';
 /** @typedef {import('./book.mjs').Edition} Edition */
 
 /** A figure with the picture that it contains. */
-const FIGURE = /<raft-playground ([^>]*)><img src="([^"]*\/)([\w-]+)-(\d+)\.svg"[^>]*><\/raft-playground>/g;
+const FIGURE = /<raft-playground ([^>]*)><img src="([^"]*\/)([\w-]+)-(\w+)\.svg"[^>]*><\/raft-playground>/g;
 
 /** The same elements as for a question in the text. @param {GradedQuestion} question @param {Edition} edition */
 function questionHtml({ text, kind, choices }, { texts, translate }) {
@@ -28,23 +29,24 @@ function questionHtml({ text, kind, choices }, { texts, translate }) {
  * @param {Edition} edition
  */
 export async function addPaper(from, html, edition) {
-  /** @type {Map<string, { scenes: { sentence: string, question?: GradedQuestion }[], task?: string }>} */
+  /** @type {Map<string, { scenes: { sentence: string, name: string, question?: GradedQuestion }[], task?: string }>} */
   const stories = new Map();
   for (const [, , , story] of html.matchAll(FIGURE)) {
     const text = await readFile(join(from, 'pkg/recordings', `${story}.json`), 'utf8');
     stories.set(story, JSON.parse(text));
   }
-  return html.replace(FIGURE, (figure, attributes, folder, story, number) => {
+  return html.replace(FIGURE, (figure, attributes, folder, story, id) => {
     const { scenes, task } = stories.get(story) ?? { scenes: [] };
+    const ids = sceneIds(scenes.map(({ name }) => name));
     const taskText = task ? `<strong>${edition.stage.task.title} ${escapeXml(edition.translate(task))}</strong> ` : '';
     const asks = /\bquestions\b/.test(attributes) && scenes.some(({ question }) => question);
     /** What the story has told since the last picture. @type {string[]} */
     let told = [];
     const shown = scenes.flatMap(({ sentence, question }, at) => {
       told.push(edition.translate(sentence));
-      if (asks ? !question : at + 1 !== Number(number)) return [];
+      if (asks ? !question : ids[at] !== id) return [];
       const caption = `<figcaption>${taskText}${escapeXml((asks ? told : told.slice(-1)).join(' '))}</figcaption>`;
-      const picture = `<img src="${folder}${story}-${at + 1}.svg" alt="" loading="lazy" />`;
+      const picture = `<img src="${folder}${story}-${ids[at]}.svg" alt="" loading="lazy" />`;
       told = [];
       return `<figure>${caption}${picture}</figure>${asks && question ? questionHtml(question, edition) : ''}`;
     });

@@ -9,11 +9,15 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { unpackRecording } from '../www/element/recording.js';
+import { findScene, sceneIds } from '../www/model/scene-ids.js';
 import { pictureFile } from '../www/stage/picture-file.js';
 
 /** @param {string} folder of the page's sources @param {string} story */
 const readRecording = async (folder, story) =>
   unpackRecording(JSON.parse(await readFile(join(folder, 'pkg/recordings', `${story}.json`), 'utf8')));
+
+/** @param {import('../www/element/recording.js').Recording} recording */
+const namesOf = ({ scenes }) => scenes.map(({ name }) => name);
 
 /** @param {string} folder of the page's sources */
 async function readStyles(folder) {
@@ -34,8 +38,8 @@ export async function drawScenes(from, to) {
   await mkdir(to, { recursive: true });
   for (const story of files.map((name) => name.replace('.json', ''))) {
     const recording = await readRecording(from, story);
-    for (const number of recording.scenes.keys()) {
-      await writeFile(join(to, `${story}-${number + 1}.svg`), pictureFile(recording, number + 1, { css }));
+    for (const [at, id] of sceneIds(namesOf(recording)).entries()) {
+      await writeFile(join(to, `${story}-${id}.svg`), pictureFile(recording, at + 1, { css }));
     }
   }
 }
@@ -47,6 +51,8 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   });
   const [story, scene] = positionals;
   const options = { css: await readStyles('www'), isAnimated: !values.still, theme: values.theme };
-  const number = scene === undefined ? undefined : Number(scene);
-  process.stdout.write(pictureFile(await readRecording('www', story), number, options));
+  const recording = await readRecording('www', story);
+  const number = scene === undefined ? undefined : findScene(namesOf(recording), scene);
+  if (number === 0) throw new Error(`${story} has no scene ${scene}.`);
+  process.stdout.write(pictureFile(recording, number, options));
 }

@@ -4,18 +4,21 @@
 // { raftPlayground: 'goTo', arguments: [3] }. The frame sends the events of the element in the same form, and the height that
 // fits its width: { raftPlayground: 'height', detail: 450 }.
 
+import { NEWER, isNewer } from './model/formats.js';
 import './raft-playground.js';
 
 /** What the page around the frame may call. */
 const METHODS = ['play', 'pause', 'step', 'goTo', 'open'];
 
 const figure = /** @type {import('./raft-playground.js').RaftPlayground} */ (document.createElement('raft-playground'));
-for (const [name, value] of new URLSearchParams(location.search)) {
+const query = new URLSearchParams(location.search);
+for (const [name, value] of query) {
   if (/^[a-z][\w-]*$/i.test(name)) figure.setAttribute(name, value);
 }
 Object.assign(document.body.style, { margin: '0' });
 Object.assign(figure.style, { height: '100vh', aspectRatio: 'auto', margin: '0' });
-document.body.append(figure);
+if (!isNewer('link', query.get('format'))) document.body.append(figure);
+else document.body.append(NEWER.link);
 
 /** @param {string} event @param {unknown} [detail] */
 const send = (event, detail) => parent.postMessage({ raftPlayground: event, detail }, '*');

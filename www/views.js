@@ -1,9 +1,12 @@
 // The two views of a run: the stage for everybody, and the Lab with all instruments.
 
+import { sceneNames } from './app/scenes.js';
 import { fetchChosenScenario, removeConditions } from './app/shipped-scenarios.js';
+import { FORMATS, NEWER, isNewer } from './model/formats.js';
+import { findScene } from './model/scene-ids.js';
 import { StagePage } from './stage-page.js';
 import { pageUrl } from './ui/page-url.js';
-import { savePreference } from './ui/preferences.js';
+import { isNewerPreference, savePreference } from './ui/preferences.js';
 import { loadLabStyles, loadLateStyles } from './ui/styles.js';
 import { toggleBlackScreen, toggleFullScreen } from './ui/projector.js';
 
@@ -14,6 +17,10 @@ import { toggleBlackScreen, toggleFullScreen } from './ui/projector.js';
 const FIRST_STORY = 'election';
 /** The lecture that comes with the page. */
 const FIRST_LECTURE = 'ten_minutes';
+/** The name under which `raft-playground serve` offers a file of the user. No test has checked its conditions. */
+const OWN_FILE = 'your_file';
+/** @type {import('./ui/preferences.js').Preference[]} */
+const SETTINGS = ['theme', 'text', 'keys', 'hint', 'view'];
 
 /** @param {string} className @returns {HTMLElement} */
 const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
@@ -63,13 +70,32 @@ export class Views {
    * @param {boolean} isFresh whether no run is open yet
    */
   async start(isFresh) {
+    const isNewerLink = isNewer('link', this.#query.get('format'));
+    if (isNewerLink) this.#query = new URLSearchParams();
+    await this.#openAddress(isFresh);
+    if (isNewerLink) this.#refuse(NEWER.link);
+    else if (SETTINGS.some(isNewerPreference)) this.#refuse(NEWER.preference);
+  }
+
+  /** @param {string} sentence */
+  #refuse(sentence) {
+    this.#app.setFeedback(this.#current === 'stage' ? 'caption' : this.#app.defaultPlace, sentence);
+  }
+
+  /** @param {boolean} isFresh */
+  async #openAddress(isFresh) {
     if (this.#current === 'lab') return this.#show('lab');
     const [lecture, presenter, projector] = ['lecture', 'presenter', 'projector'].map((name) => this.#query.get(name));
     if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
+    // After a reload the run is at its own moment.
+    const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
     if (isFresh) await this.#openStory(this.#query.get('story') ?? FIRST_STORY);
     await this.#show('stage');
-    const scene = Number(this.#query.get('scene'));
-    if (scene > 1) await this.#stage.goTo(Math.min(scene, 100));
+    if (!scene) return;
+    // A run without a script has scenes, too, and a number after the last scene leads to the end.
+    const position = findScene(sceneNames(this.#app.session.scenario.lines), scene) || Number(scene);
+    if (position > 1) await this.#stage.goTo(Math.min(position, 100));
+    else if (Number.isNaN(position)) this.#refuse('This story has no such scene.');
   }
 
   get stage() {
@@ -84,7 +110,11 @@ export class Views {
   /** @param {string} name */
   async #openStory(name) {
     const text = await fetchChosenScenario(name);
-    if (text === undefined || !(await this.#app.open('open', removeConditions(text), true))) return;
+    if (text === undefined) return;
+    if (!(await this.#app.open('open', name === OWN_FILE ? text : removeConditions(text), true))) {
+      if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
+      return;
+    }
     this.#story = { name, runId: this.#app.session.runId };
   }
 
@@ -94,9 +124,13 @@ export class Views {
    * @param {{ name?: string | null, text?: string, presenter?: string | null, projector?: string | null }} source
    */
   async #openLecture({ name, text, presenter, projector } = { name: FIRST_LECTURE }) {
-    const [{ openLecture, fetchLecture }] = await Promise.all([import('./lecture/present.js'), loadLateStyles()]);
+    const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
+      import('./lecture/present.js'),
+      loadLateStyles(),
+    ]);
     await this.#show('stage');
     const file = text ?? (name ? await fetchLecture(name) : undefined);
+    if (isNewerLecture(file)) return this.#refuse(NEWER.lecture);
     this.#lecture = await openLecture(this.#app, this.#stage, this.#page, { text: file, presenter, projector });
     // Lecture halls have bad networks.
     (await this.#loadQuestions()).preload().catch(() => {});
@@ -143,9 +177,9 @@ export class Views {
   async #embed() {
     const [{ openEmbed }] = await Promise.all([import('./dialogs/embed.js'), loadLateStyles()]);
     const { session } = this.#app;
-    const { number, current } = this.#stage.scenes;
+    const { id, current } = this.#stage.scenes;
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [current] : [] };
-    const moment = { story: this.#visibleStory, scene: number, text: session.script(), recording };
+    const moment = { story: this.#visibleStory, scene: id, text: session.script(), recording };
     openEmbed(find('dialogs'), this.#current === 'stage' ? this.#page : undefined, moment);
   }
 
@@ -156,12 +190,12 @@ export class Views {
     const story = this.#visibleStory;
     // On the hosted site, stories have pages with a preview for chats.
     const { stories } = document.documentElement.dataset;
-    if (story && stories) return new URL(`${stories}${story}.html?scene=${this.#stage.scenes.number}`, url).href;
+    const scene = `format=${FORMATS.link}&scene=${this.#stage.scenes.id}`;
+    if (story && stories) return new URL(`${stories}${story}.html?${scene}`, url).href;
     if (this.#current === 'stage') url.searchParams.set('view', 'stage');
     if (story) {
       url.searchParams.set('story', story);
-      url.searchParams.set('scene', String(this.#stage.scenes.number));
-      return url.href;
+      return `${url.href}&${scene}`;
     }
     const { encodeLink } = await import('./app/share-link.js');
     const { branches, current } = session.exportBranches();

@@ -287,7 +287,9 @@ test('"Embed" gives the snippet for the scene on screen, and pictures', async ({
   await expect(dialog.getByLabel('Element', { exact: true })).toHaveValue(
     /<raft-playground scenario="partition" scene="3">/,
   );
-  await expect(dialog.getByLabel('Frame', { exact: true })).toHaveValue(/frame\.html\?scenario=partition&amp;scene=3"/);
+  await expect(dialog.getByLabel('Frame', { exact: true })).toHaveValue(
+    /frame\.html\?format=1&amp;scenario=partition&amp;scene=3"/,
+  );
   for (const [name, file] of [
     ['Animated SVG', 'partition-3-animated.svg'],
     ['SVG', 'partition-3.svg'],

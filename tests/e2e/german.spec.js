@@ -29,7 +29,7 @@ test('an exercise is the same in both languages', async ({ page }) => {
   await page.getByRole('button', { name: 'Prüfen' }).click();
   await expect(page.getByText('Nein. n1 und n3 stimmen für n1, aber es braucht 3.')).toBeVisible();
   await page.getByRole('link', { name: 'English' }).click();
-  await expect(page).toHaveURL(/\/learn\/practice\.html\?kind=who-can-win&level=2&seed=7$/);
+  await expect(page).toHaveURL(/\/learn\/practice\.html\?format=1&kind=who-can-win&level=2&seed=7$/);
 });
 
 test('?lang=de shows a German stage, also for what the user does', async ({ page }) => {

@@ -129,7 +129,7 @@ test('exercises of a lesson count in its progress, and each has a link to itself
 
   const situation = await exercise.getByRole('table').textContent();
   await exercise.getByRole('link', { name: 'Link to this exercise' }).click();
-  await expect(page).toHaveURL(/practice\.html\?kind=who-can-win&level=\d&seed=\d+$/);
+  await expect(page).toHaveURL(/practice\.html\?format=1&kind=who-can-win&level=\d&seed=\d+$/);
   expect(await page.locator('#exercise').getByRole('table').textContent()).toBe(situation);
 
   await page.goto('/learn/');

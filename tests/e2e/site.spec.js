@@ -46,7 +46,10 @@ test('a link to a story has a preview, and leads to its scene', async ({ page })
   await page.goto(`${url}s/election.html?scene=3`);
   await expect(page.locator('.stage-controls')).toContainText('3 of 6');
   await page.keyboard.press('q');
-  await expect(page.getByRole('dialog').getByRole('link')).toHaveAttribute('href', `${url}s/election.html?scene=3`);
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveAttribute(
+    'href',
+    `${url}s/election.html?format=1&scene=3`,
+  );
 });
 
 test('the zip works on a local server, and says so when it is opened from a folder', async ({ page, pageErrors }) => {

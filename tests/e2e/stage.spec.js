@@ -42,7 +42,7 @@ test('a link opens a scene of a story, and its QR code has the same link', async
   await page.keyboard.press('q');
   await expect(page.getByRole('dialog').getByRole('link')).toHaveAttribute(
     'href',
-    /\?view=stage&story=partition&scene=3$/,
+    /\?view=stage&story=partition&format=1&scene=3$/,
   );
 });
 

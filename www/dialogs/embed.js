@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../model/format.js';
+import { FORMATS } from '../model/formats.js';
 import { exportSvg, toPng } from '../stage/export.js';
 import { pictureFile } from '../stage/picture-file.js';
 import { escapeXml } from '../stage/to-svg.js';
@@ -15,7 +16,7 @@ import { saveFile } from '../ui/save-file.js';
  *
  * @typedef {object} Moment
  * @property {string} [story] the name of a shipped scenario, if the user has changed nothing
- * @property {number} scene from 1
+ * @property {string} scene its ID
  * @property {string} text the run as a scenario file
  * @property {import('../stage/picture-file.js').Story} recording of this scene alone
  */
@@ -34,7 +35,7 @@ function elementSnippet({ story, scene, text }) {
 
 /** @param {Moment} moment */
 function frameSnippet({ story, scene }) {
-  const url = `${fileUrl('frame.html')}?scenario=${story}&amp;scene=${scene}`;
+  const url = `${fileUrl('frame.html')}?format=${FORMATS.link}&amp;scenario=${story}&amp;scene=${scene}`;
   return `<iframe src="${url}" title="Raft Playground" width="800" height="450" style="border: 0"></iframe>`;
 }
 

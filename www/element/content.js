@@ -6,7 +6,8 @@
  * @typedef {object} Story
  * @property {boolean} isVisible nothing runs while it is out of view
  * @property {boolean} isMoving whether `next` only finishes the motion of the current scene
- * @property {(scene: number | string) => boolean | Promise<boolean>} goTo returns whether there is such a scene
+ * @property {(scene: number | string) => boolean | Promise<boolean>} goTo by position, or by ID or name as a text; returns
+ *   whether there is such a scene
  * @property {() => unknown} next
  * @property {() => unknown} back
  * @property {() => void} play

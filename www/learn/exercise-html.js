@@ -3,6 +3,7 @@
 // It has the reasons from the start, hidden. exercises.js shows them.
 
 import { epochClass } from '../model/epoch-colors.js';
+import { FORMATS, isNewer } from '../model/formats.js';
 import { escapeXml } from '../stage/to-svg.js';
 
 /** @typedef {import('../model/types.js').ExerciseQuestion} ExerciseQuestion */
@@ -10,7 +11,26 @@ import { escapeXml } from '../stage/to-svg.js';
 /** The sentences around exercises. @typedef {typeof import('../texts/book-en.js').texts.practice} Texts */
 
 /** The page that shows this exercise, from the folder of the lessons. @param {string} kind @param {number} level @param {number} seed */
-export const addressOf = (kind, level, seed) => `practice.html?kind=${kind}&level=${level}&seed=${seed}`;
+export const addressOf = (kind, level, seed) =>
+  `practice.html?format=${FORMATS.link}&kind=${kind}&level=${level}&seed=${seed}`;
+
+/**
+ * The exercise of an address. What is missing there becomes the first kind, level or seed.
+ *
+ * @param {string} search
+ * @param {{ kinds: string[], levels: number[], count: number }} offered `count` exercises of each kind and level
+ * @returns {{ kind: string, level: number, seed: number } | 'newer' | 'unknown'}
+ */
+export function parseAddress(search, { kinds, levels, count }) {
+  const query = new URLSearchParams(search);
+  if (isNewer('link', query.get('format'))) return 'newer';
+  const kind = query.get('kind') || kinds[0];
+  const level = Number(query.get('level') || levels[0]);
+  const seed = Number(query.get('seed') || 1);
+  const isOffered =
+    kinds.includes(kind) && levels.includes(level) && Number.isInteger(seed) && seed >= 1 && seed <= count;
+  return isOffered ? { kind, level, seed } : 'unknown';
+}
 
 /**
  * @param {ExerciseQuestion} question

@@ -4,11 +4,12 @@
 
 import { books } from '../texts/books.js';
 import { correctAddress } from '../ui/address.js';
+import { isNewerPreference } from '../ui/preferences.js';
 import { applyTheme } from '../ui/theme.js';
 import { showExamResult } from './exam.js';
 import { markExercises } from './exercises.js';
 import { addPrintButtons } from './print.js';
-import { readProgress, saveProgress } from './progress.js';
+import { readProgress, rightAnswers, saveProgress } from './progress.js';
 import { markAnswers } from './questions.js';
 import { explainTerms } from './terms.js';
 
@@ -38,7 +39,7 @@ function showProgress() {
   const isDone = (/** @type {HTMLElement} */ item) => all[item.dataset.lesson ?? '']?.isDone ?? false;
   for (const item of items) {
     const { lesson = '', questions = '0' } = item.dataset;
-    const right = all[lesson]?.right.length ?? 0;
+    const right = rightAnswers(lesson).size;
     const result = item.querySelector('.result');
     item.toggleAttribute('data-done', isDone(item));
     if (!result) continue;
@@ -50,6 +51,11 @@ function showProgress() {
   if (next < 1 || !start) return;
   start.textContent = texts.continueWith(next + 1);
   start.setAttribute('href', items[next].querySelector('a')?.getAttribute('href') ?? '');
+}
+
+function explainNewerProgress() {
+  if (!isNewerPreference('lessons')) return;
+  document.querySelector('main')?.insertAdjacentHTML('afterbegin', `<p role="alert">${texts.newerProgress}</p>`);
 }
 
 /** A figure loads when it comes near. Without a stop there, the Tab key would jump over it. */
@@ -69,6 +75,7 @@ document.addEventListener('DOMContentLoaded', () => {
   recordProgress(lesson);
   showExamResult(lesson, texts);
   showProgress();
+  explainNewerProgress();
 });
 // The browser can show an old state of the list when the reader goes back to it.
 addEventListener('pageshow', (event) => event.persisted && showProgress());

@@ -2,10 +2,11 @@
 
 import { books } from '../texts/books.js';
 import { copyText } from '../ui/clipboard.js';
-import { addressOf, exerciseHtml } from './exercise-html.js';
+import { addressOf, exerciseHtml, parseAddress } from './exercise-html.js';
 import { addSheetFields } from './sheet.js';
 
-const texts = books[document.documentElement.lang].practice;
+const book = books[document.documentElement.lang];
+const texts = book.practice;
 const find = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const kindField = /** @type {HTMLSelectElement} */ (find('kind'));
 const levelField = /** @type {HTMLSelectElement} */ (find('level'));
@@ -21,15 +22,21 @@ function goTo(seed) {
   return showExercise();
 }
 
-/** Shows the exercise of the address. What is missing or wrong there becomes the first kind, level or number. */
+/** Shows the exercise of the address, or says why there is none: a class must never get another one unnoticed. */
 async function showExercise() {
-  const wanted = new URLSearchParams(location.search);
-  for (const field of [kindField, levelField]) {
-    field.value = wanted.get(field.id) ?? '';
-    if (field.selectedIndex < 0) field.selectedIndex = 0;
+  const valuesOf = (/** @type {HTMLSelectElement} */ field) => [...field.options].map(({ value }) => value);
+  const offered = { kinds: valuesOf(kindField), levels: valuesOf(levelField).map(Number), count };
+  const wanted = parseAddress(location.search, offered);
+  if (typeof wanted === 'string') {
+    exercises = Promise.resolve(undefined);
+    linkField.value = location.href;
+    const sentence = wanted === 'newer' ? book.newerLink : texts.unknown;
+    place.innerHTML = `<p role="alert">${sentence}</p><button type="button" data-next="1">${texts.next}</button>`;
+    return;
   }
-  const number = Number(wanted.get('seed'));
-  const seed = Number.isInteger(number) && number >= 1 && number <= count ? number : 1;
+  const { seed } = wanted;
+  kindField.value = wanted.kind;
+  levelField.value = String(wanted.level);
   history.replaceState(null, '', addressOf(kindField.value, Number(levelField.value), seed));
   const address = location.href;
   linkField.value = address;
@@ -61,5 +68,5 @@ find('copy').addEventListener('click', async () => {
   find('copied').textContent = await copyText(linkField.value, linkField, texts);
 });
 addEventListener('popstate', showExercise);
-addSheetFields(kindField, () => exercises, books[document.documentElement.lang]);
+addSheetFields(kindField, () => exercises, book);
 showExercise();

@@ -13,6 +13,7 @@ export function markAnswers(texts) {
     const status = /** @type {HTMLElement} */ (question.querySelector('[role=status]'));
     status.textContent = `${isRight ? texts.right : texts.wrong} ${chosen.dataset.reason}`;
     // A figure sends the same event.
-    question.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: { question: question.id, isRight } }));
+    const detail = { question: question.getAttribute('data-question'), isRight };
+    question.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail }));
   });
 }

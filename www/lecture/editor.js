@@ -4,14 +4,15 @@ import { html, nothing, render } from 'lit-html';
 import { encodeLink } from '../app/share-link.js';
 import { fetchScenario, fetchShipped } from '../app/shipped-scenarios.js';
 import { errorMessage } from '../model/format.js';
+import { sceneIds } from '../model/scene-ids.js';
 import { texts as words } from '../texts/lecture-editor.js';
 import { copyText } from '../ui/clipboard.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { icon } from '../ui/icons.js';
 import { pageUrl } from '../ui/page-url.js';
-import { readPreference, savePreference } from '../ui/preferences.js';
+import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
 import { saveFile } from '../ui/save-file.js';
-import { parseLecture, readStory, writeLecture } from './lecture-file.js';
+import { isNewerLecture, parseLecture, readStory, writeLecture } from './lecture-file.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/scenario-search.js').ListedScenario} ListedScenario */
@@ -34,6 +35,8 @@ class LectureEditor {
   #parts = [];
   /** What the last button has done. */
   #result = '';
+  /** Whether a newer version has stored the lecture of the last time. Then this one is not stored. */
+  #isLocked = false;
 
   /** @param {App} app @param {HTMLElement} body @param {string} example @param {ListedScenario[]} stories */
   constructor(app, body, example, stories) {
@@ -46,10 +49,11 @@ class LectureEditor {
 
   /** Opens the lecture of the last time, or the example. @param {string | null} saved */
   async open(saved) {
+    this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved);
     try {
       if (saved !== null) this.#lecture = parseLecture(saved);
     } catch {
-      // Another version of this page has saved it.
+      // It has no parts, or is of a newer version.
     }
     await this.#loadParts();
   }
@@ -70,8 +74,13 @@ class LectureEditor {
   #change(change) {
     change();
     this.#result = '';
-    savePreference('lecture', this.#text);
+    this.#store(this.#text);
     this.draw();
+  }
+
+  /** @param {string | undefined} text */
+  #store(text) {
+    if (!this.#isLocked) savePreference('lecture', text);
   }
 
   /** @param {number} at @param {number} to */
@@ -120,7 +129,8 @@ class LectureEditor {
       this.#app.load(() => this.#add({ scenario }));
     };
     render(
-      html`<div class="lecture-texts">${field('title', title)} ${field('subtitle', subtitle)} ${field('end', end)}</div>
+      html`${this.#isLocked ? html`<p class="error" role="alert">${words.locked}</p>` : nothing}
+        <div class="lecture-texts">${field('title', title)} ${field('subtitle', subtitle)} ${field('end', end)}</div>
         <ol class="lecture-parts">
           ${this.#parts.map((story, at) => this.#partTemplate(part[at], story, at))}
         </ol>
@@ -154,7 +164,7 @@ class LectureEditor {
   }
 
   #startAgain() {
-    savePreference('lecture', undefined);
+    this.#store(undefined);
     this.#lecture = parseLecture(this.#example);
     this.#app.load(() => this.#loadParts());
   }
@@ -162,6 +172,7 @@ class LectureEditor {
   /** @param {Part} part @param {Story} story @param {number} at */
   #partTemplate(part, { title, scenes }, at) {
     const skipped = part.skip ?? [];
+    const ids = sceneIds(scenes.map(({ name }) => name));
     const button = (
       /** @type {'higher' | 'lower' | 'close'} */ shape,
       /** @type {string} */ label,
@@ -188,7 +199,7 @@ class LectureEditor {
           ${title} <span class="muted">${words.scenesOf(scenes.length - skipped.length, scenes.length)}</span>
         </summary>
         <ul>
-          ${scenes.map((scene, i) => this.#sceneTemplate(part, scene, i + 1))}
+          ${scenes.map((scene, i) => this.#sceneTemplate(part, scene, ids[i]))}
         </ul>
       </details>
       ${button('lower', words.up, at > 0, () => this.#move(at, at - 1))}
@@ -197,13 +208,14 @@ class LectureEditor {
     </li>`;
   }
 
-  /** @param {Part} part @param {Story['scenes'][number]} scene @param {number} number */
-  #sceneTemplate(part, { sentence, notes }, number) {
+  /** @param {Part} part @param {Story['scenes'][number]} scene @param {string} id */
+  #sceneTemplate(part, { sentence, notes }, id) {
+    const number = Number(id) || id;
     const isShown = !part.skip?.includes(number);
     const toggle = () =>
       this.#change(() => {
         const others = part.skip?.filter((each) => each !== number) ?? [];
-        part.skip = isShown ? [...others, number].sort((a, b) => a - b) : others;
+        part.skip = isShown ? [...others, number].sort((a, b) => parseInt(`${a}`) - parseInt(`${b}`)) : others;
       });
     /** An empty field, or the original text, restores the scenario's own text. */
     const write =

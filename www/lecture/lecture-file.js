@@ -1,5 +1,6 @@
 // A lecture: several stories in order, with a title page and an end. It is a TOML file.
 //
+//   format = 1
 //   title = "Raft in ten minutes"
 //   subtitle = "How servers keep data when some of them fail"
 //   end = "Questions?"
@@ -11,16 +12,18 @@
 //   note = { 3 = "Ask the audience: how many does it need?" }
 
 import { TomlError, parse, stringify } from 'smol-toml';
-import { NOTE, SAY } from '../app/scenes.js';
+import { NOTE, SAY, sceneNames } from '../app/scenes.js';
 import { removeConditions } from '../app/shipped-scenarios.js';
+import { FORMATS, NEWER, isNewer } from '../model/formats.js';
+import { sceneIds } from '../model/scene-ids.js';
 
 /**
- * A story in a lecture. Scenes have the numbers that they have in the scenario, from 1.
+ * A story in a lecture. It knows the scenes by their IDs, such as 3 or "2a"; see model/scene-ids.js.
  *
  * @typedef {object} Part
  * @property {string} [scenario] the name of a shipped scenario
  * @property {string} [text] a scenario file, if it is not a shipped one
- * @property {number[]} [skip] scenes that are left out
+ * @property {(number | string)[]} [skip] scenes that are left out
  * @property {Record<string, string>} [say] other sentences, by scene
  * @property {Record<string, string>} [note] notes for the presenter, by scene, in place of those of the scenario
  */
@@ -34,6 +37,16 @@ import { removeConditions } from '../app/shipped-scenarios.js';
  */
 
 const MAX_PARTS = 50;
+const SCENE_ID = /^\d+[a-z]?$/;
+
+/** Whether a newer version has written this lecture. @param {string | null | undefined} text */
+export function isNewerLecture(text) {
+  try {
+    return isNewer('lecture', parse(text ?? '').format);
+  } catch {
+    return false;
+  }
+}
 
 /**
  * @param {string} text
@@ -49,6 +62,10 @@ export function parseLecture(text) {
     if (!(error instanceof TomlError)) throw error;
     throw new Error(`This lecture cannot be read: ${error.message}`, { cause: error });
   }
+  const { format = 1 } = file;
+  if (isNewer('lecture', format)) throw new Error(NEWER.lecture);
+  if (!Number.isInteger(format) || Number(format) < 1)
+    throw new Error(`\`format\` must be the number of a version. Write format = ${FORMATS.lecture}.`);
   const parts = Array.isArray(file.part) ? file.part : [];
   if (parts.length === 0)
     throw new Error('This lecture has no part. Write [[part]] and scenario = "election" below it.');
@@ -68,13 +85,16 @@ function readText(value, name) {
   return value ?? '';
 }
 
+/** @param {unknown} scene */
+const isSkippable = (scene) => Number.isInteger(scene) || (typeof scene === 'string' && /^\d+[a-z]$/.test(scene));
+
 /** @param {Record<string, unknown>} part @param {string} name @returns {Part} */
 function readPart({ scenario, text, skip = [], say = {}, note = {} }, name) {
   const isName = typeof scenario === 'string' && /^\w+$/.test(scenario);
   if (!isName && typeof text !== 'string') {
     throw new Error(`The ${name} of this lecture names no scenario. Write, for example: scenario = "election".`);
   }
-  if (!Array.isArray(skip) || !skip.every(Number.isInteger)) {
+  if (!Array.isArray(skip) || !skip.every(isSkippable)) {
     throw new Error(`\`skip\` in ${name} must be a list of scene numbers, such as [2, 5].`);
   }
   return {
@@ -88,7 +108,7 @@ function readPart({ scenario, text, skip = [], say = {}, note = {} }, name) {
 /** @param {unknown} texts @param {string} name @returns {Record<string, string>} */
 function readTexts(texts, name) {
   const entries = Object.entries(Object(texts));
-  if (!entries.every(([scene, text]) => /^\d+$/.test(scene) && typeof text === 'string')) {
+  if (!entries.every(([scene, text]) => SCENE_ID.test(scene) && typeof text === 'string')) {
     throw new Error(`\`${name}\` must have scene numbers and texts, such as { 3 = "A new leader." }.`);
   }
   return Object.fromEntries(entries);
@@ -101,23 +121,23 @@ export function writeLecture({ part, ...texts }) {
     Object.fromEntries(
       Object.entries(each).filter(([, value]) => !isEmpty(typeof value === 'string' ? [value] : value)),
     );
-  return stringify({ ...texts, part: part.map(withoutEmpty) });
+  return stringify({ format: FORMATS.lecture, ...texts, part: part.map(withoutEmpty) });
 }
 
 /**
  * The title and the scenes of a scenario, in order.
  *
  * @param {string} text
- * @returns {{ title: string, scenes: { sentence: string, notes: string[] }[] }}
+ * @returns {{ title: string, scenes: { name: string, sentence: string, notes: string[] }[] }}
  */
 export function readStory(text) {
-  /** @type {{ sentence: string, notes: string[] }[]} */
+  /** @type {{ name: string, sentence: string, notes: string[] }[]} */
   const scenes = [];
   const scenario = parse(text, { integersAsBigInt: true });
   for (const line of linesOf(scenario)) {
     const say = SAY.exec(line);
     const note = NOTE.exec(line);
-    if (say) scenes.push({ sentence: say[2], notes: [] });
+    if (say) scenes.push({ name: say[1] ?? '', sentence: say[2], notes: [] });
     else if (note) scenes.at(-1)?.notes.push(note[1]);
   }
   return { title: String(scenario.title ?? ''), scenes };
@@ -138,17 +158,19 @@ const linesOf = ({ script }) =>
 export function applyPart(text, { skip = [], say = {}, note = {} }) {
   if (skip.length + Object.keys(say).length + Object.keys(note).length === 0) return text;
   const scenario = parse(removeConditions(text), { integersAsBigInt: true });
-  let scene = 0;
+  const ids = sceneIds(sceneNames(linesOf(scenario)));
+  const skipped = skip.map(String);
+  let scene = '';
   const lines = linesOf(scenario).flatMap((line) => {
     const found = SAY.exec(line);
     if (found) {
-      scene += 1;
-      if (skip.includes(scene)) return [];
+      scene = ids.shift() ?? '';
+      if (skipped.includes(scene)) return [];
       const [, name = '', sentence] = found;
       const notes = note[scene] ? [`note "${toOneLine(note[scene])}"`] : [];
       return [`say ${name && `${name} `}"${toOneLine(say[scene] ?? sentence)}"`, ...notes];
     }
-    return NOTE.test(line) && (note[scene] || skip.includes(scene)) ? [] : [line];
+    return NOTE.test(line) && (note[scene] || skipped.includes(scene)) ? [] : [line];
   });
   return stringify({ ...scenario, script: lines.join('\n') });
 }

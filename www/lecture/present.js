@@ -12,6 +12,8 @@ import { Lecture } from './lecture.js';
 import { Pen } from './pen.js';
 import { PresenterPanel } from './presenter.js';
 
+export { isNewerLecture } from './lecture-file.js';
+
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../stage-page.js').StagePage} StagePage */
 /** @typedef {import('./lecture.js').LoadedLecture} LoadedLecture */

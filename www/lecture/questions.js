@@ -4,16 +4,18 @@ import { html, render } from 'lit-html';
 import { Explainer } from '../app/explain.js';
 import { fetchScenario } from '../app/shipped-scenarios.js';
 import { errorMessage } from '../model/format.js';
+import { findScene } from '../model/scene-ids.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
+import { readStory } from './lecture-file.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../stage-page.js').StageAnswer} StageAnswer */
 
-/** The first scene of each story that belongs to the answer. @type {Record<string, { story: string, start: number }>} */
+/** The first scene of each story that belongs to the answer. @type {Record<string, { story: string, start?: string }>} */
 const STORIES = {
-  oldLeader: { story: 'partition', start: 6 },
-  oneWay: { story: 'leader_cannot_receive', start: 1 },
-  fourNodes: { story: 'four_nodes', start: 1 },
+  oldLeader: { story: 'partition', start: '6' },
+  oneWay: { story: 'leader_cannot_receive' },
+  fourNodes: { story: 'four_nodes' },
 };
 
 /** Further reasons for an entry are left out after this many letters: the audience must be able to read them. */
@@ -92,7 +94,9 @@ export class Questions {
   async #ask(name, entry) {
     const story = STORIES[name];
     if (story) {
-      await this.#openStory(await this.#load(name), story.start);
+      const text = await this.#load(name);
+      const names = readStory(text).scenes.map((scene) => scene.name);
+      await this.#openStory(text, story.start ? findScene(names, story.start) : 1);
       return;
     }
     const { list, wait } = this.#language.texts.questions;

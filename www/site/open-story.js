@@ -2,6 +2,7 @@
 
 const link = /** @type {HTMLAnchorElement} */ (document.querySelector('a'));
 const url = new URL(link.href);
-const scene = new URLSearchParams(location.search).get('scene');
-if (scene) url.searchParams.set('scene', scene);
+for (const [name, value] of new URLSearchParams(location.search)) {
+  if (['format', 'scene'].includes(name)) url.searchParams.set(name, value);
+}
 location.replace(url);

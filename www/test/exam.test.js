@@ -9,10 +9,20 @@ import { texts } from '../texts/book-en.js';
 
 test('a link has one answer for each question', () => {
   const answers = [true, false, true];
-  assert.equal(resultHash(answers), '#result=101');
-  assert.deepEqual(parseResult('#result=101', 3), answers);
-  for (const wrong of ['#result=', '#result=10', '#result=1010', '#result=12x', '#result', '#101']) {
-    assert.equal(parseResult(wrong, 3), undefined, wrong);
+  const rules = ['a', 'b', 'c'];
+  assert.equal(resultHash(answers, 1), '#result=101&format=1');
+  assert.deepEqual(parseResult('#result=101&format=1', [rules]), { rules, answers });
+  assert.equal(parseResult('#result=1010&format=2', [rules]), 'newer');
+  for (const wrong of [
+    '#result=',
+    '#result=10',
+    '#result=1010',
+    '#result=12x',
+    '#result',
+    '#101',
+    '#result=101&format=x',
+  ]) {
+    assert.equal(parseResult(wrong, [rules]), 'invalid', wrong);
   }
 });
 

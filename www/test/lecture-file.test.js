@@ -44,6 +44,7 @@ test('a lecture is the same after it was saved', () => {
     [[part]]\ntext = "script = 'say \\"x\\"'"`);
   assert.deepEqual(parseLecture(writeLecture(lecture)), lecture);
   assert.ok(isLecture(writeLecture(lecture)));
+  assert.match(writeLecture(lecture), /^format = 1\n/);
 });
 
 test('a wrong lecture is refused with a sentence', () => {
@@ -54,6 +55,8 @@ test('a wrong lecture is refused with a sentence', () => {
     ['[[part]]\nscenario = "../secret"', /names no scenario/],
     ['[[part]]\nscenario = "x"\nskip = ["2"]', /`skip` in part 1/],
     ['[[part]]\nscenario = "x"\nsay = { two = "x" }', /`say in part 1`/],
+    ['format = 2\nchapters = []', /^A newer version of this page wrote this lecture/],
+    ['format = "new"\n[[part]]\nscenario = "x"', /`format` must be/],
     ['[[part]', /cannot be read/],
     ['[[part]]\nscenario = "x"\n'.repeat(51), /51 parts, the maximum is 50/],
   ]) {

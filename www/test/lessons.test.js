@@ -22,8 +22,8 @@ for (const { name, idea, text } of lessons) {
     let questions = text.match(/^> - \[x\]/gm)?.length ?? 0;
     for (const { scenario, scene = '1' } of figures) {
       const story = await readStory('www', scenario);
-      assert.ok(story.sentences[Number(scene) - 1], `${scenario} has no scene ${scene}`);
-      questions += story.questions;
+      assert.ok(story.sentenceOf(scene), `${scenario} has no scene ${scene}`);
+      questions += story.questions.length;
     }
     assert.ok(questions > 0, 'no question');
   });

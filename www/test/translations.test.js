@@ -3,17 +3,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { editions, figuresOf, readLessons } from '../../tools/book.mjs';
-import { parseRules } from '../../tools/lesson-end.mjs';
+import { ruleListsOf } from '../../tools/lesson-end.mjs';
 import { terms } from '../texts/book-terms.js';
 import { tooLong } from './sentences.js';
 
 /** What must be equal in all languages. @param {import('../../tools/book.mjs').Lesson} lesson */
-const shapeOf = ({ text, rules }) => ({
-  headings: text.match(/^## /gm)?.length,
-  figures: figuresOf(text),
-  rules: parseRules(rules).length,
+const shapeOf = (lesson) => ({
+  headings: lesson.text.match(/^## /gm)?.length,
+  figures: figuresOf(lesson.text),
+  rules: ruleListsOf(lesson).map((rules) => rules.length),
   // An empty line of the quotation separates a question and its choices.
-  questions: [...text.matchAll(/^>\n((?:^>.*\n)+)/gm)].map(([, choices]) => choices.match(/\[[ x]\]/g)),
+  questions: [...lesson.text.matchAll(/^>\n((?:^>.*\n)+)/gm)].map(([, choices]) => choices.match(/\[[ x]\]/g)),
 });
 
 const originals = await readLessons();

@@ -33,6 +33,10 @@ Tastatur gehst du mit Tab zu einem Server und drückst die Eingabetaste. Der Pfe
   right: 'Richtig.',
   wrong: 'Nicht ganz.',
 
+  newerLink: 'Dieser Link stammt von einer neueren Version der Seite: Aktualisiere sie, um ihn zu öffnen.',
+  newerProgress:
+    'Eine neuere Version der Seite hat deinen Fortschritt gespeichert, daher zeigt und ändert diese ihn nicht.',
+
   print: {
     lesson: 'Diese Lektion drucken',
     withAnswers: 'Mit Lösungen drucken',
@@ -63,6 +67,7 @@ Tastatur gehst du mit Tab zu einem Server und drückst die Eingabetaste. Der Pfe
     kind: 'Frage',
     level: 'Stufe',
     needsScript: 'Die Aufgaben brauchen JavaScript.',
+    unknown: 'Die Aufgabe aus diesem Link gibt es auf dieser Seite nicht. Wähle oben eine aus.',
     exercises: 'Aufgaben',
     address: 'Link zu dieser Aufgabe',
     copy: 'Link kopieren',

@@ -1,5 +1,7 @@
 // The sentences that all pages of the lessons share, in English. A translation is another file with the same names.
 
+import { NEWER } from '../model/formats.js';
+
 export const texts = {
   language: 'English',
   book: 'Learn Raft',
@@ -33,6 +35,9 @@ press Enter. The right arrow shows what happens next.`,
   right: 'Right.',
   wrong: 'Not quite.',
 
+  newerLink: NEWER.link,
+  newerProgress: 'A newer version of this page stored your progress, so this one neither shows nor changes it.',
+
   print: {
     lesson: 'Print this lesson',
     withAnswers: 'Print with answers',
@@ -63,6 +68,7 @@ press Enter. The right arrow shows what happens next.`,
     kind: 'Question',
     level: 'Level',
     needsScript: 'The exercises need JavaScript.',
+    unknown: 'This page does not have the exercise of this link, so choose one above.',
     exercises: 'Exercises',
     address: 'Link to this exercise',
     copy: 'Copy the link',

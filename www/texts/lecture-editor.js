@@ -19,5 +19,6 @@ export const texts = {
   start: 'Start',
   save: 'Save as a file',
   copyLink: 'Copy a link',
+  locked: 'A newer version of this page stored your last lecture, so it stays as it is: save this one as a file.',
   startAgain: 'Start from the ten-minute lecture again',
 };

@@ -9,6 +9,15 @@ export const phrases = {
   '# is running already': '# läuft schon',
   '# has no election timer running': 'bei # läuft kein Wahl-Timer',
   'This is the first scene.': 'Das ist die erste Szene.',
+  'This story has no such scene.': 'Diese Szene gibt es in dieser Geschichte nicht.',
+  'A newer version of this page made this link, so update the page to open it.':
+    'Dieser Link stammt von einer neueren Version der Seite: Aktualisiere sie, um ihn zu öffnen.',
+  'A newer version of this page wrote this lecture, so update the page to open it.':
+    'Diese Vorlesung stammt von einer neueren Version der Seite: Aktualisiere sie, um die Vorlesung zu öffnen.',
+  'A newer version of this page stored your settings, so this one neither uses nor changes them.':
+    'Eine neuere Version der Seite hat deine Einstellungen gespeichert, daher nutzt und ändert diese sie nicht.',
+  'A newer version of this page saved your last session, so this one neither opens nor replaces it.':
+    'Eine neuere Version der Seite hat deine letzte Sitzung gespeichert, daher öffnet und ersetzt diese sie nicht.',
 
   // Faults.
   '# crashes; only data on disk survives.': '# stürzt ab. Es behält nur, was auf seiner Platte steht.',

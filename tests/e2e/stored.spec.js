@@ -1,0 +1,80 @@
+// What earlier releases stored opens in the page, and what a newer one stored is refused with a sentence.
+
+import { releasedFiles } from '../../www/test/released-files.js';
+import { expect, test } from './fixtures.js';
+import { openPage, readView, stepScene, waitUntilReady } from './page.js';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/** @param {Page} page @param {Record<string, string>} values */
+async function store(page, values) {
+  await page.goto('/learn/');
+  await page.evaluate((all) => void Object.assign(localStorage, all), values);
+}
+
+/** @param {Page} page @param {string} name */
+const readStored = (page, name) => page.evaluate((key) => localStorage.getItem(key), `raft-playground.${name}`);
+
+test('the last session survives the home page, and comes back whole after other work', async ({ page }) => {
+  const { storage, meant } = JSON.parse(
+    releasedFiles('storage.json').filter((file) => file.release === 'e15841b')[0].text,
+  );
+  await store(page, storage);
+  await openPage(page, '?view=stage');
+  await stepScene(page);
+  // Leaving a page saves at once.
+  await openPage(page, '?story=election&scene=100');
+  expect(await readStored(page, 'work')).toBe(storage['raft-playground.work']);
+
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await page.getByRole('button', { name: 'Stories' }).click();
+  await expect(page.getByRole('button', { name: 'Resume last session' })).toContainText('crash n1');
+  await page.getByText('Earlier sessions').click();
+  await page.getByRole('button', { name: 'what if n2 too' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect((await readView(page, 'timeline')).branches).toBe(2);
+  expect(await readView(page, 'hash')).toBe(meant.session.hash);
+});
+
+test('a link to a scene of each release shows this scene, also after a reload', async ({ page }) => {
+  for (const { scene } of releasedFiles('links.json').map(({ text }) => JSON.parse(text))) {
+    if (!scene) continue;
+    await openPage(page, scene.link);
+    const id = await page.evaluate(() => /** @type {any} */ (window).raftPlayground.stage.scenes.id);
+    // www/test/link-targets.test.js checks what this scene shows.
+    expect(id).toBe(new URLSearchParams(scene.link).get('scene'));
+    const hash = await readView(page, 'hash');
+    await page.reload();
+    await waitUntilReady(page);
+    expect(await readView(page, 'hash')).toBe(hash);
+  }
+});
+
+test('links, lectures and stored values of a newer version are refused', async ({ page }) => {
+  await openPage(page, '?story=partition&format=2&scene=3&lang=de');
+  await expect(page.locator('.stage-message')).toContainText('Dieser Link stammt von einer neueren Version');
+  await page.route('**/lectures/your_file.toml', (route) => route.fulfill({ body: 'format = 2\n' }));
+  await openPage(page, '?lecture=your_file');
+  await expect(page.locator('.stage-message')).toContainText('A newer version of this page wrote this lecture');
+
+  const newer = '{"format":2}';
+  const lecture = 'format = 2\n';
+  await store(page, {
+    'raft-playground.theme': newer,
+    'raft-playground.lessons': newer,
+    'raft-playground.lecture': lecture,
+  });
+  await openPage(page, '?view=stage');
+  await expect(page.locator('.stage-message')).toContainText('A newer version of this page stored your settings');
+  await page.getByRole('button', { name: 'Stories' }).click();
+  await page.getByRole('button', { name: 'Prepare a lecture' }).click();
+  await expect(page.getByRole('alert')).toContainText('stored your last lecture');
+  await page
+    .getByRole('button', { name: /^Remove/ })
+    .first()
+    .click();
+  expect(await readStored(page, 'lecture')).toBe(lecture);
+
+  await page.goto('/learn/practice.html?format=2&kind=coexist');
+  await expect(page.getByRole('alert')).toHaveText([/stored your progress/, /made this link/]);
+});

@@ -1,0 +1,56 @@
+// The stored progress knows a question by its English words. When a lesson rewords or drops a question, a task or an
+// exercise, a line here leads from the old name to the new one, or to '' if it is gone.
+//
+// An early release stored the positions of the questions in the text, such as “question-1”.
+
+/** By the name of the lesson. @type {Record<string, Record<string, string>>} */
+export const RENAMED_QUESTIONS = {
+  majority: {
+    'question-1': 'Choose any three of the five servers. Now choose three again, but no server twice. Can you do it?',
+  },
+  election: {
+    'question-1':
+      'Seven servers elect a leader. One candidate has three votes, and another has two. Has the first one won?',
+  },
+  'split-vote': {
+    'question-1': 'After the tie, both candidates wait exactly one second. Then they ask again. What happens?',
+  },
+  'a-write': {
+    'question-1':
+      'There are five servers. The leader has written an entry, and one follower has copied it. May the leader answer the client?',
+  },
+  commit: {
+    'question-1':
+      'The leader has sent an entry to its four followers. No answer has arrived yet. May it tell the client “stored”?',
+  },
+  'no-majority': {
+    'question-1': 'Seven servers run. How many must crash before no client can write?',
+  },
+  'who-may-win': {
+    'question-1':
+      'The entries of n1 have the terms 1, 1, 3. The entries of n2 have the terms 1, 1, 2, 2, 2. Will n2 vote for n1?',
+    'question-2':
+      'An entry is on three of five servers, and it is committed. Can a server without this entry get three votes?',
+  },
+  'log-repair': {
+    'question-1':
+      'The leader has entries of the terms 1, 1, 4, 4. A follower has entries of the terms 1, 1, 2. Which entry of the follower is replaced first?',
+  },
+  partition: {
+    'question-1':
+      'Seven servers split into a group of four and a group of three. The old leader is in the group of three. What can it do?',
+  },
+  'figure-8': {
+    'question-1':
+      'The leader of term 5 finds an entry of term 3 on all five servers. No entry of term 5 exists yet. Does the leader call the old entry committed?',
+  },
+  exam: {
+    'question-1': 'Which rule was broken in run 1?',
+    'question-2': 'Which rule was broken in run 2?',
+    'question-3': 'Which rule would this leader break?',
+    'question-4': 'Five servers run. Two crash, and one is cut off from the network. Can clients still write?',
+    'question-5':
+      'The entries of a candidate have the terms 1, 2, 2. Those of a voter have the terms 1, 2. What does the voter do?',
+    'question-6': 'A client sent a write, and the leader crashed before it answered. What does the client know?',
+  },
+};

@@ -1,0 +1,132 @@
+// Everything that a link, a lecture or the stored progress can name, with its meaning. Words are no part of a meaning
+// wherever something else can stand for it, so they may change.
+
+import { createHash } from 'node:crypto';
+import { readFile, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { listQuestions, readLessons } from '../../tools/book.mjs';
+import { COUNT, KINDS, LEVELS } from '../../tools/exercises.mjs';
+import { ruleListsOf } from '../../tools/lesson-end.mjs';
+import { unpackRecording } from '../element/recording.js';
+import { currentName } from '../learn/progress.js';
+import { RENAMED_QUESTIONS } from '../learn/renamed-questions.js';
+import { sceneIds } from '../model/scene-ids.js';
+
+/** `name` begins with its kind: `scene election 3`. `note` is for readers. @typedef {[name: string, meaning?: string, note?: string]} Target */
+
+/** What an author does if a target has lost its meaning. @type {Record<string, string>} */
+const ADVICE = {
+  story: 'Keep the file, and every scene that has a number. Insert or append a scene with a name: say 2a "…".',
+  scene:
+    'Links lead to the state at the end of this scene. Insert a scene with a name: say 2a "…". ' +
+    'If the story must take another course, write it under a new name, and keep this one.',
+  lecture: 'Keep the file under this name.',
+  exercises: 'Keep the generator of this kind and level, and its count. Make other exercises as a new kind.',
+  lesson: 'Keep the name of the file after its number. The number may change.',
+  question: "Add its name to www/learn/renamed-questions.js, with its new words, or with '' if it is gone.",
+  exam: 'Keep this list in the first lines of the exam in each language, as rules_N with this number, next to the new rules.',
+};
+
+/** @param {unknown} value */
+const hashOf = (value) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
+
+/** @param {string} folder @param {string} extension */
+const namesIn = async (folder, extension) =>
+  (await readdir(folder)).filter((file) => file.endsWith(extension)).map((file) => file.slice(0, -extension.length));
+
+/** What the picture shows of the cluster, without messages. @param {import('../stage/frame.js').Frame} frame */
+const stateOf = ({ nodes, cuts }) => [
+  cuts,
+  nodes.map(({ id, mark, epoch, isUp, isPaused, vote, last, entries, values }) => [
+    [id, mark, epoch?.number, isUp, isPaused, vote, last, values],
+    entries.map((entry) => entry.epoch?.number),
+  ]),
+];
+
+/** @param {string} from the page's sources, with the recordings of its stories @returns {Promise<Target[]>} */
+export async function storyTargets(from) {
+  const recorded = await namesIn(join(from, 'pkg/recordings'), '.json');
+  /** @type {Target[]} */
+  const targets = [];
+  for (const name of await namesIn(join(from, 'scenarios'), '.toml')) {
+    if (name !== 'list') targets.push([`story ${name}`]);
+    if (!recorded.includes(name)) continue;
+    const { scenes } = unpackRecording(JSON.parse(await readFile(join(from, `pkg/recordings/${name}.json`), 'utf8')));
+    const ids = sceneIds(scenes.map((scene) => scene.name));
+    // Neighbours can end in the same state. Then only their count shows that they have moved.
+    targets.push([`story ${name} numbers`, String(ids.filter(Number).length)]);
+    for (const [at, { frames, sentence }] of scenes.entries()) {
+      targets.push([`scene ${name} ${ids[at]}`, hashOf(stateOf(frames[frames.length - 1])), sentence]);
+    }
+  }
+  return targets;
+}
+
+/** @param {string} from the page's sources @returns {Promise<Target[]>} */
+export const lectureTargets = async (from) =>
+  (await namesIn(join(from, 'lectures'), '.toml')).map((name) => [`lecture ${name}`]);
+
+/** A sheet has the same link as its first exercise. @param {import('../../tools/lesson-end.mjs').Simulation} simulation @returns {Target[]} */
+export function exerciseTargets({ exercise }, kinds = Object.keys(KINDS)) {
+  const numbersIn = (/** @type {unknown} */ texts) => JSON.stringify(texts).match(/\d+/g);
+  const situation = (/** @type {string} */ kind, /** @type {number} */ level, /** @type {number} */ seed) => {
+    const { nodes, events, requests, choices } = exercise(kind, seed, level).question;
+    return [
+      nodes.map(({ name, log, term, is_leader, is_down, match_index }) => [
+        name,
+        log,
+        term,
+        is_leader,
+        is_down,
+        match_index,
+      ]),
+      numbersIn([events, requests]),
+      choices.map(({ id, is_right }) => [numbersIn(id), is_right]),
+    ];
+  };
+  return kinds.flatMap((kind) =>
+    LEVELS.map((level) => {
+      const all = Array.from({ length: COUNT }, (_, at) => situation(kind, level, at + 1));
+      return /** @type {Target} */ ([`exercises ${kind} ${level}`, hashOf(all)]);
+    }),
+  );
+}
+
+/** @param {string} from the page's sources @param {string} folder of the lessons @returns {Promise<Target[]>} */
+export async function lessonTargets(from, folder) {
+  /** @type {Target[]} */
+  const targets = [];
+  for (const lesson of await readLessons('en', folder)) {
+    targets.push([`lesson ${lesson.name}`]);
+    for (const question of await listQuestions(from, lesson)) targets.push([`question ${lesson.name} ${question}`]);
+    for (const [at, rules] of ruleListsOf(lesson).entries()) targets.push([`exam ${at + 1}`, rules.join('; ')]);
+  }
+  return targets;
+}
+
+/**
+ * A sentence for each recorded target that has lost its meaning.
+ *
+ * @param {Target[]} recorded
+ * @param {Target[]} current
+ */
+export function findChanges(recorded, current, renamed = RENAMED_QUESTIONS) {
+  const meanings = new Map(current.map(([name, meaning = '']) => [name, meaning]));
+  return recorded.flatMap(([name, meaning = '', note]) => {
+    const [kind, lesson, ...words] = name.split(' ');
+    const question = kind === 'question' ? currentName(lesson, words.join(' '), renamed) : undefined;
+    const now = meanings.get(question ? `question ${lesson} ${question}` : name);
+    if (now === meaning || question === '') return [];
+    return `“${name}”${note ? ` (${note})` : ''} ${now === undefined ? 'is gone' : 'has changed'}. ${ADVICE[kind]}`;
+  });
+}
+
+/** A line for each target, with tabs between its parts. @param {Target[]} targets */
+export const writeTargets = (targets) => targets.map((target) => `${target.join('\t')}\n`).join('');
+
+/** @param {string} text */
+export const parseTargets = (text) =>
+  text
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => /** @type {Target} */ (line.split('\t')));

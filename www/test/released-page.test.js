@@ -1,0 +1,112 @@
+// Stored values, lecture files and links of each release keep their meaning, and those of a newer version are refused.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readLessons } from '../../tools/book.mjs';
+import { COUNT, KINDS, LEVELS } from '../../tools/exercises.mjs';
+import { ruleListsOf } from '../../tools/lesson-end.mjs';
+import { listAllProtocols } from '../app/protocol-list.js';
+import { decodeLink } from '../app/share-link.js';
+import { parseOptions } from '../app/url-options.js';
+import { parseResult } from '../learn/exam.js';
+import { addressOf, parseAddress } from '../learn/exercise-html.js';
+import { currentName, readProgress, rightAnswers, saveProgress } from '../learn/progress.js';
+import { parseLecture } from '../lecture/lecture-file.js';
+import { NEWER } from '../model/formats.js';
+import { PANEL_NAMES } from '../panels/index.js';
+import { loadLanguage } from '../texts/languages.js';
+import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
+import { useStorage } from './fake-storage.js';
+import { fullPackage } from './packages.js';
+import { releasedFiles } from './released-files.js';
+
+const offered = { kinds: Object.keys(KINDS), levels: LEVELS, count: COUNT };
+const ruleLists = (await readLessons()).flatMap(ruleListsOf);
+const stored = releasedFiles('storage.json').map(({ release, text }) => ({ release, ...JSON.parse(text) }));
+
+/** @param {string | null | undefined} text of the lecture that this release wrote @param {string} release */
+function assertLecture(text, release) {
+  const { title, part } = parseLecture(text ?? '');
+  assert.deepEqual({ title, part }, stored.find((each) => each.release === release).meant.lecture);
+}
+
+for (const { release, storage, meant } of stored) {
+  test(`${release}: preferences, the edited lecture and the progress`, () => {
+    useStorage(storage);
+    for (const [name, value] of Object.entries(meant.preferences)) {
+      assert.equal(readPreference(/** @type {any} */ (name)), value);
+    }
+    if (meant.lecture) assertLecture(readPreference('lecture'), release);
+    // This stores the progress again, in today's form.
+    saveProgress('another', (progress) => progress);
+    for (const [lesson, questions] of Object.entries(meant.right ?? {})) {
+      const names = questions.map((/** @type {string} */ name) => currentName(lesson, name));
+      assert.deepEqual(rightAnswers(lesson), new Set(names.filter(Boolean)), lesson);
+      assert.equal(readProgress()[lesson].isDone, meant.done.includes(lesson));
+    }
+  });
+}
+
+for (const { release, text } of releasedFiles('lecture.toml')) {
+  test(`${release}: a lecture file`, () => assertLecture(text, release));
+}
+
+for (const { release, text } of releasedFiles('links.json')) {
+  test(`${release}: links to clusters, a lecture, an exercise and a result`, async () => {
+    const { clusters, lecture, exercise, exam } = JSON.parse(text);
+    const urlOf = (/** @type {{ link: string }} */ { link }) => new URL(link, 'http://page/');
+    for (const cluster of clusters) {
+      const query = urlOf(cluster).searchParams;
+      const { settings, speed, errors } = parseOptions((name) => query.get(name), listAllProtocols([]), PANEL_NAMES);
+      assert.deepEqual([settings, speed, errors], [cluster.settings, cluster.speed, []]);
+    }
+    if (lecture) assertLecture((await decodeLink(urlOf(lecture).hash))?.text, release);
+    if (exercise) {
+      const { kind, level, seed, answer } = exercise;
+      assert.deepEqual(parseAddress(urlOf(exercise).search, offered), { kind, level, seed });
+      /** @type {import('../model/types.js').ExerciseQuestion} */
+      const { choices } = /** @type {any} */ (fullPackage).exercise(kind, seed, level).question;
+      assert.deepEqual(
+        choices.filter(({ is_right }) => is_right).map(({ id }) => id),
+        answer,
+      );
+    }
+    if (exam) {
+      const result = parseResult(urlOf(exam).hash, ruleLists);
+      assert.ok(typeof result === 'object');
+      assert.deepEqual(
+        result.rules.filter((_, at) => !result.answers[at]),
+        exam.toPractise,
+      );
+    }
+  });
+}
+
+test('a preference is stored with its version, and one of a newer version is neither used nor changed', () => {
+  const newer = '{"format":2,"value":"sepia"}';
+  const storage = useStorage({ 'raft-playground.theme': newer, 'raft-playground.lessons': newer });
+  savePreference('text', 'big');
+  assert.equal(storage.getItem('raft-playground.text'), '{"format":1,"value":"big"}');
+  assert.deepEqual([readPreference('text'), isNewerPreference('text')], ['big', false]);
+  assert.deepEqual([readPreference('theme'), isNewerPreference('theme')], [null, true]);
+  savePreference('theme', 'dark');
+  savePreference('theme', undefined);
+  saveProgress('election', (progress) => progress);
+  assert.equal(storage.getItem('raft-playground.theme'), newer);
+  assert.equal(storage.getItem('raft-playground.lessons'), newer);
+});
+
+test('a link never leads to another exercise than its own', () => {
+  const search = addressOf('coexist', 3, 30).replace('practice.html', '');
+  assert.deepEqual(parseAddress(search, offered), { kind: 'coexist', level: 3, seed: 30 });
+  assert.deepEqual(parseAddress('', offered), { kind: offered.kinds[0], level: 1, seed: 1 });
+  assert.equal(parseAddress(search.replace('format=1', 'format=2'), offered), 'newer');
+  for (const wrong of ['?kind=new-kind', '?level=4', '?seed=31', '?seed=1.5']) {
+    assert.equal(parseAddress(wrong, offered), 'unknown', wrong);
+  }
+});
+
+test('each refusal of a newer version exists in German', async () => {
+  const { translate } = await loadLanguage('de');
+  for (const sentence of Object.values(NEWER)) assert.match(translate(sentence), /neueren? Version/);
+});
