@@ -20,6 +20,9 @@ use crate::sim::Setup;
 use crate::sim::{Cluster, schedule};
 use crate::types::Span;
 
+#[doc(hidden)]
+pub use crate::compat::bench::*;
+
 /// 5 Raft nodes and 3 busy clients.
 fn busy_raft(seed: u64) -> Cluster<Raft> {
     let settings = Settings { seed, traffic: true, ..Settings::default() };

@@ -29,6 +29,9 @@ use std::sync::Arc;
 use crate::rng::StableHasher;
 use crate::types::{ClientId, SortedMap, Text};
 
+#[doc(hidden)]
+pub use crate::compat::kv::*;
+
 /// The maximum length of a key or a value, in bytes.
 pub const MAX_TEXT: usize = 64;
 

@@ -109,6 +109,9 @@ mod typescript_tests;
 #[cfg(target_arch = "wasm32")]
 pub mod wasm;
 
+#[doc(hidden)]
+pub use crate::compat::modules::*;
+
 /// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page it
 /// returns at once, and the page calls the simulation.
 #[cfg(feature = "cli")]

@@ -14,3 +14,6 @@ pub use client_checker::LINEARIZABILITY;
 pub use invariants::{InvariantChecker, NO_PANIC, Violation};
 pub use liveness::{LIVENESS, MissingProgress, PATIENCE, Stuck};
 pub use requests::{RequestLog, RequestRow, RunPosition};
+
+#[doc(hidden)]
+pub use crate::compat::check::*;

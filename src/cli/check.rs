@@ -4,6 +4,7 @@ use std::io::Read;
 use std::process::ExitCode;
 
 use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check_history, explain_conflict};
+use crate::compat::json::with_former_fields;
 use crate::sim::Refused;
 use clap::Args;
 use serde::Deserialize;
@@ -101,7 +102,7 @@ impl Check {
         let history = self.parse(&text)?;
         let verdict = check_history(&history, self.steps);
         if self.json {
-            println!("{}", verdict_json(&history, &verdict));
+            println!("{}", with_former_fields(verdict_json(&history, &verdict)));
         }
         match verdict {
             Verdict::Linearizable { orders } => {

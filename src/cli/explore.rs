@@ -5,6 +5,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use crate::check::explore::{Bounds, ExploreProgress, Search, Status};
+use crate::compat::json::with_former_fields;
 use crate::playground::{self, AnyExplorer, Playground, Schedule};
 use crate::scenario::{self, Failure, Scenario};
 use crate::search::counterexample_scenario;
@@ -252,8 +253,8 @@ fn result_json(
     scenario: Option<&Scenario>,
 ) -> serde_json::Value {
     let ExploreProgress { states, moves, depth, waiting, bytes } = progress;
-    json!({
+    with_former_fields(json!({
         "status": status.name(), "states": states, "moves": moves, "depth": depth, "waiting": waiting, "bytes": bytes,
         "seconds": time.as_secs_f64(), "found": found, "scenario": scenario.map(ToString::to_string),
-    })
+    }))
 }

@@ -4,6 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use crate::compat::json::with_former_fields;
 use crate::playground::Playground;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
@@ -123,7 +124,7 @@ impl Run {
             if self.metrics {
                 object["metrics"] = serde_json::json!(cluster.metrics());
             }
-            printer.print_line(format_args!("{object}"));
+            printer.print_line(format_args!("{}", with_former_fields(object)));
             return;
         }
         if self.metrics {

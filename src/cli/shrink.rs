@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use crate::compat::json::with_former_fields;
 use crate::scenario::{self, Scenario};
 use crate::search::{FailingRun, Shrinker};
 use crate::sim::Refused;
@@ -53,8 +54,10 @@ impl Shrink {
             let invariant = shrinker.invariant();
             println!(
                 "{}",
-                json!({ "invariant": invariant, "title": title, "from": from, "steps": left, "trials": trials,
+                with_former_fields(
+                    json!({ "invariant": invariant, "title": title, "from": from, "steps": left, "trials": trials,
                 "scenario": text })
+                )
             );
         } else if let Some(out) = &self.out {
             println!("{title}");

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use crate::check::LIVENESS;
 use crate::check::fault_run::Passed;
+use crate::compat::json::with_former_fields;
 use crate::playground;
 use crate::scenario::Scenario;
 use crate::search::{FailedSeed, Shrinker, SwarmConfig};
@@ -167,9 +168,11 @@ impl Swarm {
         if self.json {
             println!(
                 "{}",
-                json!({ "seed": seed, "invariant": failed.invariant(), "failure": failed.failure.to_string(),
+                with_former_fields(
+                    json!({ "seed": seed, "invariant": failed.invariant(), "failure": failed.failure.to_string(),
                 "again": command, "file": file, "title": shrunk.as_ref().map(|(_, scenario)| &scenario.title),
                 "lines": shrunk.as_ref().map(|(_, scenario)| scenario.script.len()) })
+                )
             );
             return Ok(());
         }

@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use crate::compat::json::with_former_fields;
 use crate::playground::explain::{Answer, Question};
 use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure};
@@ -66,7 +67,7 @@ impl Why {
         }
         let answer = cluster.why(&question)?;
         if self.json {
-            println!("{}", serde_json::json!(answer));
+            println!("{}", with_former_fields(serde_json::json!(answer)));
         } else {
             print!("{}", text(&answer));
         }

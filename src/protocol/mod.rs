@@ -44,6 +44,9 @@ pub use option::ProtocolOption;
 pub use reason::{ClusterState, Explanation, Reason, listed};
 pub use sizes::{FromSizes, ProcessKind};
 
+#[doc(hidden)]
+pub use crate::compat::protocol::*;
+
 use std::fmt::Debug;
 use std::hash::Hash;
 

@@ -271,7 +271,7 @@ fn draw_fault(draws: &mut Draws, nodes: u8) -> Step {
 }
 
 /// The steps that repair all faults.
-fn repair_steps(nodes: u8) -> Vec<Step> {
+pub(crate) fn repair_steps(nodes: u8) -> Vec<Step> {
     let rules = LinkRules::default();
     let mut steps = vec![
         Step::Heal(Links::All),

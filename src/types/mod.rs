@@ -21,6 +21,9 @@ pub use renaming::Renaming;
 pub use sorted_map::SortedMap;
 pub use time::{Span, Spread, Time};
 
+#[doc(hidden)]
+pub use crate::compat::types::*;
+
 /// Immutable text for keys and values. Cloning it does not copy the text.
 pub type Text = std::sync::Arc<str>;
 

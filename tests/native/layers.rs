@@ -25,7 +25,7 @@ const LAYERS: [&[&str]; 18] = [
     &["scenario"],
     &["search", "exercise"],
     &["test_cluster"],
-    &["bench"],
+    &["bench", "compat::json"],
     &["wasm", "cli"],
     &["main"],
 ];

@@ -47,6 +47,9 @@ use crate::sim::{Cluster, Step};
 
 pub use bounds::Bounds;
 
+#[doc(hidden)]
+pub use crate::compat::explore::*;
+
 use moves::{Move, enabled};
 use path_cache::PathCache;
 use state::{MoveError, SavedState, SearchSpace, State, renamings};

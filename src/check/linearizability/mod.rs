@@ -34,6 +34,9 @@ pub use explanation::explain_conflict;
 pub use history::{Answer, History, Op, Request};
 pub use online::OnlineChecker;
 
+#[doc(hidden)]
+pub use crate::compat::linearizability::*;
+
 use crate::types::{SortedMap, Text};
 use key_history::KeyHistory;
 use search::{SearchResult, search};
