@@ -1,0 +1,145 @@
+// Writes what a release offers into tests/released/RELEASE/: its Rust items, its flags and its JSON fields. The tests in
+// tests/native/released/ then fail if one of them disappears.
+//
+//   node tools/release-lists.mjs RELEASE                    builds the sources in this folder
+//   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC    takes a program and rustdoc's JSON that were built elsewhere
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { rustApi } from './rust-api.mjs';
+
+/** The input of the commands below. The lists keep a copy, so they do not depend on the shipped scenarios. */
+const FILES = {
+  'faults.toml': `snapshot_every = 2
+snapshot_keep = 0
+script = '''
+when leader put c1 a val_1
+when answered c1 1 get c1 a
+when answered c1 2 put c1 b val_2
+when answered c1 3 get c1 nothing
+at 1s crash n3
+pause n4
+at 2s restart n3
+resume n4
+at 3s expect no violation
+'''
+[network]
+loss = "5%"
+[disk]
+all = "2ms"
+`,
+  'election.toml': `length = "1s"\nscript = "at 500ms put c1 a val_1"\n`,
+  'paxos.toml': `protocol = "multi_paxos"\nlength = "1s"\nscript = "at 500ms put c1 a val_1"\n`,
+  'bug.toml': `num_nodes = 1
+num_clients = 1
+bug = "no_sessions"
+script = '''
+delete c1 a
+timeout n1 election
+wake c1
+settle
+'''
+`,
+  'stale.jsonl': `{"client":1,"op":"put","key":"a","value":"1","call":1,"return":2,"result":{"ok":true}}
+{"client":1,"op":"get","key":"a","call":3,"return":4,"result":{"ok":true,"value":"2"}}
+`,
+};
+
+/** Everything that writes JSON: into the file `out.jsonl` if the command names it, otherwise to standard output. */
+const COMMANDS = [
+  'run faults.toml --json --all --metrics --history history.jsonl',
+  'run paxos.toml --json --all --metrics',
+  'run faults.toml --history out.jsonl',
+  'run faults.toml --trace out.jsonl',
+  'run election.toml --tla out.jsonl',
+  'check history.jsonl --json',
+  'check stale.jsonl --json',
+  'why election.toml entry 2 --json',
+  'explore --set num_nodes=3 --set bug=ignore_voted_for --terms 1 --requests 0 --threads 1 --json',
+  'swarm --bug no_sessions --seeds 1..4 --for 10s --keep-going --json',
+  'shrink bug.toml --json',
+  'bugs --json',
+  'bugs --find no_sessions --threads 1 --json',
+  ...['commit-index', 'linearizable'].map((kind) => `exercise ${kind} --json`),
+];
+
+/** Fields with a few fixed words, which programs compare. Their values are listed too. */
+const WORDS = ['verdict', 'status', 'weight', 'op', 'lost.why', 'name', 'breaks', 'needs'];
+/** Objects whose keys are data, such as the names of nodes. */
+const MAPS = ['changed', 'orders', 'with', 'state.match'];
+
+/** Adds the fields of a value: `nodes.timers.due`, `weight=detail`. @param {unknown} value @param {string} path @param {Set<string>} fields */
+function addFields(value, path, fields) {
+  if (Array.isArray(value)) value.forEach((element) => addFields(element, path, fields));
+  else if (typeof value === 'string' && WORDS.includes(path)) fields.add(`${path}=${value}`);
+  else if (typeof value === 'object' && value !== null) {
+    for (const [key, inner] of Object.entries(value)) {
+      const field = path ? `${path}.${MAPS.includes(path) ? '*' : key}` : key;
+      addFields(inner, field, fields.add(field));
+    }
+  }
+}
+
+/** @param {string} program @param {string} folder @param {string} command */
+function fieldsOf(program, folder, command) {
+  const { stdout, stderr, status } = spawnSync(program, command.split(' '), { cwd: folder, maxBuffer: 2 ** 28 });
+  if (status !== 0 && status !== 1) throw new Error(`${command}: ${stderr}`);
+  const text = String(command.includes('out.jsonl') ? readFileSync(join(folder, 'out.jsonl')) : stdout).trim();
+  const fields = new Set();
+  for (const json of text.startsWith('[') ? [text] : text.split('\n')) addFields(JSON.parse(json), '', fields);
+  return [...fields].sort();
+}
+
+/** The commands in the help, and each with its flags and their possible values. @param {string} program */
+function flagsOf(program) {
+  const help = (/** @type {string[]} */ ...command) => String(execFileSync(program, [...command, '-h']));
+  const commands = [
+    ...help()
+      .split('\nOptions:')[0]
+      .matchAll(/^ {2}(?!help)([a-z-]+) /gm),
+  ].map(([, name]) => name);
+  return commands.flatMap((command) => {
+    const options = help(command).split(/^ +(?=-\w, --|--\w)/m);
+    const flags = options.slice(1).flatMap((option) => {
+      const names = option.match(/^(-\w, )?[\w-]+/)?.[0].split(', ') ?? [];
+      const values = option.replace(/\s+/g, ' ').match(/\[possible values: (.*?)\]/)?.[1] ?? '';
+      return [...names, ...(values.match(/[\w-]+/g) ?? []).map((value) => `${names.at(-1)} ${value}`)];
+    });
+    return [command, ...flags.map((flag) => `${command} ${flag}`)];
+  });
+}
+
+/** Builds the program and rustdoc's JSON, and returns their paths. */
+function build() {
+  execFileSync('cargo', ['build', '--locked'], { stdio: 'inherit' });
+  const json = ['-Z', 'unstable-options', '--output-format', 'json', '--document-hidden-items'];
+  // RUSTC_BOOTSTRAP would make cargo rebuild dependencies, so this has a folder of its own.
+  const target = process.env.CARGO_TARGET_DIR ?? 'target';
+  const env = { ...process.env, RUSTC_BOOTSTRAP: '1', CARGO_TARGET_DIR: join(target, 'api') };
+  execFileSync('cargo', ['rustdoc', '--locked', '--lib', '--', ...json], { stdio: 'inherit', env });
+  return [join(target, 'debug/raft-playground'), join(target, 'api/doc/raft_playground.json')];
+}
+
+const [release, ...built] = process.argv.slice(2);
+const out = join('tests/released', release ?? '');
+if (!release || existsSync(join(out, 'rust-api.txt'))) {
+  console.error('Name a release that has no lists yet, as in: node tools/release-lists.mjs v0.2.0');
+  process.exit(2);
+}
+const [program, rustdoc] = (built.length > 0 ? built : build()).map((path) => resolve(path));
+
+const flags = flagsOf(program);
+const folder = mkdtempSync(join(tmpdir(), 'release-lists-'));
+for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+const commands = COMMANDS.filter((command) => flags.includes(command.split(' ')[0]));
+const outputs = commands.map((command) => ({ command, fields: fieldsOf(program, folder, command) }));
+rmSync(folder, { recursive: true });
+const unlisted = flags.filter((flag) => flag.endsWith(' --json')).map((flag) => flag.replace('--json', ''));
+const missing = unlisted.find((start) => !commands.some((command) => command.startsWith(start)));
+if (missing) throw new Error(`COMMANDS in tools/release-lists.mjs has no example of ${missing}--json`);
+
+mkdirSync(out, { recursive: true });
+writeFileSync(join(out, 'command-line.json'), `${JSON.stringify({ flags, files: FILES, outputs }, null, 1)}\n`);
+writeFileSync(join(out, 'rust-api.txt'), rustApi(JSON.parse(readFileSync(rustdoc, 'utf8'))));
+console.log(`Wrote command-line.json and rust-api.txt in ${out}.`);
