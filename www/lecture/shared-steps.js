@@ -152,7 +152,7 @@ export class SharedSteps {
     if (number === this.count + 1) {
       await this.#follower.apply(step, false);
       this.#add(step);
-      if (this.#follower.hash() === hash) return;
+      if (this.#follower.hash() === hash) return this.#onAnswer?.(true);
     }
     const hasMissedSteps = number > this.count;
     if (hasMissedSteps || from < this.#name) this.#post({ kind: 'ask', from: this.#name });

@@ -106,3 +106,13 @@ test('without another window, a new one says so', async () => {
   await alone.steps.perform('x');
   assert.equal(alone.text, 'x');
 });
+
+test('a waiting window joins one that starts later', async () => {
+  const network = new Network();
+  const early = openWindow(network, 'a');
+  let hasJoined;
+  early.steps.join(10_000).then((answer) => (hasJoined = answer));
+  await openWindow(network, 'b').steps.perform('reset');
+  await network.settle();
+  assert.equal(hasJoined, true);
+});
