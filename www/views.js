@@ -84,12 +84,16 @@ export class Views {
 
   /** @param {boolean} isFresh */
   async #openAddress(isFresh) {
-    if (this.#current === 'lab') return this.#show('lab');
+    const story = this.#query.get('story');
+    if (this.#current === 'lab') {
+      if (isFresh && story) await this.#openStory(story);
+      return this.#show('lab');
+    }
     const [lecture, presenter, projector] = ['lecture', 'presenter', 'projector'].map((name) => this.#query.get(name));
     if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
     // After a reload the run is at its own moment.
     const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
-    if (isFresh) await this.#openStory(this.#query.get('story') ?? FIRST_STORY);
+    if (isFresh) await this.#openStory(story ?? FIRST_STORY);
     await this.#show('stage');
     if (!scene) return;
     // A run without a script has scenes, too, and a number after the last scene leads to the end.

@@ -1,7 +1,7 @@
 // The page as a new visitor sees it: one figure, one sentence, and the steps of a story.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { openPage, readView, stepScene } from './page.js';
+import { openPage, readSession, readView, stepScene } from './page.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -44,6 +44,12 @@ test('a link opens a scene of a story, and its QR code has the same link', async
     'href',
     /\?view=stage&story=partition&format=1&scene=3$/,
   );
+});
+
+test('a link can open a story in the Lab', async ({ page }) => {
+  await openPage(page, '?story=partition&view=lab');
+  expect((await readSession(page, 'scenario')).title).toContain('partition');
+  await expect(page.locator('html')).toHaveAttribute('data-view', 'lab');
 });
 
 test('a mark after a link is no part of it', async ({ page }) => {
