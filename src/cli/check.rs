@@ -5,9 +5,11 @@ use std::process::ExitCode;
 
 use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check_history, explain_conflict};
 use crate::compat::json::with_former_fields;
+use crate::playground::Playground;
+use crate::playground::timeline::RequestRow;
 use crate::sim::Refused;
 use clap::Args;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 const EXAMPLES: &str = "\
@@ -33,6 +35,36 @@ pub(crate) struct Check {
     /// Print one JSON object
     #[arg(long)]
     json: bool,
+}
+
+/// The format of the histories that this version writes, and the newest that it reads.
+const FORMAT: u64 = 1;
+
+/// All requests of a run, one JSON object per line. Each line names the format, so that files can be cut and joined.
+pub(crate) fn history_text(cluster: &Playground) -> String {
+    #[derive(Serialize)]
+    struct Line<'a> {
+        #[serde(flatten)]
+        row: &'a RequestRow,
+        format: u64,
+    }
+    let line = |row| serde_json::to_string(&Line { row, format: FORMAT }).expect("a row is plain data") + "\n";
+    cluster.requests().into_iter().map(line).collect()
+}
+
+/// Refuses a line of a newer format, whatever its other fields are.
+fn check_format(line: &str) -> Result<(), String> {
+    #[derive(Deserialize)]
+    struct Version {
+        format: u64,
+    }
+    match serde_json::from_str(line) {
+        Ok(Version { format }) if format > FORMAT => Err(format!(
+            "this history has format {format}, and this version reads formats up to {FORMAT}: \
+             check it with a newer version of Raft Playground"
+        )),
+        _ => Ok(()),
+    }
 }
 
 /// A line of a history file.
@@ -138,8 +170,8 @@ impl Check {
     fn parse(&self, text: &str) -> Result<History, Refused> {
         let mut requests = Vec::new();
         for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
-            let row: Result<Row, _> = serde_json::from_str(line);
-            let request = row.map_err(|error| error.to_string()).and_then(Row::request);
+            let row = check_format(line).and_then(|()| serde_json::from_str(line).map_err(|error| error.to_string()));
+            let request = row.and_then(Row::request);
             requests.push(request.map_err(|why| Refused(format!("{}:{number}: {why}", self.file)))?);
         }
         Ok(History { requests })

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
 use crate::playground::Playground;
+use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
@@ -14,7 +15,7 @@ use clap::Args;
 use crate::cli::event_printer::EventPrinter;
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{metrics, program, summary};
+use crate::cli::{check, metrics, program, summary};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -97,7 +98,7 @@ impl Run {
         printer.print_refusals(cluster, &scenario.script);
         self.print_end(&mut printer, cluster, result.as_ref().err());
         if let Some(out) = &self.history {
-            write_file(out, &summary::history(cluster))?;
+            write_file(out, &check::history_text(cluster))?;
         }
         if let (Some(out), Some(trace)) = (&self.trace, trace) {
             write_file(out, &trace.into_text())?;
@@ -113,6 +114,9 @@ impl Run {
             Ok(()) => ExitCode::SUCCESS,
             Err(failure) => {
                 self.print_failure(&failure, cluster);
+                if !matches!(failure, Failure::Broken { .. }) && self.seed.is_none() && self.span.is_none() {
+                    advise_earlier_rules(&self.file, &scenario);
+                }
                 ExitCode::from(1)
             }
         })
@@ -144,39 +148,80 @@ impl Run {
 impl Replay {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let file = &self.file;
-        let scenario = read_scenario(file)?;
+        let scenario = parse_file(file)?;
         let saved = scenario.hash.ok_or_else(|| {
             Refused(format!("{file} has no hash: expected a run that was saved with `raft-playground run --save`"))
         })?;
-        let mut run = scenario::Run::new(&scenario)?;
-        if let Err(failure) = run.play(&mut |_| ()) {
-            // A saved run that broke an invariant breaks it again. Only the hash says whether the run is the same.
-            if !matches!(failure, Failure::Broken { .. }) {
-                eprintln!("raft-playground: {failure}");
-                return Ok(ExitCode::from(1));
+        match replay(file, &scenario, saved)? {
+            Ok(end) => {
+                println!("The run is the same: hash {saved:016x} at {end}");
+                Ok(ExitCode::SUCCESS)
+            }
+            Err(difference) => {
+                eprintln!("raft-playground: {difference}");
+                Ok(ExitCode::from(1))
             }
         }
-        let (hash, moment) = (run.cluster().hash(), run.cluster().moment());
-        if hash == saved {
-            println!("The run is the same: hash {hash:016x} at {moment}");
-            return Ok(ExitCode::SUCCESS);
-        }
-        eprintln!("raft-playground: the run is different: hash {hash:016x} at {moment}, but {file} has {saved:016x}");
-        Ok(ExitCode::from(1))
     }
 }
 
-/// Reads a scenario file or a shipped scenario. A file wins over a shipped scenario with the same name.
+/// Plays a saved run. Returns its end if it has the saved hash, and otherwise a sentence.
+fn replay(file: &str, scenario: &Scenario, saved: u64) -> Result<Result<Moment, String>, Refused> {
+    let mut run = scenario::Run::new(scenario)?;
+    let result = run.play(&mut |_| ());
+    let (hash, end) = (run.cluster().hash(), run.cluster().moment());
+    let difference = match result {
+        // A saved run that broke an invariant breaks it again. Only the hash says whether the run is the same.
+        Ok(()) | Err(Failure::Broken { .. }) if hash == saved => return Ok(Ok(end)),
+        Ok(()) | Err(Failure::Broken { .. }) => format!("hash {hash:016x} at {end}, but {file} has {saved:016x}"),
+        Err(failure) => failure.to_string(),
+    };
+    let cause = "a bug was corrected since an earlier version saved it, or the file was changed";
+    Ok(Err(format!("the run is different: {difference}; {cause}")))
+}
+
+/// Reads a scenario file or a shipped scenario, and warns if it is a saved run that replays differently.
 pub(crate) fn read_scenario(file: &str) -> Result<Scenario, Refused> {
-    let shipped = scenario::shipped().iter().find(|(name, _)| *name == file && !Path::new(file).exists());
-    let text = match shipped {
-        Some((_, text)) => (*text).to_string(),
+    let scenario = parse_file(file)?;
+    if let Some(saved) = scenario.hash
+        && let Err(difference) = replay(file, &scenario, saved)?
+    {
+        eprintln!("raft-playground: {difference}");
+    }
+    Ok(scenario)
+}
+
+fn parse_file(file: &str) -> Result<Scenario, Refused> {
+    Scenario::parse(&read_text(file)?).map_err(|error| Refused(error.in_file(file)))
+}
+
+/// A file wins over a shipped scenario with the same name.
+fn read_text(file: &str) -> Result<String, Refused> {
+    match scenario::shipped().iter().find(|(name, _)| *name == file && !Path::new(file).exists()) {
+        Some((_, text)) => Ok((*text).to_string()),
         None => std::fs::read_to_string(file).map_err(|error| {
             let expected = "expected a scenario file, or a name that `raft-playground list` shows";
             Refused(format!("{file} cannot be read ({error}): {expected}"))
-        })?,
+        }),
+    }
+}
+
+/// If a script that has failed names no format and passes under the rules of format 1, says which line to add.
+fn advise_earlier_rules(file: &str, failed: &Scenario) {
+    // A pipe cannot be read again.
+    let Some(Ok(text)) = Path::new(file).is_file().then(|| read_text(file)) else { return };
+    // With a second `format`, the text is no TOML.
+    let passing_with = |line: &str| {
+        let scenario = Scenario::parse(&format!("{line}\n{text}")).ok()?;
+        scenario::Run::new(&scenario).ok()?.play(&mut |_| ()).is_ok().then_some(scenario)
     };
-    Scenario::parse(&text).map_err(|error| Refused(error.in_file(file)))
+    let Some(earlier) = passing_with("format = 1") else { return };
+    let rules = earlier.settings.options.iter().filter(|option| !failed.settings.options.contains(option));
+    let line = rules.map(|(name, value)| format!("{name} = {value}")).find(|line| passing_with(line).is_some());
+    let line = line.as_deref().unwrap_or("format = 1");
+    eprintln!(
+        "{file} names no format, and passes under the rules of an earlier version: add `{line}` as its first line"
+    );
 }
 
 /// Writes a file completely or not at all: first under another name, which it then changes.

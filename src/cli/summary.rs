@@ -64,9 +64,3 @@ pub(crate) fn json(cluster: &Playground, failure: Option<&Failure>) -> Value {
         "nodes": view.nodes,
     })
 }
-
-/// All requests, one JSON object per line.
-pub(crate) fn history(cluster: &Playground) -> String {
-    let line = |row: &RequestRow| serde_json::to_string(row).expect("a row is plain data") + "\n";
-    cluster.requests().into_iter().map(line).collect()
-}

@@ -7,6 +7,9 @@ use crate::playground::Playground;
 use crate::playground::view::{NodeCard, WINDOW};
 use serde_json::{Map, Value, json};
 
+/// The format of traces. Each line names it.
+const FORMAT: u64 = 1;
+
 /// The slots of a node, by index.
 type Log = BTreeMap<u64, Value>;
 
@@ -53,6 +56,7 @@ impl Trace {
             *state = new_state;
         }
         line["changed"] = Value::Object(changed);
+        line["format"] = FORMAT.into();
         let _ = writeln!(self.text, "{line}");
     }
 

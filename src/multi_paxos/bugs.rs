@@ -5,7 +5,7 @@ use crate::multi_paxos::Config;
 #[cfg(feature = "bugs")]
 use crate::protocol::Need;
 use crate::protocol::view::Kind;
-use crate::protocol::{Bug, Bugs, ProtocolOption};
+use crate::protocol::{Bug, ProtocolOption};
 
 /// The bugs, in the order of their descriptions in [`ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,7 +83,7 @@ pub(super) const BUG_OPTION: ProtocolOption<Config> = ProtocolOption {
     safety: true,
     get: |config| config.bugs.names(ALL),
     set: |config, text| {
-        config.bugs = Bugs::parse(ALL, text)?;
+        config.bugs = config.bugs.replace(ALL, text)?;
         Ok(())
     },
 };

@@ -1,6 +1,6 @@
 //! The settings of a Multi-Paxos cluster: how many processes of each kind there are, and how long they wait.
 
-use crate::protocol::{Bugs, FromSizes, ProcessKind};
+use crate::protocol::{AddedRule, Bugs, FromSizes, ProcessKind, ProtocolOption, added_rule_option};
 use crate::types::{NodeId, Span, Spread};
 
 /// The settings, the same for all processes. Node IDs are assigned to the acceptors first, then to the leaders, then to
@@ -21,9 +21,19 @@ pub struct Config {
     /// After this many `resend` intervals without a majority, a leader reports a failure to the client, and lets
     /// another leader take over.
     pub max_resends: u8,
-    /// The injected bugs.
+    /// The injected bugs, and the option `step_down`.
     pub bugs: Bugs,
 }
+
+pub(super) const STEP_DOWN: AddedRule = AddedRule(0);
+
+pub(super) const OPTIONS: &[ProtocolOption<Config>] = &[added_rule_option!(
+    STEP_DOWN,
+    "step_down",
+    "step down",
+    "A leader that no majority of the acceptors answers steps down, so that another one can take over.",
+    "since format 2"
+)];
 
 /// The kind of a process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::multi_paxos::bugs::PaxosBug;
+use crate::multi_paxos::config::STEP_DOWN;
 use crate::multi_paxos::replica::Learned;
 use crate::multi_paxos::{Accepted, Ballot, Config, Disk, Kind, Message, Note, Out, SlotId, Timer, Write};
 use crate::protocol::Answer;
@@ -149,7 +150,7 @@ impl Leader {
     /// An idle leader sends nothing that acceptors have to answer. So it asks them when half of the time is over. A
     /// single leader never gives up, because no other one could take over.
     fn keeps_majority(&mut self, config: &Config, ballot: Ballot, out: Out<'_>) -> bool {
-        if config.leaders < 2 || config.has_bug(PaxosBug::LeadWithoutQuorum) {
+        if config.leaders < 2 || !STEP_DOWN.is_on(config.bugs) || config.has_bug(PaxosBug::LeadWithoutQuorum) {
             return true;
         }
         self.contact.silent += 1;

@@ -48,6 +48,7 @@ pub use slots::Slots;
 #[doc(hidden)]
 pub use crate::compat::multi_paxos::*;
 
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::kv::Request;
@@ -291,6 +292,20 @@ impl Protocol for MultiPaxos {
             MultiPaxos::Acceptor(acceptor) => acceptor.view(window),
             MultiPaxos::Leader(leader) => leader.view(config, window),
             MultiPaxos::Replica(replica) => replica.view(window),
+        }
+    }
+
+    fn options() -> &'static [ProtocolOption<Config>] {
+        config::OPTIONS
+    }
+
+    fn hash_message(config: &Config, message: &Message, hasher: &mut impl Hasher) {
+        match message {
+            // `LeadsReply` came with this rule, and took the place of `Learn` among the variants.
+            Message::Learn { from } if !config::STEP_DOWN.is_on(config.bugs) => {
+                (std::mem::discriminant(&Message::LeadsReply { ballot: Ballot::default() }), from).hash(hasher);
+            }
+            _ => message.hash(hasher),
         }
     }
 

@@ -17,7 +17,7 @@ use crate::playground::settings::{CLIENTS, Settings, SettingsError};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::Vocabulary;
-use crate::protocol::{Bug, FromSizes, ProcessKind, ProtocolOption, TimerName};
+use crate::protocol::{ADDED_RULES, Bug, FromSizes, ProcessKind, ProtocolOption, TimerName};
 use crate::raft::Raft;
 #[cfg(feature = "all-protocols")]
 use crate::{
@@ -88,6 +88,10 @@ where
     fn normalize_option(&self, name: &str, value: &str) -> Result<String, String> {
         let Some(option) = find_option::<P>(name) else { return Ok(value.to_string()) };
         let mut config = default_config::<P>();
+        // Whether the added rules allow the value shows only when all settings are known.
+        for rule in P::options().iter().filter(|rule| rule.group == ADDED_RULES) {
+            let _ = rule.choose(&mut config, "false");
+        }
         option.choose(&mut config, value)?;
         Ok((option.get)(&config))
     }

@@ -3,7 +3,9 @@
 //! Real implementations have had each of them: one small change that violates an invariant. Turn a bug on to see why
 //! the rule that it breaks exists.
 //!
-//! Without the cargo feature `bugs`, a [`Bugs`] has no size and no bug is ever on, so the compiler removes all checks.
+//! Without the cargo feature `bugs`, no bug is ever on, so the compiler removes all checks.
+
+use std::hash::{Hash, Hasher};
 
 /// The description of an injected bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
@@ -68,25 +70,41 @@ impl Need {
 pub const NO_BUG: &str = "none";
 
 /// A set of bugs, by their positions in [`Protocol::bugs`](super::Protocol::bugs). At most 64.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Bugs(#[cfg(feature = "bugs")] u64);
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Bugs {
+    #[cfg(feature = "bugs")]
+    injected: u64,
+    /// One bit for each [`AddedRule`](super::AddedRule) that is off.
+    pub(super) rules_off: u8,
+}
+
+impl Hash for Bugs {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        #[cfg(feature = "bugs")]
+        self.injected.hash(hasher);
+        // With all rules on, the model checker has the fingerprints of earlier versions.
+        if self.rules_off != 0 {
+            self.rules_off.hash(hasher);
+        }
+    }
+}
 
 #[cfg(feature = "bugs")]
 impl Bugs {
     /// Whether the bug at this position is on.
     pub const fn has(self, index: u8) -> bool {
-        self.0 >> index & 1 == 1
+        self.injected >> index & 1 == 1
     }
 
     /// Whether any bug is on.
     pub const fn any(self) -> bool {
-        self.0 != 0
+        self.injected != 0
     }
 
     /// This set and the bug at the given position.
     #[must_use]
     pub const fn with(self, index: u8) -> Self {
-        Bugs(self.0 | 1 << index)
+        Bugs { injected: self.injected | 1 << index, ..self }
     }
 }
 
@@ -116,6 +134,11 @@ impl Bugs {
     ///
     /// What was expected, if a name is not in `all`.
     pub fn parse(all: &[Bug], text: &str) -> Result<Bugs, String> {
+        Bugs::default().replace(all, text)
+    }
+
+    /// Like [`Bugs::parse`], and keeps the added rules as they are.
+    pub(crate) fn replace(self, all: &[Bug], text: &str) -> Result<Bugs, String> {
         let mut bugs = Bugs::default();
         for word in text.split_whitespace().filter(|word| *word != NO_BUG) {
             let index = all.iter().position(|bug| bug.name == word).and_then(|index| u8::try_from(index).ok());
@@ -125,6 +148,7 @@ impl Bugs {
             };
             bugs = bugs.with(index);
         }
+        bugs.rules_off = self.rules_off;
         Ok(bugs)
     }
 

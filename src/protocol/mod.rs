@@ -22,6 +22,7 @@
 //!
 //! This module knows neither the protocols nor the simulation.
 
+mod added_rule;
 mod durable;
 mod effects;
 pub mod explore;
@@ -34,6 +35,7 @@ mod reason;
 mod sizes;
 pub mod view;
 
+pub(crate) use added_rule::{ADDED_RULES, AddedRule, added_rule_option};
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};
 pub use full_build::FullBuild;
@@ -176,6 +178,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// default: `paper`, `practice`.
     fn preset() -> Option<&'static ProtocolOption<Self::Config>> {
         None
+    }
+
+    /// Adds a message to the hash of a run. Only a protocol whose stored runs have other hashes needs its own.
+    #[doc(hidden)]
+    fn hash_message(config: &Self::Config, message: &Self::Message, hasher: &mut impl std::hash::Hasher) {
+        let _ = config;
+        message.hash(hasher);
     }
 
     /// The bugs that can be injected. Empty without the cargo feature `bugs`.

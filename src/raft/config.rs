@@ -1,10 +1,16 @@
 //! The configuration of a Raft cluster. `options` describes each field for users.
 
 use crate::kv::Read;
-use crate::protocol::{Bugs, FromSizes};
+use crate::protocol::{AddedRule, Bugs, FromSizes};
 use crate::raft::bugs::RaftBug;
 use crate::rng::Ratio;
 use crate::types::{NodeId, SortedMap, Span, Spread};
+
+// `options` describes these rules.
+pub(super) const EARLY_PROBE: AddedRule = AddedRule(0);
+pub(super) const PRIORITY_YIELDS: AddedRule = AddedRule(1);
+pub(super) const COUNT_INHERITED_BYTES: AddedRule = AddedRule(2);
+pub(super) const TIMER_LIMITS: AddedRule = AddedRule(3);
 
 /// The configuration of a cluster. All nodes start with the same one; options can later change on single nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -73,7 +79,7 @@ pub struct Config {
     pub own_term_only: bool,
     /// Whether a node keeps its vote across a crash (§5.2). Otherwise it may vote twice in a term.
     pub keep_vote: bool,
-    /// The injected bugs.
+    /// The injected bugs, and the options of the group `compatibility`.
     pub bugs: Bugs,
 }
 
@@ -143,6 +149,11 @@ impl Config {
         let drift = if self.has_bug(RaftBug::LeaseWithoutDriftBound) { 0 } else { u64::from(self.drift_bound.ppm()) };
         let million = 1_000_000;
         Span(self.election.min.0.saturating_mul(million - drift.min(million)) / (million + drift))
+    }
+
+    /// Whether this rule is on.
+    pub(super) const fn follows(&self, rule: AddedRule) -> bool {
+        rule.is_on(self.bugs)
     }
 
     /// The election priority of a node.

@@ -1,13 +1,14 @@
 //! The options of Raft, which can also change while a cluster runs. The page, scenario files, links and the command
 //! line get names, values and descriptions from here.
 //!
-//! To add an option, add a field to [`Config`] and an element to [`OPTIONS`]. A test writes the table in
-//! `docs/scenarios.md`; see `CONTRIBUTING.md`.
+//! To add an option, add an element to [`OPTIONS`]. A test writes the table in `docs/scenarios.md`; see
+//! `CONTRIBUTING.md`.
 
 use crate::kv::Read;
-use crate::protocol::ProtocolOption;
 use crate::protocol::view::Kind;
+use crate::protocol::{ProtocolOption, added_rule_option};
 use crate::raft::Config;
+use crate::raft::config::{COUNT_INHERITED_BYTES, EARLY_PROBE, PRIORITY_YIELDS, TIMER_LIMITS};
 use crate::rng::Ratio;
 use crate::types::{NodeId, SortedMap, Span, Spread};
 
@@ -47,24 +48,28 @@ macro_rules! safety_rule {
 
 /// All options, in the order of the page.
 pub const OPTIONS: &[ProtocolOption<Config>] = &[
-    option!(
-        ELECTIONS,
-        election,
-        "election timeout",
-        Kind::Spread,
-        election_spread,
-        "A follower that hears from no leader for this long starts an election.",
-        "Raft §5.2"
-    ),
-    option!(
-        ELECTIONS,
-        heartbeat,
-        "heartbeat",
-        Kind::Span,
-        heartbeat_span,
-        "How often the leader sends heartbeats.",
-        "Raft §5.2"
-    ),
+    ProtocolOption {
+        name: "election",
+        label: "election timeout",
+        sentence: "A follower that hears from no leader for this long starts an election.",
+        section: "Raft §5.2",
+        group: ELECTIONS,
+        kind: Kind::Spread,
+        safety: false,
+        get: |config| config.election.to_string(),
+        set: set_election,
+    },
+    ProtocolOption {
+        name: "heartbeat",
+        label: "heartbeat",
+        sentence: "How often the leader sends heartbeats.",
+        section: "Raft §5.2",
+        group: ELECTIONS,
+        kind: Kind::Span,
+        safety: false,
+        get: |config| config.heartbeat.to_string(),
+        set: set_heartbeat,
+    },
     option!(
         ELECTIONS,
         noop,
@@ -289,6 +294,34 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "After a crash, a node remembers which candidate it voted for.",
         "Raft §5.2"
     ),
+    added_rule_option!(
+        EARLY_PROBE,
+        "early_probe",
+        "early probe",
+        "A leader asks for a lost answer after the next heartbeat. Otherwise it sends the entries again after four.",
+        "since format 2"
+    ),
+    added_rule_option!(
+        PRIORITY_YIELDS,
+        "priority_yields",
+        "priority yields",
+        "Priority refuses a candidate at most twice, and never the successor that the leader chose.",
+        "since format 2"
+    ),
+    added_rule_option!(
+        COUNT_INHERITED_BYTES,
+        "count_inherited_bytes",
+        "count inherited bytes",
+        "Entries of earlier terms count as uncommitted bytes, too.",
+        "since format 2"
+    ),
+    added_rule_option!(
+        TIMER_LIMITS,
+        "timer_limits",
+        "timer limits",
+        "The election timeout must be at least 10 ms, and the heartbeat at least 1 ms.",
+        "since format 2"
+    ),
 ];
 
 /// Sets all options at once. Its value is `own` if the options match neither preset.
@@ -400,19 +433,23 @@ fn positive_span(text: &str) -> Result<Span, String> {
 
 /// The duration of a timer that fires again and again. With a very short one, a run would need too many steps per
 /// second.
-fn recurring(span: Span, shortest: Span) -> Result<Span, String> {
+fn recurring(config: &Config, span: Span, shortest: Span) -> Result<Span, String> {
+    let is_allowed = span >= shortest || span.0 > 0 && !config.follows(TIMER_LIMITS);
     let why = "since a shorter timer keeps a run from ending";
-    if span >= shortest { Ok(span) } else { Err(format!("at least {shortest}, {why}")) }
+    if is_allowed { Ok(span) } else { Err(format!("at least {shortest}, {why}")) }
 }
 
-fn heartbeat_span(text: &str) -> Result<Span, String> {
-    recurring(text.parse()?, Span::millis(1))
+fn set_heartbeat(config: &mut Config, text: &str) -> Result<(), String> {
+    config.heartbeat = recurring(config, text.parse()?, Span::millis(1))?;
+    Ok(())
 }
 
 /// Elections need more messages than heartbeats, so their minimum is higher.
-fn election_spread(text: &str) -> Result<Spread, String> {
+fn set_election(config: &mut Config, text: &str) -> Result<(), String> {
     let spread: Spread = text.parse()?;
-    recurring(spread.min, Span::millis(10)).map(|_| spread)
+    recurring(config, spread.min, Span::millis(10))?;
+    config.election = spread;
+    Ok(())
 }
 
 /// `n1=2 n3=1`, or `none`.

@@ -170,6 +170,17 @@ impl Progress {
         is_lost
     }
 
+    /// Without the option `early_probe`: if a message is still unanswered four rounds later, returns true and starts to
+    /// probe.
+    pub(super) fn probe_if_overdue(&mut self, round: u64) -> bool {
+        let ProgressState::Replicate(window) = &self.state else { return false };
+        let is_overdue = window.sent.iter().any(|sent| sent.round + 4 <= round);
+        if is_overdue {
+            self.start_probe();
+        }
+        is_overdue
+    }
+
     /// Starts again after the last entry that is known to match.
     pub(super) fn start_probe(&mut self) {
         self.next = self.matched.next();

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use crate::kv::Request;
 use crate::raft::bugs::RaftBug;
+use crate::raft::config::EARLY_PROBE;
 use crate::raft::progress::{InFlight, ProgressState};
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, AppendResult, Config, Content, Entry, Message, Note, Out, Raft, Write};
@@ -195,11 +196,13 @@ impl Raft {
         let Some(leader) = self.as_leader() else { return };
         let heartbeat_round = leader.heartbeat_round;
         let Some(peer) = leader.progress.get_mut(from.index()) else { return };
-        if peer.probe_if_lost(last, round) {
+        let is_early = config.follows(EARLY_PROBE);
+        if peer.probe_if_lost(last, round) || !is_early && peer.probe_if_overdue(round) {
             let next = peer.next;
             out.note(Note::EntriesResent { peer: from, next });
             self.replicate_to(config, from, out);
-        } else if round >= heartbeat_round
+        } else if is_early
+            && round >= heartbeat_round
             && let Some(index) = peer.unacknowledged(last, heartbeat_round)
         {
             if self.log.term_at(index).is_some() {

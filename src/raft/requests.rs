@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::kv::{Command, Read, Request};
 use crate::protocol::{After, Answer};
 use crate::raft::bugs::RaftBug;
+use crate::raft::config::COUNT_INHERITED_BYTES;
 use crate::raft::state::Leader;
 use crate::raft::{Config, Content, Message, Note, Out, Raft};
 use crate::types::{LogIndex, NodeId};
@@ -103,7 +104,9 @@ impl Raft {
         let has_session = config.sessions && !config.has_bug(RaftBug::NoSessions) && request.origin.is_some();
         let session = has_session.then_some(config.session_timeout);
         let content = Content::Command { request: request.clone(), session };
-        let (bytes, uncommitted) = (content.bytes(), leader.uncommitted_bytes());
+        let bytes = content.bytes();
+        let uncommitted =
+            if config.follows(COUNT_INHERITED_BYTES) { leader.uncommitted_bytes() } else { leader.uncommitted_own };
         // A leader always takes the first entry of its own term. Without one it commits nothing, and would stay busy.
         let is_full = leader.uncommitted_own > 0 && uncommitted.saturating_add(bytes) > config.uncommitted_bytes;
         if config.uncommitted_bytes > 0 && is_full {

@@ -6,6 +6,7 @@
 
 use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
+use crate::raft::config::PRIORITY_YIELDS;
 use crate::raft::{Config, Message, Note, Out, Raft, RequestVote, VoteRefusal};
 use crate::types::{NodeId, NodeSet, Term};
 
@@ -116,7 +117,8 @@ impl Raft {
         let (own, other) = (config.priority_of(self.id), config.priority_of(from));
         let enforced = self.priority_refusals < MAX_PRIORITY_REFUSALS || config.has_bug(RaftBug::PriorityNeverDecays);
         // The leader's choice of a successor matters more than priority.
-        if theirs == ours && own > other && enforced && !request.leadership_transfer {
+        let yields = config.follows(PRIORITY_YIELDS) && (!enforced || request.leadership_transfer);
+        if theirs == ours && own > other && !yields {
             self.priority_refusals = self.priority_refusals.saturating_add(1);
             return Some(VoteRefusal::LowerPriority { own, other });
         }

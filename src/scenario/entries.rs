@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::playground::settings::SettingsError;
 use crate::playground::timeline::Moment;
 use crate::playground::{self, ProtocolCard};
-use crate::scenario::{DEFAULT_REQUESTS, Line, Scenario, Validator};
+use crate::scenario::{DEFAULT_REQUESTS, Line, Scenario, Validator, format};
 
 /// Whether scripts are validated before they run. The package that the page loads first leaves this out to stay small:
 /// there an error shows when the run reaches its line.
@@ -47,7 +47,7 @@ pub enum ErrorLocation {
 }
 
 impl EntryError {
-    fn new(entry: usize, location: ErrorLocation, why: impl Into<String>) -> EntryError {
+    pub(super) fn new(entry: usize, location: ErrorLocation, why: impl Into<String>) -> EntryError {
         EntryError { entry: Some(entry), location, why: why.into() }
     }
 }
@@ -64,16 +64,30 @@ struct Reader<'a> {
 impl Scenario {
     /// Makes a scenario from the entries of a file.
     ///
+    /// If the file is a stored run that names no `format`, this plays it to find the rules under which it was stored.
+    /// Rules that came later are then off in the settings.
+    ///
     /// # Errors
     ///
     /// The first error in the order of the entries, or else a contradiction between entries. Without an error,
     /// [`Run::new`](crate::scenario::Run::new) accepts the scenario.
     pub fn from_entries(entries: &[Entry]) -> Result<Scenario, EntryError> {
-        let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
-        for (index, entry) in entries.iter().enumerate() {
-            reader.read(index, entry)?;
+        let chosen = Scenario::choose(Scenario::candidates(entries)?);
+        chosen.map_err(|why| EntryError { entry: None, location: ErrorLocation::Value, why: why.0 })
+    }
+
+    /// The scenario in each format that the entries can have, the most likely first. There is at least one.
+    pub(crate) fn candidates(entries: &[Entry]) -> Result<Vec<Scenario>, EntryError> {
+        let (mut candidates, mut first_error) = (Vec::new(), None);
+        for format in format::possible_formats(entries)? {
+            let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
+            let read = entries.iter().enumerate().try_for_each(|(index, entry)| reader.read(index, entry));
+            match read.and_then(|()| reader.finish(format)) {
+                Ok(scenario) => candidates.push(scenario),
+                Err(error) => first_error = first_error.or(Some(error)),
+            }
         }
-        reader.finish()
+        first_error.filter(|_| candidates.is_empty()).map_or(Ok(candidates), Err)
     }
 }
 
@@ -95,8 +109,8 @@ impl Reader<'_> {
         match name {
             "title" => self.scenario.title.clone_from(&entry.value),
             "story" => self.scenario.story.clone_from(&entry.value),
-            // Only the search of the page uses them.
-            "keywords" => {}
+            // Only the search of the page uses keywords, and the format was read first.
+            "keywords" | "format" => {}
             "script" => self.script = Some(index),
             "length" => self.scenario.length = moment()?,
             "opens_at" => self.scenario.opens_at = moment()?,
@@ -111,7 +125,7 @@ impl Reader<'_> {
         let name = &*entry.name;
         self.scenario.settings.set(name, &entry.value).map_err(|error| match error {
             SettingsError::UnknownName { .. } => {
-                let more = "title, keywords, story, opens_at, opens_hash, length, hash or script";
+                let more = "format, title, keywords, story, opens_at, opens_hash, length, hash or script";
                 EntryError::new(index, ErrorLocation::Name, format!("{error}; or {more}"))
             }
             SettingsError::InvalidValue { why, .. } => EntryError::new(index, ErrorLocation::Value, why),
@@ -122,8 +136,9 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn finish(mut self) -> Result<Scenario, EntryError> {
+    fn finish(mut self, format: u64) -> Result<Scenario, EntryError> {
         let settings = &mut self.scenario.settings;
+        format::turn_off_later_rules(settings, format);
         let has_default_traffic =
             self.script.is_none() && self.traffic.is_none() && settings.requests_per_client.is_none();
         settings.traffic = self.traffic.unwrap_or(has_default_traffic || settings.requests_per_client.is_some());

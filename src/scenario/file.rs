@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
+use crate::scenario::format::parse_format;
 use crate::scenario::{Entry, ErrorLocation, Scenario};
 
 /// An error in a scenario file.
@@ -63,7 +64,8 @@ fn char_boundary(source: &str, at: usize) -> usize {
 }
 
 impl Scenario {
-    /// Parses a scenario file.
+    /// Parses a scenario file. A stored run that names no `format` is played once or twice, see
+    /// [`Scenario::from_entries`].
     ///
     /// # Errors
     ///
@@ -72,6 +74,12 @@ impl Scenario {
         let table = DeTable::parse(source).map_err(|error| {
             ScenarioError::at(source, error.span().unwrap_or(0..0), format!("this is not TOML: {}", error.message()))
         })?;
+        // A newer format may have types of values that `flatten` refuses.
+        if let Some(value) = table.get_ref().get("format")
+            && let DeValue::Integer(number) = value.get_ref()
+        {
+            parse_format(&number.to_string()).map_err(|why| ScenarioError::at(source, value.span(), why))?;
+        }
         let mut located = Vec::new();
         flatten("", table.get_ref(), &mut located).map_err(|(span, why)| ScenarioError::at(source, span, why))?;
         // In the order of the file, so that the first error in the file is reported.

@@ -4,8 +4,11 @@
 use serde::Serialize;
 
 use crate::playground::timeline::{BranchScript, Moment, PlayedLine, RecordedStep};
+use crate::scenario::format::copy_rules;
 use crate::scenario::run::Stopped;
-use crate::scenario::{Failure, GoalLine, Line, Run, Scenario, ScriptAction, SeekTarget, StepOutcome, Wait};
+use crate::scenario::{
+    Failure, GoalLine, Line, ReplayCheck, Run, Scenario, ScriptAction, SeekTarget, StepOutcome, Wait,
+};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 
@@ -215,9 +218,16 @@ impl Run {
     ///
     /// If the scenario starts differently, or never reaches its moment. Nothing changes then.
     pub fn import_branch(&mut self, scenario: &Scenario, name: &str) -> Result<(), Refused> {
-        let mut other = Run::new(scenario)?;
+        // Stored branches may not tell their rules, but they have those of the run that they were stored with.
+        let mut with_rules = scenario.clone();
+        copy_rules(&mut with_rules.settings, self.cluster.settings());
+        let has_other_rules = with_rules.settings != scenario.settings;
+        let mut other = Run::new(&with_rules)?;
         other.open()?;
-        self.import_run(other, name)
+        if has_other_rules && other.replay_check == Some(ReplayCheck::Differs) {
+            return Err(Refused("the other run cannot become a branch of this one: its options differ".to_string()));
+        }
+        self.add_branch(other, name)
     }
 
     /// Adds another run as a branch. Both must start in the same way.
@@ -226,6 +236,16 @@ impl Run {
     ///
     /// If the other run starts differently. Nothing changes then.
     pub fn import_run(&mut self, other: Run, name: &str) -> Result<(), Refused> {
+        let mut settings = other.cluster.settings().clone();
+        copy_rules(&mut settings, self.cluster.settings());
+        let is_stored = other.scenario().opens_at.is_some_and(|end| end.at == other.cluster.moment().at);
+        if is_stored && settings != *other.cluster.settings() && settings == *self.cluster.settings() {
+            return self.import_branch(other.scenario(), name);
+        }
+        self.add_branch(other, name)
+    }
+
+    fn add_branch(&mut self, other: Run, name: &str) -> Result<(), Refused> {
         let scenario = other.scenario().clone();
         self.cluster.import_branch(other.into_cluster(), name, self.scenarios.len())?;
         self.scenarios.push(scenario);

@@ -33,6 +33,7 @@ mod builtin;
 mod condition;
 mod entries;
 mod file;
+mod format;
 mod former_texts;
 mod goal;
 mod interactive;
@@ -41,6 +42,7 @@ mod perform;
 mod roles;
 mod run;
 mod seek;
+mod trial;
 mod validate;
 
 pub use action::ScriptAction;
@@ -107,6 +109,7 @@ impl Scenario {
 
 impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "format = {}", format::FORMAT)?;
         for (name, text) in [("title", &self.title), ("story", &self.story)] {
             if !text.is_empty() {
                 writeln!(f, "{name} = {}", TomlString(text))?;

@@ -10,12 +10,13 @@ use std::rc::Rc;
 use crate::playground::timeline::Moment;
 use crate::playground::{self, Playground};
 use crate::scenario::seek::{PartialSettle, ReplayCheck, Seek};
+use crate::scenario::trial::Trial;
 use crate::scenario::{Condition, GoalLine, Line, Scenario, ScriptAction, Wait};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 
 /// The longest that a line waits for its condition, and clients for their last answers, in virtual time.
-const MAX_WAIT: Span = Span::secs(60);
+pub(super) const MAX_WAIT: Span = Span::secs(60);
 
 /// Why a run did not go as its scenario expects.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -78,6 +79,8 @@ pub struct Run {
     pub(super) replay_check: Option<ReplayCheck>,
     /// A `settle` that has delivered only some of its messages.
     pub(super) settling: Option<PartialSettle>,
+    /// The search for the rules under which the run was stored, until it has ended.
+    pub(super) trial: Option<Trial>,
 }
 
 /// The moment at which a script failed.
@@ -119,6 +122,7 @@ impl Run {
             missed: None,
             replay_check: None,
             settling: None,
+            trial: None,
         })
     }
 

@@ -6,7 +6,7 @@
 use crate::playground::timeline::Moment;
 use crate::protocol::view::Weight;
 use crate::scenario::run::Stopped;
-use crate::scenario::{Run, ScriptAction, StepOutcome};
+use crate::scenario::{Run, Scenario, ScriptAction, StepOutcome};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 
@@ -43,9 +43,9 @@ pub enum SeekTarget {
 pub enum ReplayCheck {
     /// The run is the same.
     Same,
-    /// The run is different: the program has changed since the scenario was saved.
+    /// The run is different: a bug was corrected since the scenario was saved, or its text was changed.
     Differs,
-    /// An older version has saved the scenario without a hash.
+    /// An older version has saved the scenario without a hash, or with one that could not be compared.
     Unknown,
 }
 
@@ -156,12 +156,12 @@ impl Run {
     pub fn seek_progress(&self) -> Option<u64> {
         let seek = self.seek.as_ref()?;
         let target = match seek.target {
-            SeekTarget::Opening => self.scenario().opens_at?.at,
+            SeekTarget::Opening => self.scenario().opens_at.or(self.scenario().length)?.at,
             SeekTarget::Time(at) | SeekTarget::Until(at) => at,
             _ => return None,
         };
         let (now, start) = (self.cluster.moment().at, seek.start.at);
-        Some(now.since(start).0 * 1_000 / target.since(start).0.max(1))
+        Some((now.since(start).0 * 1_000 / target.since(start).0.max(1)).min(1_000))
     }
 
     /// Whether the scenario has replayed as the same run. `None` if it is not a saved run.
@@ -186,7 +186,10 @@ impl Run {
         }
         for _ in 0..max_events {
             let result = match seek.target {
-                SeekTarget::Opening => self.seek_opening()?,
+                SeekTarget::Opening => match self.trial.take() {
+                    Some(trial) => self.continue_trial(trial).map(|()| None)?,
+                    None => self.seek_opening()?,
+                },
                 SeekTarget::Event => self.seek_event(seek),
                 SeekTarget::Story => self.seek_story(seek),
                 SeekTarget::Scene => self.seek_scene(seek),
@@ -204,7 +207,7 @@ impl Run {
 
     /// Goes to the moment at which the scenario opens. If the run never reaches this exact moment, because the program
     /// has changed, it stops at the same time.
-    fn seek_opening(&mut self) -> Result<Option<bool>, Refused> {
+    pub(super) fn seek_opening(&mut self) -> Result<Option<bool>, Refused> {
         let Some(mut when) = self.scenario().opens_at else { return Ok(Some(true)) };
         when.steps = when.steps.filter(|_| self.missed.is_none());
         let is_before = when.steps.is_none_or(|steps| self.cluster.steps() < steps) || self.settling.is_some();
@@ -221,7 +224,10 @@ impl Run {
             }
             result => result?,
         }
-        self.replay_check = match self.scenario().opens_hash {
+        // A run that was saved at its end may have only the hash of the whole run.
+        let Scenario { opens_hash, length, hash, .. } = **self.scenario();
+        let is_end = length.is_some_and(|end| end.at == when.at && end.steps.is_none_or(|_| end == when));
+        self.replay_check = match opens_hash.or(hash.filter(|_| is_end && self.next_line().is_none())) {
             _ if self.missed.is_some() => Some(ReplayCheck::Differs),
             Some(hash) if hash == self.cluster.hash() => Some(ReplayCheck::Same),
             Some(_) => Some(ReplayCheck::Differs),

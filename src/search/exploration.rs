@@ -142,7 +142,8 @@ pub fn counterexample_scenario(cluster: &Playground, found: &Schedule, source: &
     let title = format!("{} is broken in {} moves{source}", found.invariant, found.moves);
     let story = format!("{}. Broken guarantee: {} ({})", found.text, found.sentence, found.section);
     let opens_at = has_past.then(|| cluster.exact_moment());
-    Ok(Scenario { title, story, opens_at, opens_hash: None, length: None, hash: None, script, ..before })
+    let opens_hash = has_past.then(|| cluster.hash());
+    Ok(Scenario { title, story, opens_at, opens_hash, length: None, hash: None, script, ..before })
 }
 
 #[cfg(test)]

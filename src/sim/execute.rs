@@ -3,6 +3,8 @@
 //!
 //! In most of these steps one node handles one input. Its effects are then applied in order.
 
+use std::hash::Hash;
+
 use crate::panics;
 use crate::protocol::{Answer, Effect, Effects, FullBuild, Input, Protocol, TimerName};
 use crate::sim::clients::ClientAction;
@@ -250,7 +252,12 @@ impl<P: Protocol> Cluster<P> {
 
     /// Sends a message over the network.
     fn send(&mut self, from: Process, to: Process, payload: Payload<P::Message>) {
-        std::hash::Hash::hash(&payload, &mut self.trace);
+        if let Payload::Protocol(message) = &payload {
+            std::mem::discriminant(&payload).hash(&mut self.trace);
+            P::hash_message(&self.config, message, &mut self.trace);
+        } else {
+            payload.hash(&mut self.trace);
+        }
         let (id, copy) = self.network.send(self.rng, self.now, from, to, payload);
         self.emit(SimEvent::Sent(id));
         copy.into_iter().for_each(|copy| self.emit(SimEvent::Duplicated { copy, forced: false }));

@@ -163,10 +163,15 @@ fn micros(number: f64) -> Result<Span, JsError> {
 
 /// The scenario of the entries of its file.
 fn scenario(entries: &JsEntries) -> Result<Scenario, JsValue> {
+    Ok(Scenario::choose(candidates(entries)?).map_err(refuse)?)
+}
+
+/// The scenario of the entries under each of the rules with which it can have been stored.
+fn candidates(entries: &JsEntries) -> Result<Vec<Scenario>, JsValue> {
     let entries: Vec<Entry> = js_sys::Array::from(entries).iter().map(|each| entry(&each)).collect();
-    let scenario = Scenario::from_entries(&entries).map_err(|error| located_error(&entries, error))?;
-    limits::check_scenario(&scenario).map_err(refuse)?;
-    Ok(scenario)
+    let candidates = Scenario::candidates(&entries).map_err(|error| located_error(&entries, error))?;
+    limits::check_scenario(&candidates[0]).map_err(refuse)?;
+    Ok(candidates)
 }
 
 /// Converts `[name, value, is_text]`.
@@ -242,7 +247,7 @@ impl Playground {
     /// If the scenario is invalid. The error has the index of the entry in `entry`, and the index of the line of the
     /// script in `line`.
     pub fn open(entries: &JsEntries) -> Result<Playground, JsValue> {
-        let mut run = Run::new(&scenario(entries)?).map_err(refuse)?;
+        let mut run = Run::try_candidates(candidates(entries)?).map_err(refuse)?;
         run.start_seek(SeekTarget::Opening);
         Ok(Playground { run, checked: 0, is_opening: true })
     }

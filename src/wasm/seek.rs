@@ -104,7 +104,11 @@ impl Playground {
     /// If the run never reaches the target, or becomes too large for a page. Then it returns to where the seek started.
     pub fn continue_seek(&mut self, max_events: u32) -> Result<Option<bool>, JsError> {
         let result = self.run.continue_seek(max_events.into()).map_err(|Refused(why)| why);
-        let result = result.and_then(|arrived| check_run(&self.run, &mut self.checked).map(|()| arrived));
+        let result = result.and_then(|arrived| match check_run(&self.run, &mut self.checked) {
+            // The start of a saved run can be shown even if the whole run is too large to compare its hash.
+            Err(_) if self.run.abandon_trial() => Ok(None),
+            checked => checked.map(|()| arrived),
+        });
         self.is_opening &= result == Ok(None);
         if result.is_err() {
             self.run.cancel_seek().map_err(refuse)?;

@@ -17,7 +17,7 @@ const FULL_PACKAGE_LINES =
 /** What `Core.replay_check` returns, as a warning. */
 const NOTICES = [
   undefined,
-  'This page simulates differently now, so this run differs from the saved one.',
+  'This run differs from the saved one: a bug was corrected since, or its text was changed.',
   'An older version saved this run, so this moment may differ.',
 ];
 

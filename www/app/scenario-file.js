@@ -6,6 +6,8 @@ import { TomlError, parse } from 'smol-toml';
 
 /** @typedef {import('../model/types.js').ScenarioEntry} ScenarioEntry */
 
+/** The newest format that this page reads, as in `src/scenario/format.rs`. */
+const FORMAT = 2;
 /** The largest text of a scenario, in bytes. Reading a larger one would block the page. */
 export const MAX_BYTES = 400_000;
 /**
@@ -41,7 +43,9 @@ export function parseScenario(text) {
   /** @type {ScenarioEntry[]} */
   const entries = [];
   try {
-    addEntries('', parse(text, { integersAsBigInt: true }), entries);
+    const table = parse(text, { integersAsBigInt: true });
+    checkFormat(table.format);
+    addEntries('', table, entries);
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
     const reason = error.message.split('\n')[0].replace(/^Invalid TOML document: /, '');
@@ -54,6 +58,15 @@ export function parseScenario(text) {
     if (name === 'script') checkScript(value.split('\n'));
   }
   return entries;
+}
+
+/** A newer format may have values and protocols that would be refused for the wrong reason. @param {unknown} format */
+function checkFormat(format) {
+  if (typeof format !== 'bigint' || format <= FORMAT) return;
+  throw new Error(
+    `This scenario has format ${format}, and this version reads formats up to ${FORMAT}: ` +
+      'open it with a newer version of Raft Playground.',
+  );
 }
 
 /** @param {string[]} lines */

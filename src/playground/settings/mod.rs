@@ -10,7 +10,7 @@ pub use environment::Environment;
 use std::fmt;
 
 use crate::playground::registry::{self, Runner};
-use crate::protocol::{FromSizes, NO_BUG, ProcessKind, Protocol, ProtocolOption};
+use crate::protocol::{ADDED_RULES, FromSizes, NO_BUG, ProcessKind, Protocol, ProtocolOption};
 use crate::sim::{Refused, Setup};
 use crate::types::MAX_CLIENTS;
 
@@ -290,8 +290,13 @@ impl Settings {
         if self.practice {
             choose("preset", P::preset(), "practice")?;
         }
-        for (name, value) in &self.options {
-            choose(name, P::options().iter().find(|option| option.name == *name), value)?;
+        for added_rules in [true, false] {
+            for (name, value) in &self.options {
+                let option = P::options().iter().find(|option| option.name == *name);
+                if option.is_some_and(|option| option.group == ADDED_RULES) == added_rules {
+                    choose(name, option, value)?;
+                }
+            }
         }
         if let Some(bug) = &self.bug {
             choose("bug", P::bug_option(), bug)?;

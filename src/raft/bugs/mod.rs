@@ -18,7 +18,7 @@ mod other;
 pub(super) use acks_by_client::AcksByClient;
 
 use crate::protocol::view::Kind;
-use crate::protocol::{Bug, Bugs, ProtocolOption};
+use crate::protocol::{Bug, ProtocolOption};
 use crate::raft::Config;
 
 /// The bugs, in the order of their descriptions in [`ALL`].
@@ -91,7 +91,7 @@ pub(super) const BUG_OPTION: ProtocolOption<Config> = ProtocolOption {
     safety: true,
     get: |config| config.bugs.names(ALL),
     set: |config, text| {
-        config.bugs = Bugs::parse(ALL, text)?;
+        config.bugs = config.bugs.replace(ALL, text)?;
         Ok(())
     },
 };
@@ -106,7 +106,7 @@ impl Config {
 #[cfg(all(test, feature = "bugs"))]
 mod tests {
     use super::*;
-    use crate::protocol::{Invariant, Protocol};
+    use crate::protocol::{Bugs, Invariant, Protocol};
     use crate::raft::Raft;
 
     /// Converts `ForgetVote` to `forget_vote`.

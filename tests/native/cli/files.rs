@@ -20,11 +20,11 @@ fn a_client_history_has_one_line_per_request_with_all_its_retries() {
     assert!(stdout(&output).contains("(attempt 2)"), "there must be a retry:\n{}", stdout(&output));
     let history = std::fs::read_to_string(&history).expect("the history exists");
     let expected = [
-        r#"{"client":1,"op":"put","key":"a","value":"val_1","call":1,"return":2,"result":{"ok":true,"value":null,"error":null}}"#,
-        r#"{"client":1,"op":"get","key":"b","value":null,"call":3,"return":4,"result":{"ok":false,"value":null,"error":"key not found: b"}}"#,
+        r#"{"client":1,"op":"put","key":"a","value":"val_1","call":1,"return":2,"result":{"ok":true,"value":null,"error":null},"format":1}"#,
+        r#"{"client":1,"op":"get","key":"b","value":null,"call":3,"return":4,"result":{"ok":false,"value":null,"error":"key not found: b"},"format":1}"#,
         // The run ends before the isolated leader can be replaced.
-        r#"{"client":1,"op":"get","key":"a","value":null,"call":5,"return":null,"result":null}"#,
-        r#"{"client":2,"op":"put","key":"a","value":"x","call":6,"return":null,"result":null}"#,
+        r#"{"client":1,"op":"get","key":"a","value":null,"call":5,"return":null,"result":null,"format":1}"#,
+        r#"{"client":2,"op":"put","key":"a","value":"x","call":6,"return":null,"result":null,"format":1}"#,
     ];
     assert_eq!(history.lines().collect::<Vec<_>>(), expected);
 }

@@ -76,11 +76,16 @@ fn every_value_of_an_option_changes_only_this_option() {
 #[test]
 fn every_option_is_used() {
     let mut sources = read_files("src/raft", ".rs");
+    let code = |sources: &[(String, String)]| -> String {
+        sources.iter().map(|(_, source)| without_comments_and_strings(source)).collect()
+    };
+    let all_code = code(&sources);
     sources.retain(|(file, _)| file != "options.rs");
-    let code: String = sources.iter().map(|(_, source)| without_comments_and_strings(source)).collect();
+    let code = code(&sources);
     for option in OPTIONS {
         let field = format!(".{}", option.name);
-        let is_used = code.split(&field).skip(1).any(|rest| !rest.starts_with(is_name_char));
+        let is_used = code.split(&field).skip(1).any(|rest| !rest.starts_with(is_name_char))
+            || all_code.contains(&format!(".follows({})", option.name.to_uppercase()));
         assert!(is_used, "no rule uses {}", option.name);
     }
 }

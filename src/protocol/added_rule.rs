@@ -1,0 +1,46 @@
+//! Rules that a protocol got after a release. Each is an option that is on by default, and off for runs that were
+//! stored before it; `src/scenario/format.rs` says for which.
+
+use crate::protocol::Bugs;
+
+/// The heading of these options in the page. They are set before all others, because they can change which values
+/// the others accept.
+pub(crate) const ADDED_RULES: &str = "compatibility";
+
+/// A rule with a number from 0 to 7 that is unique in its protocol.
+///
+/// Whether it is on is stored in the [`Bugs`] of a configuration. That is the only field with room for private data,
+/// and a new field would break the struct literals of users.
+#[derive(Clone, Copy)]
+pub(crate) struct AddedRule(pub(crate) u8);
+
+impl AddedRule {
+    pub(crate) const fn is_on(self, bugs: Bugs) -> bool {
+        bugs.rules_off >> self.0 & 1 == 0
+    }
+
+    /// Turns the rule on or off, as [`ProtocolOption::set`](super::ProtocolOption::set) does.
+    pub(crate) fn set(self, bugs: &mut Bugs, text: &str) -> Result<(), String> {
+        let is_on: bool = text.parse().map_err(|_| "true or false".to_string())?;
+        bugs.rules_off = bugs.rules_off & !(1 << self.0) | u8::from(!is_on) << self.0;
+        Ok(())
+    }
+}
+
+/// The option for an [`AddedRule`].
+macro_rules! added_rule_option {
+    ($rule:expr, $name:literal, $label:literal, $sentence:literal, $section:literal) => {
+        $crate::protocol::ProtocolOption {
+            name: $name,
+            label: $label,
+            sentence: $sentence,
+            section: $section,
+            group: $crate::protocol::ADDED_RULES,
+            kind: $crate::protocol::view::Kind::Switch,
+            safety: false,
+            get: |config| $rule.is_on(config.bugs).to_string(),
+            set: |config, text| $rule.set(&mut config.bugs, text),
+        }
+    };
+}
+pub(crate) use added_rule_option;

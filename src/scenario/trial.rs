@@ -1,0 +1,103 @@
+//! Finds out under which rules a run was stored, if its file does not say so: plays it under each, until it is the
+//! stored run.
+//!
+//! A trial is the first part of the seek to the opening, so the page can show its progress and cancel it.
+
+use crate::scenario::run::MAX_WAIT;
+use crate::scenario::{ReplayCheck, Run, Scenario, ScriptAction, StepOutcome};
+use crate::sim::Refused;
+use crate::types::Time;
+
+/// A trial in progress.
+pub(super) struct Trial {
+    /// The file under each of its possible rules, the most likely first.
+    candidates: Vec<Scenario>,
+    /// The index of the candidate that is playing.
+    current: usize,
+    /// Whether it has come to the moment at which it opens.
+    has_opened: bool,
+}
+
+impl Run {
+    /// A run that opens as the first candidate that replays as the stored run, or else as the first one.
+    pub(crate) fn try_candidates(candidates: Vec<Scenario>) -> Result<Run, Refused> {
+        let first = &candidates[0];
+        let mut run = Run::new(first)?;
+        // A trial plays no solutions, and no file from before the tasks has one.
+        let has_task = first.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Goal(..))));
+        // Nothing else compares the hash of a run that opens at its start.
+        let has_unchecked_hash = first.hash.is_some() && first.opens_at.is_none();
+        if !has_task && (candidates.len() > 1 || has_unchecked_hash) {
+            run.trial = Some(Trial { candidates, current: 0, has_opened: false });
+        }
+        Ok(run)
+    }
+
+    /// Plays one event or line of the trial. After its end, the run is at the start of the chosen candidate.
+    pub(super) fn continue_trial(&mut self, mut trial: Trial) -> Result<(), Refused> {
+        let Some(is_same) = self.try_next_event(&mut trial.has_opened) else {
+            self.trial = Some(trial);
+            return Ok(());
+        };
+        let Trial { candidates, current, .. } = trial;
+        if is_same {
+            *self = Run::new(&candidates[current])?;
+        } else if let Some(next) = candidates.get(current + 1) {
+            *self = Run::new(next)?;
+            self.trial = Some(Trial { candidates, current: current + 1, has_opened: false });
+        } else {
+            *self = Run::new(&candidates[0])?;
+            self.replay_check = candidates[0].hash.map(|_| ReplayCheck::Differs);
+        }
+        Ok(())
+    }
+
+    /// Gives up the trial, and starts to seek the opening of the first candidate. Returns false if there is no trial.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn abandon_trial(&mut self) -> bool {
+        let Some(Trial { candidates, .. }) = self.trial.take() else { return false };
+        let Ok(run) = Run::new(&candidates[0]) else { return false };
+        *self = Run { replay_check: (candidates.len() > 1).then_some(ReplayCheck::Unknown), ..run };
+        self.start_seek(super::SeekTarget::Opening);
+        true
+    }
+
+    /// Whether this is the stored run; `None` while that is open. Without a hash it is enough that the run has the
+    /// stored moment, and that its script does not fail.
+    fn try_next_event(&mut self, has_opened: &mut bool) -> Option<bool> {
+        let scenario = self.scenario().clone();
+        if scenario.hash == Some(self.cluster.hash()) {
+            return Some(true);
+        }
+        if self.failure().is_some() {
+            return Some(false);
+        }
+        if scenario.hash.is_none() && !*has_opened {
+            let Ok(arrived) = self.seek_opening() else { return Some(false) };
+            *has_opened = arrived.is_some();
+            return self.missed.as_ref().map(|_| false);
+        }
+        let end = match scenario.length {
+            _ if self.next_line().is_some() => Time::END,
+            _ if scenario.hash.is_none() => return Some(true),
+            Some(length) => length.at,
+            None if scenario.settings.requests_per_client.is_some() => self.waits_since + MAX_WAIT,
+            None => return Some(false),
+        };
+        (self.step_or_stop(end) == StepOutcome::Nothing).then_some(false)
+    }
+}
+
+impl Scenario {
+    /// The first candidate that replays as the stored run, or else the first one.
+    pub(crate) fn choose(mut candidates: Vec<Scenario>) -> Result<Scenario, Refused> {
+        if candidates.len() == 1 {
+            return Ok(candidates.remove(0));
+        }
+        let mut run = Run::try_candidates(candidates)?;
+        while let Some(trial) = run.trial.take() {
+            run.continue_trial(trial)?;
+        }
+        Ok(Scenario::clone(run.scenario()))
+    }
+}

@@ -1,0 +1,96 @@
+// Links, branches and saved runs of each release open in the page as the runs that this release showed.
+
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { test } from 'node:test';
+import { parseScenario } from '../app/scenario-file.js';
+import { Session } from '../app/session.js';
+import { encodeLink, readPastedText } from '../app/share-link.js';
+import { Wasm } from '../app/wasm.js';
+import { Playground, fullPackage } from './packages.js';
+
+const RELEASED = new URL('../../tests/released/', import.meta.url);
+const FOLDERS = readdirSync(RELEASED)
+  .map((release) => `${release}/stored/`)
+  .filter((folder) => existsSync(new URL(folder, RELEASED)));
+
+/** @param {string} path */
+const read = (path) => readFileSync(new URL(path, RELEASED), 'utf8');
+
+/** The hash of each link and branch of a release. @param {string} folder @returns {Record<string, string>} */
+const openedHashes = (folder) =>
+  Object.fromEntries(Array.from(read(`${folder}opened.txt`).matchAll(/^(\S+) (\w{16})$/gm), (row) => row.slice(1)));
+
+/** Opens a link or a text, as if it was dropped. @param {string} dropped */
+async function open(dropped) {
+  const session = new Session(new Wasm(fullPackage, async () => fullPackage), {});
+  const { text, error } = await readPastedText(dropped);
+  assert.equal(error ?? (await session.open(text)), undefined);
+  return session;
+}
+
+test('every link opens as the same run, also after it is shared again', async () => {
+  assert.ok(FOLDERS.length >= 2);
+  for (const folder of FOLDERS) {
+    for (const [name, hash] of Object.entries(openedHashes(folder)).filter(([name]) => name.startsWith('link'))) {
+      const link = read(folder + name);
+      const session = await open(link);
+      const hasHash = (await readPastedText(link)).text?.includes('hash = ');
+      assert.equal(session.view.hash, hash, folder + name);
+      assert.match(session.notice ?? '', hasHash ? /^$/ : /^An older version/, folder + name);
+      const again = await open(await encodeLink(session.script()));
+      assert.deepEqual([again.view.hash, again.notice ?? ''], [hash, ''], folder + name);
+    }
+  }
+});
+
+test('the rest of the script in a link plays under the rules of its release', async () => {
+  for (const folder of FOLDERS) {
+    const core = Playground.open(parseScenario((await open(read(`${folder}link-in-a-script.txt`))).script()));
+    while (core.continue_seek(1000) === undefined);
+    core.start_seek('scene', 0);
+    while (core.continue_seek(1000) === undefined);
+    const { next, failed } = core.script_position();
+    assert.deepEqual([next, failed], [core.story().lines.length, undefined], folder);
+  }
+});
+
+test('a branch without a hash gets the rules of the run that it joins', async () => {
+  for (const folder of FOLDERS) {
+    const session = await open(read(`${folder}branch-shown.toml`));
+    const error = await session.importBranches([{ name: 'other', text: read(`${folder}branch-other.toml`) }]);
+    assert.equal(error, undefined);
+    const { text } = session.exportBranches().branches[1];
+    assert.equal((await open(text)).view.hash, openedHashes(folder)['branch-other.toml'], folder);
+  }
+});
+
+test('a dropped saved run opens at its start, and warns only if it is different', async () => {
+  const same = await open(read('e15841b/stored/saved-with-loss.toml'));
+  assert.deepEqual([same.view.steps, same.notice ?? ''], [0, '']);
+  assert.match(same.script(), /^early_probe = false$/m);
+  const different = await open(read('e15841b/stored/saved-snapshot-bug.toml'));
+  assert.match(different.notice ?? '', /a bug was corrected/);
+});
+
+test('a scenario is tried against its hash in slices, so that the page can cancel', () => {
+  const core = Playground.open(parseScenario('traffic = true\nlength = "999999s"\nhash = "0123456789abcdef"'));
+  assert.equal(core.continue_seek(100), undefined);
+});
+
+test('a saved run that is too large to be tried opens all the same', async () => {
+  const script = 'script = "timeout n1\\nat 450ms pause n2"';
+  const session = await open(`heartbeat = "1ms"\nlength = "99999s"\nhash = "0123456789abcdef"\n${script}`);
+  assert.equal(session.view.steps, 0);
+  assert.match(session.notice ?? '', /may differ/);
+});
+
+test('the page reads the format that it writes, and refuses the next one as the command line does', () => {
+  const format = Number(/^format = (\d+)\n/.exec(new Playground({}).script())?.[1]);
+  assert.doesNotThrow(() => parseScenario(`format = ${format}`));
+  const sentence = new RegExp(
+    `his scenario has format ${format + 1}, and this version reads formats up to ${format}: open it with a newer version`,
+  );
+  assert.throws(() => parseScenario(`nodes = [1, 2]\nformat = ${format + 1}`), sentence);
+  assert.throws(() => Playground.open([['format', String(format + 1), false]]), sentence);
+});
