@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsEntries, entries, plain, refuse, scenario};
+use super::{JsEntries, compat, entries, plain, refuse, scenario};
 use crate::search::{Exploration, ExploreConfig, ExploreOptions};
 
 #[wasm_bindgen]
@@ -25,7 +25,7 @@ extern "C" {
 /// If the protocol does not exist.
 #[wasm_bindgen]
 pub fn explore_options(protocol: &str) -> Result<JsExploreOptions, JsError> {
-    plain(&ExploreOptions::new(protocol).map_err(refuse)?)
+    plain(&ExploreOptions::new(protocol).map_err(refuse)?).map(compat::with(compat::EXPLORE_OPTIONS))
 }
 
 /// About how many simulated steps take as long as one move. A move also copies, compares and restores the cluster.
@@ -48,7 +48,7 @@ impl Explorer {
     pub fn new(entries_of_file: &JsEntries, js_config: JsExploreConfig) -> Result<Explorer, JsValue> {
         let mut config = ExploreConfig::default();
         for (name, value) in entries(&js_config)? {
-            config.set(&name, &value).map_err(refuse)?;
+            config.set(compat::explore_setting(&name), &value).map_err(refuse)?;
         }
         let inner = Exploration::new(&scenario(entries_of_file)?, &config).map_err(refuse)?;
         Ok(Explorer { inner })
@@ -75,7 +75,7 @@ impl Explorer {
     ///
     /// Never in practice.
     pub fn status(&self) -> Result<JsExploreStatus, JsError> {
-        plain(&self.inner.status())
+        plain(&self.inner.status()).map(compat::with(compat::EXPLORE_STATUS))
     }
 
     /// How much memory this instance of the wasm module uses, in bytes. It never decreases.

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsSettings, plain, refuse, settings};
+use super::{JsSettings, compat, plain, refuse, settings};
 use crate::search::{self, SwarmConfig};
 use crate::types::Span;
 
@@ -60,6 +60,6 @@ impl Fuzzer {
     ///
     /// Never in practice.
     pub fn status(&self) -> Result<JsFuzzerStatus, JsError> {
-        plain(&self.inner.status())
+        plain(&self.inner.status()).map(compat::with(compat::FUZZER_STATUS))
     }
 }

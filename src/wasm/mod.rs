@@ -3,6 +3,7 @@
 //! An error is a JavaScript `Error` with one sentence, and nothing changes then. A panic is a bug: its message goes to
 //! the console, and the instance must not be used afterwards.
 
+mod compat;
 // The small package that the page loads first leaves these out.
 #[cfg(all(feature = "bugs", feature = "all-protocols"))]
 mod exercise;
@@ -15,6 +16,8 @@ mod limits;
 mod linearizability;
 mod seek;
 
+#[doc(hidden)]
+pub use compat::*;
 #[cfg(all(feature = "bugs", feature = "all-protocols"))]
 pub use exercise::{JsExercise, exercise};
 #[cfg(feature = "all-protocols")]
@@ -201,7 +204,7 @@ fn located_error(entries: &[Entry], why: EntryError) -> JsValue {
 /// Never in practice.
 #[wasm_bindgen]
 pub fn protocols() -> Result<JsProtocols, JsError> {
-    plain(&playground::protocols())
+    compat::protocol_cards(&playground::protocols())
 }
 
 /// The bugs that can be injected into a cluster of this protocol, with `set bug NAME` or from the start.
@@ -352,7 +355,7 @@ impl Playground {
         let from_slot = from_slot.map(micros).transpose()?.map(|span| span.0);
         let mut view = self.run.cluster().view(from_slot);
         limits::limit_messages(&mut view.messages);
-        plain(&view)
+        plain(&view).map(compat::with(compat::VIEW))
     }
 
     /// The options that can change while the cluster runs, with their current values. The step `set NAME VALUE` changes
@@ -362,7 +365,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn options(&self) -> Result<JsOptions, JsError> {
-        plain(&self.run.cluster().options())
+        plain(&self.run.cluster().options()).map(compat::with(compat::OPTIONS))
     }
 
     /// The names of the injected bugs, separated by spaces, or `none`.
@@ -380,6 +383,7 @@ impl Playground {
     #[cfg(feature = "all-protocols")]
     pub fn why(&self, question: &str) -> Result<JsAnswer, JsError> {
         plain(&self.run.cluster().why(&question.parse().map_err(|why: String| refuse(why))?).map_err(refuse)?)
+            .map(compat::with(compat::ANSWER))
     }
 
     /// Says for each choice of a question whether it is right at the current moment, and why. `line` is a line of the
@@ -439,7 +443,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn metrics(&self) -> Result<JsMetrics, JsError> {
-        plain(&self.run.cluster().metrics())
+        plain(&self.run.cluster().metrics()).map(compat::with(compat::METRICS))
     }
 
     /// The guarantees that are checked after every event, and whether they hold.
@@ -448,7 +452,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn checks(&self) -> Result<JsChecks, JsError> {
-        plain(&self.run.cluster().checks())
+        plain(&self.run.cluster().checks()).map(compat::with(compat::CHECKS))
     }
 
     /// The events with a number above `since`. Only the last 500 are kept.

@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::limits::{MAX_SPAN, check_run};
-use super::{Playground, micros, plain, refuse, text};
+use super::{Playground, compat, micros, plain, refuse, text};
 use crate::scenario::{Run, SeekTarget};
 use crate::sim::Refused;
 use crate::types::Time;
@@ -156,7 +156,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn strip(&self, places: u32) -> Result<JsStrip, JsError> {
-        plain(&self.run.cluster().strip(places))
+        plain(&self.run.cluster().strip(places)).map(compat::with(compat::STRIP))
     }
 
     /// All branches, in the order in which they were created.
@@ -165,7 +165,7 @@ impl Playground {
     ///
     /// Never in practice.
     pub fn branches(&self) -> Result<JsBranches, JsError> {
-        plain(&self.run.cluster().branches())
+        plain(&self.run.cluster().branches()).map(compat::with(compat::BRANCHES))
     }
 
     /// Switches to another branch, at the same time or, if it is shorter, at its end.
@@ -201,6 +201,6 @@ impl Playground {
     ///
     /// If one of the branches does not exist.
     pub fn compare(&self, left: u32, right: u32) -> Result<JsDifference, JsError> {
-        plain(&self.run.cluster().compare(left, right).map_err(refuse)?)
+        plain(&self.run.cluster().compare(left, right).map_err(refuse)?).map(compat::with(compat::DIFFERENCE))
     }
 }

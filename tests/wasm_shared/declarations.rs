@@ -1,5 +1,5 @@
-//! What each method returns to JavaScript has exactly the fields and types that `src/wasm.d.ts` declares: numbers are
-//! numbers, and `None` is `undefined`.
+//! What each method returns to JavaScript has exactly the fields and types that `src/wasm.d.ts` and
+//! `src/wasm/compat.d.ts` declare: numbers are numbers, and `None` is `undefined`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,10 +25,11 @@ impl Declarations {
     fn read() -> Declarations {
         let (mut interfaces, mut aliases) = (BTreeMap::<String, Fields>::new(), BTreeMap::new());
         let mut current: Option<String> = None;
-        for line in include_str!("../../src/wasm.d.ts").lines().map(str::trim) {
+        let files = [include_str!("../../src/wasm.d.ts"), include_str!("../../src/wasm/compat.d.ts")];
+        for line in files.into_iter().flat_map(str::lines).map(str::trim) {
             if let Some(head) = line.strip_prefix("export interface ") {
                 let name = head.trim_end_matches(" {").to_string();
-                interfaces.insert(name.clone(), Vec::new());
+                interfaces.entry(name.clone()).or_default();
                 current = Some(name);
             } else if let Some(alias) = line.strip_prefix("export type ") {
                 if let Some((name, kind)) = alias.split_once(" = ") {
