@@ -34,7 +34,9 @@ async function start(wasm, language) {
   player.clock.speed = options.speed;
   const app = new App(session, player);
   // For tests, and for experiments in the browser's console.
-  Object.assign(window, { raftPlayground: { session, player, wasm } });
+  Object.assign(window, { raftPlayground: { session, player, wasm, engine: wasm } });
+  // The page itself works without the old names.
+  const oldNames = import('./compat.js').catch(() => {});
   showFailures(app);
   addThemeCommands(app);
   listenToKeys(document, app, app.signal);
@@ -56,6 +58,7 @@ async function start(wasm, language) {
     if (isFresh && options.compared.length > 0) (await dialogs.comparison()).show(options.compared);
     autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));
   });
+  await oldNames;
   document.documentElement.dataset.ready = 'true';
   dialogs.preload();
 }

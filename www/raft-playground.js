@@ -63,9 +63,9 @@ export class RaftPlayground extends Base {
     this.shadowRoot?.prepend(paragraph);
   }
 
-  /** The run, for pages that want to control the cluster. Undefined while a recording plays. */
+  /** The run, for pages that want to control the cluster. Undefined while the recording of a chosen story plays. */
   get session() {
-    return this.#view?.run?.app.session;
+    return this.#view?.session;
   }
 
   play() {

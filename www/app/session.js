@@ -237,14 +237,15 @@ export class Session extends SessionQueries {
    * @param {import('../model/types.js').SeekTarget} goal
    * @param {number} [value] depends on the goal
    * @param {string} [errorIfNone] if there is no such moment
+   * @param {number} [budget] how many milliseconds count as short
    * @returns {ErrorText | Promise<ErrorText>}
    */
-  travel(goal, value = 0, errorIfNone = '') {
+  travel(goal, value = 0, errorIfNone = '', budget = FIRST_SLICE) {
     const { violation } = this.view;
     const core = this.#core;
     const first = this.#call((own) => {
       own.start_seek(goal, value);
-      return runSlice(own, FIRST_SLICE);
+      return runSlice(own, budget);
     });
     const isShort = first.error !== undefined || first.result !== undefined || this.failure || !core;
     return whenReady(isShort ? first : this.#travelFar(core), ({ error, result: arrived }) => {
@@ -299,14 +300,15 @@ export class Session extends SessionQueries {
    * Simulates until `now`, or as far as one frame allows.
    *
    * @param {number} now
+   * @param {number} [budget] in milliseconds, in place of one frame
    * @returns {ErrorText}
    */
-  runUntil(now) {
+  runUntil(now, budget) {
     if (Math.floor(now) <= this.view.now || this.failure || this.isTravelling) return undefined;
     const { violation } = this.view;
     const { error } = this.#call((core) => {
       core.start_seek('until', Math.floor(now));
-      runSlice(core);
+      runSlice(core, budget);
     });
     this.#refresh();
     this.#returnToViolation(violation);

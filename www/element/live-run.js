@@ -7,6 +7,7 @@ import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { removeConditions } from '../app/shipped-scenarios.js';
 import { loadWasm } from '../app/wasm.js';
+import { sendTold } from '../compat.js';
 import { listenToKeys } from '../ui/keyboard.js';
 import { prefersStillness } from '../ui/motion.js';
 import { keepUsedKeys } from '../ui/used-keys.js';
@@ -15,6 +16,7 @@ import { keepUsedKeys } from '../ui/used-keys.js';
  * @typedef {object} RunSource
  * @property {string} [text] a scenario; without it, the settings of the attributes start a cluster
  * @property {import('../model/moment.js').Moment} [moment] where it opens
+ * @property {Session} [session] a cluster that has started already
  */
 
 /**
@@ -73,12 +75,12 @@ export class LiveRun {
    * @param {readonly string[]} [panelNames]
    * @throws {Error} if the run cannot be opened
    */
-  static async open(context, { text, moment }, panelNames = []) {
+  static async open(context, { text, moment, session: started }, panelNames = []) {
     const { attributes, signal, root } = context;
     const wasm = await loadWasm();
     const { settings, speed, errors } = attributes.read(listAllProtocols(wasm.protocols), panelNames);
     await wasm.load(settings.protocol, settings.bug !== undefined);
-    const session = new Session(wasm, settings);
+    const session = started ?? new Session(wasm, settings);
     const app = new App(session, new Player(session, !prefersStillness()));
     const run = new LiveRun(context, panelNames, app);
     run.#settings = JSON.stringify(settings);
@@ -100,6 +102,7 @@ export class LiveRun {
     else signal.addEventListener('abort', close);
     listenToKeys(root, app, signal);
     keepUsedKeys(root, signal);
+    sendTold(session, context.send, root.dataset.mode === 'stage');
     run.refuse(errors);
     return run;
   }

@@ -13,6 +13,7 @@ import { unpackRecording } from './recording.js';
 import { addStyles } from './shadow-styles.js';
 
 /** @typedef {import('../model/moment.js').Moment} Moment */
+/** @typedef {import('../app/session.js').Session} Session */
 
 /**
  * How to open the run of the attributes. By default, its recording plays from the scene in the attributes.
@@ -21,6 +22,7 @@ import { addStyles } from './shadow-styles.js';
  * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
  * @property {string} [scene] another scene
  * @property {boolean} [isLive] whether the reader wants to change the cluster
+ * @property {Session} [session] a cluster that a script has got, to show in place of the story
  */
 
 /** @typedef {Opening & { source: string }} KeptRun `source` are the attributes that led to it */
@@ -29,6 +31,8 @@ import { addStyles } from './shadow-styles.js';
 const CHOICES = { controls: ['none', 'step', 'full'], theme: ['light', 'dark', 'auto'], view: ['stage', 'lab'] };
 /** The story of an element without attributes. */
 const FIRST_STORY = 'election';
+/** Attributes that say that a story is wanted, and not a cluster. */
+const STORY_ATTRIBUTES = ['scenario', 'scene', 'moment', 'controls', 'questions'];
 
 export class ElementView {
   #element;
@@ -45,6 +49,8 @@ export class ElementView {
   #attributes;
   /** An error from before there was anything to show it in. */
   #firstError = '';
+  /** The cluster of an element without attributes, until it is on screen. @type {Session | undefined} */
+  #spareSession;
   #isVisible = true;
   #theme = 'light';
   #themeObserver;
@@ -66,6 +72,23 @@ export class ElementView {
   /** The live run, if there is one. */
   get run() {
     return this.#content?.story?.run;
+  }
+
+  /**
+   * Scripts for the release e15841b expect an element without attributes to show a cluster. It does so as soon as a
+   * script asks for it.
+   */
+  get session() {
+    if (this.#spareSession && !this.#opening?.session) this.#open({ session: this.#spareSession });
+    return this.#spareSession ?? this.run?.app.session;
+  }
+
+  /** Starts the cluster for `session`, which must be there at `ready`. @param {Opening} opening */
+  async #prepareSession(opening) {
+    if (STORY_ATTRIBUTES.some((name) => this.#element.hasAttribute(name))) return;
+    // The story plays without the simulation, too.
+    const session = await import('../compat.js').then((compat) => compat.startDefaultSession()).catch(() => undefined);
+    if (opening === this.#opening) this.#spareSession = session;
   }
 
   /** @param {string} name */
@@ -138,8 +161,9 @@ export class ElementView {
   async #open(opening) {
     this.#cancel();
     this.#opening = opening;
+    this.#spareSession = opening.session;
     try {
-      const content = await (this.#showsLab ? this.#openLab(opening) : this.#openStory(opening));
+      const content = await (this.#showsLab || opening.session ? this.#openLab(opening) : this.#openStory(opening));
       const { story, page } = content;
       // A live cluster shows its start by itself.
       const attribute = this.#get('scene');
@@ -149,7 +173,7 @@ export class ElementView {
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
       this.#content = content;
-      this.#next = undefined;
+      this.#next = this.#spareSession = undefined;
       page.dataset.theme = this.#theme;
       this.#root.replaceChildren(page);
       this.setVisible(this.#isVisible);
@@ -158,7 +182,9 @@ export class ElementView {
       if (this.#get('scene') !== attribute) await this.#followScene();
       if (this.#firstError !== '') content.story?.setError(this.#firstError);
       this.#firstError = '';
-      this.#send('ready');
+      if (story instanceof Figure) await this.#prepareSession(opening);
+      // A script that has got the session has had its `ready`.
+      if (!opening.session && opening === this.#opening) this.#send('ready');
     } catch (error) {
       if (opening !== this.#opening) return;
       this.#cancel();
@@ -215,13 +241,14 @@ export class ElementView {
   }
 
   /** @param {Opening} opening @returns {Promise<Content>} */
-  async #openLab({ text }) {
+  async #openLab({ text, session }) {
     const content = this.#createContent('lab');
     const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
     const moment = text === undefined ? this.#moment : undefined;
     content.story = await LabElement.open(context, {
       text: text ?? (await this.#fetchText(this.#get('scenario'))),
       moment,
+      session,
     });
     content.isAtMoment = text !== undefined || moment !== undefined;
     return content;

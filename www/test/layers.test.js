@@ -6,11 +6,11 @@ import { sources } from './sources.js';
 
 /** Files, and folders with a slash at the end. */
 const LAYERS = [
-  ['main.js', 'first-paint.js', 'frame.js', 'frame-error.js', 'worker.js', 'site/', 'learn/'],
+  ['main.js', 'first-paint.js', 'frame.js', 'frame-error.js', 'worker.js', 'sim.js', 'site/', 'learn/'],
   ['raft-playground.js'],
   ['views.js', 'shared-runs.js', 'compare.js'],
   ['element/'],
-  ['lecture/'],
+  ['compat.js', 'lecture/'],
   ['lab.js', 'stage-page.js'],
   ['cluster-view.js'],
   ['panels/'],
@@ -46,9 +46,14 @@ test('no file imports from an earlier layer', () => {
   assert.deepEqual(wrong, []);
 });
 
-test('only two files import the simulation, and one names its types', () => {
+test('only the loaders import the simulation, and one names its types', () => {
   const importing = (/** @type {RegExp} */ pattern) =>
     sources.filter((source) => importsOf(source).some((target) => pattern.test(target))).map(({ path }) => path);
-  assert.deepEqual(importing(/^pkg\/(raft|all)/).sort(), ['app/wasm.js', 'worker.js']);
+  assert.deepEqual(
+    importing(/^pkg\/(raft|all)/)
+      .filter((path) => path !== 'sim.js')
+      .sort(),
+    ['app/wasm.js', 'worker.js'],
+  );
   assert.deepEqual(importing(/^src\//), ['model/types.js']);
 });
