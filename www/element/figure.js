@@ -2,6 +2,7 @@
 // tools/recordings.mjs.
 
 import { html, nothing, render } from 'lit-html';
+import { findScene, sceneIds } from '../model/scene-ids.js';
 import { annotate, meaningOf, stepButtons } from '../stage/controls.js';
 import { Quiz, quizControls } from '../stage/quiz.js';
 import { ScenePlayer } from '../stage/scene-player.js';
@@ -71,9 +72,18 @@ export class Figure {
     return /** @type {HTMLElement} */ (this.#root.querySelector(`.${name}`));
   }
 
+  get #names() {
+    return this.#recording.scenes.map(({ name }) => name);
+  }
+
+  /** What the attribute `scene` calls the current scene. */
+  get sceneId() {
+    return sceneIds(this.#names)[this.#at];
+  }
+
   get scene() {
     const { sentence, name } = this.#recording.scenes[this.#at];
-    return { number: this.#at + 1, name, sentence: this.#language.translate(sentence) };
+    return { number: parseInt(this.sceneId), name, sentence: this.#language.translate(sentence) };
   }
 
   get isMoving() {
@@ -92,13 +102,13 @@ export class Figure {
   }
 
   /**
-   * @param {number | string} scene its number, from 1, or its name
+   * @param {number | string} scene its position, from 1; or, as a text, its ID or name
    * @param {boolean} [isFinished] whether to show its end, without a motion. Only the scene after the current one moves.
    * @returns {boolean} whether there is such a scene
    */
   goTo(scene, isFinished) {
     const { scenes } = this.#recording;
-    const at = typeof scene === 'number' ? scene - 1 : scenes.findIndex(({ name }) => name !== '' && name === scene);
+    const at = (typeof scene === 'number' ? scene : findScene(this.#names, scene)) - 1;
     if (!scenes[at]) return false;
     this.#show(at, scenes[at].frames, isFinished ?? (this.#at < 0 || at !== this.#at + 1));
     return true;

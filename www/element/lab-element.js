@@ -72,7 +72,7 @@ export class LabElement {
     return this.run.app.run('previous-key-event');
   }
 
-  /** Goes to the end of a scene. @param {number | string} scene its number, from 1, or its name @returns {Promise<boolean>} whether there is such a scene */
+  /** Goes to the end of a scene. @param {number | string} scene as for `LiveRun.numberOf` @returns {Promise<boolean>} whether there is such a scene */
   async goTo(scene) {
     const { app } = this.run;
     const number = this.run.numberOf(scene);

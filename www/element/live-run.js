@@ -2,12 +2,13 @@
 
 import { App } from '../app/app.js';
 import { Player } from '../app/player.js';
-import { SAY } from '../app/scenes.js';
+import { sceneNames } from '../app/scenes.js';
 import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { removeConditions } from '../app/shipped-scenarios.js';
 import { loadWasm } from '../app/wasm.js';
 import { sendTold } from '../compat.js';
+import { findScene } from '../model/scene-ids.js';
 import { listenToKeys } from '../ui/keyboard.js';
 import { prefersStillness } from '../ui/motion.js';
 import { keepUsedKeys } from '../ui/used-keys.js';
@@ -138,10 +139,10 @@ export class LiveRun {
     this.app.setFeedback('caption', error || undefined);
   }
 
-  /** The number of a scene of the script. @param {number | string} scene its number, from 1, or its name */
+  /** The position of a scene of the script. @param {number | string} scene its position, from 1; or, as a text, its ID or name */
   numberOf(scene) {
-    const says = this.app.session.scenario.lines.map((line) => SAY.exec(line)).filter((found) => found !== null);
-    const number = typeof scene === 'number' ? scene : says.findIndex(([, name]) => name === scene) + 1;
-    return number >= 1 && number <= says.length ? number : undefined;
+    const names = sceneNames(this.app.session.scenario.lines);
+    const number = typeof scene === 'number' ? scene : findScene(names, scene);
+    return number >= 1 && number <= names.length ? number : undefined;
   }
 }

@@ -39,8 +39,9 @@ export class LiveStage {
   }
 
   get scene() {
-    const { number, current } = this.#stage.scenes;
-    return { number, name: current?.name ?? '', sentence: this.#language.translate(current?.sentence ?? '') };
+    const { id, current } = this.#stage.scenes;
+    const sentence = this.#language.translate(current?.sentence ?? '');
+    return { number: parseInt(id), name: current?.name ?? '', sentence };
   }
 
   set isVisible(/** @type {boolean} */ isVisible) {
@@ -72,7 +73,7 @@ export class LiveStage {
     if (this.#stage.isPlaying) this.#stage.togglePlay();
   }
 
-  /** @param {number | string} scene its number, from 1, or its name @returns {Promise<boolean>} whether there is such a scene */
+  /** @param {number | string} scene as for `LiveRun.numberOf` @returns {Promise<boolean>} whether there is such a scene */
   async goTo(scene) {
     const number = this.run.numberOf(scene);
     if (number === undefined) return false;

@@ -138,7 +138,7 @@ export class ElementView {
   /** How to open the current run again. @returns {Opening} */
   #keep() {
     const story = this.#content?.story;
-    return story instanceof Figure ? { scene: String(story.scene.number) } : { text: story?.run?.text };
+    return story instanceof Figure ? { scene: story.sceneId } : { text: story?.run?.text };
   }
 
   #applyControls() {
@@ -153,8 +153,8 @@ export class ElementView {
   }
 
   async #followScene() {
-    const scene = this.#get('scene') ?? '1';
-    if (this.#content?.story && !(await goToScene(this.#content.story, scene))) this.#refuse(texts.noScene(scene));
+    const scene = this.#get('scene') ?? 1;
+    if (this.#content?.story && !(await this.#content.story.goTo(scene))) this.#refuse(texts.noScene(String(scene)));
   }
 
   /** Shows something else when it is ready. After an error, the old content stays. @param {Opening} opening */
@@ -167,8 +167,8 @@ export class ElementView {
       const { story, page } = content;
       // A live cluster shows its start by itself.
       const attribute = this.#get('scene');
-      const scene = opening.scene ?? attribute ?? (story instanceof Figure ? '1' : null);
-      const isThere = !story || scene === null || content.isAtMoment || (await goToScene(story, scene));
+      const scene = opening.scene ?? attribute ?? (story instanceof Figure ? 1 : null);
+      const isThere = !story || scene === null || content.isAtMoment || (await story.goTo(scene));
       if (!isThere) await story.goTo(1);
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
@@ -178,7 +178,7 @@ export class ElementView {
       this.#root.replaceChildren(page);
       this.setVisible(this.#isVisible);
       this.#applyControls();
-      if (!isThere) this.#refuse(texts.noScene(scene));
+      if (!isThere) this.#refuse(texts.noScene(String(scene)));
       if (this.#get('scene') !== attribute) await this.#followScene();
       if (this.#firstError !== '') content.story?.setError(this.#firstError);
       this.#firstError = '';
@@ -349,13 +349,6 @@ export class ElementView {
     }
   }
 }
-
-/**
- * @param {import('./content.js').Story} story
- * @param {string} scene its number, from 1, or its name
- * @returns whether there is such a scene
- */
-const goToScene = (story, scene) => story.goTo(/^\d+$/.test(scene) ? Number(scene) : scene);
 
 /** @param {URL} url @param {string} failure what to say if there is no such file */
 async function fetchText(url, failure) {
