@@ -1,0 +1,60 @@
+// What each release offered to JavaScript still works: its programs run, and its names exist. Both are in tests/released/.
+// tests/e2e/released.spec.js has what needs a browser.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import {
+  findMissing,
+  listDocumented,
+  listExports,
+  listTypes,
+  loadPackages,
+  releasedFiles,
+} from '../../tools/public-names.mjs';
+import { Session } from '../app/session.js';
+import { Wasm } from '../app/wasm.js';
+import { sendTold } from '../compat.js';
+import { createFakeWasm } from './fake-wasm.js';
+
+const packages = await loadPackages();
+const createSession = () => new Session(new Wasm(packages.raft, async () => packages.all_protocols), {});
+
+for (const [name, argument] of Object.entries({ 'wasm.js': () => packages, 'session.js': createSession })) {
+  for (const { release, path } of releasedFiles(name)) {
+    test(`${name} of ${release} runs`, async () => (await import(pathToFileURL(path).href)).default(argument()));
+  }
+}
+
+test('no wasm export, type or field of a release is gone', () => {
+  assert.deepEqual(findMissing(['export', 'type'], [...listExports(packages), ...listTypes()]), []);
+});
+
+test('no attribute or event of a release is gone from the guide', () => {
+  assert.deepEqual(findMissing(['attribute', 'event'], listDocumented(packages)), []);
+});
+
+for (const isStage of [false, true]) {
+  test(`\`told\` has each event once, and those of a time travel ${isStage ? 'on the stage' : 'not in the Lab'}`, async () => {
+    const session = createSession();
+    /** @type {number[]} */
+    const numbers = [];
+    sendTold(session, (_, event) => numbers.push(/** @type {any} */ (event).number), isStage);
+    const upToNow = () => Array.from({ length: session.view.event_count }, (_, index) => index + 1);
+    await session.travel('event');
+    const first = upToNow();
+    await session.travel('next_key_event');
+    assert.deepEqual(numbers.splice(0), isStage ? upToNow() : first);
+    await session.start({});
+    await session.travel('event');
+    assert.deepEqual(numbers, first, 'another run counts from 1');
+  });
+}
+
+test('the report of a panic has the steps under their old name, too', () => {
+  const session = new Session(createFakeWasm().wasm, {});
+  session.apply('panic');
+  assert.deepEqual(/** @type {any} */ (session.failure).taken, [
+    { when: session.failure?.steps[0].moment, text: 'panic' },
+  ]);
+});
