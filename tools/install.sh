@@ -105,7 +105,7 @@ install_tool() {
 need_wasm_bindgen() {
   grep -q "^version = \"$WASM_BINDGEN_VERSION\"" tools/wasm-bindgen/Cargo.toml ||
     die "Cargo.lock has wasm-bindgen $WASM_BINDGEN_VERSION and tools/wasm-bindgen another version: make them equal."
-  need_tool wasm-bindgen "$WASM_BINDGEN_VERSION" wasm-bindgen --path tools/wasm-bindgen
+  need_tool wasm-bindgen "$WASM_BINDGEN_VERSION" wasm-bindgen --path tools/wasm-bindgen --examples
 }
 
 need_wasm_pack() {
