@@ -1,7 +1,7 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-const browserOnly = ['www/**/*.js'];
+const browserOnly = ['www/**/*.js', 'examples/**/*.js'];
 const nodeOnly = ['*.js', 'tools/**/*.mjs', 'www/test/**/*.js'];
 // These run in Node, and contain functions that run in the browser.
 const nodeAndBrowser = ['tests/e2e/**/*.js', 'tests/{webkit,hosts,crates}/**/*.js', 'benches/**/*.mjs'];

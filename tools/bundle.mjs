@@ -45,6 +45,20 @@ const cssText = {
   },
 };
 
+/**
+ * The script of each wasm package stays a file of its own, so that `serve` can put a user's protocol in its place.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const separatePackages = {
+  name: 'separate-packages',
+  setup(context) {
+    context.onResolve({ filter: /\/pkg\/(raft|all_protocols)\// }, ({ path, kind }) =>
+      kind === 'entry-point' ? undefined : { path: `./${basename(path)}`, external: true },
+    );
+  },
+};
+
 /** The element has its styles in its scripts. @type {import('esbuild').Plugin} */
 const ownStyles = {
   name: 'own-styles',
@@ -148,7 +162,9 @@ function preloads({ outputs }, main) {
   return [
     preload('raft_bg.wasm'),
     preload(`scenarios/${FIRST_STORY}.toml`),
-    ...importsOf(outputs, output).map((path) => `<link rel="modulepreload" href="./${basename(path)}" />`),
+    ...['raft.js', ...importsOf(outputs, output)].map(
+      (path) => `<link rel="modulepreload" href="./${basename(path)}" />`,
+    ),
   ].join('\n    ');
 }
 
@@ -166,12 +182,12 @@ const sharedOptions = (outdir, options) => ({
   legalComments: 'external',
   logLevel: 'warning',
   ...options,
-  plugins: [cssText, ...(options.plugins ?? [])],
+  plugins: [cssText, ...(options.plugins ?? []), separatePackages],
 });
 
 /**
- * Bundles the element <raft-playground> with all that it loads. It shares no scripts with the page, because it must load
- * little until its figure is visible.
+ * Bundles the element <raft-playground> with all that it loads, and sim.js. The element shares only the simulation with the
+ * page, because it must load little until its figure is visible.
  *
  * @param {string} from
  * @param {string} to
@@ -188,6 +204,8 @@ export async function bundleElement(from, to, wasm = WASM.map((path) => join(fro
   const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, entry));
   await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
   await build({ ...shared, entryPoints: [join(from, 'worker.js')], splitting: true });
+  const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
+  await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
   await build({ ...shared, entryPoints: [join(from, 'frame-error.js')], format: 'iife' });
   // The scripts of wasm-bindgen load the wasm from their own folder.
   for (const path of wasm) await cp(path, join(to, basename(path)));

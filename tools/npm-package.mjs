@@ -1,4 +1,4 @@
-// Makes the npm package `raft-playground`: the element with everything that it loads.
+// Makes the npm package `raft-playground`: the element with everything that it loads, and `raft-playground/sim`.
 //
 //   node tools/npm-package.mjs [folder]
 //
@@ -73,6 +73,7 @@ const description = {
   type: 'module',
   exports: {
     '.': { types: './raft-playground.d.ts', default: './raft-playground.js' },
+    './sim': { types: './sim.d.ts', default: './sim.js' },
     './react': { types: './react.d.ts' },
     './*': './*',
   },
@@ -84,6 +85,12 @@ const write = (/** @type {string} */ name, /** @type {unknown} */ content) =>
 await write('package.json', description);
 await write('custom-elements.json', manifest);
 await cp('tools/npm', folder, { recursive: true });
+await writeFile(
+  join(folder, 'sim.d.ts'),
+  (await readFile('tools/npm/sim.d.ts', 'utf8')).replaceAll('../../src/wasm', './wasm'),
+);
+await cp('src/wasm.d.ts', join(folder, 'wasm.d.ts'));
+await cp('src/wasm/input.d.ts', join(folder, 'wasm/input.d.ts'));
 for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) await cp(name, join(folder, name));
 // Links to other documents must also work outside of the repository.
 const documents = `${cargo.repository}/blob/main/docs/`;

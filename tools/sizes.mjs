@@ -9,7 +9,7 @@ import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /** The limit and the goal for the first story with its simulation, in bytes with gzip. */
-const BUDGET = 260_000;
+const BUDGET = 268_000;
 const GOAL = 150_000;
 const FILE_NAMES = /(\bimport\(|\bresolve\()?["'`(]((?:\.{0,2}\/)?[\w./-]+\.\w+)["'`)]/g;
 

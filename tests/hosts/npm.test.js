@@ -50,7 +50,9 @@ test('Vite, built and while the author writes', options, async () => {
   const cwd = await writeProject('vite', {
     'package.json': '{ "type": "module" }',
     'index.html': `<!doctype html>${figure}<script type="module" src="/main.js"></script>`,
-    'main.js': "import 'raft-playground';\n",
+    'main.js': `import 'raft-playground';
+      import { createCluster } from 'raft-playground/sim';
+      createCluster().then((cluster) => (document.title = cluster.step()));\n`,
     'vite.config.js': config,
   });
   await installPackages(cwd, 'vite@7');
@@ -58,6 +60,7 @@ test('Vite, built and while the author writes', options, async () => {
   const built = await browser.open(await browser.serve(join(cwd, 'dist')));
   await checkFigure(built);
   await checkSimulation(built);
+  await built.waitForFunction(() => document.title === 'true');
 
   const { createServer } = await import(pathToFileURL(join(cwd, 'node_modules/vite/dist/node/index.js')).href);
   const server = await createServer({ root: cwd, logLevel: 'error', server: { host: '127.0.0.1' } });
