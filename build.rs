@@ -1,11 +1,19 @@
-//! Includes the shipped scenarios in the program: everything that www/scenarios/list.toml names.
+//! Includes files in the program: the shipped scenarios, and its own source if that will not stay where it is.
 
 use std::fmt::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 fn main() {
-    let folder = Path::new(&env::var("CARGO_MANIFEST_DIR").expect("cargo sets it")).join("www/scenarios");
+    let [root, out] =
+        ["CARGO_MANIFEST_DIR", "OUT_DIR"].map(|name| PathBuf::from(env::var_os(name).expect("cargo sets it")));
+    for (name, code) in [("scenarios.rs", scenarios(&root.join("www/scenarios"))), ("source.rs", source(&root))] {
+        fs::write(out.join(name), code).expect("the build folder can be written");
+    }
+}
+
+/// Everything that list.toml names.
+fn scenarios(folder: &Path) -> String {
     println!("cargo::rerun-if-changed={}", folder.display());
     let list = fs::read_to_string(folder.join("list.toml")).expect("www/scenarios/list.toml can be read");
     let mut themes = String::new();
@@ -20,8 +28,34 @@ fn main() {
             write!(files, "({name:?}, include_str!({path:?})), ").expect("a string");
         }
     }
-    let code =
-        format!("const THEMES: &[(&str, &[&str])] = &[{themes}])];\nconst FILES: &[(&str, &str)] = &[{files}];\n");
-    let out = Path::new(&env::var("OUT_DIR").expect("cargo sets it")).join("scenarios.rs");
-    fs::write(out, code).expect("the build folder can be written");
+    format!("const THEMES: &[(&str, &[&str])] = &[{themes}])];\nconst FILES: &[(&str, &str)] = &[{files}];\n")
+}
+
+/// The files for src/cli/source.rs: those of a packed crate, or of cargo's copy of a git repository. A clone gives none,
+/// because each edit of the page would then compile the program again.
+fn source(root: &Path) -> String {
+    let mut files = String::new();
+    if ["Cargo.toml.orig", ".cargo-ok"].iter().any(|mark| root.join(mark).exists()) {
+        include_folder(root, "", &mut files);
+    }
+    format!("&[{files}]")
+}
+
+fn include_folder(folder: &Path, prefix: &str, files: &mut String) {
+    const LEFT_OUT: [&str; 7] = [".git", ".github", "node_modules", "target", "tests", "www/pkg", "www/test"];
+    let entries = fs::read_dir(folder).expect("the source can be read");
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("the source can be read").path()).collect();
+    paths.sort();
+    for path in paths {
+        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
+        // Cargo puts this file into each target folder, whatever its name is.
+        if LEFT_OUT.contains(&name.as_str()) || path.join("CACHEDIR.TAG").exists() {
+            continue;
+        }
+        if path.is_dir() {
+            include_folder(&path, &format!("{name}/"), files);
+        } else {
+            write!(files, "({name:?}, include_bytes!({path:?})), ").expect("a string");
+        }
+    }
 }

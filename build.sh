@@ -11,6 +11,7 @@ usage: ./build.sh COMMAND
   serve [port]     build the page and serve it on http://127.0.0.1:8080/
   dev [port]       the same, but rebuild and reload the page whenever a file changes
   build            build the page: the wasm packages in www/pkg/, the whole page in dist/
+  crate, npm       pack the crate, with the page, in target/package/; pack the npm package in target/
   site [folder] [--url https://...]
                    make the page ready for a host, in target/site/; see docs/hosting.md
   test [STAGE...]  run all checks and tests, or only these stages:
@@ -18,6 +19,7 @@ usage: ./build.sh COMMAND
                      build sizes tsc eslint prettier unit e2e webkit crates
                    and only by name, before a release:
                      hosts    follows the recipes in docs/embedding/ with the tools that they are for
+                     git      installs the last commit with `cargo install --git`, and serves the page from it
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
                    Stateright), of time travel, of Raft (also compared with TiKV's) and of the page
   package [TAG]    make and check what a release publishes, but publish nothing. TAG must fit the version.
@@ -77,9 +79,10 @@ wasm_package() {
 # build_wasm TARGET FOLDER [FLAG...]: builds a wasm package with these flags for cargo. Each package has its own target
 # folder. With a common one, cargo would rebuild both each time, because their files have the same name.
 build_wasm() {
+  # First what only the user can install, so that its absence shows at once.
+  need_npm serve
   need_wasm_target
   need_wasm_bindgen
-  need_npm serve
   mkdir -p target
   note "cargo build --profile wasm --target $WASM_TARGET ${*:3}"
   cargo build --locked --profile wasm --lib --target "$WASM_TARGET" --target-dir "$TARGET_DIR/${2##*/}" "${@:3}"
@@ -102,7 +105,6 @@ build() {
   done
   note "tools/bundle.mjs: www/ -> dist/"
   node tools/bundle.mjs www dist
-  node tools/crate-page.mjs
   exec 9>&-
 }
 
@@ -230,18 +232,22 @@ stage_webkit() {
 stage_crates() {
   need_npm all
   need_browsers
-  build
+  npm_package
   cargo build --locked
   # The first build of a new crate prints nothing.
-  guard 1500 node --test --test-concurrency=1 --test-reporter=spec tests/crates/*.test.js
+  guard 1500 node --test --test-concurrency=1 --test-reporter=spec tests/crates/{serve,npm,crates}.test.js
+}
+stage_git() {
+  need_npm all
+  need_browsers
+  guard 2400 node --test --test-reporter=spec tests/crates/git.test.js
 }
 
 stage_hosts() {
   need_npm all
   need_browsers
   need_documentation_tools
-  build
-  node tools/npm-package.mjs target/npm
+  npm_package
   # Each test has its own time limit.
   guard 900 node --test --test-reporter=spec tests/hosts/*.test.js
 }
@@ -255,7 +261,7 @@ count() {
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
-  unit | webkit | crates | hosts) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
+  unit | webkit | crates | hosts | git) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
   e2e) awk '/^  [0-9]+ passed/ { p = $1 } /^  [0-9]+ (failed|flaky|interrupted|did not run)/ { f += $1 } END { print p + 0, f + 0 }' "$log" ;;
   esac
 }
@@ -277,7 +283,7 @@ report() {
 run_tests() {
   local stage known start rc counts passed failed problem begun=$SECONDS
   for stage in "$@"; do
-    known=" ${STAGES[*]} hosts "
+    known=" ${STAGES[*]} hosts git "
     [[ $known == *" $stage "* ]] || unknown "$stage is not a stage of test"
   done
   if [ $# = 0 ]; then
@@ -318,6 +324,11 @@ run_tests() {
 
 # ---------------------------------------------------------------------------------------------- releases
 
+npm_package() {
+  build
+  node tools/npm-package.mjs target/npm
+}
+
 # release crate|npm [FLAG...]: publishes one package. Both have the version of Cargo.toml.
 release() {
   case $1 in
@@ -328,8 +339,7 @@ release() {
     cargo publish --locked --allow-dirty "${@:2}"
     ;;
   npm)
-    build
-    node tools/npm-package.mjs target/npm
+    npm_package
     npm publish ./target/npm "${@:2}"
     ;;
   esac
@@ -371,6 +381,16 @@ build)
   [ $# = 0 ] || unknown "build takes no arguments"
   build
   ;;
+crate)
+  [ $# = 0 ] || unknown "crate takes no arguments"
+  build
+  cargo package --locked --allow-dirty --no-verify
+  ;;
+npm)
+  [ $# = 0 ] || unknown "npm takes no arguments"
+  npm_package
+  npm pack --loglevel=warn --pack-destination target ./target/npm
+  ;;
 site) site "$@" ;;
 serve)
   [ $# -le 1 ] || unknown "serve takes one argument, the port"
@@ -394,7 +414,7 @@ bench)
   cargo bench --locked --bench explore
   cargo bench --locked --bench linearizability
   cargo bench --locked --bench travel
-  cargo run --locked --release -p peer
+  cargo bench --locked -p peer
   say "wasm, compared with native"
   build_wasm nodejs target/bench-pkg/raft --no-default-features
   node benches/wasm.mjs events target/bench-pkg/raft

@@ -19,7 +19,7 @@ jobs:
           node-version: 24
       - run: ./build.sh package "$GITHUB_REF_NAME"
       - run: ./build.sh test
-      - run: ./build.sh test hosts
+      - run: ./build.sh test hosts git
 
   site:
     needs: test

@@ -18,9 +18,9 @@ mod new_lab;
 mod new_protocol;
 mod run;
 mod scenarios;
-#[cfg(feature = "serve")]
 mod serve;
 mod shrink;
+mod source;
 mod summary;
 mod swarm;
 mod tla;
@@ -37,6 +37,7 @@ use clap::{Args, Parser, Subcommand};
 
 const EXAMPLES: &str = "\
 Examples:
+  raft-playground serve                             show the page in a browser
   raft-playground run leader_crash                  play a shipped scenario
   raft-playground watch \"600ms crash n3\" --for 2s   try something yourself
   raft-playground swarm --bug forget_vote --shrink  find a bug with random faults
@@ -56,6 +57,8 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
+    /// Show the page in a browser, also with a file or a protocol of your own
+    Serve(serve::Serve),
     /// Run a scenario and print what happens
     Run(run::Run),
     /// List the shipped scenarios
@@ -66,9 +69,6 @@ enum Command {
     NewProtocol(new_protocol::NewProtocol),
     /// Write a programming lab in eight stages, for a class
     NewLab(new_lab::NewLab),
-    /// Show your protocol in the page, and rebuild it whenever you save a file
-    #[cfg(feature = "serve")]
-    Serve(serve::Serve),
     /// Repeat a saved run, and check that it is the same
     Replay(run::Replay),
     /// Run a cluster with steps from the command line
@@ -150,7 +150,6 @@ pub fn main() -> ExitCode {
         Command::New(new) => new.run(),
         Command::NewProtocol(new) => new.run(),
         Command::NewLab(new) => new.run(),
-        #[cfg(feature = "serve")]
         Command::Serve(serve) => serve.run(),
         Command::Replay(replay) => replay.run(),
         Command::Watch(watch) => watch.run(),

@@ -5,9 +5,12 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
+use crate::cli::source;
 use crate::sim::Refused;
 
 const MANIFEST: &str = include_str!("../../templates/Cargo.toml.txt");
+/// The folder in a new crate for its copy of the playground.
+const COPY: &str = "raft-playground";
 /// With these documents, the author of a crate needs nothing else.
 const DOCUMENTS: [(&str, &str); 2] = [
     ("docs/your-own-protocol.md", include_str!("../../docs/your-own-protocol.md")),
@@ -30,7 +33,7 @@ fn link_to_repository(document: &str) -> String {
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args)]
 pub(super) struct NewCrate {
-    /// Depend on the playground in this folder, or on the `published` one [default: where this program comes from]
+    /// Depend on the playground in this folder, or on the `published` one [default: the source of this program]
     #[arg(long, value_name = "FOLDER")]
     library: Option<PathBuf>,
 }
@@ -40,8 +43,9 @@ impl NewCrate {
     pub(super) fn write(&self, folder: &Path, name: &str, files: &[(&str, String)]) -> Result<(), Refused> {
         let library = self.library()?;
         let dependency = match &library {
-            Some(path) => format!("path = {:?}", path.display().to_string()),
-            None => format!("version = \"{}\"", env!("CARGO_PKG_VERSION")),
+            Library::Copy => format!("path = {COPY:?}"),
+            Library::Folder(path) => format!("path = {:?}", path.display().to_string()),
+            Library::Published => format!("version = \"{}\"", env!("CARGO_PKG_VERSION")),
         };
         let manifest = MANIFEST.replace("my_protocol", name).replace("LIBRARY", &dependency);
         let refuse = |error: io::Error| match error.kind() {
@@ -53,28 +57,39 @@ impl NewCrate {
         std::fs::create_dir(folder).map_err(refuse)?;
         let documents = DOCUMENTS.map(|(file, text)| (file, link_to_repository(text)));
         let common = [(".gitignore", "/target/\n".to_string()), ("Cargo.toml", manifest)];
-        let written = files.iter().chain(&documents).chain(&common).try_for_each(|(file, text)| {
-            let path = folder.join(file);
-            std::fs::create_dir_all(path.parent().unwrap_or(folder))?;
-            std::fs::write(path, text)
+        let files = files.iter().chain(&documents).chain(&common).map(|(file, text)| (*file, text.as_bytes()));
+        let written = source::write_files(folder, files).and_then(|()| match library {
+            Library::Copy => source::write_files(&folder.join(COPY), source::FILES.iter().copied()),
+            _ => Ok(()),
         });
         written.inspect_err(|_| drop(std::fs::remove_dir_all(folder))).map_err(refuse)?;
-        if let Some(library) = library {
-            println!("The crate depends on the playground in {}; see --library.", library.display());
+        match library {
+            Library::Copy => println!("The crate has its own copy of the playground in {COPY}/; see --library."),
+            Library::Folder(path) => {
+                println!("The crate depends on the playground in {}; see --library.", path.display())
+            }
+            Library::Published => {}
         }
         Ok(())
     }
 
-    /// The folder of the library; none for the published one.
-    fn library(&self) -> Result<Option<PathBuf>, Refused> {
-        // Only a clone of the repository has build.sh. It can be ahead of the published crate.
-        let source = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let Some(path) = &self.library else { return Ok(source.join("build.sh").exists().then(|| source.into())) };
+    fn library(&self) -> Result<Library, Refused> {
+        let Some(path) = &self.library else {
+            return Ok(source::clone()?.map_or(Library::Copy, |clone| Library::Folder(clone.into())));
+        };
         if path == Path::new("published") {
-            return Ok(None);
+            return Ok(Library::Published);
         }
         let found = std::path::absolute(path).ok().filter(|path| path.join("Cargo.toml").exists());
         let expected = "expected the folder of the playground, or `published`";
-        found.map(Some).ok_or_else(|| Refused(format!("{} has no Cargo.toml: {expected}", path.display())))
+        found.map(Library::Folder).ok_or_else(|| Refused(format!("{} has no Cargo.toml: {expected}", path.display())))
     }
+}
+
+/// Where a new crate finds the playground.
+enum Library {
+    /// In its own folder [`COPY`], so that the crate also works on another computer.
+    Copy,
+    Folder(PathBuf),
+    Published,
 }

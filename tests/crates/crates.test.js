@@ -1,77 +1,54 @@
-// Does what docs/your-own-protocol.md and docs/lab.md say. They share one file, because the first build takes minutes.
+// Installs the packed crate, and does what docs/your-own-protocol.md and docs/lab.md say. They share one file, because the
+// first build takes minutes.
 
-import { chromium, expect as quickExpect, firefox } from '@playwright/test';
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { get } from 'node:http';
-import { connect } from 'node:net';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
-import { browsers } from '../../browsers.js';
+import { before, describe, test } from 'node:test';
 import { openTab } from '../e2e/page.js';
-import { cargo, env, installLibrary, newCrate, playground } from './crate.js';
+import { cargo, env, installProgram, newCrate, playground, PROGRAM } from './crate.js';
+import { expect, newPage, readView, seeLeader, serve, waitUntilReady } from './user.js';
 
-/** @typedef {import('@playwright/test').Page} Page */
-
-const expect = quickExpect.configure({ timeout: 180_000 });
 const guide = readFileSync('docs/your-own-protocol.md', 'utf8');
 const [HELLO, HELLO_TEST] = [...guide.matchAll(/```rust\n(.*?)```/gs)].map(([, code]) => code);
 /** Panics when a server hears a third greeting. */
 const PANICS = HELLO.replace('self.heard += 1;', 'self.heard += 1; assert!(self.heard < 3, "too many greetings");');
 
-installLibrary();
+installProgram();
+
+test('the installed program shows the stage, the Lab, the lessons and the element', async () => {
+  const { url } = await serve([PROGRAM, 'serve'], { env: {} });
+  const page = await newPage();
+  /** @type {string[]} */
+  const missing = [];
+  page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
+  await seeLeader(page, url);
+  await page.goto(`${url}?protocol=multi_paxos`);
+  await expect(page.locator('.ring-host').getByRole('button').first()).toBeVisible();
+  await page.goto(`${url}learn`);
+  await page.locator('main li a').first().click();
+  await page.locator('raft-playground').first().scrollIntoViewIfNeeded();
+  await expect(page.locator('raft-playground .stage').first()).toBeVisible();
+  assert.deepEqual(missing, []);
+  await page.close();
+});
 
 describe('a protocol of your own', () => {
-  /** @type {(() => unknown)[]} */
-  const cleanups = [];
   let [folder, url] = ['', ''];
-  /** @type {Page} */
+  /** @type {import('@playwright/test').Page} */
   let page;
-  /** @type {import('node:child_process').ChildProcess[]} */
-  const servers = [];
 
   const edit = (/** @type {string} */ code) => writeFileSync(join(folder, 'src/lib.rs'), code);
-  /** Undefined while the page reloads. @param {Page} page @returns {Promise<any>} */
-  const readView = (page) =>
-    page.evaluate(() => /** @type {any} */ (window).raftPlayground.session.view).catch(() => undefined);
-  const waitUntilReady = () => expect(page.locator('html')).toHaveAttribute('data-ready', 'true');
-
-  /** @param {...string} args @returns {Promise<string>} the address */
-  function serve(...args) {
-    const server = spawn('cargo', ['run', '--', 'serve', '--port', '0', ...args], { cwd: folder, env });
-    servers.push(server);
-    cleanups.push(() => server.kill('SIGKILL'));
-    let output = '';
-    return new Promise((done, fail) => {
-      server.stderr.on('data', (text) => (output += text));
-      server.stdout.on('data', (text) =>
-        /Open (http\S+) /
-          .exec((output += text))
-          ?.slice(1)
-          .forEach(done),
-      );
-      server.once('exit', () => fail(new Error(output)));
-    });
-  }
-
-  /** The page rests at its start, because it reduces motion. @param {'chromium' | 'firefox'} name */
-  async function newPage(name) {
-    const { channel, launchOptions } = browsers[name];
-    const browser = await { chromium, firefox }[name].launch({ channel, ...launchOptions });
-    cleanups.push(() => browser.close());
-    return browser.newPage(name === 'chromium' ? { reducedMotion: 'reduce' } : {});
-  }
+  const serveCrate = async (/** @type {string[]} */ ...args) =>
+    (await serve(['cargo', 'run', '--', 'serve', ...args], { cwd: folder, env })).url;
 
   before(async () => {
     folder = newCrate('new-protocol', 'hello');
-    url = await serve();
-    page = await newPage('chromium');
+    url = await serveCrate();
+    page = await newPage();
     await page.goto(url);
-    await waitUntilReady();
+    await waitUntilReady(page);
   });
-  after(() => Promise.all(cleanups.map((cleanup) => cleanup())));
 
   test('the new crate passes its test and its scenario, without a warning', () => {
     for (const { status, output } of [cargo(folder, 'test'), cargo(folder, 'run', '--', 'run', 'scenario.toml')]) {
@@ -82,25 +59,6 @@ describe('a protocol of your own', () => {
 
   test('the command line runs this protocol by default', () => {
     assert.match(cargo(folder, 'run', '--', 'swarm').output, /repeat it with: cargo run -- swarm/);
-  });
-
-  test('the server has no files outside of the page', async () => {
-    const path = '/../../../Cargo.toml';
-    assert.equal(
-      await new Promise((done) => get(url, { path }, (response) => done(response.resume().statusCode))),
-      404,
-    );
-  });
-
-  test('the server answers many connections that open at once', { timeout: 60_000 }, async () => {
-    // As on a busy machine: the connections wait until the server runs again.
-    servers[0].kill('SIGSTOP');
-    const sockets = Array.from({ length: 30 }, () => connect(Number(new URL(url).port), '127.0.0.1'));
-    await Promise.all(sockets.map((socket) => once(socket, 'connect')));
-    servers[0].kill('SIGCONT');
-    for (const socket of sockets) socket.write('GET /build.json HTTP/1.1\r\nHost: localhost\r\n\r\n');
-    await Promise.all(sockets.map((socket) => once(socket, 'data')));
-    for (const socket of sockets) socket.destroy();
   });
 
   test('the page shows the errors of the compiler', async () => {
@@ -120,7 +78,7 @@ describe('a protocol of your own', () => {
     const before = page.url();
     edit(PANICS);
     await expect(page).not.toHaveURL(before);
-    await waitUntilReady();
+    await waitUntilReady(page);
     const texts = await page.evaluate(() => {
       const Playground = /** @type {any} */ (window).raftPlayground.wasm.coreClass();
       return Array.from({ length: 3000 }, () => {
@@ -142,7 +100,7 @@ describe('a protocol of your own', () => {
     edit(PANICS + HELLO_TEST.replace('new(3)', 'new(4)'));
     const { output } = cargo(folder, 'test');
     const [, file] = /cargo run -- serve (\S+)/.exec(output) ?? assert.fail(output);
-    const address = await serve(file);
+    const address = await serveCrate(file);
     const other = await newPage('firefox');
     await other.goto(address);
     await expect(other.locator('.sentence')).toContainText('panics: too many greetings');
@@ -164,6 +122,16 @@ describe('the programming lab', () => {
 
   test('the handout compiles, and fails each stage', () => check([], STAGES, STAGES));
   test('the reference solution passes each stage', () => check(['--solution'], STAGES, []));
+
+  test('the page shows a leader of the reference solution', async () => {
+    const cwd = newCrate('new-lab', 'solution', '--solution');
+    const page = await newPage();
+    await page.goto((await serve(['cargo', 'run', '--', 'serve'], { cwd, env })).url);
+    await waitUntilReady(page);
+    await page.keyboard.press('Space');
+    await expect(page.locator('.ring-host').getByRole('button', { name: /^n\d, leader/i })).toBeVisible();
+    await page.close();
+  });
 
   for (const [, number, name, sentence] of playground('new-lab', '--list-mistakes').matchAll(/^(\d) +(\w+) +(.*)/gm)) {
     const stage = Number(number);

@@ -9,11 +9,16 @@ use crate::common::sources::read_files;
 
 /// The files that `cargo package` packs.
 fn packed() -> Vec<String> {
+    cargo("package --list --allow-dirty --offline")
+}
+
+/// The lines that cargo prints.
+fn cargo(arguments: &str) -> Vec<String> {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["package", "--list", "--allow-dirty", "--locked", "--offline"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    cargo.args(arguments.split_whitespace()).arg("--locked").current_dir(env!("CARGO_MANIFEST_DIR"));
     let output = cargo.output().expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("file names are UTF-8").lines().map(str::to_string).collect()
+    String::from_utf8(output.stdout).expect("cargo prints UTF-8").lines().map(str::to_string).collect()
 }
 
 /// The files that a source file includes with `include_str!`.
@@ -40,7 +45,7 @@ fn the_package_has_all_files_that_the_crate_includes() {
 #[test]
 fn the_package_has_no_sources_of_the_page_or_of_tests() {
     let mut others = packed();
-    let folders = ["src/", "examples/", "templates/", "www/scenarios/", "www/pkg/page/"];
+    let folders = ["src/", "examples/", "templates/", "www/scenarios/", "dist/"];
     others.retain(|path| !folders.iter().any(|folder| path.starts_with(folder)));
     let added_by_cargo = [".cargo_vcs_info.json", "Cargo.lock", "Cargo.toml", "Cargo.toml.orig"];
     others.retain(|path| !added_by_cargo.contains(&path.as_str()));
@@ -53,7 +58,19 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
             "README.md",
             "build.rs",
             "docs/scenarios.md",
-            "docs/your-own-protocol.md"
+            "docs/your-own-protocol.md",
+            "www/site/live-reload.js"
         ]
     );
+}
+
+#[test]
+fn the_web_server_reaches_neither_the_wasm_nor_the_library_alone() {
+    let has_server = |flags: &str| {
+        let tree = cargo(&format!("tree --edges normal --prefix none {flags}"));
+        ["axum ", "tokio ", "tower-http "].iter().any(|name| tree.iter().any(|line| line.starts_with(name)))
+    };
+    assert!(has_server(""));
+    assert!(!has_server("--no-default-features --features all-protocols,bugs"));
+    assert!(!has_server("--all-features --target wasm32-unknown-unknown"));
 }

@@ -1,30 +1,37 @@
-// For `cargo run -- serve` in the crate of a user: starts the page again after each build, or shows why the build failed.
+// For `raft-playground serve`: starts the page again when the user's file or protocol has changed, or shows its errors.
 
 /** In milliseconds. */
 const POLL = 300;
 
 const panel = Object.assign(document.createElement('section'), { className: 'failure', role: 'alert' });
-const title = Object.assign(document.createElement('h2'), { textContent: 'Your code does not compile' });
+const heading = document.createElement('h2');
 const details = document.createElement('pre');
 Object.assign(details.style, { overflow: 'auto', maxHeight: '60vh' });
-panel.append(title, details, 'The page still runs the version before. It reloads when you save a correction.');
+panel.append(heading, details, 'The page still runs the version before. It reloads when you save a correction.');
 
-/** @type {string | undefined} */
+/** What the server had when this page started. @type {{ version: string, query: string } | undefined} */
 let running;
 
 async function poll() {
-  const { version, errors } = await (await fetch('./build.json')).json();
+  const { version, query, title, errors } = await (await fetch('./build.json')).json();
   if (errors !== details.textContent) {
+    heading.textContent = title;
     details.textContent = errors;
     if (errors) document.body.append(panel);
     else panel.remove();
   }
-  running ??= version;
-  if (version === running) return;
-  running = version;
+  running ??= { version, query };
+  if (version === running.version) return;
+  running.version = version;
+  // The query changes if the file has got its first scene, or has become a lecture.
+  const url = new URL(query === running.query ? location.href : `?${query}`, location.href);
   // A plain reload would restore the old run, and not read the scenario again.
-  const url = new URL(location.href);
   url.searchParams.set('build', version);
+  // With their old ID, the windows of a lecture would take the old lecture from each other.
+  for (const name of ['projector', 'presenter']) {
+    const id = url.searchParams.get(name);
+    if (id) url.searchParams.set(name, `${id.split('.')[0]}.${version}`);
+  }
   location.replace(url);
 }
 

@@ -1,82 +1,114 @@
-//! `cargo run -- serve`: the page with the protocols of the user's crate. It needs no Node.
-//!
-//! The library contains the built page, without a simulation (`tools/crate-page.mjs`). The simulation is the user's own
-//! program, compiled to WebAssembly: its `main` registers the protocols.
+//! `raft-playground serve`: the whole site on this computer, also with the user's file or protocol.
 
-mod build;
-mod http;
+#[cfg(feature = "serve")]
+mod own_crate;
+mod page;
+mod routes;
+mod watch;
 
+use std::collections::BTreeMap;
 use std::net::TcpListener;
-use std::path::{Component, Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
+use axum::body::Bytes;
 use clap::Args;
 
 use crate::cli::run::read_scenario;
 use crate::playground::own_protocol;
+use crate::scenario::{Scenario, ScriptAction};
 use crate::sim::Refused;
-use build::Build;
-use http::Response;
+use routes::Site;
+use watch::Watched;
 
-/// Cargo keeps the files of a library after it has compiled them.
-const LIBRARY: &str = env!("CARGO_MANIFEST_DIR");
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/pkg/page");
-/// The name under which the page finds the user's scenario file.
-const STORY: &str = "your_file";
+/// The name under which the page finds the user's file.
+const OWN_FILE: &str = "your_file";
 /// How many ports to try.
 const PORTS: usize = 20;
 
+const EXAMPLES: &str = "\
+Examples:
+  raft-playground serve                 the stage, the Lab and the lessons
+  raft-playground serve my_story.toml   a file of yours; the page reloads when you save it
+  raft-playground serve partition       a shipped scenario
+  raft-playground serve ten_minutes     the shipped lecture";
+
+/// Files of the site, by their path without a slash at the start.
+type Files = BTreeMap<String, Bytes>;
+
+/// A part of the site: the page, the user's file, or the user's protocol.
+struct Part {
+    files: Files,
+    /// The query with which the page shows this part.
+    query: Option<String>,
+}
+
 #[derive(Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct Serve {
-    /// A scenario to show; without it, the page starts a cluster with random requests
+    /// A scenario or a lecture to open: a file, or the name of a shipped one
     #[arg(value_name = "FILE")]
     file: Option<String>,
-    /// The port, or the next free one after it
+    /// The port, or the next free one after it; 0 for any free port
     #[arg(long, value_name = "N", default_value_t = 8080)]
     port: u16,
 }
 
 impl Serve {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
-        let (Some(protocol), Some(folder)) = (own_protocol(), std::env::var_os("CARGO_MANIFEST_DIR")) else {
-            return Err(Refused("there is no crate to serve: expected `cargo run -- serve` in your crate".to_string()));
-        };
-        if !Path::new(PAGE).is_dir() {
-            return Err(Refused(format!("the page is not built: run `./build.sh build` in {LIBRARY}, once")));
-        }
-        let start = match &self.file {
-            Some(file) => {
-                read_scenario(file)?;
-                format!("/?story={}", if Path::new(file).exists() { STORY } else { file })
+        // Builds take minutes, so everything else that can fail comes first.
+        let mut watched = Vec::new();
+        let mut query = None;
+        match self.file.clone() {
+            Some(file) if Path::new(&file).exists() => {
+                let own_file = Watched::start("Your file has an error", vec![(&file).into()], move || read_file(&file));
+                watched.push(own_file.map_err(Refused)?);
             }
-            None => format!("/?protocol={protocol}&nodes=3&traffic=on&speed=1/100"),
-        };
+            Some(name) if name == page::SHIPPED_LECTURE => query = Some(format!("lecture={name}")),
+            Some(name) => query = Some(scenario_query(&name, &read_scenario(&name)?)),
+            None => {
+                query = own_protocol().map(|protocol| format!("protocol={protocol}&nodes=3&traffic=on&speed=1/100"))
+            }
+        }
         let server = (self.port..=u16::MAX).take(PORTS).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
-        let server = server.ok_or_else(|| Refused(format!("port {} is not free: try another --port", self.port)))?;
-        let build = build::watch(folder.into(), self.file.as_ref().map(PathBuf::from))?;
+        let server = server.ok_or_else(|| Refused(format!("port {} cannot be used: try another --port", self.port)))?;
+        let page = Part { files: page::load()?, query };
+        if own_protocol().is_some() {
+            watched.push(watch_own_crate()?);
+        }
         let address = server.local_addr().expect("the socket is bound");
-        println!("Open http://{address}/ in a browser. The page reloads when you save a file.");
-        http::serve(&server, &|url| match url {
-            "/" => Response::Redirect(start.clone()),
-            url => self.respond(url, &build.lock().expect("no thread panics")),
-        });
+        let reloads = if watched.is_empty() { "" } else { " The page reloads when you save a file." };
+        println!("Open http://{address}/ in a browser.{reloads} Ctrl-C stops the server.");
+        routes::serve(server, Site { page, watched })
+            .map_err(|error| Refused(format!("the server failed: {error}")))?;
         Ok(ExitCode::SUCCESS)
     }
+}
 
-    fn respond(&self, url: &str, build: &Build) -> Response {
-        let path = url.split('?').next().unwrap_or(url);
-        let name = format!("{}{}", path.trim_start_matches('/'), if path.ends_with('/') { "index.html" } else { "" });
-        let is_inside = Path::new(&name).components().all(|part| matches!(part, Component::Normal(_)));
-        let content = match (name.as_str(), &self.file) {
-            ("build.json", _) => {
-                Some(serde_json::json!({ "version": build.version, "errors": build.errors }).to_string().into_bytes())
-            }
-            ("simulation.js", _) => Some(build.package.script.clone()),
-            ("simulation_bg.wasm", _) => Some(build.package.wasm.clone()),
-            (name, Some(file)) if name == format!("scenarios/{STORY}.toml") => std::fs::read(file).ok(),
-            (name, _) if is_inside => std::fs::read(Path::new(PAGE).join(name)).ok(),
-            _ => None,
-        };
-        content.map_or(Response::NotFound, |content| Response::File(name, content))
+fn read_file(file: &str) -> Result<Part, String> {
+    let text = std::fs::read_to_string(file)
+        .map_err(|error| format!("{file} cannot be read ({error}): expected a scenario or a lecture"))?;
+    // Only the page reads lectures, and it shows their errors.
+    let (folder, query) = if toml::de::DeTable::parse(&text).is_ok_and(|table| table.get_ref().contains_key("part")) {
+        ("lectures", format!("lecture={OWN_FILE}"))
+    } else {
+        ("scenarios", scenario_query(OWN_FILE, &Scenario::parse(&text).map_err(|error| error.in_file(file))?))
+    };
+    Ok(Part { files: [(format!("{folder}/{OWN_FILE}.toml"), text.into())].into(), query: Some(query) })
+}
+
+/// The stage would play a script without scenes all at once, so it opens in the Lab. With a protocol of the user, such a
+/// script usually comes from a failed test, and the stage says what broke.
+fn scenario_query(name: &str, scenario: &Scenario) -> String {
+    let has_scenes = scenario.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Say { .. })));
+    format!("story={name}{}", if has_scenes || own_protocol().is_some() { "" } else { "&view=lab" })
+}
+
+fn watch_own_crate() -> Result<Watched, Refused> {
+    #[cfg(feature = "serve")]
+    if let Some(folder) = std::env::var_os("CARGO_MANIFEST_DIR") {
+        return own_crate::watch(folder.into());
     }
+    let expected = "expected `cargo run -- serve` in your crate, with the feature `serve` of raft-playground";
+    Err(Refused(format!("your protocol cannot be compiled for the page: {expected}")))
 }

@@ -1,0 +1,80 @@
+// Installs the npm package from its tarball, and does what docs/sim.md says.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { test } from 'node:test';
+import { staticServer } from '../../tools/serve.mjs';
+import { cleanups, expect, HOME, newPage } from './user.js';
+
+/** @param {string} command @param {...string} args */
+const run = (command, ...args) => execFileSync(command, args, { cwd: HOME, encoding: 'utf8' });
+
+/** @param {string} code */
+function runInNode(code) {
+  writeFileSync(join(HOME, 'program.js'), code);
+  return run(process.execPath, 'program.js');
+}
+
+/** The first block of code in this language. @param {string} file @param {string} language */
+const readBlock = (file, language) => readFileSync(file, 'utf8').split(`\`\`\`${language}\n`)[1].split('```')[0];
+
+for (const file of ['index.html', 'main.js']) cpSync(join('examples/front-end', file), join(HOME, file));
+writeFileSync(join(HOME, 'package.json'), '{ "type": "module" }');
+const [{ filename }] = JSON.parse(run('npm', 'pack', '--json', resolve('target/npm')));
+run('npm', 'install', '--offline', '--no-audit', '--no-fund', `./${filename}`);
+
+const server = staticServer(HOME, false).listen(0, '127.0.0.1');
+cleanups.push(() => server.close());
+await once(server, 'listening');
+const url = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
+
+test('in Node, the examples of the README and of docs/sim.md print what their comments say', () => {
+  for (const code of [readBlock('README.md', 'js'), readBlock('docs/sim.md', 'js')]) {
+    const comments = [...code.matchAll(/^console\.log.*; \/\/ (.*)/gm)].map(([, text]) => `${text}\n`);
+    assert.ok(comments.length > 0);
+    assert.equal(runInNode(code), comments.join(''));
+  }
+});
+
+test('wrong arguments are refused with a sentence, and a number serves as a text', () => {
+  const output = runInNode(`import { createCluster } from 'raft-playground/sim';
+    const cluster = await createCluster();
+    const calls = [() => cluster.apply(), () => cluster.why(7), () => cluster.tick(-1), () => cluster.submit('c1', 'get')];
+    for (const call of [...calls, () => createCluster({ num_nodes: 99 })]) {
+      try { await call(); } catch (error) { console.log(error.name, /expected|one-word key/.test(error.message)); }
+    }
+    cluster.submit('c1', 'put', 1, 42);
+    cluster.tick(2_000_000);
+    console.log(JSON.stringify(cluster.view().nodes[0].node.store));`);
+  assert.equal(output, `${'Error true\n'.repeat(5)}[["1","42"]]\n`);
+});
+
+test('TypeScript checks the calls, without the types of the DOM', () => {
+  const wrong = ["cluster.submit('c1', 'append', 'a');", 'cluster.view().nodes[0].node.rank;'];
+  const lines = [readBlock('docs/sim.md', 'js'), ...wrong.map((line) => `// @ts-expect-error\n${line}`)];
+  writeFileSync(join(HOME, 'typed.ts'), `declare const console: any;\n${lines.join('\n')}`);
+  run(resolve('node_modules/.bin/tsc'), ...'--strict --noEmit --module nodenext --lib es2022 typed.ts'.split(' '));
+});
+
+for (const browser of /** @type {const} */ (['chromium', 'firefox'])) {
+  test(`in ${browser}, the small front end draws messages and a leader, also after a crash`, async () => {
+    const page = await newPage(browser);
+    await page.goto(url);
+    await page.waitForFunction(() => document.querySelector('.leader') && document.querySelector('.message'));
+    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await expect(page.locator('.down')).toHaveCount(1);
+    await expect(page.locator('.leader')).toHaveCount(1);
+    await page.close();
+  });
+}
+
+test('the element shows a leader', async () => {
+  const script = '<script type="module" src="node_modules/raft-playground/raft-playground.js"></script>';
+  writeFileSync(join(HOME, 'figure.html'), `${script}<raft-playground nodes="3" speed="1/2"></raft-playground>`);
+  const page = await newPage('firefox');
+  await page.goto(`${url}figure.html`);
+  await expect(page.getByRole('button', { name: /^n\d, leader/i })).toBeVisible();
+});
