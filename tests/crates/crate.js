@@ -39,7 +39,7 @@ export function newCrate(command, name, ...options) {
   const folder = join(HOME, name);
   rmSync(folder, { recursive: true, force: true });
   playground(command, name, ...options);
-  // If all copies of the library have the same time, cargo compiles only the first.
+  // With the same time, cargo does not compile the library again when a test writes the same crate again.
   const library = join(folder, 'raft-playground');
   for (const file of ['.', ...readdirSync(library, { recursive: true, encoding: 'utf8' })])
     utimesSync(join(library, file), START, START);

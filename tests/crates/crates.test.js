@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, describe, test } from 'node:test';
+import { after, before, describe, test } from 'node:test';
 import { openTab } from '../e2e/page.js';
 import { cargo, env, installProgram, newCrate, playground, PROGRAM } from './crate.js';
-import { expect, newPage, readView, seeLeader, serve, waitUntilReady } from './user.js';
+import { cleanUp, expect, newPage, readView, seeLeader, serve, waitUntilReady } from './user.js';
 
 const guide = readFileSync('docs/your-own-protocol.md', 'utf8');
 const [HELLO, HELLO_TEST] = [...guide.matchAll(/```rust\n(.*?)```/gs)].map(([, code]) => code);
@@ -30,7 +30,7 @@ test('the installed program shows the stage, the Lab, the lessons and the elemen
   await page.locator('raft-playground').first().scrollIntoViewIfNeeded();
   await expect(page.locator('raft-playground .stage').first()).toBeVisible();
   assert.deepEqual(missing, []);
-  await page.close();
+  await cleanUp();
 });
 
 describe('a protocol of your own', () => {
@@ -49,6 +49,7 @@ describe('a protocol of your own', () => {
     await page.goto(url);
     await waitUntilReady(page);
   });
+  after(cleanUp);
 
   test('the new crate passes its test and its scenario, without a warning', () => {
     for (const { status, output } of [cargo(folder, 'test'), cargo(folder, 'run', '--', 'run', 'scenario.toml')]) {
@@ -124,13 +125,13 @@ describe('the programming lab', () => {
   test('the reference solution passes each stage', () => check(['--solution'], STAGES, []));
 
   test('the page shows a leader of the reference solution', async () => {
-    const cwd = newCrate('new-lab', 'solution', '--solution');
+    const cwd = newCrate('new-lab', 'lab', '--solution');
     const page = await newPage();
     await page.goto((await serve(['cargo', 'run', '--', 'serve'], { cwd, env })).url);
     await waitUntilReady(page);
     await page.keyboard.press('Space');
     await expect(page.locator('.ring-host').getByRole('button', { name: /^n\d, leader/i })).toBeVisible();
-    await page.close();
+    await cleanUp();
   });
 
   for (const [, number, name, sentence] of playground('new-lab', '--list-mistakes').matchAll(/^(\d) +(\w+) +(.*)/gm)) {

@@ -17,7 +17,9 @@ export const expect = quickExpect.configure({ timeout: 180_000 });
 
 /** @type {(() => unknown)[]} */
 export const cleanups = [];
-after(() => Promise.all(cleanups.map((cleanup) => cleanup())));
+/** Ends all servers and browsers so far. */
+export const cleanUp = () => Promise.all(cleanups.splice(0).map((cleanup) => cleanup()));
+after(cleanUp);
 process.on('exit', () => rmSync(HOME, { recursive: true, force: true }));
 
 /**
