@@ -128,9 +128,7 @@ describe('the programming lab', () => {
     const cwd = newCrate('new-lab', 'lab', '--solution');
     const page = await newPage();
     await page.goto((await serve(['cargo', 'run', '--', 'serve'], { cwd, env })).url);
-    await waitUntilReady(page);
-    await page.keyboard.press('Space');
-    await expect(page.locator('.ring-host').getByRole('button', { name: /^n\d, leader/i })).toBeVisible();
+    await expect(page.locator('.ring-host').getByRole('button', { name: /^n1, primary/ })).toBeVisible();
     await cleanUp();
   });
 
