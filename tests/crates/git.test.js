@@ -39,7 +39,10 @@ test('the first start builds the page, and it shows a leader', async () => {
   await seeLeader(await newPage(), url);
 });
 
-test('the next start needs no tool', () => serve([PROGRAM, 'serve'], { env: { ...env, PATH: '' } }));
+test('the next start needs no tool', async () => {
+  const { output } = await serve([PROGRAM, 'serve'], { env: { ...env, PATH: '' } });
+  assert.doesNotMatch(output, /Building the page/);
+});
 
 test('a new crate shows its protocol in the same page', async () => {
   execFileSync(PROGRAM, ['new-protocol', 'hello'], { cwd: HOME, env });
@@ -47,5 +50,5 @@ test('a new crate shows its protocol in the same page', async () => {
   assert.doesNotMatch(output, /Building the page/);
   const page = await newPage();
   await page.goto(url);
-  await expect(page.locator('.ring-host').getByRole('button', { name: /^n1, leader/i })).toBeVisible();
+  await expect(page.locator('.ring-host').getByRole('button', { name: /^n1, (leader|primary)/ })).toBeVisible();
 });

@@ -28,7 +28,9 @@ function recordProgress(lesson) {
   document.addEventListener('answered', (event) => {
     const { question, isRight } = /** @type {CustomEvent<{ question: string, isRight: boolean }>} */ (event).detail;
     if (!isRight) return;
-    saveProgress(lesson, ({ isDone, right }) => ({ isDone, right: [...new Set([...right, question])] }));
+    // The event names a question of the text by its position, which changes with the lesson.
+    const name = /** @type {HTMLElement} */ (event.target).dataset.question ?? question;
+    saveProgress(lesson, ({ isDone, right }) => ({ isDone, right: [...new Set([...right, name])] }));
   });
 }
 

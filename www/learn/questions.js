@@ -13,7 +13,6 @@ export function markAnswers(texts) {
     const status = /** @type {HTMLElement} */ (question.querySelector('[role=status]'));
     status.textContent = `${isRight ? texts.right : texts.wrong} ${chosen.dataset.reason}`;
     // A figure sends the same event.
-    const detail = { question: question.getAttribute('data-question'), isRight };
-    question.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail }));
+    question.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: { question: question.id, isRight } }));
   });
 }
