@@ -66,7 +66,7 @@ impl NewCrate {
         match library {
             Library::Copy => println!("The crate has its own copy of the playground in {COPY}/; see --library."),
             Library::Folder(path) => {
-                println!("The crate depends on the playground in {}; see --library.", path.display())
+                println!("The crate depends on the playground in {}; see --library.", path.display());
             }
             Library::Published => {}
         }

@@ -12,7 +12,8 @@ import { gunzipSync } from 'node:zlib';
 import { expect, HOME, newPage, serve, TARGET, waitUntilReady } from './user.js';
 
 const start = (/** @type {string[]} */ ...args) => serve([join(TARGET, 'debug/raft-playground'), 'serve', ...args]);
-const story = (/** @type {string} */ sentence) => `script = '''\nsay "${sentence}"\ntimeout n1\n'''\n`;
+const story = (/** @type {string} */ sentence) =>
+  `script = '''\nsay "Start."\ntimeout n1\nsay "${sentence}"\nsettle\n'''\n`;
 const lecture = (/** @type {string} */ title) => `title = "${title}"\n[[part]]\nscenario = "election"\n`;
 
 /** Saves a file as editors do: under another name first. @param {string} name @param {string} text */
@@ -92,10 +93,12 @@ test('a shipped scenario or lecture opens by its name', async () => {
   }
 });
 
-test('the page follows a scenario file, and shows its errors', async () => {
+test('the page follows a scenario file, stays at its scene, and shows its errors', async () => {
   save('my story.toml', story('First.'));
   const page = await newPage();
   await page.goto((await start('my story.toml')).url);
+  await waitUntilReady(page);
+  await page.keyboard.press('PageDown');
   await expect(page.locator('.sentence')).toHaveText('First.');
   save('my story.toml', story('Second.').replace('n1', 'n9'));
   await expect(page.locator('.failure')).toContainText('my story.toml:3');

@@ -12,7 +12,7 @@ export interface Cluster {
   tick(micros: number): number;
   /** A client, such as `c1`, sends a request. Only `put` has a value. By default the client chooses the node. */
   submit(client: string, operation: Operation, key: string, value?: string, to?: string): void;
-  /** Does a step of a scenario, such as `crash n3` or `partition n1 n2 | n3 n4 n5`. */
+  /** Does one step, such as `crash n3` or `partition n1 n2 | n3 n4 n5`. */
   apply(step: string): void;
   /** The cluster now, as plain data. Logs start at `fromSlot`; by default the view has their ends. */
   view(fromSlot?: number): View;

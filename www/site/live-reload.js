@@ -6,7 +6,7 @@ const POLL = 300;
 const panel = Object.assign(document.createElement('section'), { className: 'failure', role: 'alert' });
 const heading = document.createElement('h2');
 const details = document.createElement('pre');
-Object.assign(details.style, { overflow: 'auto', maxHeight: '60vh' });
+Object.assign(details.style, { overflow: 'auto', maxHeight: '60vh', whiteSpace: 'pre-wrap' });
 panel.append(heading, details, 'The page still runs the version before. It reloads when you save a correction.');
 
 /** What the server had when this page started. @type {{ version: string, query: string } | undefined} */
@@ -27,6 +27,9 @@ async function poll() {
   const url = new URL(query === running.query ? location.href : `?${query}`, location.href);
   // A plain reload would restore the old run, and not read the scenario again.
   url.searchParams.set('build', version);
+  // An author sees the scene again that they work on.
+  const scenes = /** @type {any} */ (window).raftPlayground?.stage?.scenes;
+  if (url.searchParams.has('story') && scenes?.total) url.searchParams.set('scene', scenes.id);
   // With their old ID, the windows of a lecture would take the old lecture from each other.
   for (const name of ['projector', 'presenter']) {
     const id = url.searchParams.get(name);

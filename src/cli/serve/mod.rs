@@ -67,7 +67,7 @@ impl Serve {
             Some(name) if name == page::SHIPPED_LECTURE => query = Some(format!("lecture={name}")),
             Some(name) => query = Some(scenario_query(&name, &read_scenario(&name)?)),
             None => {
-                query = own_protocol().map(|protocol| format!("protocol={protocol}&nodes=3&traffic=on&speed=1/100"))
+                query = own_protocol().map(|protocol| format!("protocol={protocol}&nodes=3&traffic=on&speed=1/100"));
             }
         }
         let server = (self.port..=u16::MAX).take(PORTS).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
