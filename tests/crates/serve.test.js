@@ -106,8 +106,8 @@ test('the page follows a scenario file, stays at its scene, and shows its errors
   await expect(page.locator('.sentence')).toHaveText('Second.');
   await expect(page.locator('.failure')).toHaveCount(0);
   // Without scenes it opens in the Lab, with all its lines.
-  save('my story.toml', 'script = """\ntimeout n1\nexpect candidate n1\n"""\n');
-  await expect(page.getByRole('tabpanel')).toContainText('expect candidate n1');
+  save('my story.toml', 'script = """\ntimeout n1\nexpect no leader\n"""\n');
+  await expect(page.getByRole('tabpanel')).toContainText('expect no leader');
 });
 
 test('both windows of a lecture follow its file', async () => {
