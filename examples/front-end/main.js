@@ -50,7 +50,7 @@ find('#crash').onclick = () => {
   if (leader) cluster.apply(`crash ${leader.id}`);
 };
 find('#why').onclick = () => {
-  const when = `At ${Math.round(cluster.view().now / 1000)} ms:`;
+  const when = `(Asked at ${Math.round(cluster.view().now / 1000)} ms.)`;
   find('#answer').textContent = [when, ...cluster.why('leader').reasons.map(({ text }) => text)].join(' ');
 };
 find('#restart').onclick = () => {
