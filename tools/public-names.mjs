@@ -4,22 +4,17 @@
 //
 // It writes tests/released/RELEASE/js/names.txt, and never replaces one.
 /* global HTMLElement, customElements, location, window -- listMembers runs in the page */
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { browsers } from '../browsers.js';
+import { releasedFiles } from '../www/test/released-files.js';
 import { staticServer } from './serve.mjs';
 import { loadSimulation, settingNames } from './simulation.mjs';
 
 const RELEASED = 'tests/released';
 const PACKAGES = ['raft', 'all_protocols'];
-
-/** The file with this name of each release that has one. @param {string} name */
-export const releasedFiles = (name) =>
-  readdirSync(RELEASED)
-    .map((release) => ({ release, path: join(RELEASED, release, 'js', name) }))
-    .filter(({ path }) => existsSync(path));
 
 /**
  * The names that a release had and that are gone.
@@ -28,8 +23,8 @@ export const releasedFiles = (name) =>
  * @param {string[]} names today's
  */
 export function findMissing(kinds, names) {
-  const released = releasedFiles('names.txt').flatMap(({ release, path }) =>
-    readFileSync(path, 'utf8')
+  const released = releasedFiles('names.txt', 'js').flatMap(({ release, text }) =>
+    text
       .split('\n')
       .filter((name) => kinds.includes(name.split(' ')[0]))
       .map((name) => ({ release, name })),

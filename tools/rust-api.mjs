@@ -4,7 +4,7 @@
 // The names: `a::B` is a path, `a::B.c` a field, `a::B::c()` a call, `a::B::C` a variant, a constant or a type of a trait,
 // `a::B {..}` a pattern or an `impl` that lists all members, and `a::B: traits` the traits that the type implements.
 
-/** Where the members of an item are, and how many are hidden, is rustdoc's business. @typedef {any} Json */
+/** A part of rustdoc's JSON, which has no stable types. @typedef {any} Json */
 
 const PRELUDE = /^(Option|String|Vec|Box|Clone|Copy|Default|(Partial)?(Eq|Ord)|Send|Sync|Sized|From|Into|Fn\w*)$/;
 

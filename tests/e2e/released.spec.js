@@ -1,7 +1,7 @@
 // The pages and scripts of each release in tests/released/ still work. www/test/released.test.js has the rest.
 
-import { readFileSync } from 'node:fs';
-import { findMissing, listMembers, releasedFiles } from '../../tools/public-names.mjs';
+import { findMissing, listMembers } from '../../tools/public-names.mjs';
+import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
 import { waitUntilReady } from './page.js';
 
@@ -12,10 +12,10 @@ test('no member of the element or of window.raftPlayground is gone, and old scri
   await waitUntilReady(page);
   const kinds = ['element', 'page', 'session', 'player', 'engine'];
   expect(findMissing(kinds, await page.evaluate(listMembers))).toEqual([]);
-  for (const { path } of releasedFiles('console.js')) await page.evaluate(readFileSync(path, 'utf8'));
+  for (const { text } of releasedFiles('console.js', 'js')) await page.evaluate(text);
 });
 
-for (const { release, path } of releasedFiles('element.html')) {
+for (const { release, path } of releasedFiles('element.html', 'js')) {
   test(`a page with the element of ${release} works`, async ({ page }) => {
     await page.route('**/embedding.html', (route) => route.fulfill({ path }));
     await page.goto('/embedding.html');

@@ -1,15 +1,17 @@
-// What the page of each release wrote: tests/released/RELEASE/page/.
+// What each release wrote or offered: tests/released/RELEASE/FOLDER/.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
-const root = new URL('../../tests/released/', import.meta.url);
+const root = fileURLToPath(new URL('../../tests/released/', import.meta.url));
 
-/** The file of this name from each release that has one. @param {string} name */
-export function releasedFiles(name) {
+/** The file of this name from each release that has one. @param {string} name @param {'page' | 'js'} [folder] */
+export function releasedFiles(name, folder = 'page') {
   const files = readdirSync(root)
-    .map((release) => ({ release, url: new URL(`${release}/page/${name}`, root) }))
-    .filter(({ url }) => existsSync(url));
+    .map((release) => ({ release, path: join(root, release, folder, name) }))
+    .filter(({ path }) => existsSync(path));
   assert.ok(files.length > 0, `no release has ${name}`);
-  return files.map(({ release, url }) => ({ release, text: readFileSync(url, 'utf8') }));
+  return files.map((file) => ({ ...file, text: readFileSync(file.path, 'utf8') }));
 }

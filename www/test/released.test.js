@@ -4,24 +4,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import {
-  findMissing,
-  listDocumented,
-  listExports,
-  listTypes,
-  loadPackages,
-  releasedFiles,
-} from '../../tools/public-names.mjs';
+import { findMissing, listDocumented, listExports, listTypes, loadPackages } from '../../tools/public-names.mjs';
 import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
 import { sendTold } from '../compat.js';
 import { createFakeWasm } from './fake-wasm.js';
+import { releasedFiles } from './released-files.js';
 
 const packages = await loadPackages();
 const createSession = () => new Session(new Wasm(packages.raft, async () => packages.all_protocols), {});
 
 for (const [name, argument] of Object.entries({ 'wasm.js': () => packages, 'session.js': createSession })) {
-  for (const { release, path } of releasedFiles(name)) {
+  for (const { release, path } of releasedFiles(name, 'js')) {
     test(`${name} of ${release} runs`, async () => (await import(pathToFileURL(path).href)).default(argument()));
   }
 }
