@@ -220,7 +220,7 @@ fn read_text(file: &str) -> Result<String, Refused> {
     }
 }
 
-/// If a script that has failed names no format and passes under the rules of format 1, says which line to add.
+/// If a script that has failed names no format and passes under the rules of an earlier one, says which line to add.
 fn advise_earlier_rules(file: &str, failed: &Scenario) {
     // A pipe cannot be read again.
     let Some(Ok(text)) = Path::new(file).is_file().then(|| read_text(file)) else { return };
@@ -229,10 +229,11 @@ fn advise_earlier_rules(file: &str, failed: &Scenario) {
         let scenario = Scenario::parse(&format!("{line}\n{text}")).ok()?;
         limits::play(&mut scenario::Run::new(&scenario).ok()?, |_| Ok(())).ok()?.is_ok().then_some(scenario)
     };
-    let Some(earlier) = passing_with("format = 1") else { return };
+    let passing_format = |line| Some((line, passing_with(line)?));
+    let Some((format, earlier)) = ["format = 2", "format = 1"].into_iter().find_map(passing_format) else { return };
     let rules = earlier.settings.options.iter().filter(|option| !failed.settings.options.contains(option));
     let line = rules.map(|(name, value)| format!("{name} = {value}")).find(|line| passing_with(line).is_some());
-    let line = line.as_deref().unwrap_or("format = 1");
+    let line = line.as_deref().unwrap_or(format);
     eprintln!(
         "{file} names no format, and passes under the rules of an earlier version: add `{line}` as its first line"
     );

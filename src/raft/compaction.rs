@@ -190,6 +190,7 @@ impl Raft {
         if overwrites {
             self.log.replace_after(index, &[]);
         }
+        let former = self.members().all();
         if keeps_suffix {
             self.membership.compact(index);
         } else {
@@ -197,6 +198,7 @@ impl Raft {
             // Until the snapshot is written, the disk may hold other entries after `commit`.
             self.flushed = self.flushed.min(self.commit);
         }
+        self.remember_untold(former);
         self.state_machine = state_machine;
         (self.commit, self.applied) = (index, index);
         self.snapshot = Some(snapshot.clone());

@@ -160,11 +160,14 @@ impl Raft {
     fn replace_entries_after(&mut self, after: LogIndex, entries: &[Entry]) {
         self.log.replace_after(after, entries);
         self.flushed = self.flushed.min(after);
+        let mut former = self.members().all();
         self.membership.truncate(after);
         for (index, entry) in (after.0 + 1..).zip(entries) {
             if let Some(members) = entry.members() {
                 self.membership.push(LogIndex(index), *members);
+                former = former.or(members.all());
             }
         }
+        self.remember_untold(former);
     }
 }

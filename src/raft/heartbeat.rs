@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
+use crate::raft::progress::Progress;
 use crate::raft::state::{Leader, Role};
 use crate::raft::{AppendEntries, Config, Message, Note, Out, Raft, Timer};
 use crate::types::{LogIndex, NodeId, NodeSet, Spread};
@@ -15,9 +16,11 @@ impl Raft {
     /// A new leader sends heartbeats at once, so that no other node starts an election (§5.2). With `noop`, it first
     /// appends an entry of its own term, which commits the entries of earlier terms (§8).
     pub(super) fn start_leading(&mut self, config: &Config, out: Out<'_>) {
+        let next = self.log.last_index().next();
         if config.noop {
             self.append_noop(out);
         }
+        self.start_telling_untold(config, next);
         self.start_quorum_timer(config, out);
         self.start_round(config, true, out);
         out.arm(Timer::Heartbeat, Spread::exactly(config.heartbeat));
@@ -53,8 +56,8 @@ impl Raft {
     /// The nodes that receive the log: all other members, and removed nodes that may not know yet that they were
     /// removed.
     pub(super) fn replication_targets(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let removed: NodeSet = match &self.role {
-            Role::Leader(leader) => leader.removed.iter().map(|removed| removed.node).collect(),
+        let removed = match &self.role {
+            Role::Leader(leader) => leader.removed_nodes(),
             _ => NodeSet::EMPTY,
         };
         self.members().all().or(removed).without(self.id).iter()
@@ -87,6 +90,7 @@ impl Raft {
         if config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller) {
             self.count_acks_by_client(config, from, round, out);
         }
+        self.extend_telling(config, from);
         let members = *self.members();
         let me = self.id;
         let Some(leader) = self.as_leader() else { return };
@@ -140,6 +144,14 @@ impl Leader {
     /// All uncommitted entries, in bytes.
     pub(super) fn uncommitted_bytes(&self) -> u64 {
         self.uncommitted_own.saturating_add(self.uncommitted_earlier)
+    }
+
+    /// Assumes nothing about a node's log, and first tries the entry at `next`.
+    pub(super) fn reset_progress(&mut self, id: NodeId, next: LogIndex) {
+        while self.progress.len() <= id.index() {
+            self.progress.push(Progress::new(next));
+        }
+        self.progress[id.index()] = Progress::new(next);
     }
 
     /// `matchIndex`: the last entry that is known to be on the node's disk.

@@ -66,7 +66,7 @@
 //! | `commit`, `state_machine` | commitment; applying each command exactly once | §5.4.2; dissertation, §6.3 |
 //! | `log`, `entry`, `disk` | the log, its entries, and what is on disk | §5.3 |
 //! | `compaction`, `snapshot` | taking, sending and installing snapshots | §7 |
-//! | `membership`, `reconfigure` | the members, and how they change | §6; dissertation, §4 |
+//! | `membership`, `reconfigure`, `removal` | the members, how they change, and how a node leaves | §6; dissertation, §4 |
 //! | `admin`, `transfer`, `recovery` | admin commands; leadership transfer; repairs after the loss of a majority | dissertation, §3.10; etcd |
 //! | `message`, `validate` | the messages, and which ones are rejected as invalid | Figures 2 and 13 |
 //! | `config`, `note` | the options; the events that a node reports | |
@@ -95,6 +95,7 @@ mod progress;
 mod reads;
 mod reconfigure;
 mod recovery;
+mod removal;
 mod replication;
 mod requests;
 mod show;
@@ -314,11 +315,15 @@ impl Raft {
         if config.has_bug(RaftBug::TimerResetOnAnyRpc) && !self.is_leader() {
             self.reset_election_timer(config, out);
         }
-        // This comes before the check of the term, so that the candidate's later term does not depose the leader.
-        if let Message::RequestVote(request) = &message
-            && self.withholds_vote(config, request)
-        {
-            return self.withhold_vote(from, request, out);
+        // These come before the check of the term, so that the sender's later term does not depose the leader.
+        if let Message::RequestVote(request) = &message {
+            self.remember_untold(NodeSet::EMPTY.with(from));
+            if self.withholds_vote(config, from, request) {
+                return self.withhold_vote(from, request, out);
+            }
+        }
+        if self.ignores_term_of(config, from, &message) {
+            return;
         }
         let new_term = self.step_down_if_newer(config, from, &message, out);
         match message {

@@ -6,17 +6,10 @@
 //! each other, and committed entries could be lost (Ongaro, "bug in single-server membership changes", raft-dev, July
 //! 2015).
 
-use std::cmp::Reverse;
-
 use crate::protocol::{AdminCommand, Refusal, refusal};
 use crate::raft::bugs::RaftBug;
-use crate::raft::progress::Progress;
-use crate::raft::state::{RemovedNode, Role};
+use crate::raft::state::Role;
 use crate::raft::{Config, Content, Members, Note, Out, Raft};
-use crate::types::{LogIndex, NodeId};
-
-/// How many rounds a leader keeps sending the log to a removed node that does not answer.
-const ROUNDS_AFTER_REMOVAL: u64 = 100;
 
 impl Raft {
     /// Why this leader cannot make a membership change now.
@@ -111,18 +104,14 @@ impl Raft {
         let batch = self.append_entry(Content::Members(members), out);
         let index = batch.last();
         self.membership.push(index, members);
+        self.untold = self.untold.minus(members.all());
         let me = self.id;
         let Some(leader) = self.as_leader() else { return };
-        let until_round = leader.round + ROUNDS_AFTER_REMOVAL;
         for id in members.all().minus(before).iter() {
-            while leader.progress.len() <= id.index() {
-                leader.progress.push(Progress::new(index));
-            }
-            leader.progress[id.index()] = Progress::new(index);
+            leader.reset_progress(id, index);
         }
         leader.removed.retain(|removed| !members.all().contains(removed.node));
-        let removed = before.minus(members.all()).without(me).iter();
-        leader.removed.extend(removed.map(|node| RemovedNode { node, index, until_round }));
+        leader.start_telling(before.minus(members.all()).without(me), index);
         out.note(Note::MembersChanged { index, members });
         self.replicate_to_all(config, &batch, out);
     }
@@ -133,41 +122,5 @@ impl Raft {
         if self.is_leader() && at <= self.commit && members.is_joint() && !members.stays {
             self.propose_members(config, members.after_joint(), out);
         }
-    }
-
-    /// Stops sending to a removed node once it has the entry that removes it. A last heartbeat tells it that the entry
-    /// is committed.
-    pub(super) fn release_removed_node(&mut self, config: &Config, from: NodeId, out: Out<'_>) {
-        let commit = self.commit;
-        let Some(leader) = self.as_leader() else { return };
-        let Some(place) = leader.removed.iter().position(|removed| removed.node == from) else { return };
-        let index = leader.removed[place].index;
-        if index <= commit && leader.matched(from) >= index {
-            leader.removed.remove(place);
-            self.send_heartbeat(config, from, out);
-        }
-    }
-
-    /// Called after `commitIndex` rose from `old_commit`. A leader that is no longer a voter steps down once that
-    /// change is committed, and asks the most up-to-date voter to take over (§6; dissertation, §4.2.2). A follower that
-    /// is no longer a member stops campaigning.
-    pub(super) fn step_down_if_removed(&mut self, config: &Config, old_commit: LogIndex, out: Out<'_>) {
-        let (at, members) = *self.membership.last();
-        if at > self.commit || members.electorate().contains(self.id) {
-            return;
-        }
-        if let Some(leader) = self.as_leader() {
-            let up_to_date = |id: &NodeId| (leader.matched(*id), Reverse(*id));
-            let successor = members.electorate().iter().max_by_key(up_to_date);
-            out.note(Note::LeaderRetired { successor });
-            if let Some(successor) = successor {
-                self.send_timeout_now(config, successor, out);
-            }
-            self.become_follower(config, self.term, None, out);
-        } else if at > old_commit && !members.all().contains(self.id) {
-            out.note(Note::Removed { index: at });
-            self.become_follower(config, self.term, None, out);
-        }
-        self.reset_election_timer(config, out);
     }
 }

@@ -76,6 +76,7 @@ impl Raft {
         }
         self.append_entry(Content::Members(members), out);
         out.note(Note::MembersChanged { index, members });
+        self.untold = NodeSet::EMPTY;
         if let Some(leader) = self.as_leader() {
             leader.removed.clear();
         }

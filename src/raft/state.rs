@@ -27,6 +27,8 @@ pub struct Raft {
     pub(super) snapshot: Option<Arc<Snapshot>>,
     /// The members of the cluster, according to snapshot and log.
     pub(super) membership: MembershipLog,
+    /// Nodes that are not members and may not know it. This node tells them when it next becomes the leader.
+    pub(super) untold: NodeSet,
     /// The last entry on this node's own disk. Later entries do not count towards a majority.
     pub(super) flushed: LogIndex,
     /// The writes of this node since it started.
@@ -130,7 +132,7 @@ pub(super) struct Leader {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct RemovedNode {
     pub node: NodeId,
-    /// The entry that removes it.
+    /// The entry that removes it, or a later one.
     pub index: LogIndex,
     /// The round in which the leader stops sending to it.
     pub until_round: u64,
@@ -276,6 +278,7 @@ impl Raft {
             log: disk.log.clone(),
             snapshot,
             membership,
+            untold: NodeSet::EMPTY,
             flushed: disk.log.last_index(),
             writes: WriteCount::default(),
             role: Role::Follower { leader: None },
@@ -349,6 +352,7 @@ impl Raft {
                 }
                 // A leader has no election timer, so a former leader must start one.
                 self.reset_election_timer(config, out);
+                self.remember_untold(old.removed_nodes());
                 self.redirect_waiting_clients(*old, leader, out);
             }
         }

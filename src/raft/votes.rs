@@ -18,11 +18,14 @@ impl Raft {
     /// Whether this node ignores a candidate because there already is a leader: this node, or one that it recently
     /// heard (dissertation, §4.2.3). So a node that was cut off, or was removed and does not know it, does not depose
     /// the leader. If the leader itself asked the candidate to campaign, the node does not withhold its vote.
-    pub(super) fn withholds_vote(&self, config: &Config, request: &RequestVote) -> bool {
+    pub(super) fn withholds_vote(&self, config: &Config, from: NodeId, request: &RequestVote) -> bool {
         let enabled = config.withhold_votes || request.pre && config.pre_vote;
         // This node may already be in the candidate's term without having voted in it.
         let is_open = request.term > self.term || !request.pre && request.term == self.term && self.vote.is_none();
-        enabled && !request.leadership_transfer && is_open && (self.heard_leader_recently || self.is_leader())
+        // A successor may have been removed since it was asked. One that was just added has entries that this node lacks.
+        let is_ahead = (request.last_term, request.last_index) > (self.log.last_term(), self.log.last_index());
+        let is_successor = request.leadership_transfer && (is_ahead || !self.shuts_out(config, from));
+        enabled && !is_successor && is_open && (self.heard_leader_recently || self.is_leader())
     }
 
     /// Refuses a vote without adopting the candidate's term.

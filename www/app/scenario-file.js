@@ -7,7 +7,7 @@ import { parse } from 'smol-toml';
 /** @typedef {import('../model/types.js').ScenarioEntry} ScenarioEntry */
 
 /** The newest format that this page reads, as in `src/scenario/format.rs`. */
-const FORMAT = 2;
+const FORMAT = 3;
 /** The largest scenario or lecture, in bytes, as in `src/cli/input.rs`. */
 export const MAX_BYTES = 10 * 2 ** 20;
 export const TOO_LARGE = 'is larger than 10 MB, the maximum for a scenario.';

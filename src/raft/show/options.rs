@@ -8,7 +8,9 @@ use crate::kv::Read;
 use crate::protocol::view::Kind;
 use crate::protocol::{ProtocolOption, added_rule_option};
 use crate::raft::Config;
-use crate::raft::config::{COUNT_INHERITED_BYTES, EARLY_PROBE, PRIORITY_YIELDS, TIMER_LIMITS};
+use crate::raft::config::{
+    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_REMOVED, PRIORITY_YIELDS, TELL_REMOVED, TIMER_LIMITS,
+};
 use crate::rng::Ratio;
 use crate::types::{NodeId, SortedMap, Span, Spread};
 
@@ -321,6 +323,20 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "timer limits",
         "The election timeout must be at least 10 ms, and the heartbeat at least 1 ms.",
         "since format 2"
+    ),
+    added_rule_option!(
+        TELL_REMOVED,
+        "tell_removed",
+        "tell removed nodes",
+        "Later leaders, too, tell a removed node of its removal. Otherwise it may start elections for ever.",
+        "since format 3"
+    ),
+    added_rule_option!(
+        IGNORE_REMOVED,
+        "ignore_removed",
+        "ignore removed nodes",
+        "A node that withholds votes also ignores a later term in the answers of a removed node.",
+        "since format 3"
     ),
 ];
 

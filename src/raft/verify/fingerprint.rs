@@ -54,10 +54,14 @@ impl Explorable for Raft {
             id: _, vote: _, election_attempts: _, term, log, snapshot, membership, flushed, writes, role, ..
         } = self;
         let Raft { commit, applied, state_machine, heard_leader_recently, priority_refusals, .. } = self;
-        let Raft { incoming_snapshot, follower_reads, .. } = self;
+        let Raft { incoming_snapshot, follower_reads, untold, .. } = self;
         (term, log, snapshot, membership, flushed, commit, applied, heard_leader_recently, priority_refusals)
             .hash(hasher);
         (state_machine, incoming_snapshot, follower_reads).hash(hasher);
+        // These are not members, so no renaming concerns them.
+        if !untold.is_empty() {
+            untold.hash(hasher);
+        }
         // How many writes ago the term was written; irrelevant once it is on disk.
         hasher.fold((writes.started - writes.term_and_vote).min(unflushed));
         match role {

@@ -45,10 +45,10 @@ fn the_cluster_has_a_new_leader_as_soon_as_the_old_one_is_removed() {
     net.send_heartbeats(1);
     net.execute(1, AdminCommand::Remove(NodeId(1)));
     net.send_heartbeats(2);
-    assert_eq!(net.state(), "outsider t1 11 c2 | leader t2 112 c3 | follower t2 112 c3");
+    assert_eq!(net.state(), "outsider t2 112 c3 | leader t2 112 c3 | follower t2 112 c3");
     net.campaign(1);
     net.submit(1, request(1, "put a 1"));
-    assert_eq!(net.state(), "outsider t1 11 c2 | leader t2 112 c3 | follower t2 112 c3", "n1 no longer takes part");
+    assert_eq!(net.state(), "outsider t2 112 c3 | leader t2 112 c3 | follower t2 112 c3", "n1 no longer takes part");
 }
 
 #[test]
