@@ -220,7 +220,9 @@ fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
                 _ => ("all".to_string(), String::new()),
             };
             let (option, value) = (option.to_string(), value.to_string());
-            sentence!("option-set"(option, value, nodes), "The option `{option}` is set to {value}{}", on)
+            let is_timer = option == "election" || option == "heartbeat";
+            let timers = if is_timer { "; a timer that is already running keeps its time" } else { "" };
+            sentence!("option-set"(option, value, nodes), "The option `{option}` is set to {value}{}{}", on, timers)
         }
         Step::Align => sentence!("timers-aligned"(), "All nodes will time out at the same time, {}", UNLESS),
         Step::Spread => sentence!("timers-spread"(), "The nodes will time out one after another, {}", UNLESS),

@@ -50,7 +50,12 @@ export const kinds = {
   'disk-restored': '{who} bekommt die Sicherung von {time} zurück: Neuere Daten sind verloren.',
   'disk-latency-set': (values) => `Das Schreiben dauert bei ${nodes(values)} jetzt {value}.`,
   'drift-set': 'Die Uhr von {node} weicht jetzt um {drift} ab.',
-  'option-set': (values) => `Die Option \`{option}\` ist bei ${nodes(values)} jetzt {value}.`,
+  'option-set': (values) =>
+    `Die Option \`{option}\` ist bei ${nodes(values)} jetzt {value}${
+      values.option === 'election' || values.option === 'heartbeat'
+        ? '; ein Timer, der schon läuft, behält seine Zeit'
+        : ''
+    }.`,
   'timer-fired': (values) => `Der ${timer(values)} von {who} läuft ab.`,
   'timer-triggered': (values) =>
     values.timer === 'heartbeat' ? '{who} schickt allen einen Heartbeat.' : `Der ${timer(values)} von {who} läuft ab.`,
