@@ -152,8 +152,9 @@ fn fill(condition: &[String], choice: &str) -> Result<Condition, String> {
 
 /// Whether a condition holds, and why.
 fn explain(condition: &Condition, cluster: &Playground) -> Result<(bool, String), String> {
-    let seen = condition.evaluate(cluster)?;
-    let holds = seen.is_ok();
+    let (is_right, seen) = condition.observe(cluster)?;
+    let condition = &condition.subject(cluster);
+    let holds = condition.observe(cluster)?.0;
     let why = |question: Question| -> Result<String, String> {
         let answer = cluster.why(&question).map_err(|error| error.to_string())?;
         Ok(short_reason(answer.reasons.iter().map(|reason| reason.text.as_str())))
@@ -177,9 +178,11 @@ fn explain(condition: &Condition, cluster: &Playground) -> Result<(bool, String)
             why(Question::Request { client: *client, seq: None })?
         }
         Condition::Violation(Some(_)) if holds => why(Question::Violation)?,
-        condition => seen.err().map_or_else(|| format!("{condition}."), |seen| format!("{seen}.")),
+        Condition::ByRole(_) => format!("{seen}."),
+        condition if holds && is_right => format!("{condition}."),
+        _ => format!("{seen}."),
     };
-    Ok((holds, reason))
+    Ok((is_right, reason))
 }
 
 fn is_up(node: NodeId, cluster: &Playground) -> bool {

@@ -9,6 +9,7 @@ use crate::playground;
 use crate::playground::settings::{Settings, SettingsError};
 use crate::playground::timeline::Moment;
 use crate::protocol::FullBuild;
+use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::{respell_names, respell_value};
 use crate::types::{did_you_mean, fold_name};
@@ -152,6 +153,9 @@ impl Reader<'_> {
                     .script
                     .extend(line.map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?);
             }
+        }
+        if FullBuild::HERE && format < COMMITTED_FOR_GOOD {
+            self.scenario.script.iter_mut().for_each(keep_former_committed);
         }
         Ok(self.scenario)
     }

@@ -35,6 +35,7 @@ mod entries;
 mod entry;
 mod file;
 mod format;
+mod former_committed;
 mod former_texts;
 mod goal;
 mod goal_line;

@@ -8,7 +8,7 @@ use crate::playground::settings::{Settings, SettingsError};
 use crate::playground::timeline::Moment;
 use crate::playground::{self, Playground, ProtocolCard};
 use crate::protocol::view::Vocabulary;
-use crate::scenario::condition::{client_card, node_card};
+use crate::scenario::condition::{Formula, client_card, node_card};
 use crate::scenario::roles::{first_success, possible_roles};
 use crate::scenario::{Condition, GoalLine, Line, NodeField, ScriptAction, Wait};
 use crate::sim::{Links, Refused, Roles, Step};
@@ -166,11 +166,8 @@ impl<'a> Validator<'a> {
     fn check_condition(&self, condition: &Condition) -> Result<(), String> {
         match condition {
             Condition::ByRole(text) => {
-                let words: Vec<&str> = text.split(' ').collect();
-                return first_success(self.possible_roles().into_iter().map(|roles| {
-                    let (condition, _) = Condition::parse_with_roles(&words, roles)?;
-                    self.check_condition(&condition)
-                }));
+                let check = |roles| self.check_condition(&Formula::read(text, roles)?.plain);
+                return first_success(self.possible_roles().into_iter().map(check));
             }
             Condition::Node(_, NodeField::Role, role) => {
                 let roles = self.card.words.roles.iter().map(|role| role.name);

@@ -1,5 +1,7 @@
 //! Finds lines that are valid, but probably do not mean what their author wanted.
 
+use crate::scenario::condition::Formula;
+use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Condition, Line, ScriptAction, Wait};
 use crate::sim::{INVISIBLE, QUOTES, Step, starts_comment, unquote};
 use crate::types::Text;
@@ -31,11 +33,7 @@ pub(super) fn suspect(line: &Line) -> Option<String> {
 fn in_condition(condition: &Condition) -> Option<String> {
     match condition {
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
-        Condition::ByRole(text) => match text.split(' ').collect::<Vec<_>>()[..] {
-            ["kv", _, key, _, value] => in_word("key", key).or_else(|| in_word("value", value)),
-            ["no", "kv", _, key] => in_word("key", key),
-            _ => None,
-        },
+        Condition::ByRole(text) => in_condition(&read_with_roles(|roles| Formula::read(text, roles)).ok()?.1.plain),
         _ => None,
     }
 }

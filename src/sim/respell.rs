@@ -29,6 +29,9 @@ const SIGNS: [(&str, &str); 13] = [
     ("％", "%"),
 ];
 
+/// Other ways to write the sign of a comparison.
+const COMPARISONS: [(&str, &str); 5] = [("==", "="), ("≠", "!="), ("<>", "!="), ("≤", "<="), ("≥", ">=")];
+
 const UNITS: [(&str, &[&str]); 4] = [
     ("us", &["usec", "microsecond"]),
     ("ms", &["msec", "millisecond"]),
@@ -97,7 +100,7 @@ fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
             [.., "get" | "delete", client] if is_client(client) => (1, (*word).to_string()),
             [.., "no", "kv", _] => (1, (*word).to_string()),
             [.., before, "kv", _] if before != "same" => (rest.len().min(3), rest[..rest.len().min(3)].join(" ")),
-            [.., "answer", _, "="] | [.., "fact", _] | [.., "because"] => (rest.len(), rest.join(" ")),
+            [.., "answer", _, "=" | "!="] | [.., "fact", _] | [.., "because"] => (rest.len(), rest.join(" ")),
             [.., "say" | "note" | "hint"] => (rest.len(), sentence(rest)),
             [.., "ask" | "goal"] => {
                 let end = sentence_end(rest);
@@ -144,15 +147,22 @@ fn sentence(words: &[&str]) -> String {
 /// How many words the sentence before a condition has. The condition can end in a quoted value: `answer c1 = "a"`.
 fn sentence_end(words: &[&str]) -> usize {
     let ends = || (1..=words.len()).rev().filter(|end| words[end - 1].ends_with(QUOTES));
-    ends().find(|end| *end == 1 || words[end - 2] != "=").or_else(|| ends().next_back()).unwrap_or(words.len())
+    ends().find(|end| *end == 1 || !words[end - 2].ends_with('=')).or_else(|| ends().next_back()).unwrap_or(words.len())
 }
 
-/// Adds a word in which `=` and `|` can lack their spaces: `n1=2`.
+/// Adds a word in which `|` and the sign of a comparison can lack their spaces: `n1>=2`.
 fn push_with_signs(words: &mut Vec<String>, word: &str) {
-    for part in word.replace("==", "=").replace('=', " = ").replace('|', " | ").split_whitespace() {
+    let mut word = COMPARISONS.iter().fold(word.to_string(), |word, (sign, plain)| word.replace(sign, plain));
+    // In `n1->n2` and `n1<->n2` they are parts of an arrow.
+    let is_sign = |c: char| c == '=' || ("<>!".contains(c) && !word.contains(['-', '–', '—', '−']));
+    if let Some(start) = word.find(is_sign) {
+        let end = word[start..].find(|c| !is_sign(c)).map_or(word.len(), |length| start + length);
+        word = format!("{} {} {}", &word[..start], &word[start..end], &word[end..]);
+    }
+    for part in word.replace('|', " | ").split_whitespace() {
         // The answer of a client is data.
         match &words[..] {
-            [.., answer, _, sign] if answer == "answer" && sign == "=" => words.push(part.to_string()),
+            [.., answer, _, sign] if answer == "answer" && sign.ends_with('=') => words.push(part.to_string()),
             _ => push_word(words, part),
         }
     }

@@ -14,6 +14,7 @@ mod bug_recipes;
 mod bugs;
 mod change_detection;
 mod cli;
+mod conditions;
 mod docs;
 mod exercises;
 mod explain;

@@ -5,9 +5,19 @@ use crate::playground::Playground;
 use crate::playground::view::{ClientCard, NodeCard, View, WINDOW};
 use crate::protocol::FullBuild;
 use crate::protocol::view::{NodeView, Peer, Slot};
-use crate::scenario::condition::{Condition, NodeField};
+use crate::scenario::condition::formula::{Number, number_in};
+use crate::scenario::condition::{Condition, Formula, NodeField};
 use crate::scenario::former_texts::has_value;
 use crate::types::{ClientId, NodeId, NodeSet};
+
+/// What a plain condition finds in a cluster.
+struct Seen {
+    holds: bool,
+    /// What is true, whether or not the condition holds.
+    text: String,
+    /// The value, if it is a number.
+    number: Option<Number>,
+}
 
 impl Condition {
     /// Checks the condition now. The error says what is true instead.
@@ -28,37 +38,72 @@ impl Condition {
         if !FullBuild::HERE {
             return Ok(Ok(()));
         }
+        self.observe(cluster).map(|(holds, seen)| if holds { Ok(()) } else { Err(seen) })
+    }
+
+    /// Whether the condition holds, and what is true of the things that it names. Fails like [`Condition::evaluate`].
+    pub(in crate::scenario) fn observe(&self, cluster: &Playground) -> Result<(bool, String), String> {
+        let Formula { plain, is_negated, accepts, is_highest } = match self.formula(cluster) {
+            Ok(formula) => formula,
+            // No node has the role.
+            Err(why) => return Ok((false, why)),
+        };
+        let seen = plain.look(cluster, is_highest)?;
+        let order = || Some(seen.number.as_ref()?.cmp(&plain.number()?));
+        let holds = accepts.map_or(seen.holds, |accepts| order().is_some_and(|order| accepts.contains(&order)));
+        Ok((holds != is_negated, seen.text))
+    }
+
+    /// What the condition is about: itself without `not`, and with nodes in place of roles. A comparison stays as it is.
+    pub(in crate::scenario) fn subject(&self, cluster: &Playground) -> Condition {
+        let formula = self.formula(cluster).ok().filter(|formula| formula.accepts.is_none() && !formula.is_highest);
+        formula.map_or_else(|| self.clone(), |formula| formula.plain)
+    }
+
+    fn formula(&self, cluster: &Playground) -> Result<Formula, String> {
+        match self {
+            Condition::ByRole(text) => Formula::read(text, cluster.brief_view(Some(1), ShownKeys::None).roles()),
+            plain => Ok(plain.clone().into()),
+        }
+    }
+
+    /// Checks a plain condition.
+    fn look(&self, cluster: &Playground, is_highest: bool) -> Result<Seen, String> {
         let keys = match self {
             Condition::Kv(_, key, _) => ShownKeys::Only(key),
             Condition::SameKv => ShownKeys::All,
             _ => ShownKeys::None,
         };
         let view = cluster.brief_view(Some(1), keys);
-        let result = |holds: bool, seen: String| Ok(if holds { Ok(()) } else { Err(seen) });
+        let result = |holds: bool, text: String| Ok(Seen { holds, text, number: None });
+        let counted = |holds: bool, text: String, count: Option<u64>| {
+            Ok(Seen { holds, text, number: count.map(|count| vec![count]) })
+        };
         match self {
-            Condition::ByRole(text) => {
-                let words: Vec<&str> = text.split(' ').collect();
-                match Condition::parse_with_roles(&words, view.roles()) {
-                    Ok((condition, _)) => condition.evaluate(cluster),
-                    Err(why) => Ok(Err(why)),
-                }
-            }
+            Condition::ByRole(text) => Err(format!("`{text}` is not a plain condition")),
             Condition::Leader(None) => result(leaders(&view).next().is_some(), leader_text(&view)),
             Condition::Leader(Some(node)) => result(node_card(&view, *node)?.is_leader(), leader_text(&view)),
             Condition::NoLeader => result(leaders(&view).next().is_none(), leader_text(&view)),
             Condition::TwoLeaders => result(leaders(&view).count() >= 2, leader_text(&view)),
             Condition::Electable(node) => {
                 node_card(&view, *node)?;
-                let lost = cluster.candidacies().into_iter().find(|each| each.node == *node && !each.wins);
-                let reasons: Vec<&str> = lost.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).collect();
-                result(lost.is_none(), reasons.join(" "))
+                let own = cluster.candidacies().into_iter().find(|each| each.node == *node);
+                let reasons: Vec<&str> = own.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).collect();
+                result(own.as_ref().is_none_or(|own| own.wins), reasons.join(" "))
             }
             Condition::Node(node, field, expected) => {
-                let seen = field.value(node_card(&view, *node)?);
+                let highest = || view.nodes.iter().max_by_key(|card| field.number(&field.value(card)));
+                let seen = field.value(is_highest.then(highest).flatten().map_or_else(|| node_card(&view, *node), Ok)?);
                 if let (NodeField::Vote, Ok(vote)) = (field, expected.parse()) {
                     node_card(&view, vote)?;
                 }
-                result(seen == *expected, format!("{} {node} is {seen}", field.name()))
+                let text = match (field, is_highest) {
+                    (NodeField::Commit, true) => format!("the highest commitIndex is {seen}"),
+                    (NodeField::Commit, false) => format!("the commitIndex of {node} is {seen}"),
+                    (_, true) => format!("highest {} is {seen}", field.name()),
+                    (_, false) => format!("{} {node} is {seen}", field.name()),
+                };
+                Ok(Seen { holds: seen == *expected, text, number: field.number(&seen) })
             }
             Condition::Log(node, expected) => {
                 let seen = log(cluster, *node)?;
@@ -66,12 +111,17 @@ impl Condition {
                 result(seen == *expected, format!("the log of {node} is {text}"))
             }
             Condition::Committed(slot) => {
-                let seen = view.nodes.iter().map(|card| card.node.committed).max().unwrap_or_default();
-                result(seen >= *slot, format!("the last committed entry is {seen}"))
+                let seen = view.committed;
+                let text = if seen == 0 {
+                    "no entry is committed".into()
+                } else {
+                    format!("the last committed entry is {seen}")
+                };
+                counted(seen >= *slot, text, Some(seen))
             }
             Condition::Peer { next, leader, of, slot } => {
                 let seen = peer(&view, *leader, *of)?.map(|peer| if *next { peer.next } else { peer.matched });
-                result(seen == Some(*slot), peer_text(*leader, *of, seen))
+                counted(seen == Some(*slot), peer_text(*leader, *of, seen), seen)
             }
             Condition::State { leader, of, state } => {
                 let seen = peer(&view, *leader, *of)?.map(|peer| peer.state);
@@ -100,7 +150,8 @@ impl Condition {
                     Some(seen) => format!("it is {seen}"),
                     None => format!("{node} has no value `{name}`"),
                 };
-                result(seen.is_some_and(|seen| has_value(seen, expected)), text)
+                let holds = seen.is_some_and(|seen| has_value(seen, expected));
+                Ok(Seen { holds, text, number: seen.and_then(|seen| number_in(seen)) })
             }
             Condition::Kv(node, key, expected) => {
                 let card = node_card(&view, *node)?;
@@ -116,9 +167,9 @@ impl Condition {
                 let running: Vec<&NodeCard> =
                     view.nodes.iter().filter(|card| card.up && card.node.store.is_some()).collect();
                 match running.iter().find(|card| card.node.store != running[0].node.store) {
-                    None => Ok(Ok(())),
+                    None => result(true, "no two running nodes have different stores".to_string()),
                     Some(other) => {
-                        Ok(Err(format!("the stores of {} and {} are different", running[0].name, other.name)))
+                        result(false, format!("the stores of {} and {} are different", running[0].name, other.name))
                     }
                 }
             }
@@ -128,16 +179,21 @@ impl Condition {
             }
             Condition::Answered(client, count) => {
                 let seen = client_card(&view, *client)?.answered;
-                result(seen >= *count, format!("{client} has {seen} answers"))
+                counted(
+                    seen >= *count,
+                    format!("{client} has {seen} answer{}", if seen == 1 { "" } else { "s" }),
+                    Some(seen),
+                )
             }
             Condition::Waits(client, span) => {
                 let request = client_card(&view, *client)?.running.as_ref();
                 let waited = request.map(|request| view.now.since(request.since));
                 let text = match waited {
-                    Some(waited) => format!("{client} has waited for only {waited}"),
+                    Some(waited) if waited < *span => format!("{client} has waited for only {waited}"),
+                    Some(waited) => format!("{client} has waited for {waited}"),
                     None => format!("{client} does not wait for an answer"),
                 };
-                result(waited.is_some_and(|waited| waited >= *span), text)
+                counted(waited.is_some_and(|waited| waited >= *span), text, waited.map(|waited| waited.0))
             }
             Condition::Answer(client, expected) => {
                 let seen = client_card(&view, *client)?.last.as_ref().map(|last| last.answer.as_str());

@@ -10,8 +10,9 @@
 //! | `log n3 = 1 1 2` | the entries in the log of the node have these terms; `log n3 =` is an empty log |
 //! | `first n3 = 7`, `last n3 = 9` | the index of the first entry that is not in a snapshot; the index of the last entry |
 //! | `snapshot n3 = 6`, `snapshot n3 = none` | the last entry in the snapshot of the node; it has no snapshot |
-//! | `commit n3 = 2`, `applied n3 = 2` | the last entry that the node has committed; that it has applied |
-//! | `committed 2` | some node has committed at least this entry |
+//! | `commit n3 = 2`, `applied n3 = 2` | the commitIndex of the node; the last entry that it has applied |
+//! | `committed 2` | the commitIndex of some node has reached this entry, now or earlier |
+//! | `highest commit = 2`, `highest term = 2` | the highest value that a node has now |
 //! | `next n1 n3 = 5`, `match n1 n3 = 4` | nextIndex and matchIndex that leader n1 has for n3 |
 //! | `state n1 n3 = replicate` | how leader n1 sends entries to n3 |
 //! | `members n1 = n1 n2 n3` | the voters in the log of n1; during joint consensus both sides: `n1 n2 \| n1 n2 n3` |
@@ -26,20 +27,25 @@
 //! | `answer c1 = OK` | the last answer of the client, up to the end of the line: `"val_1"`, `key not found: a` |
 //! | `violation election-safety`, `no violation` | this invariant is broken; no invariant is broken |
 //!
+//! `not` negates any condition, `!=` can replace any `=`, and numbers also compare with `<`, `<=`, `>` and `>=`.
+//!
 //! Before `=`, `leader` and `follower` can stand for a node: `last leader = 9`. The condition `leader n2` needs a
 //! number.
 
 mod check;
+mod formula;
 mod text;
 
 pub(super) use check::{client_card, node_card};
+pub(super) use formula::Formula;
 
 use crate::types::{ClientId, NodeId, NodeSet, Span, Text};
 
 /// A condition on a cluster at one moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Condition {
-    /// A condition that names a node by its role: `last leader = 9`. The text is parsed again at each check.
+    /// A condition that names a node by its role, `last leader = 9`, or that no other variant can express: `not up n3`,
+    /// `term n1 > 2`. The text is parsed again at each check.
     ByRole(String),
     /// Some node leads, or this one does.
     Leader(Option<NodeId>),
@@ -53,7 +59,7 @@ pub enum Condition {
     Node(NodeId, NodeField, String),
     /// The slots of a node have these epochs.
     Log(NodeId, Vec<String>),
-    /// Some node has committed at least this slot.
+    /// The commit index of some node has reached this slot, now or earlier.
     Committed(u64),
     /// What a leader knows about another node.
     Peer {
@@ -115,7 +121,7 @@ pub enum NodeField {
     Last,
     /// The last slot in the snapshot, or `none`.
     Snapshot,
-    /// The last committed slot.
+    /// The commit index: the last slot that this node knows to be committed.
     Commit,
     /// The last applied slot.
     Applied,

@@ -4,14 +4,14 @@ use std::fmt;
 
 use crate::kv::parse_word;
 use crate::protocol::FullBuild;
-use crate::scenario::condition::{Condition, NODE_FIELDS, NodeField};
+use crate::scenario::condition::{Condition, Formula, NODE_FIELDS, NodeField};
 use crate::scenario::roles::read_with_roles;
 use crate::sim::{Roles, unquote, without_comment};
 use crate::types::{NodeId, NodeSet, Span, unknown_name};
 
 /// The first words of all conditions, for error messages.
-const FIRST_WORDS: &str = "leader, no, two leaders, electable, role, term, vote, log, first, last, snapshot, commit, applied, committed, next, match, \
-     state, members, learners, joint, fact, kv, same kv, up, down, answered, waits, answer or violation";
+const FIRST_WORDS: &str = "not, leader, no, two leaders, electable, role, term, vote, log, first, last, snapshot, commit, applied, \
+     committed, highest, next, match, state, members, learners, joint, fact, kv, same kv, up, down, answered, waits, answer or violation";
 
 impl Condition {
     /// Parses a condition at the start of these words. Returns the condition and the remaining words.
@@ -21,16 +21,13 @@ impl Condition {
     /// A sentence that says what is wrong and what was expected.
     pub fn parse<'a>(words: &'a [&'a str]) -> Result<(Condition, &'a [&'a str]), String> {
         FullBuild::get()?;
-        let (by_role, (condition, rest)) = read_with_roles(|roles| Condition::parse_with_roles(words, roles))?;
-        let text = || words[..words.len() - rest.len()].join(" ");
-        Ok((if by_role { Condition::ByRole(text()) } else { condition }, rest))
+        let (by_role, (formula, remaining)) = read_with_roles(|roles| Formula::parse(words, roles))?;
+        let (own, rest) = words.split_at(words.len() - remaining);
+        Ok((if by_role || !formula.is_plain() { Condition::ByRole(own.join(" ")) } else { formula.plain }, rest))
     }
 
-    /// Like [`Condition::parse`]. `roles` are the nodes that `leader` and `follower` stand for.
-    pub(in crate::scenario) fn parse_with_roles<'a>(
-        words: &'a [&'a str],
-        roles: Roles,
-    ) -> Result<(Condition, &'a [&'a str]), String> {
+    /// Parses what a variant can express. `roles` are the nodes that `leader` and `follower` stand for.
+    pub(super) fn parse_plain<'a>(words: &'a [&'a str], roles: Roles) -> Result<(Condition, &'a [&'a str]), String> {
         let incomplete = |expected: &str| Err(format!("`{}` is not complete: expected `{expected}`", words.join(" ")));
         Ok(match words {
             ["leader", node, rest @ ..] if node.parse::<NodeId>().is_ok() => {
