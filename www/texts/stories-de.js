@@ -345,8 +345,8 @@ export const sentences = {
     'Die anderen drei könnten dann einen Leader ohne y=2 wählen. Ein Ja an den Client wäre falsch gewesen.',
   'Ask: may n1 answer the client now? If n1 crashed, x=7 would be gone.':
     'Frage: Darf n1 dem Client jetzt antworten? Stürzt n1 ab, ist x=7 weg.',
-  'Committed means: a majority stores the entry, so it survives (§5.3).':
-    'Bestätigt heißt: Eine Mehrheit hat den Eintrag, also bleibt er (§5.3).',
+  'A leader commits an entry of its own term once it knows that a majority stores it. Then it survives (§5.3).':
+    'Ein Leader bestätigt einen Eintrag seiner Amtszeit, sobald er weiß, dass ihn eine Mehrheit hat. Dann bleibt er (§5.3).',
   'Ask: how many of five may crash? Two.': 'Frage: Wie viele von fünf dürfen abstürzen? Zwei.',
   // Tasks.
   'Task: commit a write that one server misses': 'Aufgabe: Bestätige einen Schreibzugriff, der einem Server fehlt',
