@@ -29,7 +29,7 @@ pub(crate) fn text(cluster: &Playground) -> String {
     text.push_str(
         "  led: how long the node was leader, and the share of the whole time.\n  \
          messages, bytes: everything that the node sent and received, clients included.\n  \
-         committed: how many slots of the log the node knows to be committed.\n  \
+         commitIndex: how many slots of the log the node has known to be committed.\n  \
          commit time: how long a leader needed to commit a new entry; the median and the 99th percentile.\n",
     );
     let answers = &metrics.answer;
@@ -65,7 +65,7 @@ fn groups(attempts: &str) -> Vec<Group> {
     group("bytes", vec!["sent", "received"], |node, _| {
         vec![with_commas(node.totals.sent_bytes), with_commas(node.totals.received_bytes)]
     });
-    group("slots", vec!["committed"], |node, _| vec![with_commas(node.totals.committed)]);
+    group("commitIndex", vec!["highest"], |node, _| vec![with_commas(node.totals.committed)]);
     group("commit time", vec!["50%", "99%"], |node, _| {
         let Distribution { median, p99, .. } = node.commit;
         [median, p99].map(|took| took.map_or("-".to_string(), |took| rounded_up(took).to_string())).to_vec()

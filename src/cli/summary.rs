@@ -39,12 +39,12 @@ pub(crate) fn text(cluster: &Playground) -> String {
     text
 }
 
-/// `leader; term 1; 1 of 1 slots committed; store x = 1`. `epoch` is the protocol's word for it.
+/// `leader; term 1; commitIndex 1 of 1; store x = 1`. `epoch` is the protocol's word for it.
 fn node_state(card: &NodeCard, epoch: &str) -> String {
     let node = &card.node;
     let mut parts = vec![if card.up { node.role.to_string() } else { "down".to_string() }];
     parts.extend(node.epoch.as_ref().map(|number| format!("{epoch} {}", number.text)));
-    parts.push(format!("{} of {} slots committed", node.committed, node.last_slot));
+    parts.push(format!("commitIndex {} of {}", node.committed, node.last_slot));
     parts.extend(node.snapshot.as_ref().map(|snapshot| format!("snapshot up to {}", snapshot.slot)));
     parts.extend(node.store.as_ref().map(|store| {
         let pairs: Vec<String> = store.iter().map(|(key, value)| format!("{key} = {value}")).collect();

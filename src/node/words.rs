@@ -41,7 +41,7 @@ impl<N: Node> Member<N> {
         epoch: N::EPOCH,
         slots: "log",
         slot: "index",
-        committed: "committed",
+        committed: "commitIndex",
         applied: "applied",
         next: "",
         matched: "",

@@ -155,7 +155,7 @@ impl Reader<'_> {
             }
         }
         if FullBuild::HERE && format < COMMITTED_FOR_GOOD {
-            self.scenario.script.iter_mut().for_each(keep_former_committed);
+            self.scenario.script.iter_mut().for_each(|line| keep_former_committed(line, card.words.protocol));
         }
         Ok(self.scenario)
     }

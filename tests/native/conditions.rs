@@ -1,9 +1,11 @@
 //! Conditions: what "committed" means, `not`, and comparisons.
 
 use raft_playground::playground::Playground;
+use raft_playground::playground::view::View;
+use raft_playground::protocol::view::Slot;
 use raft_playground::scenario::{Ask, Condition, Scenario};
 
-use crate::common::clusters::{apply_all, play, play_script, scenario, script};
+use crate::common::clusters::{apply_all, cluster, play, play_script, scenario, script};
 
 /// c1 has its OK for entry 2, and the only node that knew why is down.
 const FORGOTTEN: &str = "timeout n1; settle; put c1 a one to n1; deliver c1->n1; deliver n1->n2; deliver n2->n1; \
@@ -33,6 +35,22 @@ fn an_entry_stays_committed_when_every_node_has_crashed() {
         assert_eq!(committed(&cluster), (last, last), "{settings}");
         assert_eq!(check(&format!("committed = {last}"), &cluster), Ok(()), "{settings}");
     }
+}
+
+#[test]
+fn a_slot_of_multi_paxos_is_committed_exactly_when_the_stage_shows_it_so_even_after_a_gap() {
+    let mut cluster = cluster("protocol=multi_paxos traffic=true network.loss=20%");
+    let is_after_gap = |view: &View, slot: &Slot| slot.committed && slot.index > view.committed;
+    let (gap, later) = loop {
+        assert_eq!((cluster.step(), cluster.steps() < 20_000), (Ok(true), true));
+        let view = cluster.view_without_messages(None);
+        if let Some(slot) = view.nodes.iter().flat_map(|card| &card.node.slots).find(|slot| is_after_gap(&view, slot)) {
+            break (view.committed + 1, slot.index);
+        }
+    };
+    assert_eq!(check(&format!("committed {later}"), &cluster), Ok(()));
+    let missing = format!("entry {gap} is the first that is not committed");
+    assert_eq!(check(&format!("committed {gap}"), &cluster), Err(missing));
 }
 
 #[test]

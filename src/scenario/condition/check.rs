@@ -74,7 +74,8 @@ impl Condition {
             Condition::SameKv => ShownKeys::All,
             _ => ShownKeys::None,
         };
-        let view = cluster.brief_view(Some(1), keys);
+        let from = if let Condition::Committed(slot) = self { (*slot).min(u64::MAX - WINDOW) } else { 1 };
+        let view = cluster.brief_view(Some(from), keys);
         let result = |holds: bool, text: String| Ok(Seen { holds, text, number: None });
         let counted = |holds: bool, text: String, count: Option<u64>| {
             Ok(Seen { holds, text, number: count.map(|count| vec![count]) })
@@ -112,12 +113,18 @@ impl Condition {
             }
             Condition::Committed(slot) => {
                 let seen = view.committed;
-                let text = if seen == 0 {
-                    "no entry is committed".into()
-                } else {
-                    format!("the last committed entry is {seen}")
+                // Multi-Paxos can choose a slot before an earlier one.
+                let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
+                let after_gap = seen < *slot && slots.any(|own| own.index == *slot && own.committed);
+                let text = match seen {
+                    _ if after_gap => format!("entry {slot} is committed, but entry {} is not", seen + 1),
+                    _ if view.nodes.iter().any(|card| card.node.committed > seen) => {
+                        format!("entry {} is the first that is not committed", seen + 1)
+                    }
+                    0 => "no entry is committed".to_string(),
+                    _ => format!("the last committed entry is {seen}"),
                 };
-                counted(seen >= *slot, text, Some(seen))
+                counted(seen >= *slot || after_gap, text, Some(seen))
             }
             Condition::Peer { next, leader, of, slot } => {
                 let seen = peer(&view, *leader, *of)?.map(|peer| if *next { peer.next } else { peer.matched });

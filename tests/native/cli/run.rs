@@ -101,7 +101,7 @@ fn run_prints_the_events_the_answers_and_the_final_state() {
         "         0ms  [n1] asks for votes in term 1: its election timer has run out  (Raft §5.2)",
         "[n1] commits entry 1: a majority holds it  (Raft §5.3)",
         "Answers to clients\n  [c1] put x 7 -> OK\n",
-        "Final state of each process\n  [n1] down; term 1; 0 of 1 slots committed; store empty\n  [n2] follower; term 1; 1 of 1 slots committed; store x = 7\n",
+        "Final state of each process\n  [n1] down; term 1; commitIndex 0 of 1; store empty\n  [n2] follower; term 1; commitIndex 1 of 1; store x = 7\n",
     ];
     assert_contains(&printed, &expected);
     let with_seed_2 = || output_of(&["run", "raft_kv", "--seed", "2"]);
@@ -165,8 +165,8 @@ fn metrics_are_printed_as_a_table_or_as_json() {
     // common/metrics_example.rs explains the numbers.
     let cells = |row: &str| row.split_whitespace().map(str::to_string).collect::<Vec<_>>();
     for row in [
-        "elections led messages bytes slots commit time",
-        "node started won time share sent received sent received committed 50% 99%",
+        "elections led messages bytes commitIndex commit time",
+        "node started won time share sent received sent received highest 50% 99%",
         "n1 1 1 65ms 76% 9 7 450 181 2 20ms 20ms",
         "n2 0 0 0ms 0% 4 4 113 220 1 - -",
         "n3 0 0 0ms 0% 4 4 113 220 1 - -",

@@ -69,7 +69,7 @@ function symbols({ epoch, main_timer: timer, committed, next, matched, ...vocabu
     [true, 'shaded area', 'nodes that can reach each other'],
     [true, 'dashed message', 'waits for a paused node'],
     [true, 'red cross', 'a message was lost here'],
-    [true, 'dashed log cell', 'this node does not know yet whether it is committed'],
+    [true, 'dashed log cell', 'this node does not know whether it is committed'],
     [true, 'bold line in a log', `the ${committed}`],
     [true, 'dot in a log cell', 'applied to the store'],
     [true, 'dotted base of a log cell', 'not on disk yet'],

@@ -193,7 +193,7 @@ export class LogPanel {
         @click=${explain}
       >
         <b>${slot.epoch.text}</b> <span class="text">${line1}<br />${line2}</span>
-        <span class="visually-hidden">${index <= node.committed ? 'committed' : 'not committed'}</span>
+        <span class="visually-hidden">${slot.committed ? 'committed' : 'not committed'}</span>
       </div>
       ${markers}
     </td>`;
@@ -206,15 +206,14 @@ export class LogPanel {
    * @param {boolean} differs
    * @param {string} contradiction
    */
-  #slotTitle(name, node, { index, text, epoch }, differs, contradiction) {
+  #slotTitle(name, node, { index, text, epoch, committed }, differs, contradiction) {
     const { vocabulary } = this.#app.session;
-    let state = 'this node does not know yet whether it is committed';
-    if (index <= node.applied) state = 'applied';
-    else if (index <= node.committed) state = 'committed';
     const parts = [
       `${name}, ${vocabulary.slot} ${index}: ${text}`,
       `${vocabulary.epoch} ${epoch.text}`,
-      state,
+      committed ? 'committed' : 'not committed',
+      committed && index > node.committed && `but ${name} does not know it`,
+      index <= node.applied && 'applied',
       isUnflushed(node, index) && 'not on disk yet',
       differs && 'differs from other nodes',
       contradiction && `contradiction: ${contradiction}`,

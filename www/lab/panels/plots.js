@@ -187,7 +187,7 @@ export class PlotsPanel {
 
   /** @param {Metrics} metrics */
   #table({ nodes, now }) {
-    const { lead_attempts: attempts } = this.#app.session.vocabulary;
+    const { lead_attempts: attempts, committed } = this.#app.session.vocabulary;
     const time = (/** @type {number | undefined} */ micros) => (micros === undefined ? '–' : formatDuration(micros));
     /** @type {[title: string, value: (node: Metrics['nodes'][number]) => number | string][]} */
     const columns = [
@@ -196,7 +196,7 @@ export class PlotsPanel {
       ['received', ({ totals }) => totals.received],
       ['bytes sent', ({ totals }) => totals.sent_bytes],
       ['received', ({ totals }) => totals.received_bytes],
-      ['committed', ({ totals }) => totals.committed],
+      [`highest ${committed}`, ({ totals }) => totals.committed],
       ['time to commit, median', ({ commit }) => time(commit.median)],
       ['99% within', ({ commit }) => time(commit.p99)],
     ];

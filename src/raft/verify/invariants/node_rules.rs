@@ -136,7 +136,7 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     if node.commit < before.commit || node.applied < before.applied {
         let (id, commit, applied) = (node.id, node.commit, node.applied);
         let found = Contradiction::new(format_args!(
-            "{id} has committed up to {commit} and applied up to {applied}: less than before"
+            "{id} has commitIndex {commit} and lastApplied {applied}: less than before"
         ));
         let found = found.has(id, 0, format_args!("commit {commit}, applied {applied}"));
         return Err(found.has(id, 0, format_args!("commit {}, applied {}, before", before.commit, before.applied)));
@@ -150,12 +150,12 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
         return Ok(());
     }
     let found = Contradiction::new(format_args!(
-        "{}'s indexes are out of order: compacted {base}, snapshot {end}, applied {applied}, committed {commit}, \
+        "{}'s indexes are out of order: compacted {base}, snapshot {end}, applied {applied}, commitIndex {commit}, \
          last {last}",
         node.id
     ));
     let found = found.has(node.id, applied.0, format_args!("applied"));
-    Err(found.has(node.id, commit.0, format_args!("committed")).has(node.id, last.0, format_args!("last")))
+    Err(found.has(node.id, commit.0, format_args!("commitIndex")).has(node.id, last.0, format_args!("last")))
 }
 
 /// Whether the node has applied one entry after another in this step, starting after the last one. A snapshot may have
