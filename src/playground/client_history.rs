@@ -108,11 +108,9 @@ pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
 /// The entries that disks had at the start, as writes of an unknown client with unknown outcomes.
 fn initial_writes(run: &Playground) -> Vec<Request> {
     let mut writes: Vec<(usize, u64, &Command)> = Vec::new();
-    for (_, given) in &run.settings.environment.given {
-        for (slot, (epoch, command)) in given.slots.iter().enumerate() {
-            if !writes.contains(&(slot, *epoch, command)) {
-                writes.push((slot, *epoch, command));
-            }
+    for write in run.settings.environment.given_commands() {
+        if !writes.contains(&write) {
+            writes.push(write);
         }
     }
     let request = |(_, _, command): (usize, u64, &Command)| {

@@ -166,7 +166,7 @@ fn setting_names() -> Vec<&'static str> {
 /// The names of all settings, for the error about another one.
 fn expected_names(typed: &str) -> String {
     let tables = "network.latency (loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term \
-                  (vote, log)";
+                  (vote, log, commit, members, snapshot)";
     let in_tables = ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all"];
     let names = setting_names();
     format!("{}, {tables}{}", names.join(", "), did_you_mean(typed, names.iter().chain(&in_tables)))
@@ -262,7 +262,7 @@ mod tests {
         let (names, environment) = names.split_once(", network.latency ").expect("the names of the environment");
         assert_eq!(
             environment,
-            "(loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term (vote, log). \
+            "(loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term (vote, log, commit, members, snapshot). \
              Did you mean `num_nodes`?"
         );
         let names: Vec<&str> = names.split(", ").collect();

@@ -36,6 +36,10 @@ pub trait Durable: Clone + Default + Eq + Hash + Debug {
         let _ = (write, whole);
     }
 
+    /// Removes what was only meant for the first start of the node, such as a given commit index.
+    #[doc(hidden)]
+    fn forget_first_start(&mut self) {}
+
     /// The write in a few words, for traces: `term 2, vote n1`.
     fn describe(write: &Self::Write) -> String;
 }

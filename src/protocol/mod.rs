@@ -27,6 +27,7 @@ mod durable;
 mod effects;
 pub mod explore;
 mod full_build;
+mod initial_state;
 mod injected_bug;
 mod input;
 mod invariant;
@@ -39,6 +40,9 @@ pub mod view;
 pub(crate) use added_rule::{ADDED_RULES, AddedRule, added_rule_option};
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};
+#[doc(hidden)]
+pub use initial_state::InitialState;
+pub(crate) use initial_state::{InitialContent, InitialMembers};
 pub(crate) use injected_bug::injected_bugs;
 pub use injected_bug::{Bug, NO_BUG};
 pub use input::{AdminCommand, Input};
@@ -112,6 +116,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn initial_disk(config: &Self::Config, initial: &InitialDisk) -> Result<Self::Durable, String> {
         let _ = (config, initial);
         Err(format!("{} starts with empty disks only", Self::VOCABULARY.title))
+    }
+
+    /// Like [`Protocol::initial_disk`], if a scenario also gives commit indexes, members or snapshots.
+    #[doc(hidden)]
+    fn initial_state(config: &Self::Config, state: &InitialState) -> Result<Self::Durable, String> {
+        let _ = (config, state);
+        Err(format!("{} takes no `commit`, `members` or `snapshot`: only Raft does", Self::VOCABULARY.title))
     }
 
     // A node.

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::{Durable, InitialDisk};
-use crate::raft::{Config, Entry, Log, Snapshot};
+use crate::protocol::{Durable, FullBuild, InitialDisk};
+use crate::raft::{Config, Entry, Log, Members, Snapshot};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, Term};
 
@@ -20,6 +20,19 @@ pub struct Disk {
     pub(super) snapshot: Option<Arc<Snapshot>>,
     /// The incomplete last write, if a crash interrupted one.
     pub(super) torn: Option<TornWrite>,
+    /// What a scenario has given besides.
+    pub(super) given: Option<Arc<GivenStart>>,
+}
+
+/// The parts of a given state that are not on the disk of a real node.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) struct GivenStart {
+    /// `commitIndex` at the first start. A crash forgets it like any other.
+    pub(super) commit: LogIndex,
+    /// The members before the first entry, unless there is a snapshot.
+    pub(super) members: Members,
+    /// The log with the entries that the snapshot has replaced. From it the invariants learn which entries are committed.
+    pub(super) log: Log,
 }
 
 /// An incomplete write at the end of a disk. Its checksum does not match its data.
@@ -112,6 +125,11 @@ impl Disk {
         }
     }
 
+    /// What a scenario has given besides term, vote and log. The small build leaves out the code that uses it.
+    pub(super) fn given(&self) -> Option<&GivenStart> {
+        self.given.as_deref().filter(|_| FullBuild::HERE)
+    }
+
     fn enter_term(&mut self, term: Option<Term>) {
         if let Some(term) = term {
             assert!(term > self.term, "a vote stays until the next term");
@@ -169,6 +187,12 @@ impl Durable for Disk {
             stated = entries.get(whole).map_or(0, Entry::digest);
         }
         self.torn = Some(TornWrite { stated, found: StableHasher::of(&(stated, "torn")) });
+    }
+
+    fn forget_first_start(&mut self) {
+        if let Some(given) = self.given.as_mut().filter(|_| FullBuild::HERE) {
+            Arc::make_mut(given).commit = LogIndex::ZERO;
+        }
     }
 
     fn describe(write: &Write) -> String {

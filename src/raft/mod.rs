@@ -21,8 +21,9 @@
 //!
 //! # Commitment
 //!
-//! An entry is *committed* once a majority has it on disk. It is never lost after that: each later leader needs the
-//! vote of one of these nodes, and a node refuses candidates whose log is less up to date than its own (§5.4.1). Each
+//! A leader *commits* an entry of its term once it knows that a majority has it on disk. While the disks are intact, it
+//! is never lost after that: each later leader needs the vote of one of these nodes, and a node refuses candidates
+//! whose log is less up to date than its own (§5.4.1). What a node knows to be committed is its `commitIndex`. Each
 //! node applies committed entries to its state machine, and the leader answers the client.
 //!
 //! ```text
@@ -32,7 +33,7 @@
 //!   n3              1  1               still missing entries 3 to 5
 //! ```
 //!
-//! There is one exception. A leader counts copies only of entries of its own term, because a later leader may still
+//! A majority alone is not enough. A leader counts copies only of entries of its own term, because a later leader may still
 //! overwrite older ones (§5.4.2, Figure 8). Those are committed together with the first entry of the new term. That is
 //! why a new leader starts with an empty entry.
 //!
@@ -86,6 +87,7 @@ mod disk;
 mod election;
 mod entry;
 mod follower;
+mod given;
 mod heartbeat;
 mod log;
 mod membership;
@@ -173,6 +175,10 @@ impl Protocol for Raft {
 
     fn initial_disk(config: &Config, initial: &InitialDisk) -> Result<Disk, String> {
         Disk::with_initial(config, initial)
+    }
+
+    fn initial_state(config: &Config, state: &protocol::InitialState) -> Result<Disk, String> {
+        given::disk(config, state)
     }
 
     fn from_disk(id: NodeId, config: &Config, disk: &Disk, out: &mut Effects<Self>) -> Self {

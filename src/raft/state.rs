@@ -258,11 +258,12 @@ impl Raft {
         }
         let snapshot = disk.snapshot.clone();
         let applied = snapshot.as_ref().map_or(LogIndex::ZERO, |snapshot| snapshot.index);
-        let mut membership = match &snapshot {
-            Some(snapshot) => MembershipLog::new(snapshot.index, snapshot.members),
-            None if id.0 <= config.nodes => MembershipLog::new(LogIndex::ZERO, Members::first(config.nodes)),
+        let mut membership = match (&snapshot, disk.given()) {
+            (Some(snapshot), _) => MembershipLog::new(snapshot.index, snapshot.members),
+            (None, Some(given)) => MembershipLog::new(LogIndex::ZERO, given.members),
+            _ if id.0 <= config.nodes => MembershipLog::new(LogIndex::ZERO, Members::first(config.nodes)),
             // A node that joins later knows no members until a leader contacts it.
-            None => MembershipLog::new(LogIndex::ZERO, Members::default()),
+            _ => MembershipLog::new(LogIndex::ZERO, Members::default()),
         };
         for index in (applied.0 + 1..=disk.log.last_index().0).map(LogIndex) {
             if let Some(members) = disk.log.get(index).and_then(|entry| entry.members()) {
@@ -291,6 +292,9 @@ impl Raft {
             incoming_snapshot: None,
             follower_reads: Vec::new(),
         };
+        if let Some(given) = disk.given() {
+            node.advance_commit(config, given.commit, out);
+        }
         // The node may have heard from a leader just before the crash. A leader's lease relies on it, so the node
         // withholds its vote for a while.
         if config.withhold_votes && node.term > Term::default() {

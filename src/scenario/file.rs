@@ -8,9 +8,11 @@ use toml::de::{DeTable, DeValue};
 use crate::playground;
 use crate::scenario::entries::script_lines;
 use crate::scenario::format::parse_format;
+use crate::scenario::impossible_states::impossible_states;
 use crate::scenario::tidy::{plain_line_ends, tidy_toml};
 use crate::scenario::warnings::suspect;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
+use crate::sim::respell_names;
 use crate::types::{CompactSort, excerpt, fold_name};
 
 /// How many characters of a line an error shows.
@@ -186,8 +188,20 @@ fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
     }
     let has_steps = scenario.opens_at.is_some_and(|moment| moment.steps.is_some());
     let is_saved = scenario.hash.is_some() || scenario.opens_hash.is_some() || has_steps;
+    if is_saved {
+        return Vec::new();
+    }
+    let about_state = impossible_states(&scenario.settings).into_iter().map(|(node, why)| {
+        let table = format!("given.{node}.");
+        let is_in_table = |entry: &Entry| respell_names(&entry.name.to_ascii_lowercase()).starts_with(&table);
+        EntryError { entry: entries.iter().position(is_in_table), location: ErrorLocation::Name, why }
+    });
+    about_state.chain(script_warnings(entries, scenario)).take(MAX_WARNINGS).collect()
+}
+
+fn script_warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
     let script = entries.iter().position(|entry| fold_name(&entry.name) == "script");
-    let is_suspect = !is_saved && scenario.script.iter().any(|line| suspect(line).is_some());
+    let is_suspect = scenario.script.iter().any(|line| suspect(line).is_some());
     let (Some(index), Ok(card), true) = (script, playground::card(&scenario.settings.protocol), is_suspect) else {
         return Vec::new();
     };
@@ -223,6 +237,7 @@ fn flatten(
                 let separator = match fold_name(key.get_ref()).as_str() {
                     "script" => Some("\n"),
                     "keywords" | "bug" | "log" => Some(", "),
+                    "members" => Some(" "),
                     _ => None,
                 };
                 let items: Option<Vec<String>> = items.iter().map(|item| scalar(source, item)).collect();

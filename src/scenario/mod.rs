@@ -39,6 +39,7 @@ mod former_committed;
 mod former_texts;
 mod goal;
 mod goal_line;
+mod impossible_states;
 mod interactive;
 mod line;
 mod perform;

@@ -113,6 +113,7 @@ impl<P: Protocol> Cluster<P> {
         };
         for id in NodeId::all(count) {
             cluster.start_node(id);
+            cluster.hosts[id.index()].disk.forget_first_start();
         }
         let now = cluster.now;
         cluster.clients.iter_mut().for_each(|client| client.plan_random_request(now));

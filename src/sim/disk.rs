@@ -120,6 +120,11 @@ impl<P: Protocol> Disk<P> {
         self.begun_before_start = self.begun;
     }
 
+    /// Tells the disk that its node has started for the first time.
+    pub(super) fn forget_first_start(&mut self) {
+        self.durable.forget_first_start();
+    }
+
     /// Returns a message at once if it need not wait. Otherwise puts it into the outbox.
     pub(super) fn hold(
         &mut self,

@@ -163,6 +163,7 @@ fn nodes_may_start_in_the_same_term_but_not_with_other_data_on_disk() {
     for (given, reason) in [
         ("n1.term = 7", "n2 starts in term 0, n1 in term 7"),
         ("n1.term = 7\nn2.term = 7\nn2.vote = \"n1\"", "n2 starts with a vote for n1"),
+        ("n1.members = \"n1\"", "n1 starts with other members"),
         ("n1.term = 7\nn2.log = \"7\"", "n2 starts with entries in its log"),
     ] {
         let refused = trace(given).expect_err("the specification has no such start").0;

@@ -113,6 +113,8 @@ test('the small package knows which lines and settings need the full one', () =>
   ];
   const rest = others.map(({ protocol, counts: [{ name, value }] }) => `${name} = ${value}\nprotocol = "${protocol}"`);
   for (const text of plain) assert.ok(runsInSmall(text), text);
+  const given = ['commit = 0', 'members = "n1 n2"', 'snapshot = "2 term 1"', 'log = "1 members n1 n2"'];
+  rest.push(...given.map((line) => `given.n1.${line}`));
   for (const text of [...split(fullLines).map(script), 'bug = "forget_vote"', ...rest])
     assert.ok(!runsInSmall(text), text);
   assert.equal(play(small, script('crush n1')), 'invalid');

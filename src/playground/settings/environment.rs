@@ -7,15 +7,17 @@
 //! | `disk.all`, `disk.n3` | the time until a write is durable: `0ms..5ms` |
 //! | `clocks.n3` | how much too fast a clock runs: `+5%` |
 //! | `given.n3.term`, `given.n3.vote`, `given.n3.log` | the content of a node's disk |
+//! | `given.n3.commit`, `given.n3.members`, `given.n3.snapshot` | its commit index; `n1 n2 n3`; `6 term 2` |
 //!
 //! A log is a list of terms, `1 1 2`, or a list of terms with commands, separated by commas:
-//! `1 put a val_1, 2, 2 delete a`. An entry without a command is a no-op.
+//! `1 put a val_1, 2, 2 delete a`. An entry without a command is a no-op, and `2 members n1 n2` changes the members.
 
 use std::fmt;
 
 use crate::kv::Command;
+use crate::playground::settings::given::{self, epoch};
 use crate::playground::settings::{SettingsError, TomlString};
-use crate::protocol::{InitialDisk, Protocol};
+use crate::protocol::{FullBuild, InitialDisk, InitialState, Protocol};
 use crate::rng::Ratio;
 use crate::sim::{Drift, Setup};
 use crate::types::{NodeId, Spread};
@@ -37,7 +39,8 @@ pub struct Environment {
     pub disks: Vec<(NodeId, Spread)>,
     /// How much too fast the clocks of single nodes run.
     pub clocks: Vec<(NodeId, Drift)>,
-    /// The initial content of nodes' disks.
+    /// The initial content of nodes' disks. [`Settings::set`](super::Settings::set) also stores a given commit index, members
+    /// and a snapshot among the slots, as puts whose key has a space.
     pub given: Vec<(NodeId, InitialDisk)>,
 }
 
@@ -64,7 +67,17 @@ impl Environment {
             // Rust evaluates the right side first, so an invalid value adds no entry.
             ["given", node, "term"] => entry(&mut self.given, node.parse()?).epoch = Some(epoch(value)?),
             ["given", node, "vote"] => entry(&mut self.given, node.parse()?).vote = Some(value.parse()?),
-            ["given", node, "log"] => entry(&mut self.given, node.parse()?).slots = slots(value)?,
+            ["given", node, "log"] => {
+                let log = slots(value)?;
+                let disk = entry(&mut self.given, node.parse()?);
+                let fields = given::split(disk).0;
+                disk.slots = if FullBuild::HERE { [fields, &log].concat() } else { log };
+            }
+            ["given", node, name @ ("commit" | "members" | "snapshot")] => {
+                FullBuild::get()?;
+                let field = given::parse_field(name, value)?;
+                given::set_field(entry(&mut self.given, node.parse()?), field);
+            }
             _ => return Ok(false),
         }
         Ok(true)
@@ -96,12 +109,37 @@ impl Environment {
         link.reordering = self.reordering.unwrap_or(link.reordering);
         setup.disk = self.disk.unwrap_or(setup.disk);
         (setup.disks, setup.clocks) = (self.disks.clone(), self.clocks.clone());
+        if self.gives_more_than_disks() {
+            for (node, state) in self.given_states(P::node_count(&setup.protocol))? {
+                // A node without a table can only fail because of the protocol.
+                let blamed = self.given.iter().find(|(own, _)| *own == node).unwrap_or(&self.given[0]).0;
+                let disk = P::initial_state(&setup.protocol, &state).map_err(|why| given::error(blamed, &why))?;
+                setup.initial_disks.push((node, disk));
+            }
+            return Ok(());
+        }
         for (node, given) in &self.given {
-            let disk = P::initial_disk(&setup.protocol, given)
-                .map_err(|why| SettingsError::value(&format!("given.{node}"), format!("`given.{node}`: {why}")))?;
+            let disk = P::initial_disk(&setup.protocol, given).map_err(|why| given::error(*node, &why))?;
             setup.initial_disks.push((*node, disk));
         }
         Ok(())
+    }
+
+    /// Whether a commit index, members or a snapshot are given. Then the states of the nodes depend on each other.
+    pub(crate) fn gives_more_than_disks(&self) -> bool {
+        FullBuild::HERE && self.given.iter().any(|(_, disk)| given::is_extended(disk))
+    }
+
+    /// The states in which the nodes of a cluster start, in any order.
+    pub(crate) fn given_states(&self, count: u8) -> Result<Vec<(NodeId, InitialState)>, SettingsError> {
+        given::states(&self.given, count)
+    }
+
+    /// The commands in all given logs, each with its position in the log and its epoch.
+    pub(crate) fn given_commands(&self) -> impl Iterator<Item = (usize, u64, &Command)> {
+        let entries = self.given.iter().flat_map(|(_, disk)| (given::base(disk).0..).zip(given::split(disk).1));
+        let commands = entries.map(|(position, (epoch, command))| (position, *epoch, command));
+        commands.filter(|(.., command)| given::change(command).is_none())
     }
 }
 
@@ -112,12 +150,6 @@ fn entry<T: Default>(list: &mut Vec<(NodeId, T)>, id: NodeId) -> &mut T {
         list.insert(index, (id, T::default()));
     }
     &mut list[index].1
-}
-
-fn epoch(text: &str) -> Result<u64, String> {
-    // Far more than any run reaches, and small enough that later terms do not overflow.
-    let epoch = text.parse().ok().filter(|epoch| *epoch <= 1_000_000_000);
-    epoch.ok_or_else(|| format!("`{text}` is not a term: expected a whole number up to 1000000000"))
 }
 
 /// Parses a log.
@@ -133,7 +165,11 @@ fn slots(text: &str) -> Result<Vec<(u64, Command)>, String> {
     let entry = |entry: &str| -> Result<(u64, Command), String> {
         let words: Vec<&str> = entry.split_whitespace().collect();
         let (term, command) = words.split_first().ok_or_else(|| invalid(entry))?;
-        let command = if command.is_empty() { Command::Noop } else { Command::read(command)? };
+        let command = match command {
+            [] => Command::Noop,
+            ["members", members @ ..] => given::parse_change(members)?,
+            _ => Command::read(command)?,
+        };
         Ok((epoch(term).map_err(|_| invalid(entry))?, command))
     };
     entries.into_iter().map(entry).collect()
@@ -144,7 +180,11 @@ fn slots_text(slots: &[(u64, Command)]) -> String {
     let has_commands = slots.iter().any(|(_, command)| *command != Command::Noop);
     let texts: Vec<String> = slots
         .iter()
-        .map(|(term, command)| if *command == Command::Noop { term.to_string() } else { format!("{term} {command}") })
+        .map(|(term, command)| match given::change(command) {
+            Some(members) => format!("{term} members {members}"),
+            None if *command == Command::Noop => term.to_string(),
+            None => format!("{term} {command}"),
+        })
         .collect();
     texts.join(if has_commands { ", " } else { " " })
 }
@@ -190,8 +230,12 @@ impl fmt::Display for Environment {
                 lines.0 += &format!("term = {epoch}\n");
             }
             lines.line(&"vote", given.vote.as_ref().map(display));
-            if !given.slots.is_empty() || lines.0.is_empty() {
-                lines.line(&"log", Some(&slots_text(&given.slots)));
+            let (fields, log) = given::split(given);
+            for (name, value) in fields.iter().filter_map(given::field) {
+                lines.line(&name, Some(&value));
+            }
+            if !log.is_empty() || lines.0.is_empty() {
+                lines.line(&"log", Some(&slots_text(log)));
             }
             lines.write(f, &format!("given.{node}"))?;
         }

@@ -4,6 +4,7 @@
 //! setting has one name, one syntax and one set of error messages.
 
 mod environment;
+mod given;
 
 pub use environment::Environment;
 

@@ -16,9 +16,11 @@ pub use line::{Action, Entry, Event, Line, Message, State};
 
 use std::collections::{BTreeMap, VecDeque};
 
+use crate::protocol::Protocol;
+use crate::protocol::view::Window;
 use crate::raft::{self, Note, Raft, VoteRefusal, Write};
 use crate::sim::{Cluster, DiskOp, Payload, Refused, SimEvent, Step, StepEvent};
-use crate::types::{LogIndex, NodeId, Process, Term};
+use crate::types::{LogIndex, NodeId, NodeSet, Process, Term};
 use values::Values;
 
 /// The deviations from `raft.tla` that a checker of the trace must allow. An AppendEntries can carry any number of
@@ -132,6 +134,7 @@ impl TlaTrace {
         for node in NodeId::all(cluster.count()) {
             let state = variables(cluster, node);
             let other = match (state.log.last_index(), state.vote) {
+                (LogIndex::ZERO, None) if !has_all_as_voters(cluster, node) => "with other members".to_string(),
                 (LogIndex::ZERO, None) if state.term == term => continue,
                 (LogIndex::ZERO, None) => format!("in term {}, n1 in term {term}", state.term),
                 (LogIndex::ZERO, Some(vote)) => format!("with a vote for {vote}"),
@@ -371,6 +374,12 @@ fn not_in_specification(event: &StepEvent<Raft>) -> Option<String> {
 fn variables(cluster: &Cluster<Raft>, node: NodeId) -> raft::TlaVariables<'_> {
     let state = cluster.states()[node.index()].as_ref();
     state.expect("a node with an action is up").tla_variables()
+}
+
+fn has_all_as_voters(cluster: &Cluster<Raft>, node: NodeId) -> bool {
+    let view =
+        cluster.state_after_restart(node).map(|state| state.observe(cluster.config(), Window { from: 1, count: 0 }));
+    view.is_some_and(|view| view.quorums == [NodeSet::first(cluster.count())])
 }
 
 fn leads(cluster: &Cluster<Raft>, node: NodeId) -> bool {

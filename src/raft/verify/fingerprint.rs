@@ -99,8 +99,9 @@ impl Explorable for Raft {
     }
 
     fn fold_disk(disk: &Disk, hasher: &mut StableHasher) {
-        let Disk { term, vote: _, log, snapshot, torn } = disk;
+        let Disk { term, vote: _, log, snapshot, torn, given } = disk;
         (term, log, snapshot, torn).hash(hasher);
+        given.iter().for_each(|given| given.members.hash(hasher));
     }
 
     fn fold_disk_names(disk: &Disk, names: &Renaming, hasher: &mut StableHasher) {

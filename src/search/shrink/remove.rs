@@ -93,7 +93,8 @@ fn without_node(run: &FailingRun, index: usize) -> Option<FailingRun> {
         end += size.value;
         (index as u64) < end
     })?;
-    if kind.value <= kind.least {
+    // Given commit indexes and members rely on all nodes.
+    if kind.value <= kind.least || run.settings.environment.gives_more_than_disks() {
         return None;
     }
     let renumber = Renumber::WithoutNode(NodeId(u8::try_from(index + 1).ok()?));

@@ -32,7 +32,8 @@ pub(super) fn simpler_settings(settings: &Settings) -> Vec<Settings> {
     for index in 0..environment.clocks.len() {
         offer(&|s| _ = s.environment.clocks.remove(index));
     }
-    for index in 0..environment.given.len() {
+    // With less in one log, a given commit index can be impossible, and the run would fail for that reason.
+    for index in (0..environment.given.len()).filter(|_| !environment.gives_more_than_disks()) {
         offer(&|s| drop(s.environment.given.remove(index)));
         offer(&|s| drop(s.environment.given[index].1.slots.pop()));
         offer(&|s| s.environment.given[index].1.vote = None);

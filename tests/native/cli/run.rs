@@ -249,7 +249,7 @@ fn a_violation_is_reported_before_other_failures_unless_the_script_expects_it() 
     for (expected, status) in [("leader n5", 1), ("no violation", 1), ("violation log-matching", 0)] {
         let file = write_file(&path, &format!("script = 'expect {expected}'\n{given}"));
         let printed = stderr(&run_with_status(status, &["run", &file]));
-        assert!(status == 0 || printed.starts_with("raft-playground: at 0ms, log-matching is broken: "), "{printed}");
+        assert!(status == 0 || printed.contains("\nraft-playground: at 0ms, log-matching is broken: "), "{printed}");
     }
 }
 

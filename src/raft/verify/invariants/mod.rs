@@ -254,8 +254,11 @@ impl InvariantState {
             self.nodes[changed].applied = node.applied;
         }
         if has_changed(parts::COMMIT) {
-            for index in self.committed.len() as u64 + 1..=node.commit.0 {
-                self.committed.push(node.log.digest_at(LogIndex(index)).unwrap_or(0));
+            // The given log has the entries of a snapshot only if both end alike.
+            let (given, base) = (change.context.disk(change.node).given(), node.log.base());
+            let given = given.map(|given| &given.log).filter(|log| log.digest_at(base.index) == Some(base.digest));
+            for index in (self.committed.len() as u64 + 1..=node.commit.0).map(LogIndex) {
+                self.committed.push(node.log.digest_at(index).or_else(|| given?.digest_at(index)).unwrap_or(0));
             }
             self.remember_committed(node.term, node.commit.0);
             self.nodes[changed].commit = node.commit;

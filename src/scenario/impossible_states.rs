@@ -1,0 +1,147 @@
+//! Finds given states that Raft cannot reach while all disks are intact. `docs/scenarios.md` lists them.
+
+use crate::playground::{self, settings::Settings};
+use crate::protocol::{InitialMembers, InitialState};
+use crate::types::{CompactSort, NodeId, NodeSet};
+
+type Node = (NodeId, InitialState);
+
+/// For each rule that the given state breaks, the node to look at and one sentence.
+pub(super) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
+    if settings.protocol != "raft" || settings.environment.given.is_empty() {
+        return Vec::new();
+    }
+    let default = || Some(u64::from(playground::card("raft").ok()?.counts.first()?.value));
+    let count = settings.chosen("num_nodes").or_else(default).and_then(|count| count.try_into().ok()).unwrap_or(0);
+    let Ok(mut nodes) = settings.environment.given_states(count) else { return Vec::new() };
+    nodes.compact_sort_by_key(|(id, _)| *id);
+    let pairs = || nodes.iter().enumerate().flat_map(|(at, later)| nodes[..at].iter().map(move |first| (first, later)));
+    let in_pairs = |rule: fn(&Node, &Node) -> Option<String>| {
+        pairs().find_map(|(first, later)| Some((later.0, rule(first, later)?)))
+    };
+    let in_nodes =
+        |rule: fn(&Node, &[Node]) -> Option<String>| nodes.iter().find_map(|node| Some((node.0, rule(node, &nodes)?)));
+    // Of several rules about the same entry, the first says the most.
+    let found = [
+        in_pairs(log_matching).or_else(|| in_pairs(two_leaders)),
+        in_pairs(different_commits).or_else(|| in_nodes(no_majority)).or_else(|| in_nodes(unsafe_commit)),
+        in_pairs(different_members),
+        in_nodes(vote_for_outsider).or_else(|| in_nodes(vote_without_candidate)),
+    ];
+    found.into_iter().flatten().map(|(node, why)| (node, format!("Raft cannot reach this state: {why}"))).collect()
+}
+
+/// How many entries two logs share from their start.
+fn shared(one: &InitialState, other: &InitialState) -> usize {
+    one.slots.iter().zip(&other.slots).take_while(|(one, other)| one == other).count()
+}
+
+/// The term and the index of the last entry, by which votes are decided (§5.4.1).
+fn log_end(state: &InitialState) -> (u64, usize) {
+    (state.slots.last().map_or(0, |(term, _)| *term), state.slots.len())
+}
+
+fn term(state: &InitialState) -> u64 {
+    state.epoch.unwrap_or(log_end(state).0)
+}
+
+/// The members after the first `count` entries, and those of each later change.
+fn members_from(state: &InitialState, count: usize) -> impl Iterator<Item = InitialMembers> {
+    let count = count.max(state.snapshot);
+    let later = state.slots[count..].iter().filter_map(|(_, content)| content.members());
+    std::iter::once(state.members_after(count)).chain(later)
+}
+
+fn log_matching((a, one): &Node, (b, other): &Node) -> Option<String> {
+    let from = (shared(one, other) + 1).max(one.snapshot).max(other.snapshot);
+    let mut indexes = from..=one.slots.len().min(other.slots.len());
+    let index = indexes.find(|index| one.slots[index - 1].0 == other.slots[index - 1].0)?;
+    let term = one.slots[index - 1].0;
+    Some(format!(
+        "{a} and {b} both have entry {index} of term {term}, but their logs differ up to there (Log Matching, §5.3)"
+    ))
+}
+
+fn two_leaders((a, one): &Node, (b, other): &Node) -> Option<String> {
+    // In a snapshot, nobody knows where a term begins.
+    let starts = |state: &InitialState| {
+        let term_at = |index: usize| index.checked_sub(1).map_or(0, |position| state.slots[position].0);
+        let indexes = state.snapshot + 1..=state.slots.len();
+        indexes.filter(|index| term_at(index - 1) < term_at(*index)).map(|index| (term_at(index), index)).collect()
+    };
+    let (first, second): (Vec<_>, Vec<_>) = (starts(one), starts(other));
+    first.into_iter().find_map(|(term, own)| {
+        let index = second[second.binary_search_by_key(&term, |(term, _)| *term).ok()?].1;
+        (index != own).then(|| {
+            format!(
+                "term {term} begins at entry {own} on {a} and at entry {index} on {b}, so it had two leaders (Election \
+                 Safety, §5.2)"
+            )
+        })
+    })
+}
+
+fn different_commits((a, one): &Node, (b, other): &Node) -> Option<String> {
+    let index = one.commit.min(other.commit);
+    (shared(one, other) < index).then(|| {
+        format!("the commitIndex of {a} and of {b} has reached {index}, but their logs differ up to there (§5.4.3)")
+    })
+}
+
+/// The nodes that have all entries up to the commit index of this one.
+fn holders<'a>(state: &'a InitialState, nodes: &'a [Node]) -> impl Iterator<Item = &'a Node> {
+    nodes.iter().filter(|(_, other)| shared(state, other) >= state.commit)
+}
+
+fn no_majority((id, state): &Node, nodes: &[Node]) -> Option<String> {
+    let (index, ids) = (state.commit, holders(state, nodes).map(|(id, _)| *id).collect::<NodeSet>());
+    // The leader may have counted the members of a later entry.
+    let mut members = holders(state, nodes).flat_map(|(_, holder)| members_from(holder, index));
+    (!members.any(|members| members.is_majority(ids))).then(|| {
+        format!("the commitIndex of {id} is {index}, but this entry is only on {ids}, which is no majority (§5.3)")
+    })
+}
+
+fn unsafe_commit((id, state): &Node, nodes: &[Node]) -> Option<String> {
+    let index = state.commit;
+    nodes.iter().filter(|(_, other)| shared(state, other) < index).find_map(|(candidate, other)| {
+        let members = other.members_after(other.slots.len());
+        let willing = nodes.iter().filter(|(_, voter)| log_end(voter) <= log_end(other)).map(|(id, _)| *id);
+        let votes = willing.collect::<NodeSet>().and(members.electorate());
+        (votes.contains(*candidate) && members.is_majority(votes)).then(|| {
+            format!(
+                "the commitIndex of {id} is {index}, but {candidate} lacks this entry and can win with the votes of \
+                 {votes} (Leader Completeness, §5.4)"
+            )
+        })
+    })
+}
+
+fn different_members((a, one): &Node, (b, other): &Node) -> Option<String> {
+    let index = one.snapshot.max(other.snapshot);
+    let members = (shared(one, other) >= index).then(|| (one.members_after(index), other.members_after(index)));
+    let (first, second) = members.filter(|(first, second)| first != second)?;
+    Some(format!(
+        "{a} has the members {first} and {b} has {second}, but no entry changes them: write the change into the log, \
+         such as `{} members {second}` (§6)",
+        term(other).max(1)
+    ))
+}
+
+fn vote_for_outsider((id, state): &Node, nodes: &[Node]) -> Option<String> {
+    let candidate = state.vote?;
+    let mut members = nodes.iter().flat_map(|(_, state)| members_from(state, 0));
+    (!members.any(|members| members.electorate().contains(candidate)))
+        .then(|| format!("{id} has voted for {candidate}, which is a voter in no log (§6)"))
+}
+
+fn vote_without_candidate((id, state): &Node, nodes: &[Node]) -> Option<String> {
+    let (candidate, other) = nodes.iter().find(|(id, _)| Some(*id) == state.vote)?;
+    let (voted_in, own) = (term(state), term(other));
+    let but = match other.vote {
+        _ if own < voted_in => format!("is only in term {own}"),
+        Some(vote) if own == voted_in && vote != *candidate => format!("has voted for {vote} and not for itself"),
+        _ => return None,
+    };
+    Some(format!("{id} has voted for {candidate} in term {voted_in}, but {candidate} {but} (§5.2)"))
+}
