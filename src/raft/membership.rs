@@ -156,6 +156,12 @@ impl MembershipLog {
         std::iter::once(self.at(index)).chain(later).map(|(_, members)| members)
     }
 
+    /// The entry since which a former member is none, if the log still shows that.
+    pub(super) fn removal_of(&self, id: NodeId) -> Option<LogIndex> {
+        let last_as_member = self.changes.iter().rposition(|(_, members)| members.all().contains(id))?;
+        self.changes.get(last_as_member + 1).map(|(at, _)| *at)
+    }
+
     /// How many changes there are after `index`.
     pub(super) fn count_after(&self, index: LogIndex) -> usize {
         self.changes.iter().filter(|(at, _)| *at > index).count()

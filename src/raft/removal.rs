@@ -88,8 +88,8 @@ impl Raft {
         config.withhold_votes && config.follows(IGNORE_REMOVED) && !self.members().all().contains(from)
     }
 
-    /// Whether this node drops a message that would only bring it the later term of a removed node. A node that is added
-    /// again is heard again, so the cluster catches up with its term.
+    /// Whether this node drops a message that would only bring it the later term of a removed node. A node that is
+    /// added again is heard again, so the cluster catches up with its term.
     pub(super) fn ignores_term_of(&self, config: &Config, from: NodeId, message: &Message) -> bool {
         // A leader or a candidate may be a member by entries that this node lacks (dissertation, §4.1).
         let leads_or_campaigns = matches!(
@@ -106,6 +106,13 @@ impl Raft {
     /// change is committed, and asks the most up-to-date voter to take over (§6; dissertation, §4.2.2). A follower that
     /// is no longer a member stops campaigning.
     pub(super) fn step_down_if_removed(&mut self, config: &Config, old_commit: LogIndex, out: Out<'_>) {
+        if let Some(index) = self.membership.removal_of(self.id)
+            && old_commit < index
+            && index <= self.commit
+            && !self.is_leader()
+        {
+            out.note(Note::Removed { index });
+        }
         let (at, members) = *self.membership.last();
         if at > self.commit || members.electorate().contains(self.id) {
             return;
@@ -120,7 +127,6 @@ impl Raft {
             }
             self.become_follower(config, self.term, None, out);
         } else if at > old_commit && !members.all().contains(self.id) {
-            out.note(Note::Removed { index: at });
             self.become_follower(config, self.term, None, out);
         }
         self.reset_election_timer(config, out);

@@ -22,7 +22,7 @@ impl Raft {
         let enabled = config.withhold_votes || request.pre && config.pre_vote;
         // This node may already be in the candidate's term without having voted in it.
         let is_open = request.term > self.term || !request.pre && request.term == self.term && self.vote.is_none();
-        // A successor may have been removed since it was asked. One that was just added has entries that this node lacks.
+        // A successor may have been removed since it was asked. One that was just added has a later log.
         let is_ahead = (request.last_term, request.last_index) > (self.log.last_term(), self.log.last_index());
         let is_successor = request.leadership_transfer && (is_ahead || !self.shuts_out(config, from));
         enabled && !is_successor && is_open && (self.heard_leader_recently || self.is_leader())

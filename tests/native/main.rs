@@ -25,6 +25,7 @@ mod goals;
 mod hashes;
 mod kinds;
 mod layers;
+mod membership_changes;
 mod metrics;
 mod multi_paxos;
 mod multi_paxos_liveness;

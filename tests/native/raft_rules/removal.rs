@@ -3,7 +3,7 @@
 
 use raft_playground::protocol::AdminCommand;
 use raft_playground::raft::{Members, Message, Note, Timer};
-use raft_playground::types::{NodeId, Term};
+use raft_playground::types::{LogIndex, NodeId, Term};
 
 use crate::raft_rules::support::*;
 
@@ -107,6 +107,21 @@ fn a_removed_node_reports_its_removal_once_and_forgets_its_leader() {
 }
 
 #[test]
+fn a_removed_node_names_the_entry_that_removes_it_and_no_later_change() {
+    for commits in [[2, 3], [0, 3]] {
+        let mut node = voter(1, None, "1");
+        node.receive_and_flush(2, append_members(1, (1, 1), voters(&[2, 3])));
+        node.receive_and_flush(2, append_members(1, (2, 1), voters(&[2])));
+        let mut reported = Vec::new();
+        for commit in commits {
+            let effects = node.receive_and_flush(2, append(1, (3, 1), "", commit));
+            reported.extend(notes(&effects).into_iter().filter(|note| matches!(note, Note::Removed { .. })).cloned());
+        }
+        assert_eq!(reported, [Note::Removed { index: LogIndex(2) }], "{commits:?}");
+    }
+}
+
+#[test]
 fn a_leader_stops_sending_to_a_silent_removed_node_after_100_heartbeats() {
     let mut node = leader_of_three();
     node.execute(AdminCommand::Remove(NodeId(3)));
@@ -170,4 +185,98 @@ fn a_leader_assumes_nothing_about_the_log_of_a_node_that_is_added_again() {
     assert_eq!(node.committed(), 4);
     node.acknowledge(&[3], 5);
     assert_eq!(node.committed(), 5, "n3 counts again");
+}
+
+// ------------------------------------------------------------------------------------------------ later leaders
+
+#[test]
+fn a_retiring_leader_tells_removed_nodes_of_the_commit_without_waiting_for_their_answers() {
+    let mut node = leader_of_three();
+    node.execute(change_members(&[2], &[], false));
+    node.acknowledge(&[2], 4);
+    let told = appends_to(&node.acknowledge(&[2], 5), 3);
+    assert_eq!(node.role(), "outsider");
+    assert_eq!(told.iter().map(|append| (append.prev_index.0, append.commit.0)).collect::<Vec<_>>(), [(5, 5)]);
+}
+
+#[test]
+fn a_new_leader_tells_the_nodes_that_it_saw_leave_or_that_asked_for_its_vote() {
+    let without_n3 = append_members(1, (1, 1), voters(&[1, 2]));
+    let with_n4 = append_members(1, (1, 1), voters(&[1, 2, 3, 4]));
+    let cases = [
+        (vec![(2, without_n3)], 3, true),
+        (vec![(2, with_n4), (2, append(2, (1, 1), "2", 0))], 4, true),
+        (vec![(4, request_vote(2, 0, 0))], 4, true),
+        (vec![(4, pre_vote(2, 0, 0))], 4, true),
+        (vec![(2, request_vote(2, 0, 0))], 4, false),
+    ];
+    for (messages, other, is_told) in cases {
+        let mut node = voter(1, None, "1");
+        for (from, message) in &messages {
+            node.receive_and_flush(*from, message.clone());
+        }
+        assert_eq!(!appends_to(&node.elected().fire(Timer::Heartbeat), other).is_empty(), is_told, "{messages:?}");
+    }
+}
+
+#[test]
+fn a_leader_that_is_elected_again_goes_on_telling_a_removed_node() {
+    let mut node = leader_of_three();
+    node.execute(AdminCommand::Remove(NodeId(3)));
+    node.receive_and_flush(2, mismatch(3, 4));
+    assert!(!appends_to(&node.elected().fire(Timer::Heartbeat), 3).is_empty());
+}
+
+#[test]
+fn a_leader_does_not_give_up_on_a_removed_node_that_answers() {
+    let mut node = leader_of_three();
+    node.execute(AdminCommand::Remove(NodeId(3)));
+    for _ in 0..150 {
+        assert!(!appends_to(&node.fire(Timer::Heartbeat), 3).is_empty());
+        node.acknowledge(&[3], 4);
+    }
+}
+
+#[test]
+fn a_leader_does_not_release_a_removed_node_with_a_heartbeat_that_commits_nothing() {
+    let mut node = leader_of_three();
+    node.execute(AdminCommand::Remove(NodeId(3)));
+    node.submit(put(1));
+    node.acknowledge(&[2], 5);
+    node.execute(AdminCommand::Compact);
+    node.acknowledge(&[3], 4);
+    let last = appends_to(&node.acknowledge(&[3], 5), 3).pop().expect("a last heartbeat");
+    assert_eq!((last.prev_index.0, last.commit.0), (5, 5));
+}
+
+// ------------------------------------------------------------------------------------------------ withheld votes
+
+#[test]
+fn with_withheld_votes_only_a_member_or_a_leader_brings_a_later_term() {
+    let snapshot_reply = Message::InstallSnapshotReply { term: Term(9), round: 1, index: LogIndex(1), received: 0 };
+    // Whether the message deposes the leader if it comes from a member, and if it comes from another node.
+    let cases = [
+        (mismatch(9, 1), [true, false]),
+        (snapshot_reply, [true, false]),
+        (vote(9, false), [true, false]),
+        (pre_vote_reply(9, false), [true, false]),
+        (Message::Forward { term: Term(9), request: put(1) }, [true, false]),
+        (request_vote(9, 2, 3), [false, false]),
+        (pre_vote(9, 2, 3), [false, false]),
+        (request_vote_for_transfer(9, 2, 3), [true, false]),
+        (request_vote_for_transfer(9, 2, 4), [true, true]),
+        (append(9, (3, 2), "", 0), [true, true]),
+    ];
+    for (message, expected) in cases {
+        let deposes = [3, 4].map(|from| {
+            let mut node = leader_of_three();
+            node.change_config(withhold_votes);
+            node.receive_and_flush(from, message.clone());
+            node.term() == 9
+        });
+        assert_eq!(deposes, expected, "{message:?}");
+    }
+    let mut node = leader_of_three();
+    node.receive_and_flush(4, mismatch(9, 1));
+    assert_eq!(node.term(), 9, "without the option, the rule of Figure 2 holds");
 }
