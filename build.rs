@@ -1,4 +1,5 @@
-//! Includes files in the program: the shipped scenarios, and its own source if that will not stay where it is.
+//! Includes files in the program: the shipped scenarios, a run for each injected bug, and its own source if
+//! that will not stay where it is.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -7,7 +8,11 @@ use std::{env, fs};
 fn main() {
     let [root, out] =
         ["CARGO_MANIFEST_DIR", "OUT_DIR"].map(|name| PathBuf::from(env::var_os(name).expect("cargo sets it")));
-    for (name, code) in [("scenarios.rs", scenarios(&root.join("www/scenarios"))), ("source.rs", source(&root))] {
+    for (name, code) in [
+        ("scenarios.rs", scenarios(&root.join("www/scenarios"))),
+        ("bug_runs.rs", bug_runs(&root.join("src/cli/bug_runs"))),
+        ("source.rs", source(&root)),
+    ] {
         fs::write(out.join(name), code).expect("the build folder can be written");
     }
 }
@@ -29,6 +34,13 @@ fn scenarios(folder: &Path) -> String {
         }
     }
     format!("const THEMES: &[(&str, &[&str])] = &[{themes}])];\nconst FILES: &[(&str, &str)] = &[{files}];\n")
+}
+
+fn bug_runs(folder: &Path) -> String {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let mut files = String::new();
+    include_folder(folder, "", &mut files);
+    format!("&[{files}]")
 }
 
 /// The files for src/cli/source.rs: those of a packed crate, or of cargo's copy of a git repository. A clone gives none,

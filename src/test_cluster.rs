@@ -27,12 +27,16 @@
 //! All functions panic with one clear text if something is wrong, so tests need no other checks. The text has a scenario
 //! that shows the failure, and the commands that replay it. The scenario is also written to `target/failures/`, with the
 //! name of the test.
+//!
+//! A check that gives up does not fail the test, but writes a warning to standard error, even if the test passes. All
+//! other [gaps](Gap) are in the output of the test, which `--nocapture` shows.
 
 use std::fmt::Display;
+use std::io::Write;
 use std::marker::PhantomData;
 use std::ops::Range;
 
-use crate::check::LIVENESS;
+use crate::check::{Gap, LIVENESS};
 pub use crate::drive::explore::Bounds;
 use crate::drive::explore::{Search, Status};
 use crate::node::{HasMember, Member};
@@ -42,6 +46,7 @@ use crate::playground::{self, Playground};
 use crate::protocol::FromSizes;
 use crate::protocol::explore::Explorable;
 use crate::scenario::{Condition, Line, Scenario, ScriptAction, Wait};
+use crate::search::swarm_gaps::SwarmGap;
 use crate::search::{FailingRun, Shrinker, SwarmConfig, counterexample_scenario};
 use crate::sim::{Links, Refused};
 use crate::types::{NodeId, Span, Time};
@@ -64,6 +69,8 @@ pub type TestCluster<N> = Harness<Member<N>>;
 /// protocols in one test program need different names.
 pub struct Harness<P> {
     cluster: Playground,
+    /// The gaps of the run that were reported.
+    reported: Vec<Gap>,
     protocol: PhantomData<fn() -> P>,
 }
 
@@ -91,7 +98,8 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
             let (name, value) = or_panic(pair.split_once('=').ok_or(format!("`{pair}`: expected NAME=VALUE")));
             or_panic(settings.set(name, value));
         }
-        let harness = Harness { cluster: or_panic(playground::open(&settings)), protocol: PhantomData };
+        let mut harness =
+            Harness { cluster: or_panic(playground::open(&settings)), reported: Vec::new(), protocol: PhantomData };
         harness.check();
         harness
     }
@@ -158,6 +166,11 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
         fail(why, &self.scenario())
     }
 
+    /// What the checks have left out in this run so far. To fail a test for that, assert that it is empty.
+    pub fn gaps(&self) -> &[Gap] {
+        self.cluster.gaps()
+    }
+
     /// The state of each server, in order. None for a server that is down.
     ///
     /// # Panics
@@ -178,14 +191,20 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
     pub fn swarm(&self, seeds: Range<u64>) {
         let settings = self.cluster.settings().clone();
         let config = SwarmConfig { settings, span: FAULTS, invariant: None, randomize: true };
+        let mut gaps = Vec::new();
         for seed in seeds {
-            let Err(mut failed) = or_panic(config.run(seed)) else { continue };
+            let mut run = or_panic(config.start(seed));
+            let Some(Err(mut failed)) = run.finish_until(&|| false) else {
+                SwarmGap::count(&mut gaps, seed, run.gaps());
+                continue;
+            };
             if failed.invariant() == LIVENESS {
                 failed = config.shrink_liveness(failed);
             }
             let scenario = failed.failing_run().and_then(shrink).unwrap_or_else(|| failed.scenario(FAULTS));
             fail(&format!("seed {seed}: {}\n{SHRUNK}", failed.failure), &scenario);
         }
+        gaps.iter().for_each(|counted| report(&counted.gap, counted));
     }
 
     /// Tries every order of events from this moment on, within these bounds: messages arrive in any order, timers run out
@@ -208,6 +227,7 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
             fail(&format!("{} is broken: {}", found.invariant, found.text), &scenario);
         }
         assert!(explorer.status() != Status::Full, "there are more than {most} states: use tighter bounds");
+        explorer.gaps().iter().filter(|gap| !self.reported.contains(gap)).for_each(|gap| report(gap, &gap.text));
         explorer.progress().states
     }
 
@@ -225,13 +245,19 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
     }
 
     #[track_caller]
-    fn check(&self) {
+    fn check(&mut self) {
         if self.cluster.has_violation()
             && let Some(violation) = self.cluster.view(None).violation
         {
             let whole = self.scenario();
             let scenario = shrink(FailingRun::from_scenario(&whole)).unwrap_or(whole);
             fail(&format!("{} is broken: {}\n{SHRUNK}", violation.invariant, violation.text), &scenario);
+        }
+        for gap in self.cluster.gaps() {
+            if !self.reported.contains(gap) {
+                report(gap, &gap.text);
+                self.reported.push(gap.clone());
+            }
         }
     }
 
@@ -266,6 +292,16 @@ impl<P: Explorable<Config: FromSizes> + HasMember> Harness<P> {
     /// The state of a server: `node(1)` is that of n1. None if it is down.
     pub fn node(&self, number: u8) -> Option<&P::Node> {
         Some(&self.states().get(NodeId(number).index())?.as_ref()?.member().node)
+    }
+}
+
+/// Says that something was not checked.
+fn report(gap: &Gap, text: &dyn Display) {
+    if gap.cause == Gap::TOO_MANY_STATES {
+        // Unlike `eprintln!`, this is not hidden when the test passes.
+        let _ = writeln!(std::io::stderr(), "warning: {}: {text}", std::thread::current().name().unwrap_or("test"));
+    } else {
+        eprintln!("{text}");
     }
 }
 

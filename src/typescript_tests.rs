@@ -21,7 +21,7 @@ use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 type Results = (
     (View, EventLine, MessageDetails, OptionCard, CheckCard, Metrics, Answer, Candidacy, ProtocolCard, Vocabulary),
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
-    (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport),
+    (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
 );
 
 const COMMITTED: &str = include_str!("wasm/wasm.d.ts");

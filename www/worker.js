@@ -23,7 +23,7 @@ const KINDS = {
     const explorer = new Explorer(entries, bounds);
     return {
       advance: (steps) => explorer.advance(steps),
-      status: () => ({ ...explorer.status(), memory: explorer.memory() }),
+      status: () => ({ ...explorer.status(), gaps: explorer.gaps(), memory: explorer.memory() }),
       skip: () => explorer.double_max_states(),
       free: () => explorer.free(),
     };

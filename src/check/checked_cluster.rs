@@ -36,7 +36,7 @@ impl<P: Protocol> CheckedCluster<P> {
     /// finds the next one.
     pub(crate) fn check(&mut self) {
         if let Err(violation) = self.checker.check(&self.cluster) {
-            self.checker.disable(violation.invariant);
+            self.checker.stop_after_violation(violation.invariant);
             self.violations.push(violation);
         }
     }

@@ -3,12 +3,13 @@
 //! The check runs only while the configuration guarantees linearizability ([`Protocol::why_not_linearizable`]). Once it
 //! does not, the check stays off for the rest of the run. Reads that ask for less (`by local`, `by lease`) are ignored,
 //! because they change nothing. A run that starts with data on its disks is not checked, because the requests behind
-//! this data are unknown.
+//! this data are unknown. Each of these cases is a [`Gap`], and so is a key with too many states.
 
 use std::hash::Hash;
 use std::sync::Arc;
 
-use super::linearizability::{OnlineChecker, Op};
+use super::gap::{Gap, Gaps};
+use super::linearizability::{MAX_STATES, OnlineChecker, Op};
 use crate::kv::{Read, Request, outcome_text};
 use crate::protocol::{Answer, Protocol};
 use crate::rng::StableHasher;
@@ -62,17 +63,20 @@ impl ClientChecker {
     /// # Errors
     ///
     /// One sentence about the first answer that is not linearizable.
-    pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>) -> Result<(), String> {
-        if !self.started {
-            self.started = true;
-            self.disabled = !cluster.setup().initial_disks.is_empty()
-                && cluster.states().iter().flatten().any(|state| state.last_slot() > 0);
-        }
+    pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>, gaps: &mut Gaps) -> Result<(), String> {
         if self.disabled {
             return Ok(());
         }
-        if cluster.why_not_linearizable().is_some() {
-            *self = ClientChecker { started: true, disabled: true, ..ClientChecker::default() };
+        let is_start = !std::mem::replace(&mut self.started, true);
+        if let Some(why) = cluster.why_not_linearizable() {
+            self.disable(Gap::NOT_PROMISED, is_start, why, gaps);
+            return Ok(());
+        }
+        if is_start
+            && !cluster.setup().initial_disks.is_empty()
+            && cluster.states().iter().flatten().any(|state| state.last_slot() > 0)
+        {
+            self.disable(Gap::INITIAL_DATA, true, "the run began with entries on its disks", gaps);
             return Ok(());
         }
         if !cluster.has_client_events() {
@@ -81,10 +85,10 @@ impl ClientChecker {
         for event in cluster.events() {
             match event {
                 StepEvent::Sim(SimEvent::RequestSent { client, request, attempt: 1, .. }) => {
-                    self.add_request(*client, request);
+                    self.add_request(*client, request, gaps);
                 }
                 StepEvent::Sim(SimEvent::RequestAnswered(client, request, _, answer)) => {
-                    self.check_answer(*client, request, answer)?;
+                    self.check_answer(*client, request, answer, gaps)?;
                 }
                 _ => {}
             }
@@ -92,14 +96,21 @@ impl ClientChecker {
         Ok(())
     }
 
-    fn add_request(&mut self, client: ClientId, request: &Request) {
+    fn disable(&mut self, cause: &'static str, is_start: bool, why: &str, gaps: &mut Gaps) {
+        *self = ClientChecker { started: true, disabled: true, ..ClientChecker::default() };
+        let when = if is_start { "" } else { " after a change of the options" };
+        gaps.add(LINEARIZABILITY, cause, &format!("Linearizability is not checked{when}, because {why}."));
+    }
+
+    fn add_request(&mut self, client: ClientId, request: &Request, gaps: &mut Gaps) {
         let (Some((_, seq)), Some(key), Some(op)) = (request.origin, request.command.key(), Op::of(&request.command))
         else {
             return;
         };
         self.pending.remove(&client);
         if matches!(request.read, Some(Read::Local | Read::Lease)) {
-            return;
+            let text = "Linearizability is not checked for reads `by local` and `by lease`, which do not ask for it.";
+            return gaps.add(LINEARIZABILITY, Gap::WEAK_READS, text);
         }
         self.last_id += 1;
         let id = self.last_id;
@@ -107,15 +118,32 @@ impl ClientChecker {
         self.key(key).add_request(id, op);
     }
 
-    fn check_answer(&mut self, client: ClientId, request: &Request, answer: &Answer) -> Result<(), String> {
+    fn check_answer(
+        &mut self,
+        client: ClientId,
+        request: &Request,
+        answer: &Answer,
+        gaps: &mut Gaps,
+    ) -> Result<(), String> {
         let pending = self.pending.get(&client).copied();
         let Some((_, id)) = pending.filter(|(seq, _)| request.origin == Some((client, *seq))) else { return Ok(()) };
         let Some(key) = request.command.key() else { return Ok(()) };
         match answer {
             Answer::Done(outcome) => {
                 self.pending.remove(&client);
-                self.checks += 1;
-                if !self.key(key).check_answer(id, &outcome.into()) {
+                let checker = self.key(key);
+                let had_given_up = checker.has_given_up();
+                let is_accepted = checker.check_answer(id, &outcome.into());
+                if !is_accepted || !checker.has_given_up() {
+                    self.checks += 1;
+                } else if !had_given_up {
+                    let text = format!(
+                        "Linearizability is no longer checked for the key {key}: so many requests overlapped that the \
+                         check gave up, at {MAX_STATES} possible states."
+                    );
+                    gaps.add(LINEARIZABILITY, Gap::TOO_MANY_STATES, &text);
+                }
+                if !is_accepted {
                     let (command, outcome) = (&request.command, outcome_text(outcome));
                     return Err(format!(
                         "{client} gets {outcome} for `{command}`, but no order of all requests for {key} explains this \

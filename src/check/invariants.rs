@@ -4,6 +4,7 @@
 //! depend on a changed part are checked.
 
 use super::client_checker::{self, ClientChecker, LINEARIZABILITY};
+use super::gap::{Gap, Gaps};
 use super::violation::Violation;
 use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol};
 use crate::rng::StableHasher;
@@ -33,6 +34,7 @@ pub struct InvariantChecker<P: Protocol> {
     detects_changes: bool,
     /// `None` if linearizability is not checked.
     clients: Option<Box<ClientChecker>>,
+    gaps: Gaps,
 }
 
 /// Whether this build checks linearizability. The wasm package that a page loads first leaves it out to stay small.
@@ -52,6 +54,7 @@ impl<P: Protocol> Default for InvariantChecker<P> {
             checks: [0; MAX_INVARIANTS],
             detects_changes: true,
             clients: CHECKS_CLIENTS.then(Box::default),
+            gaps: Gaps::default(),
         }
     }
 }
@@ -79,6 +82,26 @@ impl<P: Protocol> InvariantChecker<P> {
             NO_PANIC_SECTION,
             steps,
         )))
+    }
+
+    /// What the chosen checks have left out so far.
+    pub fn gaps(&self) -> &[Gap] {
+        &self.gaps.0
+    }
+
+    /// Stops checking an invariant, since one violation usually causes many more.
+    pub(super) fn stop_after_violation(&mut self, name: &'static str) {
+        self.disable(name);
+        if crate::protocol::FullBuild::HERE {
+            self.gaps.add(name, Gap::BROKEN, &format!("After its first violation, {name} is no longer checked."));
+        }
+    }
+
+    /// Stops checking linearizability in a search that has no reads.
+    pub(crate) fn stop_without_reads(&mut self) {
+        if self.clients.take().is_some_and(|clients| clients.is_enabled()) {
+            self.gaps.add(LINEARIZABILITY, Gap::NO_READS, "Linearizability is not checked without reads.");
+        }
     }
 
     fn checks_panics(&self) -> bool {
@@ -120,6 +143,7 @@ impl<P: Protocol> InvariantChecker<P> {
         if names.iter().all(|name| name.as_ref() != LINEARIZABILITY) {
             self.clients = None;
         }
+        self.gaps.0.retain(|gap| names.iter().any(|name| name.as_ref() == gap.invariant));
         self.enabled =
             names.iter().map(|name| bit(name.as_ref())).try_fold(0, |bits, one| Ok::<_, String>(bits | one?))?;
         Ok(())
@@ -151,7 +175,7 @@ impl<P: Protocol> InvariantChecker<P> {
         }
         if CHECKS_CLIENTS
             && let Some(clients) = &mut self.clients
-            && let Err(text) = clients.check(cluster)
+            && let Err(text) = clients.check(cluster, &mut self.gaps)
         {
             let check = [LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION];
             return Err(Violation::new(check, text, clients.checks(), cluster));
@@ -170,6 +194,7 @@ impl<P: Protocol> InvariantChecker<P> {
             parts &= parts - 1;
         }
         due &= self.enabled;
+        let checked = due;
         while due != 0 {
             let place = due.trailing_zeros() as usize;
             due &= due - 1;
@@ -185,6 +210,12 @@ impl<P: Protocol> InvariantChecker<P> {
             })?;
         }
         P::remember(&mut self.invariant_state, &change);
+        if let Some((name, text)) = P::skipped_invariant(&self.invariant_state)
+            && let Some(bit) = Self::bit(name).filter(|bit| checked & bit != 0)
+        {
+            self.checks[bit.trailing_zeros() as usize] -= 1;
+            self.gaps.add(name, Gap::NOT_PROMISED, text);
+        }
         Ok(())
     }
 }

@@ -2,6 +2,7 @@
 
 mod checked_cluster;
 mod client_checker;
+mod gap;
 mod invariants;
 pub mod linearizability;
 pub(crate) mod liveness;
@@ -9,6 +10,8 @@ mod requests;
 mod violation;
 
 pub(crate) use checked_cluster::CheckedCluster;
+pub use gap::Gap;
+pub(crate) use gap::Gaps;
 #[doc(hidden)]
 pub use {
     client_checker::LINEARIZABILITY,

@@ -14,12 +14,13 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use crate::cli::stop::{Stop, StopArgs};
-use crate::cli::{cores, memory};
+use crate::cli::{cores, memory, program};
 
 const EXAMPLES: &str = "\
 Examples:
   raft-playground bugs                      list all bugs
   raft-playground bugs forget_vote          explain one of them
+  raft-playground run bug/forget_vote       watch it break a guarantee
   raft-playground bugs --find forget_vote   find a short run that shows it
 
 --find also repeats the search without the bug. Exit status: 0 only the search with
@@ -45,6 +46,21 @@ pub(crate) struct Bugs {
     json: bool,
 }
 
+/// For each built-in bug, a scenario `NAME.toml` in which it breaks its guarantee.
+const RUNS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bug_runs.rs"));
+const RUN_PREFIX: &str = "bug/";
+
+/// The text of the scenario with a name such as `bug/forget_vote`.
+pub(super) fn stored_run(name: &str) -> Option<&'static str> {
+    let file = format!("{}.toml", name.strip_prefix(RUN_PREFIX)?);
+    RUNS.iter().find(|(known, _)| *known == file).and_then(|(_, text)| std::str::from_utf8(text).ok())
+}
+
+/// The names of all these scenarios.
+pub(super) fn stored_run_names() -> impl Iterator<Item = String> {
+    RUNS.iter().map(|(file, _)| format!("{RUN_PREFIX}{}", file.trim_end_matches(".toml")))
+}
+
 /// A bug with its protocol: the name in files, and the name for people.
 type ListedBug = (&'static str, &'static str, &'static Bug);
 
@@ -54,6 +70,11 @@ fn all_bugs() -> Vec<ListedBug> {
         bugs(name).unwrap_or_default().iter().map(move |bug| (name, title, bug))
     };
     protocols().into_iter().flat_map(bugs_of).collect()
+}
+
+/// The first protocol that has this bug.
+pub(super) fn protocol_of(name: &str) -> Option<&'static str> {
+    all_bugs().into_iter().find(|(_, _, bug)| bug.name == name).map(|(protocol, ..)| protocol)
 }
 
 impl Bugs {
@@ -216,7 +237,7 @@ fn print_list(all: &[ListedBug]) {
     println!("Inject one: --set bug=NAME, `bug = \"NAME\"` in a scenario file, `set bug NAME` in a script");
 }
 
-fn explain((protocol, title, bug): &ListedBug) {
+fn explain((_, title, bug): &ListedBug) {
     let needs: Vec<&str> = bug.needs.iter().map(|need| need.text()).collect();
     let with: Vec<String> = bug.with.iter().map(|(name, value)| format!("{name} = {value}")).collect();
     println!("{title}: {}\n\n{}\n", bug.label, bug.sentence);
@@ -233,7 +254,8 @@ fn explain((protocol, title, bug): &ListedBug) {
             println!("  {name:<10} {text}");
         }
     }
-    let sets: String = bug.with.iter().map(|(name, value)| format!(" --set {name}={value}")).collect();
-    let protocol = if *protocol == "raft" { String::new() } else { format!(" --set protocol={protocol}") };
-    println!("\nWatch it: raft-playground watch --set bug={}{protocol}{sets} --set traffic=true", bug.name);
+    match stored_run(&format!("{RUN_PREFIX}{}", bug.name)) {
+        Some(_) => println!("\nWatch it: {} run {RUN_PREFIX}{}", program(), bug.name),
+        None => println!("\nFind it: {} bugs --find {}", program(), bug.name),
+    }
 }

@@ -1,14 +1,29 @@
-//! Prints the events of a run, one per line, as soon as they happen.
+//! Prints the events of a run, one per line, as soon as they happen, and the sentences of its story between them.
+
+use std::sync::mpsc::Receiver;
 
 use crate::cli::output::print_styled;
 use crate::playground::Playground;
 use crate::protocol::view::Weight;
+use crate::scenario::{Line, ScriptAction};
 use crate::types::{Process, Time};
 use anstyle::Style;
+use serde::Serialize;
 
 const PLAIN: Style = Style::new();
 const BOLD: Style = Style::new().bold();
 const DIMMED: Style = Style::new().dimmed();
+const ITALIC: Style = Style::new().italic();
+
+/// A `say` line that was played. In JSON it is no line of its own, because programs take each line for an event.
+#[derive(Serialize)]
+pub(crate) struct Scene {
+    name: Option<String>,
+    text: String,
+    at: Time,
+    /// The number of the last event before it; 0 if there is none.
+    after_event: u64,
+}
 
 /// Prints the events of one run.
 pub(crate) struct EventPrinter {
@@ -22,6 +37,10 @@ pub(crate) struct EventPrinter {
     json: bool,
     /// The number of the last event that was printed.
     last_event: u64,
+    /// How many lines of the script were seen.
+    lines: usize,
+    /// The scenes so far, if the output is JSON.
+    pub(crate) scenes: Vec<Scene>,
 }
 
 impl EventPrinter {
@@ -29,7 +48,7 @@ impl EventPrinter {
         let nodes = cluster.view(None).nodes;
         let names: Vec<(Process, String)> = nodes.into_iter().map(|card| (card.id.into(), card.name)).collect();
         let width = names.iter().map(|(_, name)| name.len()).max().unwrap_or(2) + 2;
-        EventPrinter { names, width, all, json, last_event: 0 }
+        EventPrinter { names, width, all, json, last_event: 0, lines: 0, scenes: Vec::new() }
     }
 
     /// Prints the events since the last call. The cluster keeps only the latest events, so no step may be skipped.
@@ -57,11 +76,25 @@ impl EventPrinter {
         }
     }
 
-    /// Prints a step that the script expected to be refused.
-    pub(crate) fn print_refusal(&self, at: Time, text: &str) {
-        let (at, width) = (format!("{:>12}", at.to_string()), self.width);
-        if !self.json {
-            print_styled(&[(DIMMED, &at), (PLAIN, &format!("  {:width$} Refused: {text}", ""))]);
+    /// Prints what the lines of the script have said since the last call. Call it before [`Self::print_events`]: a line
+    /// counts as played only after its own events, so these lines came before the events that are new.
+    /// `refusals` has a text for each `expect refused`.
+    pub(crate) fn print_lines(&mut self, cluster: &Playground, script: &[Line], refusals: &Receiver<String>) {
+        for played in cluster.played_lines().iter().skip(self.lines) {
+            self.lines += 1;
+            match &script[played.line].action {
+                Some(ScriptAction::Say { name, text }) if self.json => {
+                    let (name, text) = (name.clone(), text.clone());
+                    self.scenes.push(Scene { name, text, at: played.at, after_event: self.last_event });
+                }
+                Some(ScriptAction::Say { text, .. }) => print_styled(&[(PLAIN, "# "), (ITALIC, text)]),
+                Some(ScriptAction::ExpectRefused { .. }) if !self.json => {
+                    let (at, text) =
+                        (format!("{:>12}", played.at.to_string()), refusals.try_recv().unwrap_or_default());
+                    print_styled(&[(DIMMED, &at), (PLAIN, &format!("  {:1$} Refused: {text}", "", self.width))]);
+                }
+                _ => {}
+            }
         }
     }
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use crate::check::LINEARIZABILITY;
+use crate::check::{Gap, LINEARIZABILITY};
 use crate::compat::json::with_former_fields;
 use crate::drive::explore::{Bounds, ExploreProgress, Search, Status};
 use crate::playground::{self, AnyExplorer, Playground, Schedule};
@@ -16,7 +16,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
 use crate::cli::memory::{self, MB};
-use crate::cli::output::Outputs;
+use crate::cli::output::{self, Outputs};
 use crate::cli::run::read_scenario;
 use crate::cli::shrink::write_finding;
 use crate::cli::stop::{Stop, StopArgs, Stopper};
@@ -156,8 +156,7 @@ impl Explore {
         let scenario = found.as_ref().map(|found| counterexample_scenario(&cluster, found, &title)).transpose()?;
         let scenario = scenario.as_ref().map(Scenario::to_string);
         let written = scenario.as_ref().and_then(|text| write_finding(out, text));
-        let unchecked = linearizability_gap(cluster, &bounds);
-        let report = Report { explorer: &*explorer, stopper: &stopper, time, found, scenario, unchecked };
+        let report = Report { explorer: &*explorer, stopper: &stopper, time, found, scenario, only: &self.invariant };
         if self.json {
             println!("{}", report.json());
         } else {
@@ -220,22 +219,12 @@ fn why_answers_are_unchecked(cluster: &Playground) -> Option<&'static str> {
     cluster.why_not_linearizable().or((!is_on).then_some(earlier))
 }
 
-/// A sentence, unless the search checks linearizability in every schedule or the user has chosen other guarantees.
-fn linearizability_gap(mut cluster: Playground, bounds: &Bounds) -> Option<String> {
-    if !bounds.invariants.is_empty() && !bounds.targets(LINEARIZABILITY) {
-        return None;
+/// The sentence of a gap, with the flag that closes it.
+fn gap_text(gap: &Gap) -> String {
+    match gap.cause {
+        Gap::NO_READS => format!("{}: add --reads 1.", gap.text.trim_end_matches('.')),
+        _ => gap.text.to_string(),
     }
-    if let Some(why) = why_answers_are_unchecked(&cluster) {
-        return Some(format!("Linearizability is not checked, because {why}."));
-    }
-    if !bounds.checks_linearizability() {
-        return Some("Linearizability is not checked without reads: add --reads 1.".to_string());
-    }
-    bounds.extra_steps.iter().find_map(|step| {
-        cluster.apply_step(step.clone()).ok()?;
-        let why = cluster.why_not_linearizable()?;
-        Some(format!("Linearizability is not checked after `{step}`, because {why}."))
-    })
 }
 
 /// Explores to the end or until the search stops. Shows the progress if standard error is a terminal.
@@ -263,8 +252,8 @@ struct Report<'a> {
     time: Duration,
     found: Option<Schedule>,
     scenario: Option<String>,
-    /// See [`linearizability_gap`].
-    unchecked: Option<String>,
+    /// The guarantees that the user has chosen; empty for all.
+    only: &'a [String],
 }
 
 impl Report<'_> {
@@ -279,9 +268,10 @@ impl Report<'_> {
             ways => format!("; states that differ only in the names of nodes count once ({ways} ways to name them)"),
         };
         println!("{} MB of memory{symmetry}", memory::peak().div_ceil(MB));
-        if let Some(sentence) = &self.unchecked {
-            println!("{sentence}");
+        if !self.only.is_empty() {
+            println!("No guarantee is checked other than {}.", self.only.join(", "));
         }
+        self.explorer.gaps().iter().for_each(|gap| println!("{}", output::shortened(&gap_text(gap))));
         if let (Some(found), Some(scenario)) = (&self.found, &self.scenario) {
             println!("\n{} is broken after {} moves: {}", found.invariant, found.moves, found.text);
             println!("  {} ({})\n\n{scenario}", found.sentence, found.section);
@@ -307,11 +297,14 @@ impl Report<'_> {
         let stopped_early = stop.map(Stop::name).or((status == Status::Full).then_some("max-states"));
         // Programs know `full` as the status of a search that is not complete.
         let status = if stop.is_some() { Status::Full } else { status };
+        let gaps = self.explorer.gaps();
+        let unchecked = gaps.iter().filter(|gap| gap.invariant == LINEARIZABILITY).map(gap_text);
+        let unchecked = unchecked.reduce(|all, sentence| format!("{all} {sentence}"));
         with_former_fields(json!({
             "status": status.name(), "stopped_early": stopped_early,
             "states": states, "moves": moves, "depth": depth, "waiting": waiting,
             "bytes": memory::peak(), "max_bytes": self.stopper.max_bytes, "seconds": self.time.as_secs_f64(),
-            "unchecked": self.unchecked, "found": self.found, "scenario": self.scenario,
+            "unchecked": unchecked, "gaps": gaps, "found": self.found, "scenario": self.scenario,
         }))
     }
 }

@@ -5,17 +5,18 @@ use std::process::ExitCode;
 
 use crate::playground::Playground;
 use crate::playground::timeline::Moment;
+use crate::playground::view::ViolationCard;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
 
-use crate::cli::event_printer::EventPrinter;
+use crate::cli::event_printer::{EventPrinter, Scene};
 use crate::cli::input;
 use crate::cli::output::{self, OutputFile, Outputs, quoted, quoted_path};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{check, limits, metrics, program, scenario_file, summary};
+use crate::cli::{bugs, check, limits, metrics, program, scenario_file, summary};
 
 /// The most that a trace may have. One second of a busy cluster adds half a megabyte.
 const MAX_TRACE_GIGABYTES: u64 = 2;
@@ -34,7 +35,7 @@ does not hold, 2 the file is invalid, the run is too long or an output cannot be
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Run {
-    /// A scenario file, or the name of a shipped scenario (see `list`)
+    /// A scenario file, or the name of a shipped scenario (see `list`), or bug/NAME (see `bugs`)
     #[arg(value_name = "FILE", default_value = "config.toml")]
     file: String,
     /// Use this seed instead of the one in the file
@@ -92,9 +93,9 @@ impl Run {
             println!("{}\n", output::shortened(&scenario.title));
         }
         let (sender, refusals) = std::sync::mpsc::channel();
-        run.on_refusal = Some(Box::new(move |at, text| drop(sender.send((at, text)))));
+        run.on_refusal = Some(Box::new(move |_, text| drop(sender.send(text))));
         let result = limits::play(&mut run, |cluster| {
-            refusals.try_iter().for_each(|(at, text)| printer.print_refusal(at, &text));
+            printer.print_lines(cluster, &scenario.script, &refusals);
             printer.print_events(cluster);
             if let Some(trace) = &mut trace {
                 trace.record_step(cluster);
@@ -107,12 +108,12 @@ impl Run {
         });
         let cluster = run.into_cluster();
         let cluster = &cluster;
-        refusals.try_iter().for_each(|(at, text)| printer.print_refusal(at, &text));
+        printer.print_lines(cluster, &scenario.script, &refusals);
         let failure = match &result {
             Ok(verdict) => verdict.as_ref().err().map(ToString::to_string),
             Err(stopped) => Some(stopped.to_string()),
         };
-        self.print_end(cluster, failure);
+        self.print_end(cluster, failure, &printer.scenes);
         let saved = || Scenario { title: scenario.title.clone(), ..Scenario::from_run(cluster) }.to_string();
         // A file that fails takes neither the others nor the verdict with it.
         let written = [
@@ -134,9 +135,9 @@ impl Run {
         })
     }
 
-    fn print_end(&self, cluster: &Playground, failure: Option<String>) {
+    fn print_end(&self, cluster: &Playground, failure: Option<String>, scenes: &[Scene]) {
         if self.json {
-            return summary::print_json(cluster, failure, self.metrics);
+            return summary::print_json(cluster, failure, scenes, self.metrics);
         }
         if self.metrics {
             println!("\n{}", metrics::text(cluster).trim_end());
@@ -146,6 +147,13 @@ impl Run {
 
     fn print_failure(&self, failure: &Failure, cluster: &Playground) {
         output::report(failure);
+        if let Failure::Broken { invariant: first, .. } = failure {
+            let mut later: Vec<_> = cluster.checks().into_iter().filter_map(|check| check.violation).collect();
+            later.sort_by_key(|violation| violation.steps);
+            for ViolationCard { invariant, text, at, .. } in later.into_iter().filter(|one| one.invariant != first) {
+                output::report(Failure::Broken { invariant: invariant.to_string(), text, at });
+            }
+        }
         let (seed, step) = (cluster.settings().seed, cluster.steps());
         let span = self.span.as_ref().map(|span| format!(" --for {}", quoted(span))).unwrap_or_default();
         let file = quoted_path(&self.file);
@@ -212,8 +220,9 @@ fn parse_file(file: &str) -> Result<Scenario, Refused> {
 
 /// A file wins over a shipped scenario with the same name.
 fn read_text(file: &str) -> Result<String, Refused> {
-    match scenario::shipped().iter().find(|(name, _)| *name == file && !Path::new(file).exists()) {
-        Some((_, text)) => Ok((*text).to_string()),
+    let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
+    match shipped.or_else(|| bugs::stored_run(file)).filter(|_| !Path::new(file).exists()) {
+        Some(text) => Ok(text.to_string()),
         None => {
             input::read_text(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &scenario_file::suggest(file)))
         }

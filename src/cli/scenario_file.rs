@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::cli::input;
+use crate::cli::{bugs, input};
 use crate::scenario::{self, Scenario};
 use crate::sim::Refused;
 use crate::types::did_you_mean;
@@ -17,6 +17,7 @@ pub(super) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
 
 /// The end of the error about a missing file, if a shipped scenario has a similar name.
 pub(super) fn suggest(file: &str) -> String {
-    let names = scenario::shipped().iter().map(|(name, _)| name).filter(|_| !Path::new(file).exists());
+    let names = scenario::shipped().iter().map(|(name, _)| (*name).to_string()).chain(bugs::stored_run_names());
+    let names = names.filter(|_| !Path::new(file).exists());
     did_you_mean(file.trim_end_matches(".toml"), names)
 }

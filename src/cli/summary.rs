@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use crate::cli::event_printer::Scene;
+use crate::cli::output;
 use crate::compat::json::with_former_fields;
 use crate::playground::timeline::RequestRow;
 use crate::playground::view::NodeCard;
@@ -35,8 +37,14 @@ pub(crate) fn text(cluster: &Playground) -> String {
     for card in &view.nodes {
         let _ = writeln!(text, "  [{}] {}", card.name, node_state(card, epoch));
     }
+    text += &gaps(cluster);
     let _ = write!(text, "hash {} at {}", view.hash, cluster.moment());
     text
+}
+
+/// A line for each thing that was not checked.
+pub(crate) fn gaps(cluster: &Playground) -> String {
+    cluster.gaps().iter().map(|gap| output::shortened(&gap.text).into_owned() + "\n").collect()
 }
 
 /// `leader; term 1; commitIndex 1 of 1; store x = 1`. `epoch` is the protocol's word for it.
@@ -54,10 +62,12 @@ fn node_state(card: &NodeCard, epoch: &str) -> String {
 }
 
 /// Prints the summary as a JSON object.
-pub(crate) fn print_json(cluster: &Playground, failure: Option<String>, with_metrics: bool) {
+pub(crate) fn print_json(cluster: &Playground, failure: Option<String>, scenes: &[Scene], with_metrics: bool) {
     let view = cluster.view_without_messages(None);
-    let mut object =
-        json!({ "end": cluster.moment().to_string(), "hash": view.hash, "failure": failure, "nodes": view.nodes });
+    let mut object = json!({
+        "end": cluster.moment().to_string(), "hash": view.hash, "failure": failure, "nodes": view.nodes,
+        "gaps": cluster.gaps(), "scenes": scenes,
+    });
     if with_metrics {
         object["metrics"] = json!(cluster.metrics());
     }

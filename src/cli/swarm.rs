@@ -6,11 +6,12 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
-use crate::check::LINEARIZABILITY;
+use crate::check::{LINEARIZABILITY, LIVENESS};
 use crate::compat::json::with_former_fields;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::playground;
 use crate::scenario::Scenario;
+use crate::search::swarm_gaps::SwarmGap;
 use crate::search::{FailedSeed, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 use crate::types::Span;
@@ -22,7 +23,7 @@ use crate::cli::explore::nothing_to_check;
 use crate::cli::output::{self, Outputs};
 use crate::cli::shrink::{check_length, shrink_with_progress};
 use crate::cli::stop::{Stop, StopArgs, Stopper};
-use crate::cli::{SettingArgs, cores, memory, program};
+use crate::cli::{SettingArgs, bugs, cores, memory, own_protocol, program};
 
 /// How many seeds each thread may be ahead of the report. With fewer, threads would wait for a slow seed.
 const SEEDS_AHEAD: usize = 16;
@@ -92,6 +93,14 @@ impl Swarm {
         for (name, value) in [("protocol", &self.protocol), ("bug", &self.bug)] {
             value.as_ref().map_or(Ok(()), |value| settings.set(name, value))?;
         }
+        let has_protocol =
+            self.protocol.is_some() || self.settings.pairs()?.iter().any(|(name, _)| *name == "protocol");
+        if !has_protocol
+            && own_protocol().is_none()
+            && let Some(protocol) = settings.bug.as_deref().and_then(bugs::protocol_of)
+        {
+            settings.set("protocol", protocol)?;
+        }
         // Reports invalid settings before any thread starts.
         let cluster = playground::open(&settings)?;
         if let (Some(LINEARIZABILITY), Some(why)) = (self.invariant.as_deref(), cluster.why_not_linearizable()) {
@@ -126,7 +135,7 @@ impl Swarm {
         let should_stop = || is_over.load(Ordering::Relaxed) || stopper.should_stop();
         let run = &|seed| match should_stop() {
             true => Ok(None),
-            false => config.start(seed).map(|mut run| run.finish_until(&should_stop)),
+            false => config.start(seed).map(|mut run| run.finish_until(&should_stop).map(|end| (end, run.gaps()))),
         };
         let mut summary = SwarmSummary::default();
         let result: Result<(), Refused> = pool.in_place_scope_fifo(|scope| {
@@ -141,8 +150,11 @@ impl Swarm {
                 match end.inspect_err(|_| is_over.store(true, Ordering::Relaxed))? {
                     // Later seeds may have ended before the stop, and their failures count.
                     None => summary.next_seed = summary.next_seed.or(Some(seed)),
-                    Some(Ok(passed)) => summary.add(passed),
-                    Some(Err(failed)) => {
+                    Some((Ok(passed), gaps)) => {
+                        summary.add(passed);
+                        SwarmGap::count(&mut summary.gaps, seed, gaps);
+                    }
+                    Some((Err(failed), _)) => {
                         (summary.runs, summary.failed) = (summary.runs + 1, summary.failed + 1);
                         is_over.store(!self.keep_going, Ordering::Relaxed);
                         bar.suspend(|| self.report_failure(config, &failed, stopper));
@@ -228,31 +240,39 @@ impl Swarm {
     }
 
     fn print_summary(&self, config: &SwarmConfig, summary: &SwarmSummary, planned: u64, stop: Option<Stop>) {
-        let SwarmSummary { runs, total, failed, next_seed } = *summary;
+        let SwarmSummary { runs, total, failed, next_seed, ref gaps } = *summary;
         if self.json {
             println!(
                 "{}",
                 json!({
                     "runs": runs, "steps": total.steps, "faults": total.faults, "answered": total.answered,
                     "slowest_recovery_us": total.recovery.0, "failed": failed,
-                    "stopped_early": stop.map(Stop::name), "next_seed": next_seed,
+                    "stopped_early": stop.map(Stop::name), "next_seed": next_seed, "gaps": gaps,
                 })
             );
-        } else if let Some(stop) = stop {
+            return;
+        }
+        if let Some(stop) = stop {
             let next = next_seed.map(|seed| format!(" Seed {seed} is the first without a result.")).unwrap_or_default();
             eprintln!("{stop}, after {runs} of {planned} runs, of which {failed} failed.{next}");
         } else if failed == 0 {
             let only = config.only_invariant();
-            let verdict = only.map_or("no guarantee is broken, every cluster recovered".to_string(), |only| {
-                format!("no guarantee is broken, but only {only} was checked")
-            });
-            println!("{runs} runs with {} of faults each: {verdict}", config.span);
+            let excused = gaps.iter().find(|counted| counted.gap.invariant == LIVENESS).map_or(0, |found| found.runs);
+            let verdict = match only {
+                Some(only) => format!("but only {only} was checked"),
+                None if excused == 0 => "every cluster recovered".to_string(),
+                None => format!("{} of the clusters recovered", runs - excused),
+            };
+            println!("{runs} runs with {} of faults each: no guarantee is broken, {verdict}", config.span);
             println!("{} steps, {} faults, {} requests answered", total.steps, total.faults, total.answered);
-            if only.is_none() {
+            if only.is_none() && excused < runs {
                 println!("slowest recovery: {}", total.recovery);
             }
         } else if self.keep_going {
             eprintln!("{failed} of {runs} runs failed");
+        }
+        if failed == 0 || self.keep_going {
+            gaps.iter().for_each(|gap| println!("{gap}"));
         }
     }
 }
@@ -318,6 +338,8 @@ struct SwarmSummary {
     failed: u64,
     /// The first seed without a result, if the swarm has stopped early.
     next_seed: Option<u64>,
+    /// What was not checked in the runs that passed.
+    gaps: Vec<SwarmGap>,
 }
 
 impl SwarmSummary {

@@ -68,12 +68,12 @@ impl Watch {
         });
         if self.json {
             let failure = broken.as_ref().map(ToString::to_string).or(stopped.as_ref().map(ToString::to_string));
-            summary::print_json(&cluster, failure, self.metrics);
+            summary::print_json(&cluster, failure, &[], self.metrics);
         } else {
             if self.metrics {
                 println!("\n{}", metrics::text(&cluster));
             }
-            println!("hash {:016x}", cluster.hash());
+            println!("{}hash {:016x}", summary::gaps(&cluster), cluster.hash());
         }
         stopped.iter().for_each(output::report);
         Ok(ExitCode::from(if broken.is_some() { 1 } else { 2 * u8::from(stopped.is_some()) }))

@@ -7,7 +7,7 @@
 use std::fmt;
 
 use crate::check::liveness::{LivenessCheck, LivenessStatus, PATIENCE, Stuck};
-use crate::check::{CheckedCluster, Violation};
+use crate::check::{CheckedCluster, Gap, Gaps, LIVENESS, Violation};
 use crate::drive::replay::TimedStep;
 use crate::protocol::Protocol;
 use crate::rng::{Purpose, Rng};
@@ -24,7 +24,7 @@ pub struct Passed {
     pub answered: u64,
     /// The number of faults that took effect.
     pub faults: u64,
-    /// The virtual time from the last fault until the cluster made progress.
+    /// The virtual time from the last fault until the cluster made progress; zero if that was not checked.
     pub recovery: Span,
     /// A hash of all events.
     pub hash: u64,
@@ -139,13 +139,23 @@ pub struct FaultRun<P: Protocol> {
     safety_only: bool,
     /// `None` until the faults have ended.
     liveness: Option<LivenessCheck>,
+    /// Whether the liveness check has ended without a result, because no node can lead.
+    is_progress_excused: bool,
 }
 
 impl<P: Protocol> FaultRun<P> {
     /// Starts a cluster with clients that send requests all the time.
     pub fn new(setup: Setup<P>, plan: FaultPlan) -> Self {
         let checked = CheckedCluster::new(Setup { traffic: true, ..setup });
-        FaultRun { checked, plan, next: 0, taken: Vec::new(), safety_only: false, liveness: None }
+        FaultRun {
+            checked,
+            plan,
+            next: 0,
+            taken: Vec::new(),
+            safety_only: false,
+            liveness: None,
+            is_progress_excused: false,
+        }
     }
 
     /// Checks only this invariant, and no liveness.
@@ -216,7 +226,8 @@ impl<P: Protocol> FaultRun<P> {
             match checked.await_progress(liveness, limit) {
                 LivenessStatus::Pending(_) => return None,
                 LivenessStatus::Stuck(what) => return Some(Err(Failed::Stuck { what, at: checked.cluster.now() })),
-                LivenessStatus::Progress | LivenessStatus::Impossible => {}
+                LivenessStatus::Impossible => self.is_progress_excused = true,
+                LivenessStatus::Progress => {}
             }
         }
         let cluster = &checked.cluster;
@@ -224,7 +235,7 @@ impl<P: Protocol> FaultRun<P> {
             steps: cluster.steps(),
             answered: cluster.clients().iter().map(|client| client.answered).sum(),
             faults: self.taken.len() as u64,
-            recovery: cluster.now().since(plan.end),
+            recovery: if self.is_progress_excused { Span::ZERO } else { cluster.now().since(plan.end) },
             hash: cluster.trace_hash(),
         }))
     }
@@ -243,6 +254,21 @@ pub trait AnyFaultRun {
 
     /// How many steps the run has had.
     fn steps(&self) -> u64;
+
+    /// What the chosen checks have left out so far.
+    fn gaps(&self) -> Vec<Gap> {
+        Vec::new()
+    }
+}
+
+fn with_liveness_gap(gaps: &[Gap], is_progress_excused: bool) -> Vec<Gap> {
+    let mut gaps = Gaps(gaps.to_vec());
+    if is_progress_excused {
+        let text =
+            "Liveness is not checked, because links stay cut, and the protocol promises no leader with the rest.";
+        gaps.add(LIVENESS, Gap::LINKS_STAY_CUT, text);
+    }
+    gaps.0
 }
 
 impl<P: Protocol> AnyFaultRun for FaultRun<P> {
@@ -260,5 +286,9 @@ impl<P: Protocol> AnyFaultRun for FaultRun<P> {
 
     fn steps(&self) -> u64 {
         self.steps()
+    }
+
+    fn gaps(&self) -> Vec<Gap> {
+        with_liveness_gap(self.checked.checker.gaps(), self.is_progress_excused)
     }
 }

@@ -4,6 +4,7 @@
 use std::any::Any;
 
 use super::explore::AnyExplorer;
+use crate::check::Gap;
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::ShownKeys;
 use crate::metrics::Metrics;
@@ -33,6 +34,7 @@ pub(super) trait AnyRun: RunState + Any {
     fn bug(&self) -> String;
     fn metrics(&self) -> Metrics;
     fn checks(&self) -> Vec<CheckCard>;
+    fn gaps(&self) -> &[Gap];
     fn hash(&self) -> u64;
     fn delivery_steps(&self, links: Links) -> Vec<Step>;
     fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId>;
@@ -100,6 +102,10 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn checks(&self) -> Vec<CheckCard> {
         CheckCard::all(self)
+    }
+
+    fn gaps(&self) -> &[Gap] {
+        self.gaps()
     }
 
     fn hash(&self) -> u64 {

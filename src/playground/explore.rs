@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use serde::Serialize;
 
-use crate::check::NO_PANIC;
+use crate::check::{Gap, NO_PANIC};
 use crate::drive::explore::{Bounds, ExploreProgress, Explorer, Search, Status};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
@@ -33,6 +33,11 @@ pub trait AnyExplorer: Debug {
 
     /// The schedule that was found, if the status is [`Status::Found`].
     fn found(&self) -> Option<Schedule>;
+
+    /// What the chosen checks have left out in any state so far.
+    fn gaps(&self) -> Vec<Gap> {
+        Vec::new()
+    }
 }
 
 /// A schedule that violates an invariant, as lines of a script.
@@ -76,6 +81,10 @@ impl<P: Explorable> AnyExplorer for Explorer<P> {
 
     fn renamings(&self) -> usize {
         self.renamings()
+    }
+
+    fn gaps(&self) -> Vec<Gap> {
+        self.gaps()
     }
 
     fn found(&self) -> Option<Schedule> {

@@ -51,6 +51,7 @@ pub use crate::compat::playground::*;
 
 use std::any::Any;
 
+use crate::check::Gap;
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
@@ -306,6 +307,12 @@ impl Playground {
     /// Every invariant that is checked, with its result up to this moment.
     pub fn checks(&self) -> Vec<CheckCard> {
         self.present().checks()
+    }
+
+    /// What the checks have left out up to this moment. Without a violation, a guarantee is known to hold only if it has
+    /// no gap.
+    pub fn gaps(&self) -> &[Gap] {
+        self.present().gaps()
     }
 
     /// Why the current options do not guarantee linearizability; none if they do.

@@ -300,6 +300,14 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// The invariants that are checked after every step, such as "at most one leader in each term".
     fn invariants() -> &'static [Invariant<Self>];
 
+    /// An invariant whose check has let something pass that the options do not promise: its name, and a sentence that
+    /// says so. From then on it is reported as not fully checked.
+    #[doc(hidden)]
+    fn skipped_invariant(past: &Self::InvariantState) -> Option<(&'static str, &'static str)> {
+        let _ = past;
+        None
+    }
+
     /// Which parts of a node a step has changed, as the bits that [`Invariant::depends_on`] uses. An invariant is
     /// checked only if a part that it depends on has changed. May report too many parts, never too few. Reports all by
     /// default.

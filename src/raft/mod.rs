@@ -295,6 +295,10 @@ impl Protocol for Raft {
         (nodes - 1) / 2
     }
 
+    fn skipped_invariant(past: &InvariantState) -> Option<(&'static str, &'static str)> {
+        past.skipped_invariant()
+    }
+
     fn invariants() -> &'static [Invariant<Self>] {
         invariants::ALL
     }

@@ -3,6 +3,7 @@
 
 use serde::Serialize;
 
+use crate::check::Gap;
 use crate::drive::explore::{ExploreProgress, Status};
 use crate::playground::{AnyExplorer, Playground, Schedule};
 use crate::scenario::{Condition, Line, Run, Scenario, ScriptAction, Wait};
@@ -103,6 +104,11 @@ impl Exploration {
             self.max_states = self.max_states.saturating_mul(2);
             self.explorer.set_max_states(self.max_states);
         }
+    }
+
+    /// What the chosen checks have left out in any state so far.
+    pub fn gaps(&self) -> Vec<Gap> {
+        self.explorer.gaps()
     }
 
     /// The current status.

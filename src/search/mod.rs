@@ -37,6 +37,8 @@ mod shrink;
 mod shrink_liveness;
 mod suggested_bounds;
 mod swarm;
+#[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
+pub(crate) mod swarm_gaps;
 
 pub use exploration::{Counterexample, Exploration, ExploreStatus, counterexample_scenario};
 pub use explore_config::{ExploreConfig, ExploreOptions, Limit};

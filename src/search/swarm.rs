@@ -3,7 +3,7 @@
 //! This is *swarm testing*: a run in which everything can go wrong rarely reaches the states that need a few kinds of
 //! faults in large numbers. So each seed turns each option and each kind of fault on with a probability of one half.
 
-use crate::check::LIVENESS;
+use crate::check::{Gap, LIVENESS};
 use crate::drive::fault_run::{Failed, Passed};
 use crate::drive::replay::TimedStep;
 use crate::playground::settings::Settings;
@@ -210,6 +210,11 @@ impl SeedRun {
     /// How many steps the run had so far.
     pub fn steps(&self) -> u64 {
         self.run.steps()
+    }
+
+    /// What the chosen checks have left out so far.
+    pub fn gaps(&self) -> Vec<Gap> {
+        self.run.gaps()
     }
 }
 

@@ -71,6 +71,9 @@ extern "C" {
     /// The guarantees that are checked after every event.
     #[wasm_bindgen(typescript_type = "CheckCard[]")]
     pub type JsChecks;
+    /// What was not checked.
+    #[wasm_bindgen(typescript_type = "Gap[]")]
+    pub type JsGaps;
     /// The metrics of all nodes.
     #[wasm_bindgen(typescript_type = "Metrics")]
     pub type JsMetrics;
@@ -403,6 +406,15 @@ impl Playground {
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn checks(&self) -> Result<JsChecks, JsError> {
         plain(&self.run.cluster().checks()).map(compat::with(compat::CHECKS))
+    }
+
+    /// What these checks have left out. The small package never checks linearizability, and has no gap for it.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn gaps(&self) -> Result<JsGaps, JsError> {
+        plain(self.run.cluster().gaps())
     }
 
     /// The events with a number above `since`. Only the last 500 are kept.

@@ -441,6 +441,16 @@ export interface FuzzerStatus {
   found?: FoundFailure;
 }
 
+/** A check that has given up, or that has left out a part of a run. The guarantee may be broken there. */
+export interface Gap {
+  /** The name of the guarantee: `linearizability`. */
+  invariant: string;
+  /** A name that stays the same in later versions, such as `too-many-states`. `docs/checking.md` lists them. */
+  cause: string;
+  /** What is not checked and why, in one sentence. */
+  text: string;
+}
+
 /** A task, and how far the learner is. */
 export interface GoalCard {
   /** The task. */

@@ -20,6 +20,7 @@ mod exercises;
 mod explain;
 mod fault_runs;
 mod fuzzer;
+mod gaps;
 mod given;
 mod goals;
 mod hashes;

@@ -167,6 +167,7 @@ fn check_clusters(declarations: &mut Declarations) {
             declarations.check_call(&cluster, "events", &[0.0.into()], "Array<LoggedEvent>");
             declarations.check_call(&cluster, "metrics", &[], "Metrics");
             declarations.check_call(&cluster, "checks", &[], "Array<CheckCard>");
+            declarations.check_call(&cluster, "gaps", &[], "Array<Gap>");
             declarations.check_call(&cluster, "candidacies", &[], "Array<Candidacy>");
             declarations.check_call(
                 &cluster,

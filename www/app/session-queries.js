@@ -90,6 +90,11 @@ export class SessionQueries {
     return this.query((core) => core.checks()) ?? [];
   }
 
+  /** What these checks have left out. @returns {import('../model/types.js').Gap[]} */
+  gaps() {
+    return this.query((core) => core.gaps()) ?? [];
+  }
+
   /**
    * The contents of a message; undefined after its arrival.
    *

@@ -29,6 +29,7 @@
 /** @typedef {import('../../src/wasm/wasm.js').LoggedEvent} EventLine */
 /** @typedef {import('../../src/wasm/wasm.js').ViolationCard} ViolationCard */
 /** @typedef {import('../../src/wasm/wasm.js').CheckCard} CheckCard */
+/** @typedef {import('../../src/wasm/wasm.js').Gap} Gap */
 /** The name in www/stage/. @typedef {MessageCard} Message */
 
 // Time travel and branches.

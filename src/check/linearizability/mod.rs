@@ -36,6 +36,7 @@ pub use explanation::explain_conflict;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) use explanation::explain_with_names;
 pub use history::{Answer, History, Op, Request};
+pub(super) use online::MAX_STATES;
 #[doc(hidden)]
 pub use online::OnlineChecker;
 

@@ -2,7 +2,8 @@
 //!
 //! After each answer, the checker keeps every state that the key can have, each with the pending requests that have
 //! taken effect in it (just-in-time linearization; Lowe, 2017). There are few such states, because few requests about a
-//! key overlap. If there are too many, the checker gives up on the key and accepts all later answers.
+//! key overlap. If there are too many, the checker gives up on the key and accepts all later answers, see
+//! [`OnlineChecker::has_given_up`].
 
 use std::collections::HashSet;
 
@@ -11,7 +12,7 @@ use crate::rng::StableHasher;
 use crate::types::Text;
 
 /// The most states to keep for a key.
-const MAX_STATES: usize = 2_000;
+pub(in crate::check) const MAX_STATES: usize = 2_000;
 
 /// A request without an answer so far.
 #[derive(Clone, Hash, Debug)]
@@ -82,11 +83,16 @@ impl OnlineChecker {
         }
     }
 
+    /// Whether the checker accepts answers without checking them: since there were too many states, or a wrong answer.
+    pub fn has_given_up(&self) -> bool {
+        self.states.is_empty()
+    }
+
     /// Checks an answer. Returns false if no order of the requests explains all answers so far.
     pub fn check_answer(&mut self, id: u64, answer: &Answer) -> bool {
         let Some(place) = self.pending.iter().position(|pending| pending.id == id) else { return true };
         let op = self.pending.remove(place).op;
-        if self.states.is_empty() {
+        if self.has_given_up() {
             return true;
         }
         if self.pending.is_empty() {
@@ -185,7 +191,7 @@ pub(super) mod tests {
                 }
             }
         }
-        (None, checker.states.is_empty())
+        (None, checker.has_given_up())
     }
 
     #[test]

@@ -41,7 +41,7 @@ mod workspace;
 
 use std::collections::VecDeque;
 
-use crate::check::{CheckedCluster, InvariantChecker, LINEARIZABILITY, Violation};
+use crate::check::{CheckedCluster, Gap, InvariantChecker, Violation};
 use crate::protocol::explore::Explorable;
 use crate::sim::{Cluster, Step};
 
@@ -193,7 +193,7 @@ impl<P: Explorable> Explorer<P> {
             checker.check_only(&bounds.invariants)?;
         }
         if !bounds.checks_linearizability() {
-            checker.disable(LINEARIZABILITY);
+            checker.stop_without_reads();
         }
         // A node that loses data from its disk may need a message that had no effect before.
         let changes_disks = bounds.extra_steps.iter().any(|step| matches!(step, Step::ChangeDisk(..)));
@@ -269,6 +269,15 @@ impl<P: Explorable> Explorer<P> {
     /// The schedule that breaks an invariant, if the status is [`Status::Found`].
     pub fn found(&self) -> Option<&ErrorTrace> {
         self.found.as_ref()
+    }
+
+    /// What the chosen checks have left out in any state so far.
+    pub fn gaps(&self) -> Vec<Gap> {
+        let mut gaps = self.workspace.gaps.clone();
+        gaps.add_all(self.root.checked.checker.gaps());
+        #[cfg(not(target_arch = "wasm32"))]
+        self.workers.iter().for_each(|worker| gaps.add_all(&worker.workspace.gaps.0));
+        gaps.0
     }
 
     /// How many permutations of the node ids count as equal; 1 without symmetry.

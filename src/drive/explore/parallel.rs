@@ -22,7 +22,7 @@ const PORTION: usize = 64;
 /// What a thread keeps from one batch to the next.
 #[derive(Debug)]
 pub(super) struct Worker<P: Explorable> {
-    workspace: Workspace<P>,
+    pub(super) workspace: Workspace<P>,
     path_cache: PathCache<P>,
 }
 

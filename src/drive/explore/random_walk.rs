@@ -27,6 +27,7 @@ impl<P: Explorable> Explorer<P> {
             (self.moves, self.depth) = (self.moves + 1, depth);
             match state.apply(&self.space, moves[usize::from(move_index)], &mut None) {
                 Ok(()) => {
+                    self.workspace.gaps.add_all(state.checked.checker.gaps());
                     let fingerprint = state.fingerprint(&self.space);
                     self.visited.insert(fingerprint, ROOT, 0, depth);
                 }

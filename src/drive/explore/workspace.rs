@@ -1,5 +1,6 @@
 //! The state on which moves are tried.
 
+use crate::check::Gaps;
 use crate::protocol::explore::Explorable;
 
 use super::bounds::SearchSpace;
@@ -14,6 +15,8 @@ pub(super) struct Workspace<P: Explorable> {
     base: SavedState<P>,
     /// A buffer for the moves of one state.
     moves: Vec<Move>,
+    /// What was not checked after any of the moves.
+    pub gaps: Gaps,
 }
 
 impl<P: Explorable> Workspace<P> {
@@ -21,7 +24,7 @@ impl<P: Explorable> Workspace<P> {
     pub(super) fn new(state: &State<P>) -> Self {
         let state = state.fork();
         let base = state.snapshot(None);
-        Workspace { state, base, moves: Vec::new() }
+        Workspace { state, base, moves: Vec::new(), gaps: Gaps::default() }
     }
 
     /// Replaces the state by a saved one.
@@ -43,6 +46,7 @@ impl<P: Explorable> Workspace<P> {
         for (move_index, place) in (0..).zip(0..self.moves.len()) {
             let result = self.state.apply(space, self.moves[place], &mut None);
             if result.is_ok() {
+                self.gaps.add_all(self.state.checked.checker.gaps());
                 let fingerprint = self.state.fingerprint(space);
                 on_state(self, move_index, fingerprint);
             }

@@ -3,7 +3,7 @@
 //! An [`ObservedRun`] only moves forward. Time travel keeps snapshots of it and sees it as a [`RunState`], which does
 //! not mention the protocol's types. So that code is compiled once and not once for each protocol.
 
-use crate::check::{CheckedCluster, InvariantChecker, RequestLog, RequestRow, Violation};
+use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow, Violation};
 use crate::kv::ShownKeys;
 use crate::metrics::{Metrics, MetricsCollector};
 use crate::playground::timeline::event_log::{EventLine, EventLog, LoggedEvent};
@@ -158,6 +158,11 @@ impl<P: Protocol> ObservedRun<P> {
     /// See [`InvariantChecker::general_checks`].
     pub fn general_checks(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
         self.checked.checker.general_checks(self.cluster().steps())
+    }
+
+    /// See [`InvariantChecker::gaps`].
+    pub fn gaps(&self) -> &[Gap] {
+        self.checked.checker.gaps()
     }
 
     /// See [`InvariantChecker::check_counts`].

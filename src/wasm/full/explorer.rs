@@ -78,6 +78,15 @@ impl Explorer {
         plain(&self.inner.status()).map(compat::with(compat::EXPLORE_STATUS))
     }
 
+    /// What the checks have left out in any state so far.
+    ///
+    /// # Errors
+    ///
+    /// None: the result has only plain data, which always converts to JavaScript.
+    pub fn gaps(&self) -> Result<crate::wasm::JsGaps, JsError> {
+        plain(self.inner.gaps().as_slice())
+    }
+
     /// How much memory this instance of the wasm module uses, in bytes. It never decreases.
     #[must_use]
     pub fn memory(&self) -> f64 {

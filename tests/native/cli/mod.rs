@@ -1,5 +1,6 @@
 //! The command line program: what it prints, the files that it writes, and its exit status.
 
+mod bugs;
 mod check;
 mod files;
 mod new_protocol;

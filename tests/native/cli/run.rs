@@ -270,3 +270,23 @@ fn an_invalid_scenario_does_not_start() {
     // It has no hash to compare with.
     run_with_status(2, &["replay", "raft_kv"]);
 }
+
+#[test]
+fn the_sentences_of_a_story_stand_between_its_events() {
+    let story = "num_nodes = 3\nscript = '''\nsay \"First.\"\ntimeout n1\nwhen leader n1 say won \"Second.\"\n\
+        expect refused restart n1\nsay \"Third.\"\ncrash n2\nat 60ms say \"Last.\"\n'''";
+    let file = write_file(&empty_folder("story").join("story.toml"), story);
+    let printed = output_of(&["run", &file]);
+    let parts =
+        ["# First.", "election", "is leader", "# Second.", "Refused", "# Third.", "crashes", "# Last.", "Answers"];
+    let places = parts.map(|part| printed.find(part).unwrap_or_else(|| panic!("no {part} in {printed}")));
+    assert!(places.is_sorted(), "{printed}");
+
+    let mut events = json_lines(&output_of(&["run", &file, "--json"]));
+    let end = events.pop().expect("a last object");
+    assert!(events.iter().all(|event| event["kind"].is_string()), "every other line is an event");
+    let [_, second, third, last] = &end["scenes"].as_array().expect("a list")[..] else { panic!("{end}") };
+    assert_eq!((&second["name"], &last["text"], &last["at"]), (&"won".into(), &"Last.".into(), &60_000.into()));
+    let next = events.iter().find(|event| event["number"].as_u64() > third["after_event"].as_u64());
+    assert_contains(&next.expect("an event")["text"].to_string(), &["crashes"]);
+}

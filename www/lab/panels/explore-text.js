@@ -7,7 +7,7 @@ import { formatCount, readableName } from '../../model/format.js';
 
 /** What the user has chosen, as texts; see `ExploreConfig` in src/wasm/input.d.ts. @typedef {Record<string, string>} Bounds */
 
-/** @typedef {ExploreStatus & { memory: number }} JobStatus `memory` is in bytes */
+/** @typedef {ExploreStatus & { memory: number, gaps: import('../../model/types.js').Gap[] }} JobStatus `memory` is in bytes */
 
 /** @type {{ name: string, label: string, sentence: string }[]} */
 export const SEARCH_ORDERS = [

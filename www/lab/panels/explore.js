@@ -176,6 +176,7 @@ export class ExploreForm {
           ? this.#findingTemplate(status.found, result)
           : html`<p role="status"><strong>${result}</strong></p>`
       }
+      ${status.found ? nothing : status.gaps.map(({ text }) => html`<p class="muted">${text}</p>`)}
       ${isStopped ? button('Resume', () => this.#job.resume()) : nothing}
       ${isFull ? button(`Continue up to ${(2 * status.max_states).toLocaleString('en')}`, () => this.#job.skip()) : nothing}
       <progress max=${status.max_states} .value=${status.states} aria-label="States visited"></progress>

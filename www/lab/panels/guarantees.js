@@ -3,12 +3,15 @@
 
 import { html, nothing, render } from 'lit-html';
 import { capitalize, formatCount, formatMoment, readableName } from '../../model/format.js';
+import { guaranteeRows, guaranteeSummary } from '../../model/guarantees.js';
 import { displayName } from '../../model/selectors.js';
 import { citation } from '../../ui/citation.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/** @typedef {import('../../model/types.js').CheckCard} CheckCard */
+/** @typedef {import('../../model/guarantees.js').GuaranteeRow} GuaranteeRow */
 /** @typedef {import('../../model/types.js').ViolationCard} ViolationCard */
+
+const STATE_CLASSES = { broken: 'broken', 'not fully checked': 'unchecked', holds: 'intact' };
 
 export class GuaranteesPanel {
   #host;
@@ -21,30 +24,41 @@ export class GuaranteesPanel {
   }
 
   render() {
-    const all = this.#app.session.invariants();
-    const broken = all.filter(({ violation }) => violation);
-    broken.sort((one, other) => (one.violation?.steps ?? 0) - (other.violation?.steps ?? 0));
-    const intact = all.filter(({ violation }) => !violation);
+    const { session } = this.#app;
+    const rows = guaranteeRows(session.invariants(), session.gaps());
+    const isBroken = rows.some(({ state }) => state === 'broken');
     render(
       html`<div class="scroll guarantees" tabindex="0" role="group" aria-label="Guarantees">
-        <p class=${broken.length > 0 ? 'error' : 'muted'} role="status">${summary(all.length, broken.length)}</p>
+        <p class=${isBroken ? 'error' : 'muted'} role="status">${guaranteeSummary(rows)}</p>
+        ${session.activeBugs ? nothing : this.#smallPackageNote()}
         <ul>
-          ${[...broken, ...intact].map((invariant) => this.#row(invariant))}
+          ${rows.map((row) => this.#row(row))}
         </ul>
       </div>`,
       this.#host,
     );
   }
 
-  /** @param {CheckCard} invariant */
-  #row({ invariant, sentence, section, checked, violation }) {
+  /** The small package has no check of linearizability. The full one replays the run, and so checks all of it. */
+  #smallPackageNote() {
+    const check = () => this.#app.applyWithFullPackage('checks');
+    const error = this.#app.feedback('checks');
+    return html`<p class="muted">
+        Linearizability is not checked yet. <button type="button" class="link" @click=${check}>Check it too</button>
+      </p>
+      ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`;
+  }
+
+  /** @param {GuaranteeRow} row */
+  #row({ invariant, state, check, gaps }) {
     const name = capitalize(readableName(invariant));
-    const canExplore = !violation && this.#app.canShow('find');
+    const canExplore = check && !check.violation && this.#app.canShow('find');
     const explore = () => this.#app.show('find', { mode: 'explore', invariant });
-    return html`<li class=${violation ? 'broken' : 'intact'}>
+    const until = check?.violation ? ', until it broke' : '';
+    return html`<li class=${STATE_CLASSES[state]}>
       <p>
-        <b>${name}</b> <span class="state">${violation ? 'broken' : 'holds'}</span>
-        <span class="muted">checked ${formatCount(checked, 'time')}</span>
+        <b>${name}</b> <span class="state">${state}</span>
+        ${check ? html`<span class="muted">checked ${formatCount(check.checked, 'time')}${until}</span>` : nothing}
         ${
           canExplore
             ? html`<button type="button" class="link" aria-label="${name}: explore from here" @click=${explore}>
@@ -53,8 +67,9 @@ export class GuaranteesPanel {
             : nothing
         }
       </p>
-      <p>${sentence} ${citation(section)}</p>
-      ${violation ? this.#violation(violation) : nothing}
+      ${check ? html`<p>${check.sentence} ${citation(check.section)}</p>` : nothing}
+      ${gaps.map((text) => html`<p class="violation-text">${text}</p>`)}
+      ${check?.violation ? this.#violation(check.violation) : nothing}
     </li>`;
   }
 
@@ -93,10 +108,4 @@ export class GuaranteesPanel {
         </tbody>
       </table>`;
   }
-}
-
-/** @param {number} total @param {number} brokenCount */
-function summary(total, brokenCount) {
-  if (total === 0) return 'A single server has no guarantees between nodes.';
-  return brokenCount > 0 ? `${brokenCount} of ${total} guarantees are broken.` : `All ${total} guarantees hold.`;
 }

@@ -77,6 +77,8 @@ pub struct InvariantState {
     requests: [(u64, u64); MAX_CLIENTS as usize],
     /// The latest entry of each client that any node has executed, and the number of its request.
     executed: [(LogIndex, u64); MAX_CLIENTS as usize],
+    /// Whether a request was executed without a session.
+    has_request_without_session: bool,
 }
 
 /// The last state of a node. A crash resets everything except `disk_vote`.
@@ -135,6 +137,12 @@ fn log_end(node: &Raft) -> (LogIndex, u64) {
 }
 
 impl InvariantState {
+    /// See [`crate::protocol::Protocol::skipped_invariant`].
+    pub(in crate::raft) fn skipped_invariant(&self) -> Option<(&'static str, &'static str)> {
+        let text = "Without sessions, exactly-once is not checked: a request may be applied twice.";
+        self.has_request_without_session.then_some((sessions::EXACTLY_ONCE.name, text))
+    }
+
     /// The last state of a node.
     fn last_seen(&self, node: &Raft) -> &LastSeen {
         &self.nodes[node.id.index()]

@@ -68,11 +68,15 @@ pub(super) fn remember(past: &mut InvariantState, change: &NodeChange<'_, Raft>,
     if past.last_seen(node).applied == node.applied {
         return;
     }
-    let latest = &mut past.executed;
     executed(change, &mut |index, client, seq| {
-        let last = &mut latest[client.index()];
-        if index >= last.0 && has_session(change, node, index) {
+        let last = &mut past.executed[client.index()];
+        if index < last.0 {
+            return;
+        }
+        if has_session(change, node, index) {
             *last = (*last).max((index, seq));
+        } else {
+            past.has_request_without_session = true;
         }
     });
 }
