@@ -1,7 +1,8 @@
 //! For each injected bug: which search finds a run in which it breaks its invariant.
 //!
-//! The bounds are as tight as possible, so that the same search without the bug is also quick. A bug that is not in the
-//! table is searched with random faults, which takes longer.
+//! The bounds are as tight as possible, so that the same search without the bug is also quick. For the same reason,
+//! a large exploration starts after a script that leads towards the bug. A bug that is not in the table is searched with
+//! random faults, which takes longer.
 
 use crate::drive::explore::Bounds;
 use crate::playground::settings::Settings;
@@ -97,16 +98,12 @@ impl BugRecipe {
     }
 }
 
-/// Bugs without a recipe. They stop a cluster only during certain partial partitions. `tests/native/swarm.rs` has the
-/// settings with which a swarm finds them.
-const WITHOUT_RECIPE: [&str; 2] = ["priority_never_decays", "lead_without_quorum"];
-
 /// The recipes for the bugs of all protocols.
 pub fn recipes() -> Vec<BugRecipe> {
     let mut recipes = Vec::new();
     for card in protocols() {
         let protocol = card.words.protocol;
-        for bug in bugs(protocol).unwrap_or_default().iter().filter(|bug| !WITHOUT_RECIPE.contains(&bug.name)) {
+        for bug in bugs(protocol).unwrap_or_default() {
             let written = BUG_RECIPES.iter().find(|recipe| recipe.bug == bug.name).copied();
             let random_faults =
                 BugRecipe { bug: bug.name, protocol, invariant: bug.breaks, set: &[], method: swarm(200) };
@@ -131,6 +128,7 @@ pub fn recipe_for(bug: &str) -> Result<BugRecipe, Refused> {
 }
 
 const THREE: (&str, &str) = ("num_nodes", "3");
+const ONE_CLIENT: (&str, &str) = ("num_clients", "1");
 const ACCEPTORS: (&str, &str) = ("num_acceptors", "3");
 const REPLICA: (&str, &str) = ("num_replicas", "1");
 const NO_REPLICA: (&str, &str) = ("num_replicas", "0");
@@ -142,9 +140,30 @@ const WON: &str = "timeout n1\ndeliver n1->n2 RequestVote\ndeliver n2->n1 Reques
 /// The same with disk writes that take time.
 const WON_ON_SLOW_DISKS: &str =
     "timeout n1\nflush n1\ndeliver n1->n2 RequestVote\nflush n2\ndeliver n2->n1 RequestVoteReply";
-/// Like [`WON`], and n2 has the first entry.
-const WON_AND_REPLICATED: &str = "timeout n1\ndeliver n1->n2 RequestVote\ndeliver n2->n1 RequestVoteReply\n\
-     deliver n1->n2 AppendEntries\ndeliver n2->n1 AppendEntriesReply";
+/// Like [`WON`], and then n2 wins term 2 with the vote of n3.
+const WON_TWICE: &str = "timeout n1\ndeliver n1->n2 RequestVote\ndeliver n2->n1 RequestVoteReply\n\
+     timeout n2\ndeliver n2->n3 RequestVote\ndeliver n3->n2 RequestVoteReply";
+/// Like [`ELECTED`], and then n2 wins term 2 without n1 noticing.
+const REPLACED: &str = "timeout n1\nsettle\ntimeout n2\ndeliver n2->n3 RequestVote\ndeliver n3->n2 RequestVoteReply";
+/// n1 has an entry of term 1 and n3 one of term 2, and no other node has either: (b) of Figure 8, with three nodes.
+const RIVAL_ENTRIES: &str = "timeout n1\nsettle\nput c1 a 1 to n1\ndeliver c1->n1\ndrop all all\n\
+     timeout n3\ndeliver n3->n2 RequestVote\ndeliver n2->n3 RequestVoteReply\n\
+     put c2 b 2 to n3\ndeliver c2->n3\ndrop n3->n2";
+/// Like [`WON`], and n1 has committed its first entry with n2. It has just heard from n3, which lacks it.
+const ONE_BEHIND: &str = "timeout n1\ndeliver n1->n2 RequestVote\ndeliver n2->n1 RequestVoteReply\n\
+     deliver n1->n2 AppendEntries\ndeliver n2->n1 AppendEntriesReply\n\
+     drop n1->n3\ntimeout n1 heartbeat\ndeliver n1->n3 AppendEntries\ndeliver n3->n1";
+/// n1 has begun to remove n4, and n2 wins term 2 without knowing that.
+const REPLACED_DURING_CHANGE: &str = "timeout n1\nsettle\nput c1 a 1 to n1\nsettle\ntell n1 remove n4\ndrop all all\n\
+     timeout n2\ndeliver n2->n3 RequestVote\ndeliver n2->n4 RequestVote\ndeliver n3->n2\ndeliver n4->n2";
+/// n1 has begun to remove itself, and has appended a request.
+const LEAVING: &str = "timeout n1\nsettle\ntell n1 remove n1\nput c1 a 1 to n1\ndeliver c1->n1";
+/// The leader n4 has finished Phase 1 and proposes a command, while n5 begins Phase 1.
+const CHALLENGED: &str = "timeout n4 phase1\ndeliver n4->n1\ndeliver n4->n2\ndeliver n1->n4\ndeliver n2->n4\n\
+     drop n4->n3\ntimeout n5 phase1\nput c1 a 1 to n4\ndeliver c1->n4";
+/// The leaders n4 and n5 have both finished Phase 1, and only n2 has answered both.
+const PROMISED_TWICE: &str = "timeout n4 phase1\ndeliver n4->n1\ndeliver n4->n2\ndeliver n1->n4\ndeliver n2->n4\n\
+     drop n4->n3\ntimeout n5 phase1\ndrop n5->n1\ndeliver n5->n2\ndeliver n5->n3\ndeliver n2->n5\ndeliver n3->n5";
 const NO_NOOP: (&str, &str) = ("noop", "false");
 /// Disk writes take time, so a node can crash before a write is safe.
 const SLOW: (&str, &str) = ("disk.all", "1ms");
@@ -182,6 +201,10 @@ const fn explore(bounds: RecipeBounds) -> SearchMethod {
     SearchMethod::Explore(bounds)
 }
 
+const fn explore_after(after: &'static str, bounds: RecipeBounds) -> SearchMethod {
+    explore(RecipeBounds { after, ..bounds })
+}
+
 const fn swarm(seeds: u64) -> SearchMethod {
     SearchMethod::Swarm { seeds }
 }
@@ -192,8 +215,8 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
     raft("ignore_voted_for", "election-safety", &[THREE], explore(late(1, 1, 0))),
     raft("clear_vote", "election-safety", &[THREE, NO_NOOP], explore(late(1, 1, 0))),
     raft("skip_up_to_date", "leader-completeness", &[THREE], explore(late(2, 1, 0))),
-    raft("length_only", "leader-completeness", &[THREE], explore(RecipeBounds { after: WON, ..timely(3, 1, 0) })),
-    raft("last_term_only", "leader-completeness", &[THREE], explore(late(2, 2, 1))),
+    raft("length_only", "leader-completeness", &[THREE], explore_after(WON, timely(3, 1, 0))),
+    raft("last_term_only", "leader-completeness", &[THREE], explore_after(ELECTED, late(2, 2, 1))),
     raft("half_quorum", "election-safety", &[THREE], explore(late(1, 1, 0))),
     raft(
         "count_duplicate_votes",
@@ -202,29 +225,35 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
         explore(RecipeBounds { duplicates: 1, ..timely(1, 1, 0) }),
     ),
     raft("count_votes_of_old_term", "election-safety", &[THREE], explore(late(2, 1, 0))),
-    raft("higher_term_stay_leader", "log-matching", &[THREE, NO_NOOP], explore(late(2, 1, 2))),
-    raft("timer_reset_on_any_rpc", "liveness", &[], swarm(200)),
-    raft("pre_vote_answers_dropped", "liveness", &[THREE, ("check_quorum", "true"), ("num_clients", "1")], swarm(200)),
+    raft("higher_term_stay_leader", "log-matching", &[THREE, NO_NOOP], explore_after(ELECTED, late(2, 1, 2))),
+    raft("timer_reset_on_any_rpc", "liveness", &[], swarm(1_000)),
+    raft("pre_vote_answers_dropped", "liveness", &[THREE, ("check_quorum", "true"), ONE_CLIENT], swarm(2_000)),
+    raft(
+        "priority_never_decays",
+        "liveness",
+        &[("num_nodes", "5"), ONE_CLIENT, ("preset", "practice"), ("priority", "n1=2 n2=2")],
+        swarm(2_000),
+    ),
     raft(
         "term_and_vote_apart",
         "election-safety",
         &[THREE, SLOW],
         explore(RecipeBounds { crashes: 1, ..late(1, 1, 0) }),
     ),
-    raft("commit_old_term", "leader-completeness", &[THREE], explore(timely(4, 1, 2))),
-    raft("accept_old_term_appends", "state-machine-safety", &[THREE], explore(late(2, 2, 2))),
-    raft("always_truncate", "leader-completeness", &[THREE], explore(timely(2, 3, 2))),
+    raft("commit_old_term", "leader-completeness", &[THREE], explore_after(RIVAL_ENTRIES, timely(4, 1, 0))),
+    raft("accept_old_term_appends", "state-machine-safety", &[THREE], explore_after(WON_TWICE, late(2, 2, 2))),
+    raft("always_truncate", "leader-completeness", &[THREE], explore_after(ELECTED, timely(2, 3, 2))),
     raft("never_truncate", "log-matching", &[THREE], explore(timely(3, 2, 0))),
-    raft("skip_prev_log_term", "log-matching", &[THREE, NO_NOOP], explore(timely(3, 2, 3))),
+    raft("skip_prev_log_term", "log-matching", &[THREE, NO_NOOP], explore_after(REPLACED, timely(3, 2, 3))),
     raft(
         "commit_without_minimum",
         "state-machine-safety",
         &[THREE, NO_NOOP],
-        explore(RecipeBounds { beats: 1, ..timely(2, 1, 2) }),
+        explore(RecipeBounds { beats: 1, after: REPLACED, ..timely(2, 1, 2) }),
     ),
     raft("commit_falls", "order", &[THREE, NO_NOOP], explore(late(1, 2, 2))),
     raft("match_is_leader_last", "leader-completeness", &[THREE, NO_NOOP], explore(late(2, 1, 1))),
-    raft("ack_own_last", "committed-on-quorum", &[THREE, NO_NOOP], explore(late(2, 1, 2))),
+    raft("ack_own_last", "committed-on-quorum", &[THREE, NO_NOOP], explore_after(ELECTED, late(2, 1, 2))),
     raft(
         "ack_before_fsync",
         "leader-completeness",
@@ -235,9 +264,14 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
         "snapshot_overwrites_newer",
         "leader-completeness",
         &[THREE],
-        explore(RecipeBounds { beats: 2, after: WON_AND_REPLICATED, ..timely(2, 2, 1) }),
+        explore(RecipeBounds { after: ONE_BEHIND, ..timely(2, 2, 1) }),
     ),
-    raft("local_read", "fresh-reads", &[THREE], explore(RecipeBounds { may: &["get c2 a to n1"], ..timely(2, 2, 1) })),
+    raft(
+        "local_read",
+        "fresh-reads",
+        &[THREE],
+        explore(RecipeBounds { may: &["get c2 a to n1"], after: ELECTED, ..timely(2, 2, 1) }),
+    ),
     raft(
         "read_index_before_own_term_commit",
         "fresh-reads",
@@ -267,31 +301,27 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
         "single_server_before_own_term",
         "leader-completeness",
         &[],
-        explore(RecipeBounds { may: &["tell n1 remove n4", "tell n2 remove n1"], after: ELECTED, ..timely(3, 1, 0) }),
+        explore(RecipeBounds { may: &["tell n2 remove n1"], after: REPLACED_DURING_CHANGE, ..timely(3, 2, 0) }),
     ),
     raft(
         "learners_in_quorum",
         "leader-completeness",
         &[THREE],
-        explore(RecipeBounds { may: &["start n4", "tell n1 learn n4"], ..timely(2, 2, 0) }),
+        explore(RecipeBounds { may: &["start n4", "tell n1 learn n4"], after: ELECTED, ..timely(2, 2, 0) }),
     ),
-    raft(
-        "removed_leader_counts_itself",
-        "leader-completeness",
-        &[],
-        explore(RecipeBounds { may: &["tell n1 remove n1"], after: ELECTED, ..timely(2, 3, 1) }),
-    ),
+    raft("removed_leader_counts_itself", "leader-completeness", &[], explore_after(LEAVING, timely(2, 3, 0))),
     paxos(
         "apply_rejected_put",
         "same-outcomes",
         &[ACCEPTORS, ("num_leaders", "1"), REPLICA],
         explore(RecipeBounds { may: &["put c1 a 1", "put c2 a 2"], ..timely(1, 2, 0) }),
     ),
-    paxos("ignore_phase_1", "one-value-per-slot", &[ACCEPTORS, NO_REPLICA], explore(timely(1, 1, 2))),
+    paxos("ignore_phase_1", "one-value-per-slot", &[ACCEPTORS, NO_REPLICA], explore_after(CHALLENGED, timely(1, 1, 1))),
     paxos(
         "forget_promise",
         "one-value-per-slot",
         &[ACCEPTORS, NO_REPLICA],
-        explore(RecipeBounds { crashes: 1, ..timely(1, 1, 2) }),
+        explore(RecipeBounds { crashes: 1, after: PROMISED_TWICE, ..timely(1, 1, 2) }),
     ),
+    paxos("lead_without_quorum", "liveness", &[], swarm(1_000)),
 ];

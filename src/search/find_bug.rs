@@ -3,7 +3,7 @@
 use crate::drive::explore::Status;
 use crate::scenario::Scenario;
 use crate::search::bug_exploration::BugExploration;
-use crate::search::bug_recipes::{BugRecipe, RecipeBounds, SearchMethod, recipe_for};
+use crate::search::bug_recipes::{BUG_RECIPES, BugRecipe, RecipeBounds, SearchMethod, recipe_for};
 use crate::search::{FailedSeed, FailingRun, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 use crate::types::Span;
@@ -16,6 +16,9 @@ const STEPS_PER_SLICE: u64 = 20_000;
 
 /// How long clusters run with random faults, in virtual time.
 const FAULTS: Span = Span::secs(30);
+
+/// The same for a bug with a recipe of its own. Short runs show these sooner, and are quick to shrink.
+const SHORT_FAULTS: Span = Span::secs(2);
 
 /// How many seeds run before their results are checked: enough to keep all threads busy.
 const SEEDS_PER_BATCH: usize = 16;
@@ -172,7 +175,8 @@ fn run_seeds(
     should_stop: ShouldStop<'_>,
 ) -> Result<SearchResult, Refused> {
     let invariant = Some(recipe.invariant.to_string());
-    let config = SwarmConfig { settings: recipe.settings(true)?, span: FAULTS, invariant, randomize: true };
+    let span = if BUG_RECIPES.iter().any(|written| written.bug == recipe.bug) { SHORT_FAULTS } else { FAULTS };
+    let config = SwarmConfig { settings: recipe.settings(true)?, span, invariant, randomize: true };
     let run = |seed: u64| -> Result<(u64, Option<FailedSeed>), Refused> {
         let mut run = if with_bug { config.start(seed)? } else { config.start_without_bug(seed)? };
         let end = run.finish_until(should_stop).ok_or_else(|| stopped_early(with_bug))?;
