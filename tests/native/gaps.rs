@@ -111,6 +111,7 @@ fn a_swarm_counts_the_runs_with_each_gap_and_calls_none_of_them_recovered() {
 }
 
 #[test]
+#[ignore = "it registers a protocol, which other tests would see, so the next test runs it in a process of its own"]
 fn a_test_cluster_has_the_gaps_of_its_run() {
     let mut cluster = Harness::<Raft>::with_settings(NINE_CLIENTS);
     cluster.apply("timeout n1");
@@ -123,7 +124,8 @@ fn a_test_cluster_has_the_gaps_of_its_run() {
 #[test]
 fn a_test_that_passes_warns_once_if_a_check_gave_up() {
     let mut tests = Command::new(std::env::current_exe().expect("this program"));
-    let output = tests.arg("a_test_cluster_has_the_gaps_of_its_run").env_remove("RUST_TEST_NOCAPTURE").output();
+    let output =
+        tests.args(["--ignored", "a_test_cluster_has_the_gaps_of_its_run"]).env_remove("RUST_TEST_NOCAPTURE").output();
     let output = output.expect("it starts");
     assert!(output.status.success());
     assert_eq!(stderr(&output).matches(GAVE_UP).count(), 1, "{}", stderr(&output));
