@@ -287,7 +287,21 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
     raft(
         "lease_without_drift_bound",
         "fresh-reads",
-        &[THREE, ("drift_bound", "50%"), ("clocks.n1", "-50%"), ("clocks.n2", "+50%"), ("clocks.n3", "+50%")],
+        // A client waits at the old leader after its first write, so the new one must commit before most of them send one.
+        &[
+            THREE,
+            ("num_clients", "9"),
+            ("deletes", "false"),
+            ("noop", "true"),
+            ("election", "60ms..70ms"),
+            ("heartbeat", "10ms"),
+            ("network.latency", "1ms"),
+            ("disk.all", "0ms"),
+            ("drift_bound", "50%"),
+            ("clocks.n1", "-50%"),
+            ("clocks.n2", "+50%"),
+            ("clocks.n3", "+50%"),
+        ],
         swarm(1_000),
     ),
     raft("no_sessions", "exactly-once", &[THREE], explore(RecipeBounds { retries: 1, ..timely(1, 3, 1) })),
