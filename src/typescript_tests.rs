@@ -8,13 +8,13 @@ use ts_rs::{Config, TS, TypeVisitor};
 
 use crate::exercise::Exercise;
 use crate::metrics::Metrics;
-use crate::playground::explain::{Answer, Candidacy};
+use crate::playground::explain::{Answer, Candidacy, Explained};
 use crate::playground::timeline::{BranchCard, EventLine, LoggedEvent, Strip};
 use crate::playground::view::{CheckCard, Difference, MessageDetails, OptionCard, View};
 use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
 use crate::protocol::view::Vocabulary;
-use crate::scenario::{GoalCard, GradedQuestion, ScriptPosition, Story};
+use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
 use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 
 /// What the methods and functions in `src/wasm/` return. The page also names the type `Vocabulary`.
@@ -22,6 +22,7 @@ type Results = (
     (View, EventLine, MessageDetails, OptionCard, CheckCard, Metrics, Answer, Candidacy, ProtocolCard, Vocabulary),
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
+    (Explained, ExplainedQuestion),
 );
 
 const COMMITTED: &str = include_str!("wasm/wasm.d.ts");

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
-use crate::playground::explain::{Answer, Question};
+use crate::playground::explain::{Answer, Asked};
 use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure};
 use crate::sim::Refused;
@@ -15,7 +15,8 @@ use crate::cli::{limits, output};
 const EXAMPLES: &str = "\
 Questions:
   leader              why this node leads, or why no node does
-  entry 5             why the entry is committed, or why not yet
+  changes             why the leader keeps changing, or why none is elected
+  entry 5             whether the entry is safe, and why it is committed or not
   entry n2 5          the same for one node
   refusal n3          why n3 refused a message or a request
   client c1           why the client got its answer, or why it still waits
@@ -48,7 +49,7 @@ pub(crate) struct Why {
 
 impl Why {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
-        let question: Question = self.question.join(" ").parse()?;
+        let question: Asked = self.question.join(" ").parse()?;
         let at: Option<Moment> = self.at.as_ref().map(|at| at.parse()).transpose()?;
         let mut run = scenario::Run::new(&read_scenario(&self.file)?)?;
         // A run that fails stops early. The question may be about this moment.
@@ -67,11 +68,11 @@ impl Why {
             }
             cluster.seek_moment(at)?;
         }
-        let answer = cluster.why(&question)?;
+        let explained = cluster.explanations()?.answer(question)?;
         if self.json {
-            println!("{}", with_former_fields(serde_json::json!(answer)));
+            println!("{}", with_former_fields(serde_json::json!(explained)));
         } else {
-            print!("{}", output::shortened(&text(&answer)));
+            print!("{}", output::shortened(&text(&explained.answer)));
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -22,6 +22,7 @@ mod client_history;
 pub mod explain;
 mod explore;
 mod fault_runs;
+mod impossible_states;
 mod registry;
 mod set_by_name;
 pub mod settings;
@@ -62,7 +63,9 @@ use crate::protocol::Protocol;
 use crate::sim::{Links, Refusal, Refused, Roles, Step};
 use crate::types::{MessageId, Process, Span, Time};
 use any_run::AnyRun;
-use explain::{Answer, Candidacy, Question};
+pub(crate) use impossible_states::impossible_states;
+#[doc(hidden)]
+pub use why::Explanations;
 
 /// A run of a cluster of any protocol. It can be advanced, changed and inspected, and it can travel through its past;
 /// see [`timeline`].
@@ -333,22 +336,6 @@ impl Playground {
     #[doc(hidden)]
     pub fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused> {
         self.present().analysis()?.explore(bounds, search)
-    }
-
-    /// Answers a question about this moment; see [`crate::playground::explain`]. The answer considers the last 20,000
-    /// steps.
-    ///
-    /// # Errors
-    ///
-    /// If the question names a node, client, request or message that does not exist.
-    pub fn why(&self, question: &Question) -> Result<Answer, Refused> {
-        why::why(&self.timeline, question)
-    }
-
-    /// Says for each node whether it would win an election at this moment, and why.
-    #[doc(hidden)]
-    pub fn candidacies(&self) -> Vec<Candidacy> {
-        self.present().analysis().map_or(Vec::new(), |run| explain::candidacies(run, &run.start_record()))
     }
 
     /// Checks whether the answers to clients since [`Playground::record`] are linearizable. `steps` limits the search

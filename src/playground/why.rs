@@ -1,24 +1,91 @@
-//! Answers a question about a run: replays its last steps, records them, and explains.
+//! Answers questions about a run: replays its last steps, records them, and explains.
 
-use super::any_run::AnyRun;
-use crate::playground::explain::{Answer, Question};
-use crate::playground::timeline::{RunState, Timeline};
+use super::Playground;
+use super::explain::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, Question, Record};
+use crate::playground::timeline::RunState;
 use crate::sim::Refused;
+use crate::types::NodeId;
 
 /// How many steps before the moment of the question are recorded. Their replay takes a few tenths of a second.
 const RECORDED_STEPS: u64 = 20_000;
 
-/// Answers a question about the present moment.
-pub(super) fn why(timeline: &Timeline<Box<dyn AnyRun>>, question: &Question) -> Result<Answer, Refused> {
-    let end = timeline.present().steps();
-    let mut past = timeline.branch_copy_at(timeline.current_branch(), end.saturating_sub(RECORDED_STEPS))?;
-    let mut record = past.present().analysis()?.start_record();
-    while past.present().steps() < end {
-        let step = past.next_known_step().map(|next| next.step).unwrap_or_default();
-        if !past.step()? {
-            break;
-        }
-        past.present().analysis()?.add_to_record(&mut record, step);
+/// Answers any number of questions about one moment, with one replay.
+#[doc(hidden)]
+pub struct Explanations<'a> {
+    cluster: &'a Playground,
+    record: Record,
+    breaches: Vec<Breach>,
+}
+
+impl Explanations<'_> {
+    /// See [`Playground::explain`].
+    ///
+    /// # Errors
+    ///
+    /// The same.
+    pub fn explain(&self, question: &str) -> Result<Explained, Refused> {
+        self.answer(question.parse()?)
     }
-    Ok(crate::playground::explain::answer(timeline.present().analysis()?, &record, question)?)
+
+    pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
+        Ok(explain::explain(self.cluster.present().analysis()?, &self.record, Some(&self.breaches), asked)?)
+    }
+
+    /// Why a node, which must exist, would win an election now, or not.
+    pub(crate) fn candidacy(&self, node: NodeId) -> Result<Vec<Claim>, Refused> {
+        let run = self.cluster.present().analysis()?;
+        Ok(explain::candidacy(run, &self.record, &run.view(None), node).1)
+    }
+}
+
+impl Playground {
+    /// Answers a question about this moment, such as `leader`, `changes` or `entry n2 5`; see [`explain`]. The answer
+    /// considers the last 20,000 steps.
+    ///
+    /// # Errors
+    ///
+    /// If the text is not a question, or names a node, client, request or message that does not exist.
+    pub fn explain(&self, question: &str) -> Result<Explained, Refused> {
+        let asked = question.parse()?;
+        self.explanations()?.answer(asked)
+    }
+
+    /// The answer of [`Playground::explain`] without its claims.
+    ///
+    /// # Errors
+    ///
+    /// If the question names a node, client, request or message that does not exist.
+    pub fn why(&self, question: &Question) -> Result<Answer, Refused> {
+        Ok(self.explanations()?.answer(Asked::About(*question))?.answer)
+    }
+
+    /// Prepares for several questions about this moment.
+    ///
+    /// # Errors
+    ///
+    /// In the small wasm package.
+    #[doc(hidden)]
+    pub fn explanations(&self) -> Result<Explanations<'_>, Refused> {
+        let end = self.steps();
+        let mut past = self.timeline.branch_copy_at(self.current_branch(), end.saturating_sub(RECORDED_STEPS))?;
+        let mut record = past.present().analysis()?.start_record();
+        while past.present().steps() < end {
+            let step = past.next_known_step().map(|next| next.step).unwrap_or_default();
+            if !past.step()? {
+                break;
+            }
+            past.present().analysis()?.add_to_record(&mut record, step);
+        }
+        let mut breaches = Breach::all(self.settings.bug.as_deref(), &self.options(), self.script());
+        if !super::impossible_states(&self.settings).is_empty() {
+            breaches.push(Breach::ImpossibleStart);
+        }
+        Ok(Explanations { cluster: self, record, breaches })
+    }
+
+    /// Says for each node whether it would win an election at this moment, and why.
+    #[doc(hidden)]
+    pub fn candidacies(&self) -> Vec<Candidacy> {
+        self.present().analysis().map_or(Vec::new(), |run| explain::candidacies(run, &run.start_record()))
+    }
 }

@@ -48,8 +48,11 @@ pub use injected_bug::{Bug, NO_BUG};
 pub use input::{AdminCommand, Input};
 pub use invariant::{ANY_CHANGE, CheckResult, Claim, Contradiction, Invariant, NodeChange, StepContext};
 pub use option::ProtocolOption;
+pub(crate) use reason::Delays;
 pub use reason::{ClusterState, Explanation, Reason};
-pub(crate) use sentence::{NodeName, Part, Sentence, declare, impl_part, node_id, reason, refusal, sentence};
+pub(crate) use sentence::{
+    Listed, NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence,
+};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};
 #[doc(hidden)]
@@ -57,7 +60,8 @@ pub use {
     full_build::FullBuild,
     injected_bug::{Bugs, Need},
     invariant::StepActivity,
-    reason::listed,
+    reason::{Claims, Topic},
+    sentence::listed,
 };
 
 #[doc(hidden)]
@@ -277,6 +281,16 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn explain_no_leader(state: &ClusterState<'_, Self>) -> Explanation {
         let _ = state;
         Explanation::default()
+    }
+
+    /// The explanations as claims, and on further topics. Only Raft and Multi-Paxos have claims of their own.
+    #[doc(hidden)]
+    fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
+        match topic {
+            Topic::Uncommitted(slot, leader) => Self::explain_uncommitted(state, slot, leader).into(),
+            Topic::NoLeader => Self::explain_no_leader(state).into(),
+            _ => Claims::default(),
+        }
     }
 
     /// The nodes that could become leader and serve clients with the current logs and links. `linked` says whether two

@@ -4,8 +4,8 @@
 
 use serde::Serialize;
 
-use crate::protocol::Protocol;
-use crate::types::{NodeId, NodeSet};
+use crate::protocol::{NodeName, Protocol, Sentence, claim};
+use crate::types::{ClientId, NodeId, NodeSet, Spread};
 
 /// The state of the cluster that a protocol explains.
 pub struct ClusterState<'a, P: Protocol> {
@@ -56,12 +56,59 @@ impl Explanation {
     }
 }
 
-/// Joins names for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. Without names: `none`.
-pub fn listed<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
-    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
-    match &names[..] {
-        [] => "none".to_string(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+/// What an answer needs to know about the rules of a protocol.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub enum Topic<'a> {
+    /// See [`Protocol::explain_uncommitted`].
+    Uncommitted(u64, Option<NodeId>),
+    /// See [`Protocol::explain_no_leader`].
+    NoLeader,
+    /// Why a committed slot stays. Asked only while the assumptions of the protocol hold.
+    Committed(u64),
+    /// Which node holds back a request that is in no log, and why. The request has this client and number.
+    HeldRequest(ClientId, u64),
+    /// Why this node answers that it is too busy.
+    Busy(NodeId),
+    /// What follows if this node has lost data.
+    LostData(NodeId),
+    /// Whether the timeouts suit the network and the disks.
+    Timing(Delays<'a>),
+    /// What helps against a node that was removed and starts elections.
+    RemovedNode,
+    /// What helps against a node that is cut off and starts elections.
+    ReturningNode,
+}
+
+/// How long a message from one node to another takes, and how long a write of the first one takes.
+pub(crate) type Delays<'a> = &'a dyn Fn(NodeId, NodeId) -> (Spread, Spread);
+
+/// An [`Explanation`] whose reasons are claims with kinds and values.
+#[derive(Default)]
+pub struct Claims {
+    /// Each with the section that states its rule.
+    pub(crate) list: Vec<(&'static str, Sentence)>,
+    pub(crate) waiting: Option<NodeId>,
+    pub(crate) waiting_for: NodeSet,
+    pub(crate) electable: NodeSet,
+}
+
+impl Claims {
+    #[inline(never)]
+    pub(crate) fn add(&mut self, section: &'static str, claim: Sentence) {
+        self.list.push((section, claim));
+    }
+
+    pub(crate) fn write(self, name: NodeName<'_>) -> Explanation {
+        let Claims { list, waiting, waiting_for, electable } = self;
+        let reasons = list.iter().map(|(section, claim)| Reason::new(section, claim.write(name).2)).collect();
+        Explanation { reasons, waiting, waiting_for, electable }
+    }
+}
+
+impl From<Explanation> for Claims {
+    fn from(Explanation { reasons, waiting, waiting_for, electable }: Explanation) -> Claims {
+        let list = reasons.into_iter().map(|reason| (reason.section, claim!("note"(), "{}", reason.text))).collect();
+        Claims { list, waiting, waiting_for, electable }
     }
 }

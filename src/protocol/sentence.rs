@@ -1,4 +1,4 @@
-//! Sentences about events and refusals. Each has a stable kind and named values, so that neither programs nor
+//! Sentences about events and refusals, and the claims of explanations. Each has a stable kind and named values, so that neither programs nor
 //! translations have to read English. `docs/kinds.md` lists the kinds.
 
 use std::borrow::Cow;
@@ -7,7 +7,8 @@ use std::fmt::{self, Write};
 use serde::{Serialize, Serializer};
 
 use crate::kv::{Command, Read};
-use crate::types::{ClientId, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Term, Time};
+use crate::protocol::FullBuild;
+use crate::types::{ClientId, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Spread, Term, Time};
 
 /// Declares a kind with its values, and makes its [`Sentence`]:
 /// `sentence!("entries-stored"(first, last, leader = self.leader), "stores {} from {leader}", entries(first, last))`.
@@ -33,10 +34,11 @@ macro_rules! declare {
     ($name:ident = $value:expr) => { $value };
 }
 
-// `reason!` declares a clause for `Sentence::because`.
-pub(crate) use {declare, refusal, sentence, sentence as reason};
+// `reason!` declares a clause for `Sentence::because`, and `claim!` a sentence of an explanation. The wording of a claim
+// must follow from its values, because only these are checked.
+pub(crate) use {declare, refusal, sentence, sentence as claim, sentence as reason};
 
-/// A value of an event or a refusal. In JSON it is a number, a boolean or a string.
+/// A value of an event, a refusal or a claim. In JSON it is a number, a boolean, a string or a list of nodes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(untagged)]
 #[non_exhaustive]
@@ -49,6 +51,8 @@ pub enum Value {
     Process(Process),
     /// Anything else, as a script writes it: `250ms`, `put a 1`, `n1 n2`.
     Text(Cow<'static, str>),
+    /// Some nodes. Only claims have such values.
+    Nodes(NodeSet),
 }
 
 impl Value {
@@ -65,11 +69,12 @@ impl fmt::Display for Value {
             Value::Bool(yes) => yes.fmt(f),
             Value::Process(id) => id.fmt(f),
             Value::Text(text) => text.fmt(f),
+            Value::Nodes(nodes) => nodes.fmt(f),
         }
     }
 }
 
-/// The values of an event or a refusal, by name.
+/// The values of an event, a refusal or a claim, by name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Values(Vec<(&'static str, Value)>);
 
@@ -77,6 +82,15 @@ impl Values {
     /// The value with this name.
     pub fn get(&self, name: &str) -> Option<&Value> {
         self.0.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
+    }
+
+    /// Adds the values of `other` whose names are new.
+    pub(crate) fn extend(&mut self, other: &Values) {
+        for (name, value) in other.iter() {
+            if self.get(name).is_none() {
+                self.0.push((name, value.clone()));
+            }
+        }
     }
 
     /// All values with their names.
@@ -121,6 +135,10 @@ impl Sentence {
         Sentence { reason: Some(Box::new(reason)), ..self }
     }
 
+    pub(crate) fn kind(&self) -> &'static str {
+        split(split(self.declaration, b':').0, b' ').0
+    }
+
     /// The kind, the values and the text.
     pub(crate) fn write(&self, name_of: NodeName<'_>) -> (&'static str, Values, String) {
         let (mut values, mut text) = (Values(Vec::new()), String::new());
@@ -147,6 +165,7 @@ impl Sentence {
                     values.0.push((name, Value::Text(kind.into())));
                 }
                 (Some(Value::Process(Process::Node(id))), _) => text.push_str(&name_of(*id)),
+                (Some(Value::Nodes(nodes)), _) if FullBuild::HERE => text.push_str(&listed(nodes.iter().map(name_of))),
                 (Some(value), _) => drop(write!(text, "{value}")),
                 (None, _) => debug_assert!(after.is_empty(), "a value is missing: {self:?}"),
             }
@@ -194,7 +213,29 @@ impl_part!(bool => |yes| Value::Bool(*yes));
 impl_part!(NodeId, ClientId => |id| Value::Process(Process::from(*id)));
 impl_part!(Process => |id| Value::Process(*id));
 impl_part!(&'static str => |text| Value::Text(Cow::Borrowed(text)));
-impl_part!(String, Time, Span, NodeSet, MessageId, Command, Read);
+impl_part!(Listed => |nodes| Value::Nodes(nodes.0));
+impl_part!(String, Time, Span, Spread, NodeSet, MessageId, Command, Read);
+
+/// Nodes that a sentence lists by their names: `n1, n2 and n3`.
+#[derive(Clone, Copy)]
+pub(crate) struct Listed(pub NodeSet);
+
+impl Listed {
+    /// The form of a verb that agrees with these nodes.
+    pub(crate) fn verb(self, one: &'static str, several: &'static str) -> &'static str {
+        if self.0.len() == 1 { one } else { several }
+    }
+}
+
+/// Joins names for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. Without names: `none`.
+pub fn listed<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
+    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
+    match &names[..] {
+        [] => "none".to_string(),
+        [one] => one.clone(),
+        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
 
 /// Why a step is not possible. It prints as one sentence for the user, whose wording can change in later versions.
 #[derive(Clone, PartialEq, Eq, Debug)]

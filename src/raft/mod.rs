@@ -134,14 +134,14 @@ pub use {
 pub use crate::compat::raft::*;
 
 use bugs::RaftBug;
-use show::{explain, no_leader, options, vocabulary};
+use show::{explain, options, vocabulary};
 use verify::invariants;
 
 use crate::kv::{Read, ShownKeys};
 use crate::protocol::view::{NodeView, Vocabulary, Window};
 use crate::protocol::{
-    self, AdminCommand, Bug, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant, NodeChange, Protocol,
-    ProtocolOption, StepContext,
+    self, AdminCommand, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant, NodeChange,
+    Protocol, ProtocolOption, StepContext, Topic,
 };
 use crate::types::{ClientId, CompactSort, LogIndex, NodeId, NodeSet};
 
@@ -280,11 +280,15 @@ impl Protocol for Raft {
     }
 
     fn explain_uncommitted(state: &ClusterState<'_, Self>, slot: u64, leader: Option<NodeId>) -> Explanation {
-        explain::explain_uncommitted(state, slot, leader)
+        Self::claims(state, Topic::Uncommitted(slot, leader)).write(&protocol::node_id)
     }
 
     fn explain_no_leader(state: &ClusterState<'_, Self>) -> Explanation {
-        no_leader::explain(state)
+        Self::claims(state, Topic::NoLeader).write(&protocol::node_id)
+    }
+
+    fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
+        explain::claims(state, topic)
     }
 
     fn electable(config: &Config, nodes: &[Option<Self>], linked: &dyn Fn(NodeId, NodeId) -> bool) -> NodeSet {

@@ -8,17 +8,20 @@ use std::str::FromStr;
 
 use serde::Serialize;
 
-use crate::playground::Playground;
-use crate::playground::explain::Question;
-use crate::protocol::FullBuild;
+use crate::playground::explain::{Asked, Claim, Question};
+use crate::playground::{Explanations, Playground};
+use crate::protocol::{FullBuild, Listed, Sentence, Value, claim, node_id};
 use crate::scenario::goal_line::after_quoted;
 use crate::scenario::{Condition, NodeField};
-use crate::types::NodeId;
+use crate::types::{NodeId, NodeSet};
 
 /// Stands for each choice in the condition of a question.
 const CHOICE: &str = "?";
-/// A shorter reason needs another sentence, such as after "Entry 1 is committed."
-const SHORTEST_REASON: usize = 30;
+/// Claims that only state a result, so that the next one has to give the reason.
+const RESULTS: [&str; 5] = ["committed", "not-committed", "leads", "role", "waiting"];
+/// Claims that are too general or too long for a question.
+const ASIDES: [&str; 6] =
+    ["rule", "follows", "unexamined", "can-be-overwritten", "can-be-committed", "no-overwrite-found"];
 
 /// A question to a learner.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,6 +62,17 @@ pub struct GradedQuestion {
     pub is_now: bool,
     /// All choices in their order.
     pub choices: Vec<Choice>,
+}
+
+/// A graded question for the page, which translates the reasons by their claims.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct ExplainedQuestion {
+    /// For each choice, the claims that its reason consists of.
+    claims: Vec<Vec<Claim>>,
+    /// The question.
+    #[serde(flatten)]
+    question: GradedQuestion,
 }
 
 /// One choice, and whether it is right.
@@ -111,6 +125,10 @@ impl Ask {
     ///
     /// If the condition names a node or a client that does not exist.
     pub fn grade(&self, cluster: &Playground) -> Result<GradedQuestion, String> {
+        Ok(self.grade_with_claims(cluster)?.question)
+    }
+
+    pub(crate) fn grade_with_claims(&self, cluster: &Playground) -> Result<ExplainedQuestion, String> {
         let view = cluster.view_without_messages(None);
         let last_slot = view.nodes.iter().map(|card| card.node.last_slot).max().unwrap_or_default();
         let ids: Vec<String> = match self.choices {
@@ -118,12 +136,16 @@ impl Ask {
             Choices::Entries => (1..=last_slot).map(|slot| slot.to_string()).collect(),
             Choices::YesNo => vec!["yes".to_string(), "no".to_string()],
         };
-        let choice = |id: String| {
-            let (holds, reason) = explain(&fill(&self.condition, &id)?, cluster)?;
-            Ok(Choice { is_right: holds != (id == "no"), id, reason })
-        };
-        let choices = ids.into_iter().map(choice).collect::<Result<_, String>>()?;
-        Ok(GradedQuestion { text: self.text.clone(), kind: self.choices, is_now: self.is_now, choices })
+        let why = cluster.explanations().map_err(|error| error.to_string())?;
+        let (mut choices, mut all) = (Vec::new(), Vec::new());
+        for id in ids {
+            let (holds, claims) = explain(&fill(&self.condition, &id)?, cluster, &why)?;
+            let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).collect();
+            choices.push(Choice { is_right: holds != (id == "no"), id, reason: texts.join(" ") });
+            all.push(claims);
+        }
+        let question = GradedQuestion { text: self.text.clone(), kind: self.choices, is_now: self.is_now, choices };
+        Ok(ExplainedQuestion { claims: all, question })
     }
 }
 
@@ -150,56 +172,44 @@ fn fill(condition: &[String], choice: &str) -> Result<Condition, String> {
     }
 }
 
-/// Whether a condition holds, and why.
-fn explain(condition: &Condition, cluster: &Playground) -> Result<(bool, String), String> {
+/// Whether a condition holds, and why, in one or two claims.
+fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) -> Result<(bool, Vec<Claim>), String> {
     let (is_right, seen) = condition.observe(cluster)?;
     let condition = &condition.subject(cluster);
     let holds = condition.observe(cluster)?.0;
-    let why = |question: Question| -> Result<String, String> {
-        let answer = cluster.why(&question).map_err(|error| error.to_string())?;
-        Ok(short_reason(answer.reasons.iter().map(|reason| reason.text.as_str())))
-    };
-    let reason = match condition {
-        Condition::Leader(_) | Condition::NoLeader | Condition::TwoLeaders => why(Question::Leader)?,
-        Condition::Electable(node) => {
-            let candidacies = cluster.candidacies();
-            let reasons = candidacies.iter().filter(|each| each.node == *node).flat_map(|each| &each.reasons);
-            short_reason(reasons.map(|reason| reason.text.as_str()))
+    let ask =
+        |question: Question| why.answer(Asked::About(question)).map(|it| it.claims).map_err(|error| error.to_string());
+    let say = |claim: Sentence| vec![Claim::new("", &claim, &node_id)];
+    let mut claims = match condition {
+        Condition::Leader(_) | Condition::NoLeader | Condition::TwoLeaders => ask(Question::Leader)?,
+        Condition::Electable(node) => why.candidacy(*node).map_err(|error| error.to_string())?,
+        Condition::Node(node, NodeField::Vote, candidate) if holds && candidate.parse::<NodeId>().is_ok() => {
+            let whom = if *candidate == node.to_string() { "itself".to_string() } else { candidate.clone() };
+            say(claim!("voted"(node, candidate), "{node} votes for {}.", whom))
         }
-        Condition::Node(node, NodeField::Vote, candidate) if holds && *candidate == node.to_string() => {
-            format!("{node} votes for itself.")
+        Condition::Node(node, ..) if !is_up(*node, cluster) => {
+            say(claim!("down"(nodes = Listed(NodeSet::EMPTY.with(*node))), "{nodes} is down."))
         }
-        Condition::Node(node, NodeField::Vote, candidate) if holds => format!("{node} votes for {candidate}."),
-        Condition::Node(node, NodeField::Vote, _) if is_up(*node, cluster) => why(Question::Refusal(*node))?,
-        Condition::Node(node, ..) if !is_up(*node, cluster) => format!("{node} is down."),
-        Condition::Node(node, NodeField::Role | NodeField::Term | NodeField::Vote, _) => why(Question::Node(*node))?,
-        Condition::Committed(slot) => why(Question::Entry { of: None, slot: *slot })?,
+        Condition::Node(node, NodeField::Vote, candidate) => {
+            let mut refusals = ask(Question::Refusal(*node))?;
+            refusals.retain(|claim| claim.values.get("candidate").map(Value::to_string).as_ref() == Some(candidate));
+            refusals
+        }
+        Condition::Node(node, NodeField::Role | NodeField::Term, _) => ask(Question::Node(*node))?,
+        Condition::Committed(slot @ 1..) => ask(Question::Entry { of: None, slot: *slot })?,
         Condition::Answered(client, _) | Condition::Waits(client, _) | Condition::Answer(client, _) => {
-            why(Question::Request { client: *client, seq: None })?
+            ask(Question::Request { client: *client, seq: None })?
         }
-        Condition::Violation(Some(_)) if holds => why(Question::Violation)?,
-        Condition::ByRole(_) => format!("{seen}."),
-        condition if holds && is_right => format!("{condition}."),
-        _ => format!("{seen}."),
+        Condition::Violation(Some(_)) if holds => ask(Question::Violation)?,
+        _ => Vec::new(),
     };
-    Ok((is_right, reason))
+    claims.retain(|claim| !ASIDES.contains(&claim.kind));
+    claims.truncate(if claims.first().is_some_and(|first| RESULTS.contains(&first.kind)) { 2 } else { 1 });
+    Ok((is_right, if claims.is_empty() { say(claim!("note"(), "{}.", seen)) } else { claims }))
 }
 
 fn is_up(node: NodeId, cluster: &Playground) -> bool {
     cluster.view_without_messages(Some(1)).nodes.iter().any(|card| card.id == node && card.up)
-}
-
-/// The first sentences of an explanation. A learner does not need the time of an event.
-fn short_reason<'a>(reasons: impl Iterator<Item = &'a str>) -> String {
-    let mut text = String::new();
-    for reason in reasons {
-        let event = reason.strip_prefix("At ").and_then(|rest| rest.split_once(' ')).map(|(_, event)| event);
-        text = format!("{text} {}", event.unwrap_or(reason)).trim_start().to_string();
-        if text.len() >= SHORTEST_REASON {
-            break;
-        }
-    }
-    text
 }
 
 impl fmt::Display for Ask {

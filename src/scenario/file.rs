@@ -6,9 +6,9 @@ use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 
 use crate::playground;
+use crate::playground::impossible_states;
 use crate::scenario::entries::script_lines;
 use crate::scenario::format::parse_format;
-use crate::scenario::impossible_states::impossible_states;
 use crate::scenario::tidy::{plain_line_ends, tidy_toml};
 use crate::scenario::warnings::suspect;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};

@@ -39,7 +39,6 @@ mod former_committed;
 mod former_texts;
 mod goal;
 mod goal_line;
-mod impossible_states;
 mod interactive;
 mod line;
 mod perform;
@@ -52,6 +51,8 @@ mod trial;
 mod validate;
 mod warnings;
 
+#[cfg(test)]
+pub(crate) use ask::ExplainedQuestion;
 pub use builtin::shipped;
 pub use file::ScenarioError;
 pub use run::{Observer, Run};

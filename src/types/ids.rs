@@ -66,6 +66,13 @@ pub enum Process {
     Client(ClientId),
 }
 
+impl Process {
+    /// None for a client.
+    pub(crate) fn node(self) -> Option<NodeId> {
+        if let Process::Node(id) = self { Some(id) } else { None }
+    }
+}
+
 impl From<NodeId> for Process {
     fn from(id: NodeId) -> Self {
         Process::Node(id)

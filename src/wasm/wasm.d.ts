@@ -35,6 +35,20 @@ export interface Answer {
   all: Array<number>;
 }
 
+/** One statement of an answer. `docs/kinds.md` lists the kinds with their values. */
+export interface AnswerClaim {
+  /** A name that stays the same in later versions, such as `can-be-overwritten`. */
+  kind: string;
+  /** What it is about, such as `slot`, `node` and `votes`. */
+  values: Record<string, string | number | boolean | string[]>;
+  /** The claim in English. That of an event is in the present tense and has no time. */
+  text: string;
+  /** Where the rule is stated: `Raft §5.4.2`. Empty if it needs no reference. */
+  section: string;
+  /** If it says that something can happen: the steps that make it happen, from the moment of the question. */
+  schedule: Array<string>;
+}
+
 /** How to answer a question. */
 export type AnswerForm = 'one' | 'several' | 'number' | 'order';
 
@@ -130,7 +144,7 @@ export interface ChainLink {
   event_numbers: [number, number];
   /** The step as a text: `deliver n1->n3#17`. */
   step: string;
-  /** What happened, in one sentence. */
+  /** What happens, as the event list says it. */
   text: string;
   /** Where the rule is described; empty if it needs no reference. */
   section: string;
@@ -363,6 +377,38 @@ export interface ExerciseRequest {
   end: number;
   /** The answer. Empty for the request that the question is about. */
   answer: string;
+}
+
+/** An answer with the claims that its sentences are made from. */
+export interface Explained {
+  /** One for each reason, in the same order. */
+  claims: Array<AnswerClaim>;
+  /** The question as a text. */
+  question: string;
+  /** The moment of the question as a text: `250ms#312`. */
+  moment: string;
+  /** The explanation, the most important sentence first. */
+  reasons: Array<Reason>;
+  /** The most relevant events in order. The explained events themselves are the last ones. */
+  chain: Array<ChainLink>;
+  /** How many more events contributed. */
+  more: number;
+  /** The step numbers of all events that could have contributed, to highlight them. Empty if there are too many. */
+  all: Array<number>;
+}
+
+/** A graded question for the page, which translates the reasons by their claims. */
+export interface ExplainedQuestion {
+  /** For each choice, the claims that its reason consists of. */
+  claims: Array<Array<AnswerClaim>>;
+  /** The question. */
+  text: string;
+  /** What the learner can choose from. */
+  kind: Choices;
+  /** Whether it is about the moment of the question, and not about the end of the next scene. */
+  is_now: boolean;
+  /** All choices in their order. */
+  choices: Array<Choice>;
 }
 
 /** What a form for an exploration can offer. */

@@ -32,7 +32,12 @@ fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
         Some("protocols") => "Multi-Paxos",
         _ => "all protocols",
     };
-    for (title, call) in [("## Events", "sentence!("), ("## Reasons", "reason!("), ("## Refusals", "refusal!(")] {
+    for (title, call) in [
+        ("## Events", "sentence!("),
+        ("## Reasons", "reason!("),
+        ("## Refusals", "refusal!("),
+        ("## Claims", "claim!("),
+    ] {
         let mut kinds: BTreeMap<_, BTreeMap<_, BTreeSet<_>>> = BTreeMap::new();
         for (file, source) in sources.iter().filter(|(file, _)| file != "protocol/sentence.rs") {
             for (kind, names) in source.split(call).skip(1).filter_map(declaration) {

@@ -11,8 +11,7 @@ use std::collections::BinaryHeap;
 use serde::Serialize;
 
 use crate::playground::explain::record::{Changed, Event, Record, Rule};
-use crate::playground::explain::tense::past;
-use crate::playground::timeline::EventLine;
+use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
 use crate::types::{CompactSort, MessageId, Process, Time};
@@ -38,7 +37,7 @@ pub struct ChainLink {
     pub event_numbers: (u64, u64),
     /// The step as a text: `deliver n1->n3#17`.
     pub step: String,
-    /// What happened, in one sentence.
+    /// What happens, as the event list says it.
     pub text: String,
     /// Where the rule is described; empty if it needs no reference.
     pub section: &'static str,
@@ -186,7 +185,7 @@ impl Record {
 
     fn link(&self, index: usize, name: &dyn Fn(Process) -> String) -> ChainLink {
         let event = &self.events[index];
-        let number = |line: Option<&EventLine>| line.map_or(0, |line| line.number);
+        let number = |line: Option<&LoggedEvent>| line.map_or(0, |line| line.line.number);
         let message = event.arrived.first().or(event.lost.first().map(|(id, _)| id));
         let (text, section) = event.sentence(name);
         ChainLink {
@@ -220,28 +219,29 @@ impl Event {
     }
 
     fn highest_weight(&self) -> Option<Weight> {
-        self.lines.iter().map(|line| line.event.weight).max()
+        self.lines.iter().map(|line| line.line.event.weight).max()
     }
 
-    /// The rules that explain [`Event::sentence`].
+    /// The rules that explain [`Event::main_lines`].
     pub(super) fn main_rules(&self) -> impl Iterator<Item = &Rule> {
         let weight = self.highest_weight();
         self.rules.iter().filter(move |rule| Some(rule.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// What happened, in the past tense and without a full stop, and the section that describes it. Uses the most
-    /// important event texts, or the step if there are none.
-    pub(super) fn sentence(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
-        let Some(weight) = self.highest_weight() else {
-            return (format!("`{}`", self.step), "");
-        };
-        let lines: Vec<&EventLine> = self.lines.iter().filter(|line| line.event.weight == weight).collect();
-        let text = |line: &&EventLine| match line.who {
+    /// The most important lines that the event list has for this step.
+    pub(super) fn main_lines(&self) -> impl Iterator<Item = &LoggedEvent> {
+        let weight = self.highest_weight();
+        self.lines.iter().filter(move |line| Some(line.line.event.weight) == weight).take(MAX_TEXTS)
+    }
+
+    /// Those lines without a full stop, or the step if there are none, and the section that describes them.
+    fn sentence(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
+        let text = |LoggedEvent { line, .. }: &LoggedEvent| match line.who {
             Some(who) => format!("{} {}", name(who), line.event.text),
             None => line.event.text.clone(),
         };
-        let section = lines.iter().map(|line| line.event.section).find(|section| !section.is_empty()).unwrap_or("");
-        let texts: Vec<String> = lines.iter().take(MAX_TEXTS).map(text).collect();
-        (past(&texts.join("; ")), section)
+        let section = self.main_lines().map(|line| line.line.event.section).find(|section| !section.is_empty());
+        let texts: Vec<String> = self.main_lines().map(text).collect();
+        (if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") }, section.unwrap_or(""))
     }
 }

@@ -1,70 +1,180 @@
-//! Explains why an entry is committed, uncommitted or missing.
+//! Explains whether an entry is safe, and why it is committed, uncommitted or missing.
+//!
+//! An entry is committed once the commit index of some node has reached it, even if that node has forgotten it since.
 
-use crate::playground::explain::answer::{Explainer, Findings};
-use crate::playground::explain::tense::past;
-use crate::playground::view::NodeCard;
+use super::answer::Explainer;
+use super::futures::{Fate, Future, Search};
+use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
+use crate::protocol::{Listed, Topic, claim};
 use crate::types::{NodeId, NodeSet};
 
+/// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
+pub(super) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
+    view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
+}
+
 impl Explainer<'_> {
-    /// The name of a slot for a sentence: `entry 5`, or `slot 5` in Multi-Paxos.
-    pub(super) fn entry_name(&self, slot: u64) -> String {
-        format!("{} {slot}", if self.words.slots == "slots" { "slot" } else { "entry" })
+    /// What a slot is called in a sentence: `entry`, or `slot` in Multi-Paxos.
+    pub(super) fn noun(&self) -> &'static str {
+        if self.words.slots == "slots" { "slot" } else { "entry" }
     }
 
-    pub(super) fn explain_entry(&self, of: Option<NodeId>, slot: u64) -> Findings {
-        let mut findings = Findings::default();
-        let entry = self.entry_name(slot);
-        let knows = self.run.knows_committed(slot);
-        if slot > self.view.last_slot && knows.is_none() {
-            let last = match self.view.last_slot {
-                0 => "there is none yet".to_string(),
-                last => format!("the last one is {}", self.entry_name(last)),
-            };
-            findings.add("", format!("No node has {entry}: {last}."));
-            return findings;
+    /// The view must show this slot.
+    pub(super) fn explain_entry(&mut self, of: Option<&NodeCard>, slot: u64) {
+        if slot > self.view.committed && committed_entry(self.view, slot).is_none() {
+            return self.explain_uncommitted(of, slot);
         }
-        match (of.and_then(|id| self.view.nodes.get(id.index())), knows) {
-            (Some(card), Some(knows)) if card.node.committed < slot || !card.up => {
-                self.add_lagging_node(card, knows, slot, &mut findings);
+        match of.and_then(|card| Some((card.id, card.slot(slot).filter(|entry| !entry.committed)?))) {
+            Some((node, entry)) => self.add_superseded(node, entry),
+            None => {
+                self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
+                self.add_commit(slot);
+                self.add_durability(slot);
             }
-            (card, Some(knows)) => {
-                let text = match card {
-                    Some(card) => format!("{} knows that {entry} is committed.", card.name),
-                    None => format!("{}{} is committed.", entry[..1].to_ascii_uppercase(), &entry[1..]),
-                };
-                findings.add("", text);
-                self.add_commit(knows, slot, &mut findings);
+        }
+        match of {
+            Some(card) => self.add_knowledge(card, slot),
+            None if self.run.knows_committed(slot).is_some() || slot > self.view.committed => {}
+            None => self.say(claim!(
+                "commit-unknown"(slot),
+                "No running node knows that it is committed, because those that did have crashed since."
+            )),
+        }
+    }
+
+    /// Says that another entry is committed in the place of this one.
+    pub(super) fn add_superseded(&mut self, node: NodeId, entry: &Slot) {
+        let (slot, command) = (entry.index, &entry.text);
+        // After a violation, this node may have committed its own entry, too.
+        self.say(match self.view.violation {
+            None => claim!(
+                "superseded"(node, slot, command),
+                "{} {slot} of {node}, `{command}`, is not committed: another one is committed in its place.",
+                self.noun()
+            ),
+            Some(_) => claim!(
+                "differs-from-committed"(node, slot, command),
+                "{} {slot} of {node}, `{command}`, is not the one that was committed there first.",
+                self.noun()
+            ),
+        });
+        self.add_breaches();
+        if self.assumptions_hold() && !self.run.claims(Topic::Committed(slot)).list.is_empty() {
+            self.say(claim!("never-committed"(node, slot), "So this one is never committed there."));
+        }
+        self.events.extend(self.commit_event(slot));
+        self.events.extend(self.arrival_of_slot(node, slot));
+    }
+
+    /// Says whether a committed entry stays.
+    fn add_durability(&mut self, slot: u64) {
+        if self.assumptions_hold() {
+            return self.add_topic(Topic::Committed(slot));
+        }
+        match committed_entry(self.view, slot) {
+            Some((holder, entry)) => {
+                self.add_future(holder.id, entry, Fate::Overwritten);
             }
-            (card, None) => {
-                if let Some(card) = card {
-                    if !card.up {
-                        findings.add("", format!("{} is down.", card.name));
-                    }
-                    if slot_of(card, slot).is_none() && card.node.first_slot <= slot {
-                        findings.add("", format!("{} does not have {entry}.", card.name));
-                    }
+            None if self.view.nodes.iter().any(|card| card.node.first_slot > slot) => {}
+            None => self.say(claim!("lost"(slot), "But it is lost: no node has it any more.")),
+        }
+        self.add_breaches();
+    }
+
+    fn explain_uncommitted(&mut self, of: Option<&NodeCard>, slot: u64) {
+        let noun = self.noun();
+        // Without a node, the entry of the latest leader is meant, or else the most recent one.
+        let leader = self.leaders().into_iter().next();
+        let copies = self.view.nodes.iter().rev().filter_map(|card| Some((card, card.slot(slot)?)));
+        let meant = copies.max_by_key(|(card, entry)| {
+            let is = |other: Option<&NodeCard>| other.is_some_and(|other| other.id == card.id);
+            (is(of), is(leader), entry.epoch.number)
+        });
+        if let Some(card) = of.filter(|card| card.slot(slot).is_none()) {
+            self.add_lacking(card, slot);
+        }
+        match meant {
+            Some((holder, entry)) => {
+                let (node, command, epoch) = (holder.id, &entry.text, &entry.epoch.text);
+                self.say(match &epoch[..] {
+                    "" => claim!(
+                        "not-committed"(slot, node, command, epoch),
+                        "{} {slot} of {node}, `{command}`, is not committed.",
+                        noun
+                    ),
+                    _ => claim!(
+                        "not-committed"(slot, node, command, epoch),
+                        "{} {slot} of {node}, `{command}` from {} {epoch}, is not committed.",
+                        noun,
+                        self.words.epoch
+                    ),
+                });
+                if self.words.main_timer.is_some() && !self.add_future(node, entry, Fate::Overwritten) {
+                    self.say(claim!(
+                        "no-overwrite-found"(slot, node),
+                        "No schedule that overwrites it was found. The search is not complete, so that is no guarantee."
+                    ));
                 }
-                self.add_uncommitted(of, slot, &mut findings);
+                self.add_future(node, entry, Fate::Committed);
             }
+            None => self.say(claim!("no-entry"(slot), "No node has {} {slot}.", noun)),
         }
-        findings
+        // A leader of Multi-Paxos has its proposals outside of its slots.
+        if meant.is_some() || slot <= self.view.last_slot || noun == "slot" {
+            self.add_uncommitted(
+                meant.map(|(holder, _)| holder.id).filter(|_| noun != "slot").or(of.map(|card| card.id)),
+                slot,
+            );
+        }
     }
 
-    /// Says why no node knows that an entry is committed.
-    pub(super) fn add_uncommitted(&self, of: Option<NodeId>, slot: u64, findings: &mut Findings) {
-        let explanation = self.run.explain_uncommitted(slot, of);
-        let waiting = explanation.waiting;
-        if waiting.is_some() {
-            self.add_explanation(explanation, findings);
-        } else {
-            findings.reasons.extend(explanation.reasons);
-            if self.leaders().is_empty() {
-                self.add_no_leader(findings);
-            }
+    /// Looks for a schedule in which an entry has this fate, and adds it. Returns whether there is one.
+    fn add_future(&mut self, holder: NodeId, entry: &Slot, fate: Fate) -> bool {
+        let search = Search { run: self.run, view: self.view, holder, entry };
+        let Some(Future { node, epoch, votes, steps }) = search.find(fate) else { return false };
+        let (slot, word, is_elected, votes) = (entry.index, self.words.epoch, !votes.is_empty(), Listed(votes));
+        let claim = match fate {
+            Fate::Overwritten if is_elected => claim!(
+                "can-be-overwritten"(slot, holder, node, epoch, votes),
+                "It can still be overwritten: {node} can win {} {epoch} without it, with the {} of {votes}.",
+                word,
+                votes.verb("vote", "votes")
+            ),
+            Fate::Overwritten => claim!(
+                "can-be-overwritten"(slot, holder, node, epoch, votes),
+                "It can still be overwritten by {node}, which leads {} {epoch} without it.",
+                word
+            ),
+            Fate::Committed if is_elected => claim!(
+                "can-be-committed"(slot, holder, node, epoch, votes),
+                "It can still be committed: {node} can win {} {epoch} with the {} of {votes}.",
+                word,
+                votes.verb("vote", "votes")
+            ),
+            Fate::Committed => claim!(
+                "can-be-committed"(slot, holder, node, epoch, votes),
+                "It can still be committed by {node}, which leads {} {epoch}.",
+                word
+            ),
+        };
+        let mut claim = self.write("", &claim);
+        claim.schedule = steps.iter().map(ToString::to_string).collect();
+        self.push(claim);
+        true
+    }
+
+    /// Says why the commit index of the leader has not reached a slot.
+    pub(super) fn add_uncommitted(&mut self, of: Option<NodeId>, slot: u64) {
+        let claims = self.run.claims(Topic::Uncommitted(slot, of));
+        for id in [of, claims.waiting].into_iter().flatten() {
+            self.events.extend(self.arrival_of_slot(id, slot));
         }
-        for id in [of, waiting].into_iter().flatten() {
-            findings.events.extend(self.arrival_of_slot(id, slot));
+        let leader = claims.waiting.map(|id| &self.view.nodes[id.index()]);
+        self.add_claims(claims);
+        leader.iter().for_each(|leader| self.add_latest_epoch(leader));
+        if self.leaders().is_empty() {
+            self.add_no_leader();
         }
     }
 
@@ -74,71 +184,71 @@ impl Explainer<'_> {
         changes.find(|change| change.node == id && change.reaches(slot)).map(|change| change.event)
     }
 
-    /// Says when and why an entry was committed. `knows` is a node that knows it.
-    pub(super) fn add_commit(&self, knows: NodeId, slot: u64, findings: &mut Findings) {
-        let Some(commit) = self.record.commits.iter().find(|change| change.reaches(slot)) else {
-            let learned = format!("{} learned of the commit", self.name(knows.into()));
-            return self.add_unrecorded(&learned, findings);
-        };
-        let event = &self.record.events[commit.event];
-        match event.lines.iter().find(|line| line.event.landmark == Some(Landmark::Commit)) {
-            Some(line) => {
-                let who = line.who.map_or(String::new(), |who| self.name(who));
-                findings.add(line.event.section, format!("At {} {who} {}.", event.at, past(&line.event.text)));
-                let rule = event.rules.iter().rev().find(|rule| line.who == Some(rule.node.into()));
-                rule.iter().for_each(|rule| findings.add(rule.section, rule.text));
-            }
-            None => {
-                let first = self.name(commit.node.into());
-                findings.add("", format!("{first} was the first node to know that it is committed, at {}.", event.at));
-            }
-        }
-        findings.events.push(commit.event);
+    /// The event in which a slot was committed. Nodes learn of it again after each restart.
+    pub(super) fn commit_event(&self, slot: u64) -> Option<usize> {
+        let first = self.record.commits.iter().find(|change| change.reaches(slot));
+        first.filter(|_| slot > self.record.committed_before).map(|change| change.event)
     }
 
-    /// Says why a node does not know that an entry is committed, although the node `knows` does.
-    fn add_lagging_node(&self, card: &NodeCard, knows: NodeId, slot: u64, findings: &mut Findings) {
-        let name = &card.name;
-        let knowing = &self.view.nodes[knows.index()];
-        let entry = self.entry_name(slot);
-        findings.add("", format!("{} knows that {entry} is committed, but {name} does not.", knowing.name));
-        findings.add(
-            "",
-            match (slot_of(card, slot), slot_of(knowing, slot)) {
-                _ if !card.up => format!("{name} is down."),
-                (Some(own), Some(committed)) if own.digest != committed.digest => {
-                    let (own, committed) = (&own.text, &committed.text);
-                    format!(
-                        "{name} has another entry there: `{own}`. It was never committed, so `{committed}` will replace \
-                         it."
-                    )
-                }
-                (Some(_), _) => {
-                    format!("{name} has the entry. A message from a leader will tell it that the entry is committed.")
-                }
-                (None, _) if card.node.last_slot == 0 => format!("{name} does not have it yet: its log is empty."),
-                (None, _) => {
-                    let last = self.entry_name(card.node.last_slot);
-                    format!("{name} does not have it yet: its last one is {last}.")
-                }
-            },
-        );
-        if let Some(leader) = self.leaders().first().filter(|leader| leader.id != card.id) {
-            self.add_obstacles(leader.id, NodeSet::EMPTY.with(card.id), findings);
-            if let Some(peer) = leader.node.peers.iter().find(|peer| peer.node == card.id) {
-                let (leader, words) = (&leader.name, &self.words);
-                let next = format!("{} {} (the next entry to send)", words.next, peer.next);
-                let matched = format!("{} {} (the last entry that {name} surely has)", words.matched, peer.matched);
-                findings.add("", format!("For {name}, {leader} stores {next} and {matched}."));
-            }
+    /// Says when and why an entry was committed.
+    pub(super) fn add_commit(&mut self, slot: u64) {
+        let Some(index) = self.commit_event(slot) else { return self.add_unrecorded() };
+        let event = &self.record.events[index];
+        if let Some(commit) = event.marks(Landmark::Commit) {
+            self.add_line(index, commit.line.who, (commit.kind, &commit.values, &commit.line.event));
+            let rule = event.rules.iter().find(|rule| rule.section == commit.line.event.section);
+            rule.iter().for_each(|rule| self.add_rule(rule.section, rule.text));
         }
-        let commit = self.record.commits.iter().find(|change| change.reaches(slot));
-        findings.events.extend(commit.map(|change| change.event));
-        findings.events.extend(self.arrival_of_slot(card.id, slot));
+        self.events.push(index);
     }
-}
 
-/// A slot of a node's log, if the view shows it.
-fn slot_of(card: &NodeCard, index: u64) -> Option<&Slot> {
-    card.node.slots.iter().find(|slot| slot.index == index)
+    fn add_lacking(&mut self, card: &NodeCard, slot: u64) {
+        self.say(claim!("lacks-entry"(node = card.id, slot), "{node} does not have {} {slot}.", self.noun()));
+        self.add_lost_data(card.id);
+    }
+
+    /// Says whether a node knows that an entry is committed, and what keeps it from learning that.
+    fn add_knowledge(&mut self, card: &NodeCard, slot: u64) {
+        let (node, index) = (card.id, card.node.committed);
+        let has_entry = card.slot(slot).is_some() || slot < card.node.first_slot;
+        if !has_entry {
+            self.add_lacking(card, slot);
+        }
+        if !card.up {
+            return self.add_stopped(card);
+        }
+        let knows = has_entry && slot <= index;
+        // A process of Multi-Paxos knows single slots.
+        if self.noun() != "slot" {
+            self.say(claim!(
+                "commit-index"(node, slot, index, knows),
+                "The {} of {node} is {index}, so it {} that {} {slot} is committed.",
+                self.words.committed,
+                if knows { "knows" } else { "does not know" },
+                self.noun()
+            ));
+        }
+        if knows {
+            return;
+        }
+        self.add_if_no_member(node);
+        self.events.extend(self.arrival_of_slot(node, slot));
+        match self.leaders().first() {
+            Some(leader) if leader.id == node => self.add_uncommitted(Some(node), slot),
+            Some(leader) if leader.epoch_number() < card.epoch_number() => self.add_later_epoch(card, leader),
+            Some(leader) => {
+                self.add_obstacles(leader.id, NodeSet::EMPTY.with(node));
+                if let Some(peer) = leader.node.peers.iter().find(|peer| peer.node == node) {
+                    self.say(claim!(
+                        "progress"(leader = leader.id, node, next = peer.next, matched = peer.matched),
+                        "For {node}, {leader} stores {} {next} (the next entry to send) and {} {matched} (the last entry \
+                         that {node} has acknowledged).",
+                        self.words.next,
+                        self.words.matched
+                    ));
+                }
+            }
+            None => self.say(claim!("no-leader"(), "No node leads.")),
+        }
+    }
 }

@@ -1,12 +1,13 @@
-//! Explains a moment of a run: why an entry is not committed, why no node leads, why a vote was refused.
+//! Explains a moment of a run: whether an entry is safe, why no node leads, why a request waits.
 //!
-//! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. An [`Answer`] has two parts. The
-//! *reasons* are sentences with the section that states the rule. They come from the protocol's own explanations, from
-//! the recorded events, and from the state of machines and links. The `CausalPast` lists the events that led to this.
+//! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. The answer consists of [`Claim`]s,
+//! each with a kind and values, and its sentences are made from them. They come from the protocol, from the recorded
+//! events, and from the state of machines and links. The `CausalPast` lists the events that led to this.
 //!
-//! Sentences in the present tense describe the moment of the question. Earlier events are in the past tense.
+//! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
+//! a schedule that shows it. `tests/native/explain/oracle/` checks every kind of claim in runs with random faults.
 //!
-//! A run does not store its past. [`crate::playground::Playground::why`] replays the last steps and makes a `Record`
+//! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a `Record`
 //! of them.
 //!
 //! ```
@@ -16,40 +17,49 @@
 //!
 //! let mut cluster = open(&Settings::default())?;
 //! cluster.advance(Span::millis(500))?;
-//! let answer = cluster.why(&"leader".parse()?)?;
-//! assert!(answer.reasons[0].text.ends_with("n5 became leader of term 1, with 3 of 5 votes."));
-//! assert_eq!(answer.reasons[0].section, "Raft §5.2");
-//! assert!(answer.past.chain.iter().any(|link| link.text.contains("asked for votes in term 1")));
+//! let explained = cluster.explain("leader")?;
+//! assert_eq!(explained.claims[0].kind, "leads");
+//! assert_eq!(explained.answer.reasons[0].text, "n5 leads term 1.");
+//! assert!(explained.answer.past.chain.iter().any(|link| link.text.contains("asks for votes in term 1")));
 //! # Ok::<(), raft_playground::sim::Refused>(())
 //! ```
 
 mod answer;
+mod assumptions;
+mod breach;
 mod causes;
+mod changes;
+mod claim;
 mod elections;
 mod entries;
+mod futures;
+mod leaders;
+mod nodes;
 mod obstacles;
 mod question;
 mod record;
 mod requests;
-mod tense;
+mod source;
+mod waiting;
 
+pub(crate) use breach::Breach;
 pub use causes::ChainLink;
+pub use claim::Claim;
+pub(crate) use question::Asked;
 pub use question::Question;
 #[doc(hidden)]
 pub use {
     causes::{CausalPast, LINKS},
-    elections::{Candidacy, TriedElection},
     record::Record,
+    source::{ExplainSource, Trial, TriedElection},
 };
 
 use serde::Serialize;
 
-use crate::playground::timeline::ObservedRun;
 use crate::playground::view::View;
-use crate::protocol::view::{DescribeMessage, Vocabulary};
-use crate::protocol::{ClusterState, Explanation, Protocol, Reason};
-use crate::sim::{Cluster, Payload};
-use crate::types::{ClientId, MessageId, NodeId};
+use crate::protocol::Reason;
+use crate::types::{CompactSort, NodeId};
+use answer::Explainer;
 
 /// The answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -66,116 +76,88 @@ pub struct Answer {
     pub past: CausalPast,
 }
 
-/// A run at the moment of the question, for any protocol.
+/// An answer with the claims that its sentences are made from.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Explained {
+    /// One for each reason, in the same order.
+    pub claims: Vec<Claim>,
+    /// The sentences, and the events that led to this moment.
+    #[serde(flatten)]
+    pub answer: Answer,
+}
+
+/// Whether a node would win an election now.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[doc(hidden)]
-pub trait ExplainSource {
-    /// The terms of the protocol.
-    fn words(&self) -> Vocabulary;
-
-    /// The state of the cluster. Shows the part of the logs that starts at `from_slot`, or else their ends.
-    fn view(&self, from_slot: Option<u64>) -> View;
-
-    /// The slot of a client's request, with a node that has it: the leader if possible. See [`Protocol::slot_of`].
-    fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)>;
-
-    /// A running node that knows that a slot is committed.
-    fn knows_committed(&self, slot: u64) -> Option<NodeId>;
-
-    /// See [`Protocol::explain_uncommitted`].
-    fn explain_uncommitted(&self, slot: u64, of: Option<NodeId>) -> Explanation;
-
-    /// See [`Protocol::explain_no_leader`].
-    fn explain_no_leader(&self) -> Explanation;
-
-    /// Lets the election timer of a node fire in a copy of the cluster. None if the node has no such timer.
-    fn try_election(&self, candidate: NodeId) -> Option<TriedElection>;
-
-    /// The content of a message between nodes that is in flight.
-    fn message_content(&self, message: MessageId) -> Option<String>;
+pub struct Candidacy {
+    /// The node.
+    pub node: NodeId,
+    /// Whether it would become leader. True for the current leader.
+    pub wins: bool,
+    /// Why, the most important reason first.
+    pub reasons: Vec<Reason>,
 }
 
-impl<P: Protocol> ExplainSource for ObservedRun<P> {
-    fn words(&self) -> Vocabulary {
-        P::VOCABULARY
-    }
-
-    fn view(&self, from_slot: Option<u64>) -> View {
-        View::of(self, from_slot, true)
-    }
-
-    fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)> {
-        let nodes = self.cluster().states().iter().zip(NodeId::all(self.cluster().count()));
-        let slots = nodes.filter_map(|(node, id)| {
-            let node = node.as_ref()?;
-            Some((node.is_leader(), node.epoch(), node.slot_of(origin)?, id))
-        });
-        slots.max().map(|(_, _, slot, id)| (id, slot))
-    }
-
-    fn knows_committed(&self, slot: u64) -> Option<NodeId> {
-        let mut nodes = self.cluster().states().iter().zip(NodeId::all(self.cluster().count()));
-        let knows = |node: &Option<P>| node.as_ref().is_some_and(|node| node.committed() >= slot);
-        nodes.find(|(node, _)| knows(node)).map(|(_, id)| id)
-    }
-
-    fn explain_uncommitted(&self, slot: u64, of: Option<NodeId>) -> Explanation {
-        explain(self, config_of_leader(self.cluster(), of), |state| P::explain_uncommitted(state, slot, of))
-    }
-
-    fn explain_no_leader(&self) -> Explanation {
-        explain(self, self.cluster().config(), P::explain_no_leader)
-    }
-
-    fn try_election(&self, candidate: NodeId) -> Option<TriedElection> {
-        elections::try_election(self, candidate)
-    }
-
-    fn message_content(&self, message: MessageId) -> Option<String> {
-        let Payload::Protocol(message) = &self.cluster().network().flight(message)?.payload else { return None };
-        let facts: Vec<String> =
-            message.view().facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect();
-        Some(facts.join(", "))
-    }
-}
-
-/// Passes the state of the cluster to an explanation of the protocol.
-fn explain<P: Protocol>(
-    run: &ObservedRun<P>,
-    config: &P::Config,
-    explanation: impl Fn(&ClusterState<'_, P>) -> Explanation,
-) -> Explanation {
-    let cluster = run.cluster();
-    let responds = |id: NodeId| cluster.states()[id.index()].is_some() && !cluster.host(id).paused;
-    let open = |from: NodeId, to: NodeId| from == to || !cluster.network().links.get(from.into(), to.into()).cut;
-    explanation(&ClusterState {
-        config,
-        nodes: cluster.states(),
-        disks: NodeId::all(cluster.count()).map(|id| cluster.host(id).disk.durable()).collect(),
-        connected: &|a, b| responds(a) && responds(b) && open(a, b) && open(b, a),
-    })
-}
-
-/// The configuration of the node `of` if it leads, else of the latest leader, else of the cluster.
-fn config_of_leader<P: Protocol>(cluster: &Cluster<P>, of: Option<NodeId>) -> &P::Config {
-    let is_leader =
-        |id: &NodeId| cluster.states().get(id.index()).is_some_and(|node| node.as_ref().is_some_and(P::is_leader));
-    let epoch = |id: &NodeId| cluster.states()[id.index()].as_ref().map_or(0, P::epoch);
-    let latest = || NodeId::all(cluster.count()).filter(is_leader).max_by_key(epoch);
-    of.filter(is_leader).or_else(latest).map_or(cluster.config(), |id| cluster.config_of(id))
+fn explainer<'a>(run: &'a dyn ExplainSource, record: &'a Record, view: &'a View) -> Explainer<'a> {
+    Explainer { run, record, breaches: None, view, words: run.words(), claims: Vec::new(), events: Vec::new() }
 }
 
 /// Says for each node whether it would win an election at this moment, and why.
 #[doc(hidden)]
 pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
-    answer::Explainer::new(run, record).candidacies()
+    let view = run.view(None);
+    let candidacy = |node: NodeId| {
+        let (wins, claims) = candidacy(run, record, &view, node);
+        Candidacy { node, wins, reasons: claims.iter().map(Claim::reason).collect() }
+    };
+    view.nodes.iter().map(|card| candidacy(card.id)).collect()
 }
 
-/// Answers a question about the moment at which `record` ends.
+/// Whether a node of the view would win an election, and why.
+pub(crate) fn candidacy(run: &dyn ExplainSource, record: &Record, view: &View, node: NodeId) -> (bool, Vec<Claim>) {
+    let mut explainer = explainer(run, record, view);
+    (explainer.add_candidacy(&view.nodes[node.index()]).unwrap_or(true), explainer.claims)
+}
+
+/// Answers a question about the moment at which `record` ends. Without the steps of the run, it states no guarantee.
 ///
 /// # Errors
 ///
 /// If the question names a node, client, request or message that does not exist.
 #[doc(hidden)]
 pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> Result<Answer, String> {
-    answer::Explainer::new(run, record).answer(question)
+    Ok(explain(run, record, None, Asked::About(*question))?.answer)
+}
+
+pub(crate) fn explain(
+    run: &dyn ExplainSource,
+    record: &Record,
+    breaches: Option<&[Breach]>,
+    asked: Asked,
+) -> Result<Explained, String> {
+    let view = run.view(if let Asked::About(Question::Entry { slot, .. }) = asked { Some(slot) } else { None });
+    let mut it = Explainer { breaches, ..explainer(run, record, &view) };
+    match asked {
+        Asked::Changes => it.explain_changes(),
+        Asked::About(Question::Leader) => it.explain_leader(),
+        Asked::About(Question::Entry { of, slot }) => it.explain_entry(of.map(|node| it.card(node)).transpose()?, slot),
+        Asked::About(Question::Refusal(node)) => it.explain_refusal(it.card(node)?),
+        Asked::About(Question::Request { client, seq }) => it.explain_request(client, seq)?,
+        Asked::About(Question::Node(node)) => it.explain_node(it.card(node)?),
+        Asked::About(Question::Message(id)) => it.explain_message(id)?,
+        Asked::About(Question::Violation) => it.explain_violation(),
+        Asked::About(Question::Elections) => it.explain_elections(),
+    }
+    it.events.compact_sort();
+    it.events.dedup();
+    let answer = Answer {
+        question: asked.to_string(),
+        moment: format!("{}#{}", view.now, view.steps),
+        reasons: it.claims.iter().map(Claim::reason).collect(),
+        past: record.causal_past(&it.events, &|process| it.name(process)),
+    };
+    Ok(Explained { claims: it.claims, answer })
 }

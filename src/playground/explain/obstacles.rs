@@ -1,11 +1,12 @@
-//! Explains what keeps nodes from hearing each other: crashes, pauses, cut links and messages in flight.
+//! Explains what keeps nodes from hearing each other: crashes, pauses, cut links, disks and messages in flight.
 
-use crate::playground::explain::answer::{Explainer, Findings};
-use crate::playground::explain::causes::stops;
-use crate::playground::view::NodeCard;
-use crate::types::{NodeId, NodeSet, Process};
+use super::answer::Explainer;
+use super::causes::stops;
+use crate::playground::view::{MessageCard, NodeCard};
+use crate::protocol::{Listed, claim};
+use crate::types::{MAX_NODES, MessageId, NodeId, NodeSet, Process};
 
-impl Explainer<'_> {
+impl<'a> Explainer<'a> {
     fn is_cut(&self, from: Process, to: Process) -> bool {
         self.view.links.iter().any(|link| link.cut && link.from == from && link.to == to)
     }
@@ -23,75 +24,112 @@ impl Explainer<'_> {
     }
 
     /// Says why a node has not heard from the nodes that it waits for.
-    pub(super) fn add_obstacles(&self, waiting: NodeId, waiting_for: NodeSet, findings: &mut Findings) {
-        let unreachable = self.add_unreachable(waiting, waiting_for, findings);
-        for id in waiting_for.minus(unreachable).without(waiting).iter() {
-            self.add_next_message(waiting, id, findings);
+    pub(super) fn add_obstacles(&mut self, waiting: NodeId, waiting_for: NodeSet) {
+        let reachable = waiting_for.minus(self.add_unreachable(waiting, waiting_for)).without(waiting);
+        for other in reachable.iter() {
+            let ends: [(Process, Process); 2] = [(waiting.into(), other.into()), (other.into(), waiting.into())];
+            self.in_flight(|id| ends.contains(&(id.from, id.to)))
+                .iter()
+                .for_each(|message| self.add_in_flight(message));
         }
-        self.add_pause(waiting, findings);
+        self.add_writing(reachable.with(waiting));
+        self.add_stopped_nodes(NodeSet::EMPTY.with(waiting));
     }
 
     /// Says which of these nodes cannot answer, and why. Returns them.
-    pub(super) fn add_unreachable(&self, waiting: NodeId, waiting_for: NodeSet, findings: &mut Findings) -> NodeSet {
-        let me = Process::Node(waiting);
-        let which = |matches: &dyn Fn(&NodeCard) -> bool| -> NodeSet {
-            let others = waiting_for.iter().filter(|id| *id != waiting);
-            let cards = others.filter_map(|id| self.view.nodes.get(id.index()));
-            cards.filter(|card| matches(card)).map(|card| card.id).collect()
-        };
-        let down = which(&|card| !card.up);
-        let paused = which(&|card| card.up && card.paused);
-        let cut = which(&|card| card.up && (self.is_cut(me, card.id.into()) || self.is_cut(card.id.into(), me)));
-        for (nodes, state) in [(down, "down"), (paused, "paused")] {
-            if !nodes.is_empty() {
-                findings.add("", format!("{} {} {state}.", self.names(nodes.iter()), is_or_are(nodes)));
-                findings.events.extend(nodes.iter().filter_map(|id| self.stop_event(id)));
-            }
+    pub(super) fn add_unreachable(&mut self, node: NodeId, waiting_for: NodeSet) -> NodeSet {
+        let (me, others) = (Process::Node(node), waiting_for.without(node));
+        let stopped = self.add_stopped_nodes(others);
+        let is_cut = |card: &NodeCard| card.up && (self.is_cut(me, card.id.into()) || self.is_cut(card.id.into(), me));
+        let nodes = self.those(others, &is_cut);
+        if !nodes.0.is_empty() {
+            self.say(claim!("cut-off"(nodes, node), "{nodes} {} cut off from {node}.", nodes.verb("is", "are")));
+            self.events.extend(self.record.environment_changes.last());
         }
-        if !cut.is_empty() {
-            let text = format!("{} {} cut off from {}.", self.names(cut.iter()), is_or_are(cut), self.name(me));
-            findings.add("", text);
-            findings.events.extend(self.record.environment_changes.last());
+        let absent = Listed(others.minus(self.those(others, &|_| true).0));
+        if !absent.0.is_empty() {
+            self.say(claim!("not-started"(nodes = absent), "{nodes} {} not been started.", absent.verb("has", "have")));
         }
-        down.or(paused).or(cut)
+        stopped.or(nodes.0).or(absent.0)
     }
 
-    /// Names the next message that arrives between two nodes.
-    fn add_next_message(&self, waiting: NodeId, other: NodeId, findings: &mut Findings) {
-        let ends: [(Process, Process); 2] = [(waiting.into(), other.into()), (other.into(), waiting.into())];
-        let messages = self.view.messages.iter().filter(|message| message.lost.is_none());
-        let between = messages.filter(|message| ends.contains(&(message.from, message.to)));
-        if let Some(message) = between.min_by_key(|message| (message.arrives, message.id)) {
-            let (from, to) = (self.name(message.from), self.name(message.to));
-            let text =
-                format!("{} from {from} to {to} is on its way and arrives at {}.", message.kind, message.arrives);
-            findings.add("", text);
+    pub(super) fn those(&self, nodes: NodeSet, matches: &dyn Fn(&NodeCard) -> bool) -> Listed {
+        Listed(
+            self.view
+                .nodes
+                .iter()
+                .filter(|card| nodes.contains(card.id) && matches(card))
+                .map(|card| card.id)
+                .collect(),
+        )
+    }
+
+    /// Says which of these nodes are down or paused, and returns them.
+    fn add_stopped_nodes(&mut self, nodes: NodeSet) -> NodeSet {
+        let (down, paused) = (self.those(nodes, &|card| !card.up), self.those(nodes, &|card| card.paused));
+        if !down.0.is_empty() {
+            self.say(claim!("down"(nodes = down), "{nodes} {} down.", down.verb("is", "are")));
+        }
+        if !paused.0.is_empty() {
+            self.say(claim!("paused"(nodes = paused), "{nodes} {} paused.", paused.verb("is", "are")));
+        }
+        let stopped = down.0.or(paused.0);
+        stopped.iter().for_each(|id| self.events.extend(self.stop_event(id)));
+        stopped
+    }
+
+    /// Says if a node is down or paused.
+    pub(super) fn add_stopped(&mut self, card: &NodeCard) {
+        self.add_stopped_nodes(NodeSet::EMPTY.with(card.id));
+    }
+
+    /// Says which of these nodes wait for their disks.
+    pub(super) fn add_writing(&mut self, nodes: NodeSet) {
+        let nodes = self.those(nodes, &|card| card.unflushed > 0);
+        if !nodes.0.is_empty() {
+            self.say(claim!("writing"(nodes), "{nodes} {} still writing to disk.", nodes.verb("is", "are")));
         }
     }
 
-    /// Says if a node is paused.
-    fn add_pause(&self, id: NodeId, findings: &mut Findings) {
-        let Some(card) = self.view.nodes.get(id.index()) else { return };
-        if card.paused {
-            findings.add("", format!("{} is paused: it reads no messages until it resumes.", card.name));
-            findings.events.extend(self.stop_event(id));
+    /// The next one due of the messages in flight that match.
+    pub(super) fn in_flight(&self, matches: impl Fn(MessageId) -> bool) -> Option<&'a MessageCard> {
+        self.view.messages.iter().find(|message| message.lost.is_none() && matches(message.id))
+    }
+
+    /// Says that a message is on its way, and what keeps it from being read.
+    pub(super) fn add_in_flight(&mut self, card: &MessageCard) {
+        let (id, from, to, message, due) = (card.id, card.from, card.to, card.kind, card.arrives);
+        self.say(match card.held {
+            true => claim!("message-held"(id, from, to, message), "{to} has not read the {message} from {from} yet."),
+            false => claim!(
+                "in-flight"(id, from, to, message, due),
+                "The {message} from {from} to {to} is on its way, due at {due}."
+            ),
+        });
+        self.add_blocked(id);
+    }
+
+    /// Says if the link of a message is cut, or its receiver is down or paused.
+    pub(super) fn add_blocked(&mut self, MessageId { from, to, .. }: MessageId) {
+        if self.is_cut(from, to) {
+            self.say(claim!("link-cut"(from, to), "The link from {from} to {to} is cut."));
+            self.events.extend(self.record.environment_changes.last());
         }
+        self.add_stopped_nodes(to.node().into_iter().collect());
     }
 
     /// Says which nodes a node cannot send messages to.
-    pub(super) fn add_cut_links(&self, card: &NodeCard, findings: &mut Findings) {
-        let me = Process::Node(card.id);
-        let others = self.view.nodes.iter().filter(|other| other.id != card.id);
-        let cut: NodeSet = others.filter(|other| self.is_cut(me, other.id.into())).map(|other| other.id).collect();
-        if !cut.is_empty() {
-            let text = format!("{} cannot send messages to {}: the links are cut.", card.name, self.names(cut.iter()));
-            findings.add("", text);
-            findings.events.extend(self.record.environment_changes.last());
+    pub(super) fn add_cut_links(&mut self, card: &NodeCard) {
+        let nodes = self.those(NodeSet::first(MAX_NODES), &|other| self.is_cut(card.id.into(), other.id.into()));
+        if !nodes.0.is_empty() {
+            self.say(claim!(
+                "links-cut"(node = card.id, nodes),
+                "The {} from {node} to {nodes} {} cut.",
+                nodes.verb("link", "links"),
+                nodes.verb("is", "are")
+            ));
+            self.events.extend(self.record.environment_changes.last());
         }
-        self.add_pause(card.id, findings);
+        self.add_stopped(card);
     }
-}
-
-fn is_or_are(nodes: NodeSet) -> &'static str {
-    if nodes.len() == 1 { "is" } else { "are" }
 }

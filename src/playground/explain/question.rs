@@ -19,7 +19,7 @@ use crate::types::{ClientId, MessageId, NodeId};
 pub enum Question {
     /// `leader`: why does this node lead, or why does no node lead?
     Leader,
-    /// `entry 5`, `entry n2 5`: why is this entry committed, uncommitted or missing?
+    /// `entry 5`, `entry n2 5`: is this entry safe? Why is it committed, uncommitted or missing?
     Entry {
         /// The node whose log is meant. None means: the leader's view.
         of: Option<NodeId>,
@@ -63,7 +63,7 @@ impl fmt::Display for Question {
 }
 
 /// The possible questions, for an error message.
-const EXPECTED: &str = "expected leader, entry 5, entry n2 5, refusal n3, client c1, request c1#4, node n3, \
+const EXPECTED: &str = "expected leader, changes, entry 5, entry n2 5, refusal n3, client c1, request c1#4, node n3, \
      message n1->n3#17, violation or elections";
 
 impl FromStr for Question {
@@ -75,8 +75,8 @@ impl FromStr for Question {
             ["leader"] => Question::Leader,
             ["violation"] => Question::Violation,
             ["elections"] => Question::Elections,
-            ["entry", slot] => Question::Entry { of: None, slot: number(slot)? },
-            ["entry", node, slot] => Question::Entry { of: Some(node.parse()?), slot: number(slot)? },
+            ["entry" | "safe", slot] => Question::Entry { of: None, slot: number(slot)? },
+            ["entry" | "safe", node, slot] => Question::Entry { of: Some(node.parse()?), slot: number(slot)? },
             ["refusal", node] => Question::Refusal(node.parse()?),
             ["client", client] => Question::Request { client: client.parse()?, seq: None },
             ["request", request] => {
@@ -89,6 +89,34 @@ impl FromStr for Question {
             ["message", id] => Question::Message(id.parse()?),
             _ => return Err(format!("`{text}` is not a question: {EXPECTED}")),
         })
+    }
+}
+
+/// Any question. [`Question`] is public and cannot get further variants.
+#[derive(Clone, Copy)]
+pub(crate) enum Asked {
+    About(Question),
+    /// `changes`: why does the leader keep changing, or why is none ever elected?
+    Changes,
+}
+
+impl fmt::Display for Asked {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Asked::About(question) => question.fmt(f),
+            Asked::Changes => f.write_str("changes"),
+        }
+    }
+}
+
+impl FromStr for Asked {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        match text.split_whitespace().collect::<Vec<_>>()[..] {
+            ["changes"] | ["leader", "changes"] => Ok(Asked::Changes),
+            _ => text.parse().map(Asked::About),
+        }
     }
 }
 

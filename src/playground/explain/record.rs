@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::kv::ShownKeys;
-use crate::playground::timeline::{EventLine, ObservedRun, RunState};
+use super::source::{ExplainSource, Trial};
+use crate::playground::timeline::{LoggedEvent, ObservedRun, RunState};
 use crate::protocol::view::{
-    AppliedRequest, DescribeMessage, DescribeNote, EventText, NodeView, RoleMark, Tally, Weight, Window,
+    AppliedRequest, DescribeMessage, DescribeNote, Description, Landmark, LeadAttempt, NodeView, RoleMark, Tally,
+    Weight,
 };
-use crate::protocol::{Answer, Protocol};
+use crate::protocol::{Answer, Protocol, Value};
 use crate::sim::{LossReason, SimEvent, StepEvent};
-use crate::types::{ClientId, MessageId, NodeId, Process, SortedMap, Time};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// One step with its effects.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Event {
     /// The number of the step in the run.
     pub steps: u64,
@@ -20,7 +21,7 @@ pub(super) struct Event {
     /// The step as a text.
     pub step: String,
     /// What the event log says about it.
-    pub lines: Vec<EventLine>,
+    pub lines: Vec<LoggedEvent>,
     /// The nodes and clients that took part.
     pub who: Vec<Process>,
     /// Those of them with a change that can matter later.
@@ -37,8 +38,12 @@ pub(super) struct Event {
     pub environment_changed: bool,
     /// The node whose timer fired.
     pub timer_fired: Option<NodeId>,
+    /// Whether a person made that timer fire early.
+    pub is_forced: bool,
+    /// The elections that nodes started or won.
+    pub attempts: Vec<(NodeId, LeadAttempt)>,
     /// What nodes refused, each with the rule behind it.
-    pub refusals: Vec<(NodeId, EventText, Option<&'static str>)>,
+    pub refusals: Vec<(NodeId, Description, Option<&'static str>)>,
     /// The rules that nodes followed.
     pub rules: Vec<Rule>,
     /// Requests that nodes applied or answered.
@@ -50,7 +55,6 @@ pub(super) struct Event {
 /// A rule that a node followed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rule {
-    pub node: NodeId,
     pub text: &'static str,
     pub section: &'static str,
     /// The weight of the event that it explains.
@@ -78,24 +82,56 @@ struct NodeSummary {
     /// The length of its log, and what it knows about the logs of others.
     slots: (u64, Vec<u64>),
     committed: u64,
+    leads: bool,
+    /// The voters that it knows; none if the protocol has no members.
+    voters: NodeSet,
 }
 
 impl NodeSummary {
     /// The summary of a node; of one that is down, only that it is down.
-    fn of<P: Protocol>(run: &ObservedRun<P>, id: NodeId) -> NodeSummary {
-        let cluster = run.cluster();
-        let state = cluster.states()[id.index()].as_ref();
-        let node = match state {
-            Some(node) => node.observe_keys(cluster.config_of(id), Window { from: 1, count: 0 }, ShownKeys::None),
-            None => NodeView::new("", RoleMark::Absent),
-        };
+    fn of(run: &dyn Trial, id: NodeId) -> NodeSummary {
+        let state = run.node(id);
+        let (up, node) = (state.is_some(), state.unwrap_or_else(|| NodeView::new("", RoleMark::Absent)));
         let epoch = node.epoch.map_or(0, |epoch| epoch.number);
         NodeSummary {
-            election: (state.is_some(), node.role, epoch, node.vote, node.leader, node.tally),
+            election: (up, node.role, epoch, node.vote, node.leader, node.tally),
             slots: (node.last_slot, node.peers.iter().map(|peer| peer.matched).collect()),
             committed: node.committed,
+            leads: node.mark == RoleMark::Crown,
+            voters: node.quorums.into_iter().fold(NodeSet::EMPTY, NodeSet::or),
         }
     }
+}
+
+/// A node has started or won an election.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Attempt {
+    pub event: usize,
+    pub at: Time,
+    pub node: NodeId,
+    pub epoch: u64,
+    pub step: LeadAttempt,
+    /// None unless it started while another node led.
+    pub challenge: Option<Challenge>,
+}
+
+/// How a node came to start an election while another one led.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Challenge {
+    /// It was no voter in the leader's log.
+    Removed,
+    /// A person or the leader asked for it.
+    Told,
+    /// The link from the leader was cut.
+    CutOff,
+    LeaderPaused,
+    /// None of these: heartbeats were late or lost.
+    Unheard,
+}
+
+impl Challenge {
+    pub(super) const ALL: [Challenge; 5] =
+        [Challenge::Removed, Challenge::Told, Challenge::CutOff, Challenge::LeaderPaused, Challenge::Unheard];
 }
 
 /// A change of a node's commit index or last slot.
@@ -134,6 +170,12 @@ pub struct Record {
     pub(super) commits: Vec<IndexChange>,
     /// Every change of a last slot.
     pub(super) last_slots: Vec<IndexChange>,
+    /// Every election that was started or won.
+    pub(super) attempts: Vec<Attempt>,
+    /// The events in which a leader crashed (true) or stepped down for lack of a majority.
+    pub(super) leaders_gone: Vec<(usize, bool)>,
+    /// The last slot that was committed when the record started.
+    pub(super) committed_before: u64,
     /// Whether the record starts at the start of the run.
     pub(super) is_complete: bool,
 }
@@ -144,6 +186,7 @@ impl Record {
         Record {
             nodes: NodeId::all(run.cluster().count()).map(|id| NodeSummary::of(run, id)).collect(),
             event_count: run.event_count(),
+            committed_before: run.view(None).committed,
             is_complete: run.steps() == 0,
             ..Record::default()
         }
@@ -156,19 +199,9 @@ impl Record {
             steps: run.steps(),
             at: run.now(),
             step,
-            lines: run.logged_events(self.event_count).into_iter().map(|event| event.line).collect(),
+            lines: run.logged_events(self.event_count),
             who: cluster.changed_nodes().iter().map(Process::from).collect(),
-            changed: Vec::new(),
-            arrived: Vec::new(),
-            lost: Vec::new(),
-            sent: Vec::new(),
-            copied: Vec::new(),
-            environment_changed: false,
-            timer_fired: None,
-            refusals: Vec::new(),
-            rules: Vec::new(),
-            applied: Vec::new(),
-            answered: Vec::new(),
+            ..Event::default()
         };
         self.event_count = run.event_count();
         for step_event in cluster.events() {
@@ -184,10 +217,40 @@ impl Record {
                 StepEvent::Persisted(..) | StepEvent::Outgoing { .. } => {}
             }
         }
+        let silence = |leader: NodeId, node: NodeId| match cluster.network().links.get(leader.into(), node.into()).cut {
+            true => Challenge::CutOff,
+            false if cluster.host(leader).paused => Challenge::LeaderPaused,
+            false => Challenge::Unheard,
+        };
+        self.finish_step(run, event, (cluster.count(), cluster.changed_nodes()), &silence);
+    }
+
+    /// `silence` says why a node does not hear a leader.
+    #[inline(never)]
+    fn finish_step(
+        &mut self,
+        run: &dyn Trial,
+        mut event: Event,
+        (count, changed): (u8, NodeSet),
+        silence: &dyn Fn(NodeId, NodeId) -> Challenge,
+    ) {
+        let leaders = NodeId::all(count).zip(&self.nodes).filter(|(_, node)| node.leads);
+        let leader = leaders.max_by_key(|(_, node)| node.election.2).map(|(id, node)| (id, node.voters));
         let known = self.nodes.len();
-        let nodes = NodeId::all(cluster.count());
-        for id in nodes.filter(|id| cluster.changed_nodes().contains(*id) || id.index() >= known) {
+        for id in NodeId::all(count).filter(|id| changed.contains(*id) || id.index() >= known) {
             self.compare(&mut event, id, NodeSummary::of(run, id));
+        }
+        let is_asked = |why: &Value| ["transfer", "operator"].contains(&&why.to_string()[..]);
+        for &(node, step) in &event.attempts {
+            let challenge = leader.filter(|_| step == LeadAttempt::Started).map(|(leader, voters)| match () {
+                () if !voters.is_empty() && !voters.contains(node) => Challenge::Removed,
+                () if event.is_forced || event.lines.iter().filter_map(|line| line.values.get("why")).any(is_asked) => {
+                    Challenge::Told
+                }
+                () => silence(leader, node),
+            });
+            let epoch = self.nodes[node.index()].election.2;
+            self.attempts.push(Attempt { event: self.events.len(), at: event.at, node, epoch, step, challenge });
         }
         event.add_other_changes();
         self.push(event);
@@ -210,6 +273,10 @@ impl Record {
                 }
                 if before.slots.0 != node.slots.0 {
                     self.last_slots.push(change(before.slots.0, node.slots.0));
+                }
+                let crashed = !node.election.0;
+                if before.leads && (crashed || event.has("quorum-lost") || event.has("ballot-abandoned")) {
+                    self.leaders_gone.push((self.events.len(), crashed));
                 }
                 *before = node;
                 changed
@@ -248,22 +315,33 @@ impl Record {
 }
 
 impl Event {
-    fn add_note(&mut self, node: NodeId, note: &impl DescribeNote) {
+    /// Whether the event list has a line of this kind for the step.
+    pub(super) fn has(&self, kind: &str) -> bool {
+        self.lines.iter().any(|line| line.kind == kind)
+    }
+
+    /// The line that marks the timeline in this way.
+    pub(super) fn marks(&self, landmark: Landmark) -> Option<&LoggedEvent> {
+        self.lines.iter().find(|line| line.line.event.landmark == Some(landmark))
+    }
+
+    fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {
         let rule = note.rule();
         self.rules.extend(rule.map(|text| {
-            let EventText { weight, section, .. } = note.describe();
-            Rule { node, text, section, weight }
+            let Description { weight, section, .. } = note.describe_with_kind();
+            Rule { text, section, weight }
         }));
         self.applied.extend(note.applied_request().map(|applied| (node, applied)));
+        self.attempts.extend(note.lead_attempt().map(|step| (node, step)));
         if note.is_refusal() {
-            self.refusals.push((node, note.describe(), rule));
+            self.refusals.push((node, note.describe_with_kind(), rule));
         }
     }
 
     fn add_sim_event(&mut self, sim_event: &SimEvent) {
         match sim_event {
             SimEvent::Duplicated { copy, .. } => self.copied.push((*copy, MessageId { copy: 0, ..*copy })),
-            SimEvent::TimerFired { node, .. } => self.timer_fired = Some(*node),
+            SimEvent::TimerFired { node, forced, .. } => (self.timer_fired, self.is_forced) = (Some(*node), *forced),
             SimEvent::EnvironmentChanged(_) => self.environment_changed = true,
             SimEvent::RequestSent { client, .. } | SimEvent::RequestTimedOut(client, _) => {
                 self.add_process((*client).into());
@@ -305,6 +383,8 @@ impl Event {
 
     /// Whether the event log mentions the process, not only in a detail.
     fn is_logged_for(&self, process: Process) -> bool {
-        self.lines.iter().any(|line| line.who == Some(process) && line.event.weight > Weight::Detail)
+        self.lines
+            .iter()
+            .any(|LoggedEvent { line, .. }| line.who == Some(process) && line.event.weight > Weight::Detail)
     }
 }

@@ -1,10 +1,10 @@
 //! Explains why no command is chosen for a slot, and why there is no active leader.
 
 use crate::kv::Request;
-use crate::protocol::{ClusterState, Explanation, Protocol, Reason, listed};
+use crate::protocol::{Claims, ClusterState, Listed, Topic, claim};
 use crate::protocols::multi_paxos::leader::Phase;
 use crate::protocols::multi_paxos::replica::Learned;
-use crate::protocols::multi_paxos::{Config, Kind, Leader, MultiPaxos, SlotId};
+use crate::protocols::multi_paxos::{Kind, Leader, MultiPaxos, SlotId};
 use crate::quorum::majority;
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -41,100 +41,121 @@ fn leaders(nodes: &[Option<MultiPaxos>]) -> impl Iterator<Item = &Leader> {
     })
 }
 
-/// The names of processes in a sentence: `acceptor 1 and acceptor 2`.
-fn names(config: &Config, ids: NodeSet) -> String {
-    listed(ids.iter().map(|id| MultiPaxos::node_name(config, id)))
+pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> Claims {
+    let mut claims = Claims::default();
+    match topic {
+        Topic::Uncommitted(slot, of) => uncommitted(state, SlotId(slot), of, &mut claims),
+        Topic::NoLeader => no_leader(state, &mut claims),
+        Topic::Committed(slot) => claims.add(
+            SYNOD,
+            claim!(
+                "never-overwritten"(slot),
+                "No other command is ever chosen for it as long as the disks keep their data, because each later \
+                 leader learns this one from an acceptor."
+            ),
+        ),
+        _ => {}
+    }
+    claims
 }
 
-/// Explains why no command is chosen for a slot, or why the chosen one is not applied yet. `of` is the leader to
-/// explain it for, if that one is active.
-pub(super) fn explain_uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: u64, of: Option<NodeId>) -> Explanation {
-    let (config, slot) = (state.config, SlotId(slot));
+/// Explains why a leader knows no chosen command for a slot, or has not applied it. `of` is the leader to explain it
+/// for, if that one is active.
+fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<NodeId>, out: &mut Claims) {
+    let config = state.config;
     let leading = leaders(state.nodes).filter(|leader| leader.is_leader());
     let is_asked_for = |leader: &&Leader| of == Some(config.leader(leader.number));
     let Some(leader) = leading.max_by_key(|leader| (is_asked_for(leader), leader.highest)) else {
-        let mut explanation = explain_no_leader(state);
-        let text = "Only a leader proposes commands, and no process leads.";
-        explanation.reasons.insert(0, Reason::new(MULTI, text));
-        return explanation;
+        return out
+            .add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
     };
-    let Phase::Leading { ballot, next, open } = &leader.phase else { return Explanation::default() };
-    let id = config.leader(leader.number);
-    let name = MultiPaxos::node_name(config, id);
+    let Phase::Leading { ballot, next, open } = &leader.phase else { return };
+    let (node, ballot, missing) = (config.leader(leader.number), ballot.to_string(), leader.learned.applied.next());
+    out.waiting = Some(node);
     if leader.learned.chosen.get(slot).is_some() {
-        let missing = leader.learned.applied.next();
-        let text = format!(
-            "A command is chosen for slot {slot}, but {name} is missing slot {missing}: commands are applied in the \
-             order of their slots."
+        if missing < slot {
+            let claim = claim!(
+                "slot-missing"(node, slot = slot.0, missing = missing.0),
+                "{node} knows the command of slot {slot}, but not that of slot {missing}, and commands are applied in \
+                 the order of their slots."
+            );
+            out.add(MULTI, claim);
+            uncommitted(state, missing, Some(node), out);
+        }
+    } else if let Some(proposal) = open.get(&slot) {
+        let (all, have): (NodeSet, _) = (config.all(Kind::Acceptor).collect(), Listed(proposal.accepted));
+        let claim = claim!(
+            "accepts-missing"(
+                node,
+                ballot,
+                slot = slot.0,
+                command = proposal.request.command,
+                needed = majority(all.len()),
+                have
+            ),
+            "{node} leads with ballot {ballot} and proposes `{command}` for slot {slot}. A majority, {needed} of the \
+             acceptors, must accept it. As far as {node} knows, {}{have} {} accepted it.",
+            if have.0.is_empty() { "" } else { "only " },
+            if have.0.len() > 1 { "have" } else { "has" }
         );
-        return Explanation { waiting: Some(id), ..Explanation::because(MULTI, text) };
+        out.add(SYNOD, claim);
+        out.waiting_for = all.minus(have.0);
+    } else {
+        let claim = claim!(
+            "nothing-proposed"(node, ballot, slot = slot.0, next = next.0),
+            "{node} leads with ballot {ballot} and has proposed nothing for slot {slot}. Its next free slot is {next}."
+        );
+        out.add(MULTI, claim);
     }
-    let Some(proposal) = open.get(&slot) else {
-        let text = format!(
-            "{name} leads with ballot {ballot} and has proposed nothing for slot {slot}. Its next free slot is {next}."
-        );
-        return Explanation { waiting: Some(id), ..Explanation::because(MULTI, text) };
-    };
-    let all: NodeSet = config.all(Kind::Acceptor).collect();
-    let needed = majority(u32::from(config.acceptors));
-    let accepted = match proposal.accepted.len() {
-        0 => "none has accepted it".to_string(),
-        1 => format!("only {} has accepted it", names(config, proposal.accepted)),
-        _ => format!("only {} have accepted it", names(config, proposal.accepted)),
-    };
-    let text = format!(
-        "{name} leads with ballot {ballot} and proposes `{}` for slot {slot}. {needed} of the {} acceptors (a \
-         majority) must accept it. As far as {name} knows, {accepted}.",
-        proposal.request.command, config.acceptors
-    );
-    Explanation { waiting: Some(id), waiting_for: all.minus(proposal.accepted), ..Explanation::because(SYNOD, text) }
 }
 
 /// Explains why there is no active leader.
-pub(super) fn explain_no_leader(state: &ClusterState<'_, MultiPaxos>) -> Explanation {
+fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
     let config = state.config;
     let all: NodeSet = config.all(Kind::Acceptor).collect();
-    let needed = majority(u32::from(config.acceptors));
-    let running: NodeSet = all.iter().filter(|id| state.nodes[id.index()].is_some()).collect();
-    let electable: NodeSet = leaders(state.nodes).map(|leader| config.leader(leader.number)).collect();
-    let mut explanation = Explanation { electable, ..Explanation::default() };
-    let promises =
-        format!("A leader needs the promises of {needed} of the {} acceptors (a majority)", config.acceptors);
-    let reaches = |id: NodeId| all.iter().filter(|acceptor| (state.connected)(id, *acceptor)).count();
-    if running.len() < needed {
-        let runs = match running.len() {
-            0 => "all of them are down".to_string(),
-            1 => format!("only {} is running", names(config, running)),
-            _ => format!("only {} are running", names(config, running)),
-        };
-        explanation.reasons.push(Reason::new(SYNOD, format!("{promises}, but {runs}.")));
-    } else if !electable.is_empty() && electable.iter().all(|id| reaches(id) < needed as usize) {
-        let text = format!("{promises}, but {} cannot exchange messages with that many.", names(config, electable));
-        explanation.reasons.push(Reason::new(SYNOD, text));
+    let needed = majority(all.len());
+    let running = Listed(all.iter().filter(|id| state.nodes[id.index()].is_some()).collect());
+    out.electable = leaders(state.nodes).map(|leader| config.leader(leader.number)).collect();
+    let reached = |id: NodeId| -> NodeSet { all.iter().filter(|acceptor| (state.connected)(id, *acceptor)).collect() };
+    let best = out.electable.iter().min_by_key(|id| all.len() - reached(*id).len());
+    if running.0.len() < needed {
+        let claim = claim!(
+            "voters-down"(needed, voters = Listed(all), running),
+            "A leader needs the promises of a majority, {needed} of the acceptors, but {}{running} {} running.",
+            if running.0.is_empty() { "" } else { "only " },
+            if running.0.len() > 1 { "are" } else { "is" }
+        );
+        out.add(SYNOD, claim);
+    } else if let Some(node) = best.filter(|node| reached(*node).len() < needed) {
+        let claim = claim!(
+            "no-majority-reachable"(node, reached = Listed(reached(node)), voters = Listed(all)),
+            "A leader needs the promises of a majority of the acceptors, but cut links, crashes or pauses keep every \
+             process from reaching one. Of the acceptors, {node} reaches {reached}."
+        );
+        out.add(SYNOD, claim);
     }
-    let mut best = None;
+    let mut highest = None;
     for leader in leaders(state.nodes) {
         let Phase::Preparing { ballot, promised, .. } = &leader.phase else { continue };
-        let id = config.leader(leader.number);
-        let from = if promised.is_empty() { String::new() } else { format!(", from {}", names(config, *promised)) };
-        let text = format!(
-            "{} is asking for promises of ballot {ballot}. It has {} of the {needed} that it needs{from}.",
-            MultiPaxos::node_name(config, id),
-            promised.len(),
+        let node = config.leader(leader.number);
+        let claim = claim!(
+            "preparing"(node, ballot = ballot.to_string(), needed, have = Listed(*promised)),
+            "{node} is asking for promises of ballot {ballot}. It needs {needed} and has {}{have}.",
+            if promised.is_empty() { "" } else { Listed(*promised).verb("that of ", "those of ") }
         );
-        explanation.reasons.push(Reason::new(SYNOD, text));
-        if best.is_none_or(|highest| highest < *ballot) {
-            best = Some(*ballot);
-            (explanation.waiting, explanation.waiting_for) = (Some(id), all.minus(*promised));
+        out.add(SYNOD, claim);
+        if highest < Some(*ballot) {
+            highest = Some(*ballot);
+            (out.waiting, out.waiting_for) = (Some(node), all.minus(*promised));
         }
     }
-    if best.is_none() {
-        let text = if electable.is_empty() {
-            "All processes that can lead are down."
-        } else {
+    if out.electable.is_empty() {
+        out.add(MULTI, claim!("no-voter-runs"(), "All processes that are meant to lead are down."));
+    } else if highest.is_none() {
+        let claim = claim!(
+            "no-candidate"(),
             "No process is asking for promises now. Each one waits for a while, in case another one leads."
-        };
-        explanation.reasons.push(Reason::new(MULTI, text));
+        );
+        out.add(MULTI, claim);
     }
-    explanation
 }

@@ -57,7 +57,8 @@ use std::sync::Arc;
 use crate::kv::{Request, ShownKeys};
 use crate::protocol::view::{NodeView, Vocabulary, Window};
 use crate::protocol::{
-    Bug, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption, TimerName,
+    Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
+    TimerName, Topic,
 };
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -331,11 +332,15 @@ impl Protocol for MultiPaxos {
     }
 
     fn explain_uncommitted(state: &ClusterState<'_, Self>, slot: u64, leader: Option<NodeId>) -> Explanation {
-        explain::explain_uncommitted(state, slot, leader)
+        Self::claims(state, Topic::Uncommitted(slot, leader)).write(&|id| Self::node_name(state.config, id))
     }
 
     fn explain_no_leader(state: &ClusterState<'_, Self>) -> Explanation {
-        explain::explain_no_leader(state)
+        Self::claims(state, Topic::NoLeader).write(&|id| Self::node_name(state.config, id))
+    }
+
+    fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
+        explain::claims(state, topic)
     }
 
     /// The leaders that can exchange messages with a majority of the acceptors.

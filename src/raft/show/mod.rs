@@ -1,7 +1,6 @@
 //! What users see of Raft: the sentences of events, the view of a node, explanations, and the options by name.
 
 pub(super) mod explain;
-pub(super) mod no_leader;
 mod note_text;
 pub(super) mod options;
 mod reason_text;

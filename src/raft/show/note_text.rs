@@ -365,13 +365,13 @@ impl DescribeNote for Note {
                 "A follower accepts new entries only if it has the entry just before them. Otherwise the leader tries earlier entries."
             }
             Note::ConflictRemoved { .. } => {
-                "If a follower's log differs from its leader's log, the follower removes its own entries. They were never committed."
+                "If a follower's log differs from its leader's log, the follower removes its own entries from there on."
             }
             Note::ElectionStarted { why, .. } | Note::PreVoteStarted { why, .. } => why.rule(),
             Note::Elected { .. } => "A candidate that gets the votes of a majority leads that term.",
             Note::SteppedDown { .. } => "A node that hears of a later term becomes a follower.",
             Note::Committed { led: true, .. } => {
-                "An entry on the disks of a majority is never lost: each later leader needs the vote of one of these nodes."
+                "A leader commits an entry of its own term once a majority has it on disk, and with it all earlier entries."
             }
             Note::LeaderRecognized { .. } => "A node follows the leader of its term.",
             Note::Busy { .. } => "A leader limits how much it holds that is not committed.",

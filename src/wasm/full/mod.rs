@@ -17,13 +17,13 @@ use crate::scenario::{Ask, Run};
 #[wasm_bindgen]
 extern "C" {
     /// The answer to a question about a moment.
-    #[wasm_bindgen(typescript_type = "Answer")]
+    #[wasm_bindgen(typescript_type = "Explained")]
     pub type JsAnswer;
     /// Whether each node would win an election.
     #[wasm_bindgen(typescript_type = "Candidacy[]")]
     pub type JsCandidacies;
     /// A question to a learner, with its right answer.
-    #[wasm_bindgen(typescript_type = "GradedQuestion")]
+    #[wasm_bindgen(typescript_type = "ExplainedQuestion")]
     pub type JsGradedQuestion;
     /// A task for the learner.
     #[wasm_bindgen(typescript_type = "GoalCard | undefined")]
@@ -44,8 +44,7 @@ impl Playground {
     ///
     /// If the text is not a question, or names something that does not exist.
     pub fn why(&self, question: &str) -> Result<JsAnswer, JsError> {
-        plain(&self.run.cluster().why(&question.parse().map_err(|why: String| refuse(why))?).map_err(refuse)?)
-            .map(compat::with(compat::ANSWER))
+        plain(&self.run.cluster().explain(question).map_err(refuse)?).map(compat::with(compat::ANSWER))
     }
 
     /// Says for each choice of a question whether it is right at the current moment, and why. `line` is a line of the
@@ -55,7 +54,7 @@ impl Playground {
     ///
     /// If the line is no such question.
     pub fn grade(&self, line: &str) -> Result<JsGradedQuestion, JsError> {
-        plain(&line.parse::<Ask>().and_then(|ask| ask.grade(self.run.cluster())).map_err(refuse)?)
+        plain(&line.parse::<Ask>().and_then(|ask| ask.grade_with_claims(self.run.cluster())).map_err(refuse)?)
     }
 
     /// The task of the scenario, and how far the learner is; `undefined` if the run has not come to one.

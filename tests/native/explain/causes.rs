@@ -1,14 +1,11 @@
 //! The events that led to a moment really did: they are in order, and without one of them the result would be
 //! different.
 
-use std::collections::BTreeMap;
-
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::LINKS;
-use raft_playground::playground::timeline::EventLine;
 use raft_playground::playground::view::View;
 use raft_playground::scenario::shipped;
-use raft_playground::types::{Process, Span};
+use raft_playground::types::Span;
 
 use super::{ask, assert_led_here, assert_says, events, shipped_run};
 use crate::common::clusters::{cluster, cluster_after};
@@ -27,25 +24,11 @@ fn questions(view: &View) -> Vec<String> {
     all
 }
 
-/// The events in the present tense, by number. Answers must have them in the past tense.
-fn events_in_present_tense(run: &Playground) -> BTreeMap<u64, String> {
-    let view = run.view(None);
-    let text = |line: &EventLine| match line.who {
-        Some(Process::Node(id)) => format!("{} {}", view.nodes[usize::from(id.0) - 1].name, line.event.text),
-        Some(Process::Client(id)) => format!("{id} {}", line.event.text),
-        None => line.event.text.clone(),
-    };
-    // `ballot 1.2 -> rejected` and `Phase 2 for slot 3: 2/3 accepted` are the same in both tenses.
-    let has_tense = |line: &EventLine| !["->", "would", "accepted"].iter().any(|part| line.event.text.contains(part));
-    run.events(0).iter().filter(|line| has_tense(line)).map(|line| (line.number, text(line))).collect()
-}
-
 #[test]
 fn events_are_in_order_and_every_message_has_a_sender() {
     let mut messages = 0;
     for (name, _) in shipped() {
         let run = shipped_run(name);
-        let present_tense = events_in_present_tense(&run);
         for question in questions(&run.view(None)) {
             let answer = ask(&run, &question);
             let (past, context) = (&answer.past, format!("{name}: {question}"));
@@ -57,11 +40,6 @@ fn events_are_in_order_and_every_message_has_a_sender() {
             assert!(past.all.is_empty() || past.chain.iter().all(|link| past.all.contains(&link.steps)), "{context}");
             assert!(past.all.is_empty() || past.chain.len() as u64 + past.more <= past.all.len() as u64, "{context}");
             for link in &past.chain {
-                assert_ne!(
-                    present_tense.get(&link.event_numbers.0),
-                    Some(&link.text),
-                    "{context}: not in the past tense"
-                );
                 let Some(id) = link.message else { continue };
                 let sent = link.sent.unwrap_or_else(|| panic!("{context}: no event has sent {id}"));
                 assert!(sent < link.steps, "{context}: {id} arrives before it is sent");
@@ -139,7 +117,7 @@ fn a_question_changes_nothing_and_can_be_about_the_past() {
     run.seek(9).expect("a moment of this run");
     let answer = ask(&run, "leader");
     assert_eq!(answer.moment, run.exact_moment().to_string());
-    assert_says(&answer, &[" tries next: its election timer runs out at "]);
+    assert_says(&answer, &[" is the next one due, at "]);
 }
 
 #[test]
@@ -148,21 +126,21 @@ fn each_branch_has_its_own_past() {
     run.apply("crash n5").expect("a valid step");
     run.advance(Span::secs(1)).expect("time advances");
     let first = run.current_branch();
-    assert_led_here(&ask(&run, "leader"), &["n5 crashed", "became leader of term 2"]);
+    assert_led_here(&ask(&run, "leader"), &["n5 crashes", "is leader of term 2"]);
     run.undo().expect("a step to undo");
     run.advance(Span::secs(1)).expect("time advances");
     let answer = ask(&run, "leader");
-    assert_says(&answer, &["n5 became leader of term 1"]);
+    assert_says(&answer, &["n5 is leader of term 1"]);
     assert!(!events(&answer).contains("crashed"), "{}", events(&answer));
     run.switch(first).expect("the branch exists");
-    assert_led_here(&ask(&run, "leader"), &["n5 crashed", "became leader of term 2"]);
+    assert_led_here(&ask(&run, "leader"), &["n5 crashes", "is leader of term 2"]);
 }
 
 #[test]
 fn in_a_long_run_only_the_latest_events_are_considered() {
     let run = cluster_after("traffic=true", 60_000);
     assert!(run.steps() > 25_000, "only {} steps", run.steps());
-    let expected = ["n5 became leader before ", ". Events before that time are not examined."];
+    let expected = ["n5 leads term 1.", "Events before ", " are not examined."];
     assert_says(&ask(&run, "leader"), &expected);
     let last = run.view(None).last_slot;
     assert_says(&ask(&run, &format!("entry {}", last - 5)), &["is committed."]);

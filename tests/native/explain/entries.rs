@@ -2,8 +2,10 @@
 
 use raft_playground::playground::view::View;
 use raft_playground::types::Span;
+use serde_json::json;
 
-use super::{ask, assert_led_here, assert_says, first_moment, fixed_run, sentences, shipped_run};
+use super::{ask, assert_led_here, assert_says, claim, first_moment, fixed_run, run_script, sentences, shipped_run};
+use crate::common::clusters::{apply_all, play, scenario};
 
 /// Whether a node, as leader, knows that another one has the entries up to `matched`.
 fn is_matched(view: &View, leader: usize, follower: u8, matched: u64) -> bool {
@@ -11,7 +13,7 @@ fn is_matched(view: &View, leader: usize, follower: u8, matched: u64) -> bool {
 }
 
 #[test]
-fn an_entry_of_an_isolated_minority_will_be_replaced() {
+fn an_entry_of_an_isolated_minority_has_lost_its_place() {
     let run = first_moment(fixed_run("partition"), |view| {
         view.nodes[2].is_leader() && view.nodes[1].node.last_slot == 1 && view.clients[1].answered == 1
     });
@@ -19,12 +21,12 @@ fn an_entry_of_an_isolated_minority_will_be_replaced() {
     assert_says(
         &answer,
         &[
-            "n3 knows that entry 1 is committed, but n2 does not.",
-            "n2 has another entry there: `put x 3`. It was never committed, so `put x 8` will replace it.",
+            "Entry 1 of n2, `put x 3`, is not committed: another one is committed in its place.",
+            "So this one is never committed there.",
             "n2 is cut off from n3.",
         ],
     );
-    let expected = ["The network split: n1 n2 | n3 n4 n5", "n2 added `put x 3`", "n3 committed entry 1"];
+    let expected = ["The network splits: n1 n2 | n3 n4 n5", "n2 adds `put x 3`", "n3 commits entry 1"];
     assert_led_here(&answer, &expected);
 }
 
@@ -35,12 +37,12 @@ fn an_uncommitted_entry_lists_the_nodes_that_have_it() {
     assert_says(
         &answer,
         &[
-            "Entry 1 must be on the disks of 3 of n1, n2, n3, n4 and n5 (a majority). As far as n2, the leader of term 1, \
+            "Entry 1 must be on the disks of a majority, 3 of n1, n2, n3, n4 and n5. As far as n2, the leader of term 1, \
              knows, only n1 and n2 have it. (Raft §5.3)",
             "n3, n4 and n5 are cut off from n2.",
         ],
     );
-    assert_led_here(&answer, &["The network split", "n2 added `put x 3`"]);
+    assert_led_here(&answer, &["The network splits", "n2 adds `put x 3`"]);
 }
 
 #[test]
@@ -49,7 +51,7 @@ fn an_uncommitted_entry_lists_the_nodes_that_are_down() {
         first_moment(fixed_run("no_quorum"), |view| view.nodes[0].node.peers.iter().any(|peer| peer.matched == 3));
     let answer = ask(&run, "entry 3");
     assert_says(&answer, &["only n1 and n2 have it.", "n3, n4 and n5 are down."]);
-    assert_led_here(&answer, &["n3 crashed", "n5 crashed", "n1 added `put c 3`"]);
+    assert_led_here(&answer, &["n3 crashes", "n5 crashes", "n1 adds `put c 3`"]);
 }
 
 #[test]
@@ -59,23 +61,32 @@ fn an_entry_of_an_earlier_term_waits_for_one_of_the_current_term() {
     let answer = ask(&run, "entry 2");
     assert_says(
         &answer,
-        &["A majority has entry 2, but it is of term 2, and a leader counts copies only of entries of its own term. \
-             Entry 2 will be committed together with the first entry of term 4. (Raft §5.4.2)"],
+        &[
+            "A majority has entry 2, but it is of term 2, and a leader counts copies only of entries of its own term. \
+             So n1 commits it only together with an entry of term 4. (Raft §5.4.2)",
+            "It can still be overwritten: n5 can win term 5 without it, with the votes of n2, n3 and n5.",
+            "It can still be committed by n1, which leads term 4.",
+        ],
     );
     assert!(!sentences(&answer).contains("must be on the disks"), "{}", sentences(&answer));
+    let expected = [
+        "It can still be overwritten by n1, which leads term 4 without it.",
+        "It can still be committed: n5 can win term 5",
+    ];
+    assert_says(&ask(&run, "entry n5 2"), &expected);
 }
 
 #[test]
 fn a_committed_entry_says_which_leader_committed_it() {
     let run = fixed_run("no_quorum");
     let answer = ask(&run, "entry 2");
-    let expected = ["Entry 2 is committed.", "n1 committed entries 1 to 3: a majority held them. (Raft §5.3)"];
+    let expected = ["Entry 2 is committed.", "n1 commits entries 1 to 3: a majority holds them. (Raft §5.3)"];
     assert_says(&answer, &expected);
-    let expected = ["n3 restarted", "n3 stored entries 1 to 3 from n1", "n1 committed entries 1 to 3"];
+    let expected = ["n3 restarts", "n3 stores entries 1 to 3 from n1", "n1 commits entries 1 to 3"];
     assert_led_here(&answer, &expected);
-    let expected = ["n1 knows that entry 2 is committed, but n4 does not.", "n4 is down."];
+    let expected = ["Entry 2 is committed.", "n4 does not have entry 2.", "n4 is down."];
     assert_says(&ask(&run, "entry n4 2"), &expected);
-    assert_says(&ask(&run, "entry 9"), &["No node has entry 9: the last one is entry 3."]);
+    assert_says(&ask(&run, "entry 9"), &["No node has entry 9."]);
 }
 
 #[test]
@@ -85,7 +96,7 @@ fn entries_of_other_protocols_are_explained_too() {
     });
     assert_says(
         &ask(&run, "entry 3"),
-        &["leader 1 leads with ballot 1.1 and proposes `delete c` for slot 3. 2 of the 3 acceptors (a majority) must \
+        &["Leader 1 leads with ballot 1.1 and proposes `delete c` for slot 3. A majority, 2 of the acceptors, must \
              accept it."],
     );
     assert_says(&ask(&shipped_run("kv_store"), "entry 3"), &["Entry 3 is committed."]);
@@ -98,6 +109,84 @@ fn entries_of_other_protocols_are_explained_too() {
     run.apply("put c1 zz 1").expect("a valid step");
     run.advance(Span::millis(100)).expect("time advances");
     assert!(run.view(None).last_slot > 0, "earlier commands were chosen");
-    let expected = ["none has accepted it.", "acceptor 1, acceptor 2 and acceptor 3 are down."];
+    let expected = ["none has accepted it.", "Acceptor 1, acceptor 2 and acceptor 3 are down."];
     assert_says(&ask(&run, "client c1"), &expected);
+}
+
+#[test]
+fn an_entry_stays_committed_when_all_who_knew_it_are_down() {
+    let script = "timeout n2\nsettle\nisolate n3\nput c1 k v to n2\nwhen answered c1 1 crash n2";
+    let run = run_script("num_nodes=3", script);
+    let expected =
+        ["Entry 2 is committed.", "It is never overwritten as long as", "No running node knows that it is committed"];
+    assert_says(&ask(&run, "entry 2"), &expected);
+    assert_says(
+        &ask(&run, "entry n1 2"),
+        &["The commitIndex of n1 is 1, so it does not know that entry 2 is committed."],
+    );
+}
+
+#[test]
+fn a_stale_leader_says_nothing_about_a_node_of_a_later_term() {
+    let script = "timeout n1\nsettle\nisolate n1\ntimeout n2\nsettle\nput c1 k v to n2\nwhen answered c1 1 crash n2";
+    let answer = ask(&run_script("num_nodes=3", script), "entry n3 3");
+    assert_says(
+        &answer,
+        &["Entry 3 is committed.", "n3 is already in term 2, so it does not follow n1, which leads term 1."],
+    );
+    assert!(!sentences(&answer).contains("nextIndex"), "{}", sentences(&answer));
+}
+
+#[test]
+fn a_stale_leader_can_still_append_and_then_win() {
+    // Entry 1 of term 2 is in every log that could win now. But n5 still leads term 3.
+    let given = ["n1", "n2", "n3", "n4"]
+        .map(|node| format!("[given.{node}]\nterm = 2\nlog = '{}'\n", if node < "n3" { "2" } else { "" }));
+    let script = "partition n1 n2 | n3 n4 n5\ntimeout n5\nsettle\ntimeout n5\nsettle\nexpect term n5 = 3\nexpect leader n5\n\
+                  partition n1 n2 n3 n4 | n5\ntimeout n1\nsettle\ntimeout n1\nsettle\nexpect leader n1\nexpect log n4 = 2";
+    let run = play(&scenario(&format!("num_nodes = 5\nnoop = false\nscript = '''\n{script}\n'''\n{}", given.concat())))
+        .into_cluster();
+    let claim = claim(&run, "entry n1 1", "can-be-overwritten").expect("a schedule");
+    assert_eq!(json!(claim.values)["node"], "n5");
+    assert!(claim.schedule.iter().any(|step| step.starts_with("put ")), "{claim:?}");
+}
+
+#[test]
+fn without_a_schedule_the_answer_promises_nothing() {
+    let run = run_script(
+        "num_nodes=3",
+        "timeout n1\nsettle\nput c1 k v to n1\ndeliver c1->n1\ndeliver n1->n2\ndeliver n1->n3",
+    );
+    assert_says(&ask(&run, "entry 2"), &["is not committed.", "No schedule that overwrites it was found."]);
+}
+
+#[test]
+fn after_a_wiped_disk_a_committed_entry_is_not_called_safe() {
+    let answer = ask(&shipped_run("wiped_disk"), "entry 2");
+    assert_says(
+        &answer,
+        &["It can still be overwritten", "the disk of n2 was wiped", "So the guarantees of Raft do not apply"],
+    );
+    assert!(!sentences(&answer).contains("never"), "{}", sentences(&answer));
+}
+
+#[test]
+fn the_repair_for_an_emptied_follower_works() {
+    let mut run = run_script("num_nodes=3", "timeout n2\nat 100ms put c1 k v\nat 400ms crash n1");
+    apply_all(&mut run, &["wipe n1", "restart n1"]);
+    run.advance(Span::secs(2)).expect("time advances");
+    for question in ["entry n1 2", "node n1", "refusal n1", "violation"] {
+        let expected = [
+            "At 400ms the disk of n1 was wiped",
+            "this leader will not fill the log of n1 again",
+            "`tell n2 remove n1`",
+            "`tell n2 add n1`",
+        ];
+        assert_says(&ask(&run, question), &expected);
+    }
+    for step in ["tell n2 remove n1", "tell n2 add n1"] {
+        run.apply(step).expect("a valid step");
+        run.advance(Span::millis(300)).expect("time advances");
+    }
+    assert_eq!(run.view(None).nodes[0].node.committed, 4);
 }

@@ -19,26 +19,26 @@ fn a_split_vote_lists_the_votes_of_each_candidate() {
         &[
             "n1 is asking for votes in term 1. It has 2 of the 3 votes that it needs: n1 and n3 voted for it; n2 refused; \
              n4 has not answered. (Raft §5.2)",
-            "2 candidates split the votes of term 1",
-            " tries next: its election timer runs out at ",
+            "n1 and n2 compete for the votes of term 1",
+            " is the next one due, at ",
         ],
     );
-    let expected = ["n1 asked for votes in term 1", "n3 voted for n1", "n2 refused to vote for n1"];
+    let expected = ["n1 asks for votes in term 1", "n3 votes for n1", "n2 refuses to vote for n1"];
     assert_led_here(&answer, &expected);
 }
 
 #[test]
 fn an_isolated_leader_is_replaced_but_still_believes_that_it_leads() {
     let mut run = cluster_after("", 500);
-    assert_says(&ask(&run, "leader"), &["n5 became leader of term 1, with 3 of 5 votes. (Raft §5.2)"]);
+    assert_says(&ask(&run, "leader"), &["n5 is leader of term 1, with 3 of 5 votes. (Raft §5.2)"]);
     run.apply("isolate n5").expect("a valid step");
-    let expected = "n5 cannot send messages to n1, n2, n3 and n4: the links are cut.";
+    let expected = "The links from n5 to n1, n2, n3 and n4 are cut.";
     assert_says(&ask(&run, "leader"), &[expected]);
     run.advance(Span::secs(2)).expect("time advances");
     let answer = ask(&run, "leader");
-    assert_says(&answer, &["n5 still believes that it leads term 1: it has not heard of term "]);
+    assert_says(&answer, &["n5 also believes that it leads, in term 1, while "]);
     // The isolation is the reason for the new election.
-    let expected = ["n5 was cut off from all other nodes", "asked for votes in term 2", "became leader of term 2"];
+    let expected = ["n5 is cut off from all other nodes", "asks for votes in term 2", "is leader of term 2"];
     assert_led_here(&answer, &expected);
 }
 
@@ -47,17 +47,17 @@ fn without_a_leader_the_answer_names_the_last_one() {
     let mut run = cluster_after("num_nodes=3", 500);
     let leader = run.view(None).roles().leader.expect("a leader");
     run.apply("crash leader").expect("a valid step");
-    let expected = format!("The last leader was {leader}. At 500ms {leader} crashed");
+    let expected = format!("The last node to be elected was {leader}. ()\nAt 500ms: {leader} crashes");
     assert_says(&ask(&run, "leader"), &[&expected, "No node is asking for votes now."]);
     run.apply("crash follower").expect("a valid step");
-    assert_says(&ask(&run, "leader"), &["A leader needs 2 of the 3 votes of n1, n2 and n3, but only n"]);
+    assert_says(&ask(&run, "leader"), &["A leader needs the votes of a majority, 2 of n1, n2 and n3, but only n"]);
     assert_says(&ask(&run, &format!("node {leader}")), &[&format!("{leader} is down.")]);
 }
 
 #[test]
 fn a_role_is_explained_by_what_happened_to_the_node() {
     let run = fixed_run("partition");
-    let expected = ["n2 is a follower in term 2. Its leader is n3.", "n2 stopped leading: n3 was in term 2"];
+    let expected = ["n2 is a follower in term 2.", "It believes that n3 leads.", "n2 no longer leads: n3 is in term 2"];
     assert_says(&ask(&run, "node n2"), &expected);
 }
 
@@ -71,8 +71,8 @@ fn a_removed_node_does_not_change_how_many_votes_a_leader_needs() {
         "timeout n1\nat 200ms crash n4\ntell n1 remove n4\nat 400ms crash n1\ncrash n2\ncrash n3\nrestart n4\n\
          at 2s expect no leader",
     );
-    let needed = "A leader needs 2 of the 3 votes of n1, n2 and n3, but";
-    assert_says(&ask(&run, "leader"), &[&format!("{needed} all of them are down.")]);
+    let needed = "A leader needs the votes of a majority, 2 of n1, n2 and n3, but";
+    assert_says(&ask(&run, "leader"), &[&format!("{needed} none is running.")]);
     run.apply("restart n1").expect("a valid step");
     assert_says(&ask(&run, "leader"), &[&format!("{needed} only n1 is running.")]);
 }
@@ -83,9 +83,9 @@ fn a_new_node_does_not_change_how_many_votes_a_leader_needs() {
     assert_says(
         &ask(&run, "leader"),
         &[
-            "A leader needs 2 of the 3 votes of n1, n2 and n3, but only n1 is running.",
+            "A leader needs the votes of a majority, 2 of n1, n2 and n3, but only n1 is running.",
             // n4 is not a member, so its timer does not count.
-            "n1 tries next: its election timer runs out at ",
+            "The election timer of n1 is the next one due",
         ],
     );
 }
@@ -99,8 +99,10 @@ fn a_node_that_reaches_a_majority_cannot_win_if_its_log_is_too_short() {
     );
     assert_says(
         &ask(&run, "leader"),
-        &["Only n1 can exchange messages with a majority (n1, n2, n3 and n4), but it cannot win: its log ends with \
-             entry 1 of term 1; n2, n3 and n4 have newer entries and refuse their votes. (Raft §5.4.1)"],
+        &[
+            "n1 reaches a majority (n1, n2, n3 and n4), but its log ends with entry 1 of term 1, and n2, n3 and n4 have \
+             newer logs and refuse their votes. (Raft §5.4.1)",
+        ],
     );
 }
 
@@ -109,13 +111,10 @@ fn if_cut_links_leave_no_majority_the_answer_says_so() {
     let run = run_script("num_nodes=5", "partition n1 n2 | n3 n4 | n5\nat 2s expect no leader");
     assert_says(
         &ask(&run, "leader"),
-        &[
-            "A leader needs 3 of the 5 votes of n1, n2, n3, n4 and n5, but no node can exchange messages with that many. \
-             n1 could get the most votes: those of n1 and n2.",
-        ],
+        &["keep every node from reaching one. n1 comes closest: of n1, n2, n3, n4 and n5, it reaches n1 and n2."],
     );
     let run = run_script("protocol=multi_paxos", "partition n1 | n2 | n3 | n4 | n5 | n6\nat 2s expect no leader");
-    let expected = "A leader needs the promises of 2 of the 3 acceptors (a majority), but leader 1";
+    let expected = "Of the acceptors, leader 1 reaches none.";
     assert_says(&ask(&run, "leader"), &[expected]);
 }
 
@@ -129,14 +128,15 @@ fn during_joint_consensus_the_answer_names_the_side_without_a_majority() {
         &answer,
         &[
             "The members are changing from n1, n2 and n3 to n4, n5 and n6.",
-            " must be on the disks of 2 of the new members n4, n5 and n6 (a majority). As far as n1, the leader of \
+            " must be on the disks of a majority, 2 of the new members n4, n5 and n6. As far as n1, the leader of \
              term 1, knows, only n4 has it.",
             "n5 and n6 are down.",
         ],
     );
     assert!(!sentences(&answer).contains("2 of the old members"), "{}", sentences(&answer));
     let run = run_script("num_nodes=3", &format!("{script}\nat 2s crash n1\nat 3s expect no leader"));
-    let expected = "A leader needs 2 of the 3 votes of the new members n4, n5 and n6, but only n4 is running.";
+    let expected =
+        "A leader needs the votes of a majority, 2 of the new members n4, n5 and n6, but only n4 is running.";
     assert_says(&ask(&run, "leader"), &[expected]);
 }
 
@@ -151,17 +151,17 @@ fn an_election_by_an_admin_command_is_not_explained_by_a_timeout() {
             "timeout n1\nat 200ms tell n1 transfer n2\nwhen role n2 = candidate expect role n2 = candidate",
         );
         let answer = ask(&run, "node n2");
-        let expected = ["n2 asked for votes in term 2: n1 asked it to take over.", "A leader can hand over leadership"];
+        let expected = ["n2 asks for votes in term 2: n1 asks it to take over.", "A leader can hand over leadership"];
         assert_says(&answer, &expected);
         assert!(!sentences(&answer).contains(timeout), "{}", sentences(&answer));
     }
     let answer = ask(&run_script("num_nodes=3", "tell n3 campaign"), "node n3");
     let expected =
-        ["n3 asked for votes in term 1: an operator asked it to.", "An operator can tell a node to start an election"];
+        ["n3 asks for votes in term 1: an operator asks it to.", "An operator can tell a node to start an election"];
     assert_says(&answer, &expected);
     assert!(!sentences(&answer).contains(timeout), "{}", sentences(&answer));
     let run = run_script("num_nodes=3 pre_vote=true", "tell n3 campaign");
-    assert_says(&ask(&run, "node n3"), &["n3 received the admin command `campaign`."]);
+    assert_says(&ask(&run, "node n3"), &["n3 receives the admin command `campaign`."]);
 }
 
 /// The nodes that would win an election, such as `n1 n3`.
@@ -181,7 +181,7 @@ fn a_node_wins_an_election_if_a_majority_has_no_newer_log() {
         &answer,
         &[
             "n1 would not win an election now. ()\nn1 is down.",
-            "n2 would win an election now. ()\nn3 would support n2, so it has a majority.",
+            "n2 would win an election now, unless a timer runs out first. ()\nn3 would support n2, so it has a majority.",
             "n3 would not win an election now. ()\nn2 refuses to vote for n3: n3's log is shorter (",
         ],
     );

@@ -1,12 +1,14 @@
 //! Answers to questions about a moment of a run ("Why?"): their sentences, and the events that led to this moment.
 
 mod causes;
+mod changes;
 mod entries;
 mod leaders;
+mod oracle;
 mod requests;
 
 use raft_playground::playground::Playground;
-use raft_playground::playground::explain::Answer;
+use raft_playground::playground::explain::{Answer, Claim};
 use raft_playground::playground::view::View;
 
 use crate::common::clusters::{fixed_scenario, play, play_script, shipped_scenario};
@@ -38,7 +40,12 @@ fn run_script(settings: &str, script: &str) -> Playground {
 }
 
 fn ask(run: &Playground, question: &str) -> Answer {
-    run.why(&question.parse().expect("a valid question")).unwrap_or_else(|why| panic!("{question}: {why}"))
+    run.explain(question).unwrap_or_else(|why| panic!("{question}: {why}")).answer
+}
+
+/// The first claim of a kind in an answer.
+fn claim(run: &Playground, question: &str, kind: &str) -> Option<Claim> {
+    run.explain(question).expect("an answer").claims.into_iter().find(|claim| claim.kind == kind)
 }
 
 /// The sentences of an answer, one per line, each with its section.

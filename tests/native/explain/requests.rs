@@ -1,7 +1,7 @@
 //! Why a client got its answer or still waits, why a node refused something, and what a message did.
 
 use super::{ask, assert_led_here, assert_says, events, fixed_run, run_script, shipped_run};
-use crate::common::clusters::cluster;
+use crate::common::clusters::{advance, apply_all, cluster};
 
 #[test]
 fn a_refusal_names_the_rule_behind_it() {
@@ -9,15 +9,15 @@ fn a_refusal_names_the_rule_behind_it() {
     assert_says(
         &answer,
         &[
-            "n2 refused to vote for n3: n3's log was shorter (1 of 2 entries). (Raft §5.4.1)",
+            "n2 refuses to vote for n3: n3's log is shorter (1 of 2 entries). (Raft §5.4.1)",
             "A node votes only for a candidate whose log is at least as up to date as its own",
         ],
     );
-    assert_led_here(&answer, &["n3 asked for votes in term 2", "n2 refused to vote for n3"]);
+    assert_led_here(&answer, &["n3 asks for votes in term 2", "n2 refuses to vote for n3"]);
     for (run, node, sentence) in [
-        (fixed_run("leader_crash"), "n4", "it had already voted for n4 in this term. (Raft §5.2)"),
+        (fixed_run("leader_crash"), "n4", "it has already voted for n4 in this term. (Raft §5.2)"),
         (shipped_run("replication"), "n1", "n1 has refused nothing."),
-        (shipped_run("duel"), "n1", "ballot 1.2 -> rejected: 2.1 was promised. (Paxos Made Simple §2.2)"),
+        (shipped_run("duel"), "n1", "ballot 1.2 -> rejected: 2.1 is promised. (Paxos Made Simple §2.2)"),
     ] {
         assert_says(&ask(&run, &format!("refusal {node}")), &[sentence]);
     }
@@ -30,34 +30,34 @@ fn the_answer_to_a_client_is_explained_by_the_last_change_of_the_key() {
     assert_says(
         &answer,
         &[
-            "c2 was answered: put b val_2 → key already exists: b.",
-            "It was committed as entry 11. n5 was the first node to apply it",
-            "The last change of `b` was `put b val_66` from c1, entry 10 (OK). A put never overwrites a value.",
+            "c2 is answered: put b val_2 → key already exists: b.",
+            "It is entry 11, which n5 applied at",
+            "The last change of `b` before that was `put b val_66`, entry 10. A put does not overwrite a value.",
         ],
     );
-    let expected = ["n5 added `put b val_66`", "n5 committed entry 10", "n5 committed entry 11", "c2 was answered"];
+    let expected = ["n5 adds `put b val_66`", "n5 commits entry 10", "n5 commits entry 11", "c2 is answered"];
     assert_led_here(&answer, &expected);
     assert_says(&ask(&run, "request c2#1"), &["key not found: c", "The key has no value."]);
-    assert_says(&ask(&run, "client c2"), &["c2 was answered: delete b → OK."]);
+    assert_says(&ask(&run, "client c2"), &["c2 is answered: delete b → OK."]);
 }
 
 #[test]
 fn a_client_that_waits_learns_what_happened_to_its_request() {
     let expected = [
         "c1 has waited for the answer to `put x 3`",
-        "n2 added `put x 3` to its log",
-        "No running node has the request any more.",
+        "n2 adds `put x 3` to its log",
+        "n2 had not answered by then, and has not since.",
     ];
     assert_says(&ask(&fixed_run("partition"), "client c1"), &expected);
 
     let mut run = cluster("");
     assert_says(&ask(&run, "client c3"), &["c3 has not sent a request yet."]);
     run.apply("put c1 a 1").expect("a valid step");
-    assert_says(&ask(&run, "client c1"), &["Its request is on its way to n"]);
+    assert_says(&ask(&run, "client c1"), &["The request from c1 to n"]);
     while run.view(None).clients[0].running.as_ref().is_some_and(|request| request.to.is_some()) {
         run.step().expect("an event that is due is possible");
     }
-    let expected = ["The node that it asked knew no leader", "No node has asked for votes yet."];
+    let expected = ["The node that it asked last did not lead.", "No node is asking for votes now."];
     assert_says(&ask(&run, "client c1"), &expected);
 }
 
@@ -65,7 +65,7 @@ fn a_client_that_waits_learns_what_happened_to_its_request() {
 fn a_message_is_explained_by_why_it_was_sent_and_what_it_did() {
     let answer = ask(&fixed_run("partition"), "message n3->n4#1");
     let expected =
-        ["At 0ms n3 asked for votes in term 2", "So n3 sent RequestVote to n4.", "It arrived at 0ms: n4 voted for n3"];
+        ["At 0ms: n3 asks for votes in term 2", "n3 sent RequestVote to n4.", "It arrived at 0ms.", "n4 votes for n3"];
     assert_says(&answer, &expected);
     assert_eq!(answer.past.chain.last().map(|link| link.steps), Some(29), "{}", events(&answer));
 }
@@ -83,9 +83,9 @@ fn the_content_of_a_message_is_what_the_sender_knew_when_it_sent_the_message() {
 fn a_violation_is_explained_by_the_events_that_led_to_it() {
     assert_says(&ask(&fixed_run("partition"), "violation"), &["No guarantee is broken at this moment."]);
     let answer = ask(&shipped_run("single_server_bug"), "violation");
-    let expected = "leader-completeness was broken: n1 led term 3 without the committed entries up to 1. (Raft §5.4)";
+    let expected = "n1 leads term 3 without the committed entries up to 1.";
     assert_says(&answer, &[expected]);
-    assert_led_here(&answer, &["n1 asked for votes in term 3", "n1 became leader of term 3"]);
+    assert_led_here(&answer, &["n1 asks for votes in term 3", "n1 is leader of term 3"]);
 }
 
 #[test]
@@ -105,4 +105,62 @@ fn a_question_about_something_that_does_not_exist_is_refused() {
         let refused = run.why(&question.parse().expect("a valid question")).expect_err(question);
         assert_eq!(refused.to_string(), sentence);
     }
+}
+
+#[test]
+fn a_request_that_waits_has_a_cause() {
+    for (settings, script, expected) in [
+        (
+            "",
+            "cut c1->n1\nput c1 k v to n1",
+            &["The request from c1 to n1 was lost", "The link from c1 to n1 is cut."][..],
+        ),
+        ("", "cut n1->c1\nput c1 k v to n1", &["Entry 2 is committed.", "The answer from n1 to c1 was lost"]),
+        ("", "pause n1\nput c1 k v to n1", &["n1 has not read the request from c1 yet.", "n1 is paused."]),
+        (
+            "",
+            "crash n2\ntell n1 transfer n2\nput c1 k v to n1",
+            &["it is handing over leadership to n2.", "n2 is down."],
+        ),
+        (
+            "reads=index",
+            "isolate n1\nget c1 k to n1",
+            &["must confirm that it still leads. So far only n1 has.", "n2 and n3 are cut off from n1."],
+        ),
+        (
+            "reads=follower",
+            "cut n2->n1\nget c1 k to n2",
+            &["n2 has asked a leader for the read index", "n1 is cut off from n2."],
+        ),
+        ("forwarding=true", "cut n2->n1\nput c1 k v to n2", &["The request from n2 to n1 was lost"]),
+        ("", "disk all 1s\nput c1 k v to n1", &["n1 has not written entry 2 to its own disk yet"]),
+    ] {
+        let run = run_script(
+            &format!("num_nodes=3 {settings}"),
+            &format!("timeout n1\nat 200ms expect leader n1\n{script}\nat 320ms expect waits c1"),
+        );
+        assert_says(&ask(&run, "client c1"), expected);
+    }
+}
+
+#[test]
+fn back_pressure_is_a_cause() {
+    let mut run = cluster("num_nodes=3 uncommitted_bytes=1");
+    run.apply("timeout n1").expect("a valid step");
+    advance(&mut run, 200);
+    apply_all(&mut run, &["isolate n1", "put c1 a 1 to n1", "put c2 b 2 to n1"]);
+    let busy = loop {
+        run.step().expect("an event that is due is possible");
+        if let Some(client) =
+            run.view(None).clients.iter().find(|client| client.running.as_ref().is_some_and(|it| it.busy))
+        {
+            break client.id;
+        }
+    };
+    let expected = [
+        "n1 refused the last attempt, because it was too busy.",
+        "over 1 (`uncommitted_bytes`)",
+        "n2 and n3 are cut off from n1.",
+    ];
+    assert_says(&ask(&run, &format!("client {busy}")), &expected);
 }

@@ -1,17 +1,18 @@
 //! Finds given states that Raft cannot reach while all disks are intact. `docs/scenarios.md` lists them.
 
-use crate::playground::{self, settings::Settings};
+use super::registry::card;
+use crate::playground::settings::Settings;
 use crate::protocol::{InitialMembers, InitialState};
 use crate::types::{CompactSort, NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
 
 /// For each rule that the given state breaks, the node to look at and one sentence.
-pub(super) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
+pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
     if settings.protocol != "raft" || settings.environment.given.is_empty() {
         return Vec::new();
     }
-    let default = || Some(u64::from(playground::card("raft").ok()?.counts.first()?.value));
+    let default = || Some(u64::from(card("raft").ok()?.counts.first()?.value));
     let count = settings.chosen("num_nodes").or_else(default).and_then(|count| count.try_into().ok()).unwrap_or(0);
     let Ok(mut nodes) = settings.environment.given_states(count) else { return Vec::new() };
     nodes.compact_sort_by_key(|(id, _)| *id);

@@ -1,0 +1,45 @@
+//! What the guarantees of a protocol assume: intact disks, no forced cluster, no injected bug, and all safety rules.
+
+use crate::playground::timeline::RecordedStep;
+use crate::playground::view::OptionCard;
+use crate::protocol::{AdminCommand, NO_BUG};
+use crate::sim::{DiskOp, Step};
+use crate::types::{NodeId, Time};
+
+/// Something in a run that the guarantees assume not to happen.
+pub(crate) enum Breach {
+    Disk(NodeId, DiskOp, Time),
+    ForcedCluster(NodeId, Time),
+    /// An option and its value: an injected bug, or a safety rule that is off.
+    Option(String, String),
+    /// The run starts from a given state that the protocol cannot reach.
+    ImpossibleStart,
+}
+
+impl Breach {
+    /// The breaches of a run that started with this bug, has these options, and got these steps.
+    pub(crate) fn all(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Breach> {
+        let setting = |name: &str, value: &str| {
+            let is_unsafe = match options.iter().find(|option| option.name == name) {
+                _ if name == "bug" => value != NO_BUG,
+                option => option.is_some_and(|option| option.safety && option.default != value),
+            };
+            is_unsafe.then(|| Breach::Option(name.to_string(), value.to_string()))
+        };
+        let mut breaches: Vec<Breach> = bug.and_then(|bug| setting("bug", bug)).into_iter().collect();
+        for option in options {
+            breaches.extend(setting(option.name, &option.initial));
+        }
+        for RecordedStep { when, step, .. } in script {
+            breaches.extend(match step {
+                Step::ChangeDisk(node, op, _) if *op != DiskOp::Backup => Some(Breach::Disk(*node, *op, when.at)),
+                Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
+                    Some(Breach::ForcedCluster(*node, when.at))
+                }
+                Step::Set(name, value) | Step::SetOn(_, name, value, _) => setting(name, value),
+                _ => None,
+            });
+        }
+        breaches
+    }
+}

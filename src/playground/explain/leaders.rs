@@ -1,0 +1,121 @@
+//! Explains why a node leads, or why none does.
+
+use super::answer::Explainer;
+use super::record::Event;
+use crate::playground::view::NodeCard;
+use crate::protocol::view::{Landmark, RoleMark};
+use crate::protocol::{Topic, claim};
+use crate::types::{NodeId, Process};
+
+impl Explainer<'_> {
+    pub(super) fn explain_leader(&mut self) {
+        let leaders = self.leaders();
+        let Some((first, stale)) = leaders.split_first() else {
+            self.add_no_leader();
+            return self.add_recent_changes();
+        };
+        let (node, epoch) = (first.id, first.epoch_text());
+        self.add_leads(first);
+        let won = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.line.who == Some(node.into()));
+        match self.last_event_of(node.into(), won) {
+            Some(event) => self.add_event_with_rules(event),
+            None => self.add_unrecorded(),
+        }
+        self.add_latest_epoch(first);
+        self.add_stuck_commit(first);
+        self.add_cut_links(first);
+        for other in stale {
+            self.say(claim!(
+                "other-leader"(node = other.id, epoch = other.epoch_text(), leader = node, latest = epoch),
+                "{node} also believes that it leads, in {} {epoch}, while {leader} leads {} {latest}.",
+                self.words.epoch,
+                self.words.epoch
+            ));
+            self.add_cut_links(other);
+        }
+        self.add_recent_changes();
+    }
+
+    pub(super) fn add_leads(&mut self, leader: &NodeCard) {
+        let (node, epoch) = (leader.id, leader.epoch_text());
+        self.say(match &epoch[..] {
+            "" => claim!("leads"(node, epoch), "{node} leads."),
+            _ => claim!("leads"(node, epoch), "{node} leads {} {epoch}.", self.words.epoch),
+        });
+    }
+
+    /// Says if a running node is in a later epoch than a leader.
+    pub(super) fn add_latest_epoch(&mut self, leader: &NodeCard) {
+        let latest = self.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number());
+        if let Some(card) = latest.filter(|card| card.epoch_number() > leader.epoch_number()) {
+            self.add_later_epoch(card, leader);
+        }
+    }
+
+    pub(super) fn add_later_epoch(&mut self, card: &NodeCard, leader: &NodeCard) {
+        self.say(claim!(
+            "later-epoch"(node = card.id, epoch = card.epoch_text(), leader = leader.id, led = leader.epoch_text()),
+            "{node} is already in {} {epoch}, so it does not follow {leader}, which leads {} {led}.",
+            self.words.epoch,
+            self.words.epoch
+        ));
+    }
+
+    /// Says why a leader does not commit its next entry, if no node that it waits for responds.
+    pub(super) fn add_stuck_commit(&mut self, leader: &NodeCard) {
+        let next = leader.node.committed + 1;
+        let claims = self.run.claims(Topic::Uncommitted(next, Some(leader.id)));
+        let waiting_for = claims.waiting_for.without(leader.id);
+        if !waiting_for.is_empty() && waiting_for.iter().all(|id| self.is_unreachable(leader.id, id)) {
+            self.add_claims(claims);
+        }
+    }
+
+    /// Says if the leader does not count a node among its members.
+    pub(super) fn add_if_no_member(&mut self, node: NodeId) {
+        let Some(leader) = self.leaders().into_iter().next().filter(|leader| leader.id != node) else { return };
+        let (quorums, learners) = (&leader.node.quorums, leader.node.learners);
+        if self.words.can_add_nodes && !learners.contains(node) && quorums.iter().all(|voters| !voters.contains(node)) {
+            self.say(claim!(
+                "not-member"(node, leader = leader.id),
+                "In the log of {leader}, the leader, {node} is not a member."
+            ));
+        }
+    }
+
+    /// Says why no node leads, whose timer runs out next, and how the last leadership ended.
+    pub(super) fn add_no_leader(&mut self) {
+        self.add_bad_timing();
+        let claims = self.run.claims(Topic::NoLeader);
+        let candidates = self.view.nodes.iter().filter(|card| !card.paused && claims.electable.contains(card.id));
+        let timers = candidates.flat_map(|card| card.timers.iter().map(|timer| (timer.due, card.id, timer.name)));
+        let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).min();
+        self.add_claims(claims);
+        if let Some((due, node, timer)) = first {
+            self.say(claim!(
+                "next-timeout"(node, timer, due),
+                "The {timer} timer of {node} is the next one due, at {due}."
+            ));
+        }
+        if let Some(election) = self.last_event(|event| event.marks(Landmark::Leader).is_some())
+            && let Some(node) = self.record.events[election].marks(Landmark::Leader).and_then(|line| line.line.who)
+            && let Some(end) = self.record.events[election + 1..].iter().position(|event| changes_election(event, node))
+        {
+            self.say(claim!("last-elected"(node), "The last node to be elected was {node}."));
+            self.add_event(election + 1 + end);
+        }
+        for card in self.view.nodes.iter().filter(|card| card.up && card.node.mark == RoleMark::Seeking) {
+            self.events.extend(self.last_election_event(card.id.into()));
+        }
+    }
+
+    /// The last event that changed the role, epoch, vote or leader of a process.
+    pub(super) fn last_election_event(&self, process: Process) -> Option<usize> {
+        self.last_event_of(process, |event| changes_election(event, process))
+    }
+}
+
+/// Whether an event changed the role, epoch, vote or leader of a process.
+fn changes_election(event: &Event, process: Process) -> bool {
+    event.changed.iter().any(|(of, changed)| *of == process && changed.election)
+}

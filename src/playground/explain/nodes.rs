@@ -1,0 +1,138 @@
+//! Explains a node, its last refusal, a message and a violation.
+
+use super::answer::Explainer;
+use super::record::Event;
+use crate::playground::view::NodeCard;
+use crate::protocol::view::{Landmark, RoleMark};
+use crate::protocol::{Listed, claim};
+use crate::types::{MessageId, Process};
+
+impl Explainer<'_> {
+    pub(super) fn explain_refusal(&mut self, card: &NodeCard) {
+        let refuses = |event: &Event| event.refusals.iter().any(|(node, ..)| *node == card.id);
+        let Some(index) = self.last_event_of(card.id.into(), refuses) else {
+            self.say(claim!("no-refusal"(node = card.id), "{node} has refused nothing."));
+            self.add_unrecorded();
+            return self.add_lost_data(card.id);
+        };
+        for (node, refusal, rule) in self.record.events[index].refusals.iter().filter(|(node, ..)| *node == card.id) {
+            let (kind, values, text) = refusal.write(&|id| self.name(id.into()));
+            self.add_line(index, Some((*node).into()), (kind, &values, &text));
+            rule.iter().for_each(|rule| self.add_rule(text.section, rule));
+        }
+        self.events.push(index);
+        self.add_lost_data(card.id);
+    }
+
+    pub(super) fn explain_node(&mut self, card: &NodeCard) {
+        let (node, process) = (card.id, Process::Node(card.id));
+        self.add_role(card);
+        if let Some(tally) = card.node.tally.as_ref().filter(|_| card.up) {
+            let (granted, refused) = (Listed(tally.granted.and(tally.voters)), Listed(tally.refused.and(tally.voters)));
+            self.say(claim!(
+                "tally"(node, voters = Listed(tally.voters), granted, refused),
+                "Its voters are {voters}. In favour so far: {granted}. Against: {refused}."
+            ));
+        }
+        match self.last_election_event(process) {
+            Some(event) => self.add_event_with_rules(event),
+            None => self.add_unrecorded(),
+        }
+        if card.is_leader() {
+            self.add_stuck_commit(card);
+        } else {
+            self.add_if_no_member(node);
+        }
+        self.add_cut_links(card);
+        self.add_lost_data(node);
+    }
+
+    /// `n2 is a follower in term 2. Its leader is n3.`
+    pub(super) fn add_role(&mut self, card: &NodeCard) {
+        let (node, role, epoch) = (card.id, card.node.role, card.epoch_text());
+        if !card.up {
+            return self.add_stopped(card);
+        }
+        let article = match role {
+            _ if card.node.mark == RoleMark::Crown || role.ends_with("ing") => "",
+            _ if role.starts_with(['a', 'e', 'i', 'o', 'u']) => "an ",
+            _ => "a ",
+        };
+        self.say(match &epoch[..] {
+            _ if role == card.name => claim!("role"(node, role, epoch), "{node} is running."),
+            "" => claim!("role"(node, role, epoch), "{node} is {}{role}.", article),
+            _ => claim!("role"(node, role, epoch), "{node} is {}{role} in {} {epoch}.", article, self.words.epoch),
+        });
+        if let Some(leader) = card.node.leader.filter(|leader| *leader != node) {
+            self.say(claim!("follows"(node, leader), "It believes that {leader} leads."));
+        }
+    }
+
+    pub(super) fn explain_message(&mut self, id: MessageId) -> Result<(), String> {
+        let in_flight = self.in_flight(|message| message == id);
+        match self.record.sent_in.get(&id) {
+            Some(index) => {
+                let event = &self.record.events[*index];
+                let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
+                self.add_event_with_rules(*index);
+                let (from, to, at) = (id.from, id.to, event.at);
+                self.say(match message {
+                    Some(message) => {
+                        claim!("message-sent"(id, from, to, at, message), "At {at}, {from} sent {message} to {to}.")
+                    }
+                    None => claim!(
+                        "message-sent"(id, from, to, at),
+                        "At {at}, a message from {from} to {to} was duplicated."
+                    ),
+                });
+            }
+            None if in_flight.is_some() => self.add_unrecorded(),
+            None => {
+                return Err(format!(
+                    "there is no recent message {id}: expected one that is on its way or just arrived"
+                ));
+            }
+        }
+        if let Some(content) = self.run.message_content(id) {
+            self.say(claim!(
+                "message-content"(id, content),
+                "It contains what {} knew when it sent this: {content}.",
+                id.from
+            ));
+        }
+        match in_flight {
+            Some(message) => self.add_in_flight(message),
+            None => {
+                let ends =
+                    |event: &Event| event.arrived.contains(&id) || event.lost.iter().any(|(lost, _)| *lost == id);
+                let Some(index) = self.last_event(ends) else { return Ok(()) };
+                let event = &self.record.events[index];
+                if event.arrived.contains(&id) {
+                    self.say(claim!("message-arrived"(id, at = event.at), "It arrived at {at}."));
+                }
+                self.add_event(index);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn explain_violation(&mut self) {
+        let Some(broken) = &self.view.violation else {
+            self.say(claim!("no-violation"(), "No guarantee is broken at this moment."));
+            return self.add_breaches();
+        };
+        let claim = claim!(
+            "violation"(invariant = broken.invariant, at = broken.at),
+            "The guarantee {invariant} is broken at {at}: {}. It says: {}",
+            broken.text,
+            broken.sentence
+        );
+        self.push(self.write(broken.section, &claim));
+        let is_violation = |event: &Event| event.steps == broken.steps && event.marks(Landmark::Violation).is_some();
+        match self.last_event(is_violation) {
+            Some(event) => self.events.push(event),
+            None => self.add_unrecorded(),
+        }
+        self.add_breaches();
+    }
+}

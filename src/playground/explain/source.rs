@@ -1,0 +1,232 @@
+//! What explanations read of a run. Only this file and the record depend on the protocol, so the rest is compiled once.
+
+use crate::kv::ShownKeys;
+use crate::playground::timeline::{ObservedRun, RunState};
+use crate::playground::view::View;
+use crate::protocol::view::{DescribeMessage, DescribeNote, Description, NodeView, RoleMark, Vocabulary, Window};
+use crate::protocol::{Claims, ClusterState, Explanation, Protocol, Topic};
+use crate::sim::{Cluster, Links, Payload, Step, StepEvent};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Spread};
+
+/// A run at the moment of the question, for any protocol.
+pub trait ExplainSource {
+    /// The terms of the protocol.
+    fn words(&self) -> Vocabulary;
+
+    /// The state of the cluster. Shows the part of the logs that starts at `from_slot`, or else their ends.
+    fn view(&self, from_slot: Option<u64>) -> View;
+
+    /// The slot of a client's request, with a node that has it: the leader if possible. See [`Protocol::slot_of`].
+    fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)>;
+
+    /// A running node that knows that a slot is committed.
+    fn knows_committed(&self, slot: u64) -> Option<NodeId>;
+
+    /// See [`Protocol::explain_uncommitted`].
+    fn explain_uncommitted(&self, slot: u64, of: Option<NodeId>) -> Explanation;
+
+    /// See [`Protocol::explain_no_leader`].
+    fn explain_no_leader(&self) -> Explanation;
+
+    /// Lets the election timer of a node fire in a copy of the cluster. None if the node has no such timer.
+    fn try_election(&self, candidate: NodeId) -> Option<TriedElection>;
+
+    /// The content of a message between nodes that is in flight.
+    fn message_content(&self, message: MessageId) -> Option<String>;
+
+    /// See [`Protocol::claims`].
+    fn claims(&self, topic: Topic<'_>) -> Claims {
+        match topic {
+            Topic::Uncommitted(slot, of) => self.explain_uncommitted(slot, of).into(),
+            Topic::NoLeader => self.explain_no_leader().into(),
+            _ => Claims::default(),
+        }
+    }
+
+    /// How long a message from one node to another takes, and how long a write of the first one takes.
+    fn delays(&self, _from: NodeId, _to: NodeId) -> (Spread, Spread) {
+        (Spread::millis(0, 0), Spread::millis(0, 0))
+    }
+
+    /// A copy in which steps can be tried.
+    fn fork(&self) -> Option<Box<dyn Trial>> {
+        None
+    }
+}
+
+/// A copy of a run in which no time passes.
+pub trait Trial: RunState + ExplainSource {
+    /// A running node, without its log and its store.
+    fn node(&self, id: NodeId) -> Option<NodeView>;
+
+    /// The next step if all disks are fast and all messages arrive in order.
+    fn next_step(&self) -> Option<Step>;
+
+    /// What nodes refused in the last step.
+    fn refusals(&self) -> Vec<(NodeId, Description)>;
+}
+
+/// How an election in a copy of the cluster went.
+#[derive(Default)]
+pub struct TriedElection {
+    pub(super) wins: bool,
+    /// The nodes that supported the candidate.
+    pub(super) supporters: NodeSet,
+    /// The voters that did not answer.
+    pub(super) silent: NodeSet,
+    /// What other nodes answered to refuse.
+    pub(super) refusals: Vec<(NodeId, Description)>,
+}
+
+/// The highest number of steps without a timeout. It only matters for a protocol that never stops sending.
+pub(super) const MAX_STEPS: u32 = 2_000;
+
+impl TriedElection {
+    #[inline(never)]
+    fn of(run: &dyn ExplainSource, candidate: NodeId) -> Option<TriedElection> {
+        let mut trial = run.fork()?;
+        trial.apply(&Step::Timeout(candidate, run.words().main_timer?)).ok()?;
+        let mut election = TriedElection::default();
+        election.observe(&*trial, candidate, None);
+        for _ in 0..MAX_STEPS {
+            let Some(step) = trial.next_step().filter(|_| !election.wins) else { break };
+            trial.apply(&step).ok()?;
+            election.observe(&*trial, candidate, Some(&step));
+        }
+        Some(election)
+    }
+
+    /// Counts the votes after a step, until the candidate wins.
+    pub(super) fn observe(&mut self, trial: &dyn Trial, candidate: NodeId, step: Option<&Step>) {
+        let (from, to) = match step {
+            _ if self.wins => return,
+            Some(Step::Deliver(id)) => (id.from.node(), id.to.node()),
+            _ => (None, Some(candidate)),
+        };
+        if from == Some(candidate) {
+            self.refusals.extend(trial.refusals());
+        }
+        let Some(node) = to.filter(|to| *to == candidate).and_then(|id| trial.node(id)) else { return };
+        self.wins = node.mark == RoleMark::Crown;
+        if let Some(tally) = node.tally {
+            self.supporters = tally.granted.and(tally.voters);
+            self.silent = tally.voters.minus(tally.granted).minus(tally.refused);
+        } else if self.wins || !trial.words().has_elections() {
+            // After the deciding vote, which can be its own, the candidate has no tally. Some protocols never have one.
+            self.supporters.insert(from.unwrap_or(candidate));
+        }
+    }
+}
+
+impl<P: Protocol> ExplainSource for ObservedRun<P> {
+    fn words(&self) -> Vocabulary {
+        P::VOCABULARY
+    }
+
+    fn view(&self, from_slot: Option<u64>) -> View {
+        View::of(self, from_slot, true)
+    }
+
+    fn slot_of(&self, origin: (ClientId, u64)) -> Option<(NodeId, u64)> {
+        let nodes = self.cluster().states().iter().zip(NodeId::all(self.cluster().count()));
+        let slots = nodes.filter_map(|(node, id)| {
+            let node = node.as_ref()?;
+            Some((node.is_leader(), node.epoch(), node.slot_of(origin)?, id))
+        });
+        slots.max().map(|(_, _, slot, id)| (id, slot))
+    }
+
+    fn knows_committed(&self, slot: u64) -> Option<NodeId> {
+        let mut nodes = self.cluster().states().iter().zip(NodeId::all(self.cluster().count()));
+        let knows = |node: &Option<P>| node.as_ref().is_some_and(|node| node.committed() >= slot);
+        nodes.find(|(node, _)| knows(node)).map(|(_, id)| id)
+    }
+
+    fn explain_uncommitted(&self, slot: u64, of: Option<NodeId>) -> Explanation {
+        self.claims(Topic::Uncommitted(slot, of)).write(&|id| P::node_name(self.cluster().config(), id))
+    }
+
+    fn explain_no_leader(&self) -> Explanation {
+        self.claims(Topic::NoLeader).write(&|id| P::node_name(self.cluster().config(), id))
+    }
+
+    fn try_election(&self, candidate: NodeId) -> Option<TriedElection> {
+        TriedElection::of(self, candidate)
+    }
+
+    fn message_content(&self, message: MessageId) -> Option<String> {
+        let Payload::Protocol(message) = &self.cluster().network().flight(message)?.payload else { return None };
+        let facts: Vec<String> =
+            message.view().facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect();
+        Some(facts.join(", "))
+    }
+
+    #[inline(never)]
+    fn claims(&self, topic: Topic<'_>) -> Claims {
+        let cluster = self.cluster();
+        let responds =
+            |id: NodeId| cluster.states().get(id.index()).is_some_and(Option::is_some) && !cluster.host(id).paused;
+        let open = |from: NodeId, to: NodeId| from == to || !cluster.network().links.get(from.into(), to.into()).cut;
+        let state = ClusterState {
+            config: match topic {
+                Topic::Uncommitted(_, of) => config_of_leader(cluster, of),
+                Topic::Busy(node) => cluster.config_of(node),
+                // There is no single timeout to compare with.
+                Topic::Timing(_) if !cluster.nodes_with_own_config().is_empty() => return Claims::default(),
+                _ => cluster.config(),
+            },
+            nodes: cluster.states(),
+            disks: NodeId::all(cluster.count()).map(|id| cluster.host(id).disk.durable()).collect(),
+            connected: &|a, b| responds(a) && responds(b) && open(a, b) && open(b, a),
+        };
+        P::claims(&state, topic)
+    }
+
+    fn delays(&self, from: NodeId, to: NodeId) -> (Spread, Spread) {
+        let links = &self.cluster().network().links;
+        let rules = links.get(from.into(), to.into()).rules.unwrap_or(links.ordinary);
+        (rules.latency, self.cluster().host(from).disk.flush_time)
+    }
+
+    fn fork(&self) -> Option<Box<dyn Trial>> {
+        let mut copy = self.snapshot();
+        copy.mute_events(true);
+        Some(Box::new(copy))
+    }
+}
+
+impl<P: Protocol> Trial for ObservedRun<P> {
+    fn node(&self, id: NodeId) -> Option<NodeView> {
+        let node = self.cluster().states().get(id.index())?.as_ref()?;
+        Some(node.observe_keys(self.cluster().config_of(id), Window { from: 1, count: 0 }, ShownKeys::None))
+    }
+
+    fn next_step(&self) -> Option<Step> {
+        let cluster = self.cluster();
+        let is_writing = |id: &NodeId| !cluster.host(*id).paused && cluster.host(*id).disk.unflushed() > 0;
+        let writing = NodeId::all(cluster.count()).find(is_writing).map(Step::Flush);
+        writing.or_else(|| cluster.delivery_steps(Links::All).into_iter().next())
+    }
+
+    fn refusals(&self) -> Vec<(NodeId, Description)> {
+        let mut refusals = Vec::new();
+        for event in self.cluster().events() {
+            if let StepEvent::Noted(node, note) = event
+                && note.is_refusal()
+            {
+                refusals.push((*node, note.describe_with_kind()));
+            }
+        }
+        refusals
+    }
+}
+
+/// The configuration of the node `of` if it leads, else of the latest leader, else of the cluster.
+fn config_of_leader<P: Protocol>(cluster: &Cluster<P>, of: Option<NodeId>) -> &P::Config {
+    let rank = |id: &NodeId| {
+        let leader = cluster.states()[id.index()].as_ref().filter(|node| node.is_leader());
+        leader.map(|node| (of == Some(*id), node.epoch()))
+    };
+    let leader = NodeId::all(cluster.count()).max_by_key(rank).filter(|id| rank(id).is_some());
+    leader.map_or(cluster.config(), |id| cluster.config_of(id))
+}

@@ -1,0 +1,128 @@
+//! Explains why a request has no answer yet. It is in a log, a node holds it back, or its last attempt met some fate.
+
+use super::answer::Explainer;
+use super::entries::committed_entry;
+use super::record::Event;
+use crate::playground::view::{ClientCard, RunningRequest};
+use crate::protocol::{Topic, claim};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
+
+impl Explainer<'_> {
+    pub(super) fn explain_waiting(&mut self, card: &ClientCard, running: &RunningRequest) {
+        let (client, seq, retry) = (card.id, running.seq, running.retry);
+        self.say(claim!(
+            "waiting"(client, seq, command = running.text, since = running.since, attempts = running.attempts),
+            "{client} has waited for the answer to `{command}` since {since}{}.",
+            if running.attempts > 1 { format!(", and has sent it {} times", running.attempts) } else { String::new() }
+        ));
+        let before = self.claims.len();
+        self.add_topic(Topic::HeldRequest(client, seq));
+        let is_held = self.claims.len() > before;
+        let is_kept = self.add_entry_of(client, seq) || is_held;
+        match (running.to, card.leader.filter(|_| running.busy)) {
+            (Some(_), _) => self.add_last_attempt(client, is_kept),
+            (None, Some(node)) => {
+                self.say(claim!(
+                    "throttled"(client, node),
+                    "{node} refused the last attempt, because it was too busy."
+                ));
+                self.add_topic(Topic::Busy(node));
+            }
+            (None, None) => {
+                self.say(claim!("turned-away"(client), "The node that it asked last did not lead."));
+                self.leaders().first().iter().for_each(|leader| self.add_leads(leader));
+            }
+        }
+        if self.leaders().is_empty() {
+            self.add_no_leader();
+        }
+        self.say(claim!("retry"(client, due = retry), "The next attempt is due at {due}."));
+    }
+
+    /// Says which log has the request, and how far its entry has come. Returns whether it waits for its commit there.
+    fn add_entry_of(&mut self, client: ClientId, seq: u64) -> bool {
+        let Some((node, slot)) = self.run.slot_of((client, seq)) else { return false };
+        self.say(claim!("in-log"(client, seq, node, slot), "{node} has the request as {} {slot}.", self.noun()));
+        let view = self.run.view(Some(slot));
+        let card = &view.nodes[node.index()];
+        match card.slot(slot) {
+            Some(entry) if entry.committed => {
+                self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
+                self.events.extend(self.commit_event(slot));
+            }
+            Some(entry) if slot <= view.committed || committed_entry(&view, slot).is_some() => {
+                self.add_superseded(node, entry);
+                // A stale leader still tries to commit it.
+                if !card.is_leader() {
+                    return false;
+                }
+            }
+            _ => {}
+        }
+        let waits = card.node.applied < slot;
+        if waits {
+            self.add_uncommitted(Some(node), slot);
+        }
+        waits && card.is_leader()
+    }
+
+    /// Follows the request that the client sent last, and the answer to it. `is_kept`: a node still works on it.
+    fn add_last_attempt(&mut self, client: ClientId, is_kept: bool) {
+        let me = Process::Client(client);
+        let sent_by = |event: &Event, from: Process| event.sent.iter().map(|(id, _)| *id).find(|id| id.from == from);
+        let Some(sent) = self.last_event_of(me, |event| sent_by(event, me).is_some()) else {
+            return self.add_unrecorded();
+        };
+        self.events.push(sent);
+        let mut arrival = sent_by(&self.record.events[sent], me).and_then(|id| self.follow(id));
+        if let Some((index, node)) = arrival.filter(|(index, _)| self.record.events[*index].has("request-forwarded")) {
+            self.add_event(index);
+            arrival = sent_by(&self.record.events[index], node.into()).and_then(|id| self.follow(id));
+        }
+        let Some((arrived, node)) = arrival.filter(|_| !is_kept) else { return };
+        let later = || self.record.events.iter().enumerate().skip(arrived);
+        let mut answers = later().flat_map(|(_, event)| &event.sent).map(|(id, _)| *id).filter(|id| id.to == me);
+        if let Some(answer) = answers.next_back() {
+            if self.follow(answer).is_none() && self.last_event(|event| event.arrived.contains(&answer)).is_some() {
+                self.say(claim!(
+                    "answer-ignored"(client, id = answer, node = answer.from),
+                    "{client} ignored an answer of {node}, which was not the answer to its last attempt."
+                ));
+            }
+            return;
+        }
+        self.add_event(arrived);
+        // A node forgets a request when it crashes, stops leading or overwrites the entry.
+        let forgets = |event: &Event| {
+            event.changed.iter().any(|(of, changed)| *of == node.into() && changed.election)
+                || event.has("entries-removed") && event.who.contains(&node.into())
+        };
+        match later().skip(1).find(|(_, event)| forgets(event)) {
+            Some((index, event)) => {
+                self.add_event(index);
+                self.say(claim!(
+                    "abandoned"(client, node, at = event.at),
+                    "{node} had not answered by then, and has not since."
+                ));
+            }
+            None => self.add_writing(NodeSet::EMPTY.with(node)),
+        }
+    }
+
+    /// Says if a message is in flight or was lost. If it has arrived at a node, returns that event and the node.
+    fn follow(&mut self, id: MessageId) -> Option<(usize, NodeId)> {
+        if let Some(index) = self.last_event(|event| event.arrived.contains(&id)) {
+            return Some((index, id.to.node()?));
+        }
+        if let Some(message) = self.in_flight(|other| other == id) {
+            self.add_in_flight(message);
+        } else if let Some(index) = self.last_event(|event| event.lost.iter().any(|(lost, _)| *lost == id)) {
+            let (from, to, at) = (id.from, id.to, self.record.events[index].at);
+            let what = if matches!(to, Process::Client(_)) { "answer" } else { "request" };
+            self.say(claim!("message-lost"(id, from, to, at), "The {} from {from} to {to} was lost at {at}.", what));
+            self.events.push(index);
+            self.add_blocked(id);
+        }
+        None
+    }
+}

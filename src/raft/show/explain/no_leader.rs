@@ -1,0 +1,194 @@
+//! Explains why there is no leader: too few voters run, no node can reach a majority, the logs of those that can are
+//! behind, or an election is still going on.
+
+use std::borrow::Cow;
+
+use super::{State, add_joint, voter_groups};
+use crate::protocol::{Claims, Effects, Listed, Protocol, claim, listed};
+use crate::quorum::VoteResult;
+use crate::raft::state::{Candidate, Role};
+use crate::raft::{Config, Members, Raft};
+use crate::types::{NodeId, NodeSet};
+
+const ELECTION: &str = "Raft §5.2";
+
+/// All reasons why no node leads now.
+pub(super) fn explain(state: &State<'_>, out: &mut Claims) {
+    let running = || state.nodes.iter().flatten();
+    out.electable = running().filter(|node| node.may_campaign()).map(|node| node.id).collect();
+    let members = current_members(state);
+    add_joint(&members, out);
+    let can_win = can_win(state, &members, out);
+    if out.electable.is_empty() {
+        if running().next().is_some() {
+            out.add("Raft §6", claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."));
+        }
+        return;
+    }
+    let nodes = Listed(out.electable.minus(members.electorate()));
+    if !nodes.0.is_empty() {
+        let claim = claim!(
+            "removed-but-campaigning"(nodes),
+            "According to the most up-to-date log, {nodes} {} removed from the voters, but {} not know that this is \
+             committed and still {} elections.",
+            nodes.verb("is", "are"),
+            nodes.verb("does", "do"),
+            nodes.verb("starts", "start")
+        );
+        out.add("dissertation §4.2.3", claim);
+    }
+    describe_candidates(state, can_win, out);
+}
+
+/// The members according to the most up-to-date log, even if its node is down. A removed or a new node may know other
+/// members, or none.
+fn current_members(state: &State<'_>) -> Members {
+    let count = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
+    let all = NodeId::all(count).zip(state.nodes.iter().zip(&state.disks));
+    let nodes = all.map(|(id, (node, disk))| match node {
+        Some(node) => Cow::Borrowed(node),
+        None => Cow::Owned(Raft::from_disk(id, state.config, disk, &mut Effects::default())),
+    });
+    let known = nodes.filter(|node| !node.members().electorate().is_empty());
+    let newest = known.max_by_key(|node| (node.log.last_term(), node.log.last_index()));
+    newest.map(|node| *node.members()).unwrap_or_default()
+}
+
+/// Whether a running node wins an election if it tries often enough. If not, adds why: nodes that are down, cut links,
+/// or logs that are behind.
+fn can_win(state: &State<'_>, members: &Members, out: &mut Claims) -> bool {
+    let running = || state.nodes.iter().flatten();
+    let wins = |node: &Raft, votes: NodeSet| {
+        state.config.vote_result(node.members(), (votes, NodeSet::EMPTY), NodeSet::EMPTY) == VoteResult::Won
+    };
+    let reachable = |node: &Raft| -> NodeSet {
+        node.members().electorate().iter().filter(|other| (state.connected)(node.id, *other)).collect()
+    };
+    // The nodes that refuse their vote because they have newer entries (§5.4.1).
+    let refusing = |node: &Raft| -> NodeSet {
+        let refuses = |other: &&Raft| !other.log.allows_vote_for(node.log.last_term(), node.log.last_index());
+        running().filter(refuses).map(|other| other.id).collect::<NodeSet>().and(reachable(node))
+    };
+    let candidates = || running().filter(|node| node.may_campaign());
+    if candidates().any(|node| wins(node, reachable(node).minus(refusing(node)))) {
+        return true;
+    }
+    let up: NodeSet = running().map(|node| node.id).collect();
+    for (group, voters) in voter_groups(members) {
+        let (running, needed) = (Listed(voters.and(up)), state.config.quorum_size(voters));
+        if running.0.len() < needed {
+            let claim = claim!(
+                "voters-down"(needed, voters = Listed(voters), running),
+                "A leader needs the votes of a majority, {needed} of {}{voters}, but {}{running} {} running.",
+                group,
+                if running.0.is_empty() { "" } else { "only " },
+                if running.0.len() > 1 { "are" } else { "is" }
+            );
+            out.add(ELECTION, claim);
+            out.waiting_for = out.waiting_for.or(voters.minus(up));
+        }
+    }
+    if !out.waiting_for.is_empty() {
+        return false;
+    }
+    let mut with_majority = candidates().filter(|node| wins(node, reachable(node))).peekable();
+    if with_majority.peek().is_none()
+        && let Some(best) = candidates().rev().max_by_key(|node| reachable(node).len())
+    {
+        let claim = claim!(
+            "no-majority-reachable"(
+                node = best.id,
+                reached = Listed(reachable(best)),
+                voters = Listed(best.members().electorate())
+            ),
+            "A leader needs the votes of a majority, but cut links, crashes or pauses keep every node from reaching one. \
+             {node} comes closest: of {voters}, it reaches {reached}."
+        );
+        out.add(ELECTION, claim);
+    }
+    for raft in with_majority {
+        let (reached, newer) = (Listed(reachable(raft)), Listed(refusing(raft)));
+        let (last, term) = (raft.log.last_index(), raft.log.last_term());
+        let claim = claim!(
+            "log-too-old"(node = raft.id, reached, last, term, newer),
+            "{node} reaches a majority ({reached}), but {}, and {newer} {}.",
+            if last.0 == 0 {
+                "its log is empty".to_string()
+            } else {
+                format!("its log ends with entry {last} of term {term}")
+            },
+            newer.verb("has a newer log and refuses its vote", "have newer logs and refuse their votes")
+        );
+        out.add("Raft §5.4.1", claim);
+    }
+    false
+}
+
+/// Adds how many votes each candidate has. If no node can win (`!can_win`), only for the closest one.
+fn describe_candidates(state: &State<'_>, can_win: bool, out: &mut Claims) {
+    let candidates = || {
+        state.nodes.iter().flatten().filter_map(|node| match &node.role {
+            Role::Candidate(candidate) => Some((node, candidate)),
+            _ => None,
+        })
+    };
+    // The closest one to winning has the most votes in the latest term.
+    let Some((closest, votes)) = candidates().max_by_key(|(node, candidate)| (node.term, candidate.granted.len()))
+    else {
+        let claim = claim!(
+            "no-candidate"(),
+            "No node is asking for votes now. A voter waits for a leader until its election timer runs out."
+        );
+        return out.add(ELECTION, claim);
+    };
+    out.waiting = Some(closest.id);
+    out.waiting_for = closest.members().electorate().minus(votes.granted).minus(votes.refused).without(closest.id);
+    for (node, candidate) in candidates().filter(|(node, _)| can_win || node.id == closest.id) {
+        add_tally(state.config, node, candidate, out);
+    }
+    let rivals = candidates().filter(|(node, candidate)| node.term == closest.term && !candidate.pre);
+    let nodes = Listed(rivals.map(|(node, _)| node.id).collect());
+    if can_win && nodes.0.len() > 1 {
+        let claim = claim!(
+            "rival-candidates"(nodes, term = closest.term),
+            "{nodes} compete for the votes of term {term}, and a node votes only once in a term."
+        );
+        out.add(ELECTION, claim);
+    }
+}
+
+/// Adds how many votes a candidate has, and which nodes have answered.
+fn add_tally(config: &Config, raft: &Raft, candidate: &Candidate, out: &mut Claims) {
+    let (members, voters) = (raft.members(), raft.members().electorate());
+    let Candidate { pre, granted, refused, .. } = *candidate;
+    let (granted, refused) = (Listed(granted.and(voters)), Listed(refused.and(voters)));
+    let silent = Listed(voters.minus(granted.0).minus(refused.0).without(raft.id));
+    let count = |(group, voters): (&str, NodeSet)| {
+        let from = if group.is_empty() { String::new() } else { format!(" from {}", group.trim_end()) };
+        format!("{} of the {} votes that it needs{from}", granted.0.and(voters).len(), config.quorum_size(voters))
+    };
+    let mut text = listed(voter_groups(members).map(count));
+    let answers = [
+        (granted, if pre { "would vote for it" } else { "voted for it" }),
+        (refused, "refused"),
+        (silent, silent.verb("has not answered", "have not answered")),
+    ];
+    for (index, (nodes, answer)) in answers.into_iter().filter(|(nodes, _)| !nodes.0.is_empty()).enumerate() {
+        text += &format!("{} {} {answer}", if index == 0 { ":" } else { ";" }, listed(nodes.0.iter()));
+    }
+    let claim = claim!(
+        "campaigning"(
+            node = raft.id,
+            term = if pre { raft.term.next() } else { raft.term },
+            pre,
+            granted,
+            refused,
+            silent
+        ),
+        "{node} is asking {} term {term}{}. It has {}.",
+        if pre { "whether it would win" } else { "for votes in" },
+        if pre { " (pre-vote)" } else { "" },
+        text
+    );
+    out.add(if pre { "dissertation §9.6" } else { ELECTION }, claim);
+}

@@ -1,0 +1,268 @@
+//! Judges one answer: its words, and its claims about entries and about what can happen.
+
+use std::fmt::Debug;
+use std::str::FromStr;
+
+use raft_playground::playground::Playground;
+use raft_playground::playground::explain::{Claim, Explained};
+use raft_playground::playground::timeline::LoggedEvent;
+use raft_playground::playground::view::{NodeCard, View};
+use raft_playground::protocol::Value;
+use raft_playground::sim::Links;
+use raft_playground::types::{NodeId, NodeSet};
+
+use super::history::{History, Promise, slot_of, text_of};
+
+/// One of these must be in the answer about a request that waits.
+const CAUSES: &[&str] = &[
+    "in-flight",
+    "message-held",
+    "message-lost",
+    "answer-ignored",
+    "abandoned",
+    "writing",
+    "throttled",
+    "turned-away",
+    "held-for-transfer",
+    "read-unconfirmed",
+    "read-needs-commit",
+    "read-behind",
+    "read-index-missing",
+    "copies-missing",
+    "entry-of-earlier-term",
+    "accepts-missing",
+];
+
+pub(super) struct Judge<'a> {
+    pub history: &'a mut History,
+    pub answer: &'a Explained,
+    /// The claim in question.
+    pub claim: &'a Claim,
+    /// The cluster, with the slot of the claim.
+    pub view: View,
+    /// The last election that was held for a claim.
+    election: Option<(NodeId, Option<Election>)>,
+}
+
+/// Whether the candidate won, the events, and the cluster afterwards.
+type Election = (bool, Vec<LoggedEvent>, View);
+
+impl<'a> Judge<'a> {
+    pub(super) fn new(history: &'a mut History, answer: &'a Explained) -> Self {
+        let view = history.run.view(None);
+        Judge {
+            history,
+            answer,
+            claim: answer.claims.first().unwrap_or_else(|| panic!("no claim: {answer:?}")),
+            view,
+            election: None,
+        }
+    }
+
+    /// What is wrong with the answer, each with the kind of its claim.
+    pub(super) fn faults(&mut self) -> Vec<(&'static str, String)> {
+        let mut faults = Vec::new();
+        for claim in &self.answer.claims {
+            // Many answers share claims, and a replay takes time.
+            if claim.kind != "committed" && self.history.judged.contains(claim) {
+                continue;
+            }
+            self.history.judged.push(claim.clone());
+            self.claim = claim;
+            if claim.values.get("slot").is_some() && claim.kind != "event" {
+                self.view = self.history.run.view(Some(self.get("slot")));
+            }
+            let verdict = self.judge_entry().or_else(|| self.judge_future()).or_else(|| self.judge_state());
+            let verdict =
+                verdict.or_else(|| self.judge_rule()).or_else(|| self.judge_past()).or_else(|| self.judge_stretch());
+            if verdict != Some(true) || !self.has_honest_words() {
+                faults.push((claim.kind, format!("this is false ({verdict:?}): {claim:?}")));
+            }
+        }
+        let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
+        if has(&["waiting"]) && !has(CAUSES) {
+            faults.push(("waiting", "the request waits without a cause".to_string()));
+        }
+        faults
+    }
+
+    /// "Will" promises no progress, "never" needs the assumptions, and "can" a schedule.
+    fn has_honest_words(&self) -> bool {
+        let says = |word: &str| self.claim.text.split([' ', '.', ',']).any(|own| own == word);
+        let is_quote = ["event", "rule", "violation"].contains(&self.claim.kind);
+        (!says("will") || self.claim.kind == "not-refilled" || self.claim.kind == "event")
+            && (!says("never") && !says("ever") || self.history.assumptions_hold() || self.claim.kind == "violation")
+            && (!says("can") || is_quote || !self.claim.schedule.is_empty())
+    }
+
+    pub(super) fn get<T: FromStr<Err: Debug>>(&self, name: &str) -> T {
+        let value = self.claim.values.get(name).unwrap_or_else(|| panic!("no value {name}: {:?}", self.claim));
+        value.to_string().parse().unwrap_or_else(|why| panic!("{name} of {:?}: {why:?}", self.claim))
+    }
+
+    pub(super) fn number(&self, name: &str) -> u64 {
+        self.get(name)
+    }
+
+    pub(super) fn text(&self, name: &str) -> String {
+        self.get(name)
+    }
+
+    pub(super) fn nodes(&self, name: &str) -> NodeSet {
+        let Some(Value::Nodes(nodes)) = self.claim.values.get(name) else {
+            panic!("no nodes {name}: {:?}", self.claim)
+        };
+        *nodes
+    }
+
+    pub(super) fn card(&self, name: &str) -> &NodeCard {
+        &self.view.nodes[self.get::<NodeId>(name).index()]
+    }
+
+    fn promise(&mut self, promise: Promise) -> bool {
+        if !self.history.promises.contains(&promise) {
+            self.history.promises.push(promise);
+        }
+        true
+    }
+
+    fn judge_entry(&mut self) -> Option<bool> {
+        if self.claim.kind == "not-refilled" {
+            let (node, leader, matched) = (self.get("node"), self.get("leader"), self.get("matched"));
+            let is_counted =
+                self.card("leader").node.peers.iter().any(|peer| (peer.node, peer.matched) == (node, matched));
+            let since = self.history.events.len();
+            return Some(
+                is_counted
+                    && self.card("node").node.last_slot < matched
+                    && self.promise(Promise::NotRefilled { node, leader, matched, since }),
+            );
+        }
+        let slot: u64 = self.claim.values.get("slot")?.to_string().parse().ok()?;
+        let committed = self.history.committed.get(&slot).cloned();
+        let own = || slot_of(self.card("node"), slot);
+        let has = |card: &NodeCard| slot_of(card, slot).is_some() || slot < card.node.first_slot;
+        let differs =
+            || committed.as_ref().is_some_and(|digest| own().is_some_and(|own| Some(&own.digest) != digest.as_ref()));
+        Some(match self.claim.kind {
+            "committed" => {
+                // Asked about a node, this must also be true of that node's entry.
+                let asked = self.answer.answer.question.split(' ').nth(1).and_then(|word| word.parse::<NodeId>().ok());
+                let asked = asked.and_then(|id| slot_of(&self.view.nodes[id.index()], slot));
+                committed.is_some_and(|digest| digest.zip(asked).is_none_or(|(digest, asked)| asked.digest == digest))
+            }
+            "not-committed" => {
+                committed.is_none()
+                    && own().is_some_and(|own| own.text == self.text("command") && own.epoch.text == self.text("epoch"))
+            }
+            "no-overwrite-found" => committed.is_none(),
+            "superseded" | "differs-from-committed" => {
+                let is_applied = self.claim.kind == "superseded" && self.card("node").node.applied >= slot;
+                differs() && !is_applied && own()?.text == self.text("command")
+            }
+            "never-committed" => differs() && self.promise(Promise::NeverCommitted(slot, own()?.digest.clone())),
+            "never-overwritten" => committed.is_some() && self.promise(Promise::Stays(slot)),
+            "lost" => committed.is_some_and(|digest| {
+                self.view.nodes.iter().all(|card| {
+                    card.node.first_slot <= slot
+                        && slot_of(card, slot).is_none_or(|own| Some(&own.digest) != digest.as_ref())
+                })
+            }),
+            "commit-unknown" => committed.is_some() && self.history.commit_indexes().iter().all(|index| *index < slot),
+            "commit-index" => {
+                let index = self.history.commit_indexes()[self.card("node").id.index()];
+                index == self.number("index") && self.get::<bool>("knows") == (slot <= index)
+            }
+            "no-entry" => committed.is_none() && !self.view.nodes.iter().any(has),
+            "lacks-entry" => !has(self.card("node")),
+            _ => return None,
+        })
+    }
+
+    /// Replays the schedule of a claim, or holds the election that it predicts.
+    fn judge_future(&mut self) -> Option<bool> {
+        let claim = self.claim;
+        Some(match claim.kind {
+            "can-be-overwritten" | "can-be-committed" => {
+                let (slot, holder): (u64, NodeId) = (self.get("slot"), self.get("holder"));
+                let (digest, since) = (slot_of(self.card("holder"), slot)?.digest.clone(), self.view.event_count);
+                let (after, events) = self.history.on_branch(|run| {
+                    let (mut events, mut since) = (Vec::new(), since);
+                    for step in &claim.schedule {
+                        run.apply(step).unwrap_or_else(|why| panic!("`{step}` of {claim:?}: {why}"));
+                        events.extend(run.logged_events(since));
+                        since = events.last().map_or(since, |event| event.line.number);
+                    }
+                    (run.view(Some(slot)), events)
+                });
+                let (node, votes) = (self.get::<NodeId>("node"), self.nodes("votes"));
+                let (leader, holder) = (&after.nodes[node.index()], &after.nodes[holder.index()]);
+                let has_it = |card: &NodeCard| slot_of(card, slot).is_some_and(|own| own.digest == digest);
+                let is_elected = events.iter().any(|event| {
+                    ["elected", "ballot-won"].contains(&event.kind) && event.line.who == Some(node.into())
+                });
+                let supports = |id: NodeId| {
+                    let voter = &after.nodes[id.index()].node;
+                    voter.epoch == leader.node.epoch && (voter.vote == Some(node) || voter.role == "acceptor")
+                };
+                let is_chosen = || {
+                    events.iter().any(|event| event.kind == "slot-chosen" && text_of(event, "slot") == slot.to_string())
+                };
+                let happened = match claim.kind {
+                    "can-be-overwritten" => !has_it(holder) && !has_it(leader),
+                    _ if leader.node.first_slot > slot => after.nodes.iter().any(has_it),
+                    _ => has_it(leader) && (leader.node.applied >= slot || is_chosen()),
+                };
+                let epoch = leader.node.epoch.as_ref().map(|epoch| epoch.text.clone());
+                happened
+                    && leader.is_leader()
+                    && epoch == Some(self.text("epoch"))
+                    && is_elected != votes.is_empty()
+                    && votes.iter().all(supports)
+            }
+            "would-win" | "would-lose" | "would-support" | "would-refuse" | "starts-no-election" => {
+                let (node, since) = (self.get("node"), self.view.event_count);
+                if self.election.as_ref().is_none_or(|(of, _)| *of != node) {
+                    let hold = |run: &mut Playground| {
+                        hold_election(run, node).map(|wins| (wins, run.logged_events(since), run.view(None)))
+                    };
+                    self.election = Some((node, self.history.on_branch(hold)));
+                }
+                let outcome = self.election.clone()?.1;
+                match (claim.kind, outcome) {
+                    ("would-lose" | "starts-no-election", None) => true,
+                    ("would-win", Some((wins, ..))) => wins,
+                    ("would-lose", Some((wins, ..))) => !wins,
+                    ("would-support", Some((wins, _, after))) => {
+                        wins && self
+                            .nodes("votes")
+                            .iter()
+                            .all(|id| after.nodes[id.index()].node.epoch == after.nodes[node.index()].node.epoch)
+                    }
+                    ("would-refuse", Some((_, events, _))) => events.iter().any(|event| self.quotes(event)),
+                    _ => false,
+                }
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// Whether a node wins if its timer runs out and no other does. None if it has no such timer.
+fn hold_election(run: &mut Playground, node: NodeId) -> Option<bool> {
+    run.apply(&format!("timeout {node}")).ok()?;
+    loop {
+        let view = run.view_without_messages(Some(u64::from(u32::MAX)));
+        if view.nodes[node.index()].is_leader() {
+            return Some(true);
+        }
+        match (
+            view.nodes.iter().find(|card| card.unflushed > 0 && !card.paused),
+            run.delivery_steps(Links::All).into_iter().next(),
+        ) {
+            (Some(card), _) => run.apply(&format!("flush {}", card.id)).expect("a write"),
+            (None, Some(step)) => run.apply_step(step).expect("a message"),
+            (None, None) => return Some(false),
+        }
+    }
+}

@@ -1,0 +1,308 @@
+//! Judges the claims about the present state of nodes, links and clients.
+
+use raft_playground::playground::view::{MessageCard, NodeCard, RunningRequest};
+use raft_playground::protocol::view::{RoleMark, Tally};
+use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
+
+use super::history::{slot_of, text_of};
+use super::judge::Judge;
+
+fn epoch_text(card: &NodeCard) -> String {
+    card.node.epoch.as_ref().map_or(String::new(), |epoch| epoch.text.clone())
+}
+
+fn term(card: &NodeCard) -> u64 {
+    card.node.epoch.as_ref().map_or(0, |epoch| epoch.number)
+}
+
+pub(super) fn voters(card: &NodeCard) -> NodeSet {
+    card.node.quorums.iter().fold(NodeSet::EMPTY, |all, voters| all.or(*voters))
+}
+
+fn fact(card: &NodeCard, name: &str) -> String {
+    card.node.facts.iter().find(|fact| fact.name == name).map_or(String::new(), |fact| fact.value.clone())
+}
+
+/// The term and the index of the last entry, from the fact `5 (term 2)`.
+fn log_end(card: &NodeCard) -> (u64, u64) {
+    let numbers: Vec<u64> = fact(card, "last entry").split([' ', ')']).filter_map(|word| word.parse().ok()).collect();
+    (numbers[1], numbers[0])
+}
+
+impl Judge<'_> {
+    fn those(&self, matches: impl Fn(&NodeCard) -> bool) -> NodeSet {
+        self.view.nodes.iter().filter(|card| matches(card)).map(|card| card.id).collect()
+    }
+
+    /// Whether the value `nodes` has some nodes, and all of them match.
+    fn all(&self, matches: impl Fn(&NodeCard) -> bool) -> bool {
+        !self.nodes("nodes").is_empty() && self.nodes("nodes").minus(self.those(matches)).is_empty()
+    }
+
+    pub(super) fn is_cut(&self, from: impl Into<Process>, to: impl Into<Process>) -> bool {
+        let ends = (from.into(), to.into());
+        self.view.links.iter().any(|link| link.cut && (link.from, link.to) == ends)
+    }
+
+    pub(super) fn reached_by(&self, node: &NodeCard) -> NodeSet {
+        let responds = |card: &NodeCard| card.up && !card.paused;
+        self.those(|card| {
+            responds(node) && responds(card) && !self.is_cut(node.id, card.id) && !self.is_cut(card.id, node.id)
+        })
+    }
+
+    fn running(&self) -> Option<&RunningRequest> {
+        self.view.clients[self.get::<ClientId>("client").index()].running.as_ref()
+    }
+
+    fn message(&self) -> Option<&MessageCard> {
+        let id: MessageId = self.get("id");
+        self.view.messages.iter().find(|message| message.id == id && message.lost.is_none())
+    }
+
+    fn leads(&self, name: &str, epoch: &str) -> bool {
+        self.card(name).is_leader() && epoch_text(self.card(name)) == self.text(epoch)
+    }
+
+    fn has_no_leader(&self) -> bool {
+        self.those(NodeCard::is_leader).is_empty()
+    }
+
+    fn has_main_timer(card: &NodeCard) -> bool {
+        card.timers.iter().any(|timer| ["election", "phase1"].contains(&timer.name))
+    }
+
+    fn tally(&self) -> Option<&Tally> {
+        self.card("node").node.tally.as_ref()
+    }
+
+    /// Whether the value `have` is too few of the value `voters`, a group in which the leader needs a majority.
+    fn lacks_majority(&self) -> bool {
+        let (voters, have) = (self.nodes("voters"), self.nodes("have"));
+        let is_group = self.card("node").is_leader() && self.card("node").node.quorums.contains(&voters);
+        is_group
+            && self.number("needed") == u64::from(voters.len() / 2 + 1)
+            && have.minus(voters).is_empty()
+            && have.len() <= voters.len() / 2
+    }
+
+    /// The nodes that the leader knows to have a slot on disk.
+    fn copies(&self) -> NodeSet {
+        let (leader, slot) = (self.card("node"), self.number("slot"));
+        let peers = leader.node.peers.iter().filter(|peer| peer.matched >= slot).map(|peer| peer.node);
+        peers.chain((leader.node.durable >= Some(slot)).then_some(leader.id)).collect()
+    }
+
+    pub(super) fn judge_state(&self) -> Option<bool> {
+        let node = || self.card("node");
+        Some(match self.claim.kind {
+            "down" => self.all(|card| !card.up),
+            "paused" => self.all(|card| card.paused),
+            "clocks-drift" => self.all(|card| card.drift.is_some()),
+            "writing" => self.all(|card| card.unflushed > 0),
+            "not-started" => self.nodes("nodes").and(self.those(|_| true)).is_empty(),
+            "cut-off" => self.all(|card| self.is_cut(card.id, node().id) || self.is_cut(node().id, card.id)),
+            "links-cut" => self.all(|card| self.is_cut(node().id, card.id)),
+            "link-cut" => self.is_cut(self.get::<Process>("from"), self.get::<Process>("to")),
+            "in-flight" => self
+                .message()
+                .is_some_and(|it| !it.held && it.arrives == self.get::<Time>("due") && it.kind == self.text("message")),
+            "message-held" => self.message().is_some_and(|it| it.held),
+            "message-content" => {
+                let facts = self.history.run.message(&self.text("id")).map(|message| message.facts).unwrap_or_default();
+                facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect::<Vec<_>>().join(", ")
+                    == self.text("content")
+            }
+            "leads" => self.leads("node", "epoch"),
+            "other-leader" => {
+                self.leads("node", "epoch")
+                    && self.leads("leader", "latest")
+                    && term(node()) <= term(self.card("leader"))
+            }
+            "no-leader" | "only-leaders-commit" => self.has_no_leader(),
+            "role" => node().up && node().node.role == self.text("role") && epoch_text(node()) == self.text("epoch"),
+            "follows" => node().node.leader == Some(self.get("leader")),
+            "not-member" => {
+                self.card("leader").is_leader()
+                    && self.card("leader").node.peers.iter().all(|peer| peer.node != node().id)
+                    || !fact(self.card("leader"), "members").split([' ', ',']).any(|name| name == node().name)
+            }
+            "progress" => self.card("leader").node.peers.iter().any(|peer| {
+                (peer.node, peer.next, peer.matched) == (node().id, self.number("next"), self.number("matched"))
+            }),
+            "tally" => self.tally().is_some_and(|it| {
+                (it.voters, it.granted.and(it.voters)) == (self.nodes("voters"), self.nodes("granted"))
+            }),
+            "next-timeout" => {
+                let timers = self.view.nodes.iter().filter(|card| !card.paused).flat_map(|card| &card.timers);
+                let due = timers.filter(|timer| timer.name == self.text("timer")).map(|timer| timer.due).min();
+                due == Some(self.get("due")) && node().timers.iter().any(|timer| Some(timer.due) == due)
+            }
+            "no-violation" => !self.history.run.has_violation(),
+            "violation" => self
+                .view
+                .violation
+                .as_ref()
+                .is_some_and(|it| it.invariant == self.text("invariant") && it.at == self.get::<Time>("at")),
+            "no-request" => {
+                self.running().is_none() && self.view.clients[self.get::<ClientId>("client").index()].answered == 0
+            }
+            "answered" => self.view.clients[self.get::<ClientId>("client").index()].answered >= self.number("seq"),
+            "waiting" => self.running().is_some_and(|it| {
+                (it.seq, it.since, it.attempts) == (self.number("seq"), self.get("since"), self.number("attempts"))
+            }),
+            "retry" => self.running().is_some_and(|it| it.retry == self.get::<Time>("due")),
+            "in-log" => {
+                let is_proposed = node().is_leader() && node().node.quorums.is_empty();
+                let client = self.view.clients[self.get::<ClientId>("client").index()].running.as_ref()?;
+                slot_of(node(), self.number("slot")).map_or(is_proposed, |slot| slot.text == client.text)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Judges the claims that a protocol makes about its own rules.
+    pub(super) fn judge_rule(&self) -> Option<bool> {
+        let node = || self.card("node");
+        let entry_term = || slot_of(node(), self.number("slot")).map(|slot| slot.epoch.number);
+        let none_wins =
+            || self.has_no_leader() && self.history.run.candidacies().iter().all(|candidacy| !candidacy.wins);
+        let newest = || self.view.nodes.iter().filter(|card| !voters(card).is_empty()).max_by_key(|card| log_end(card));
+        let last_own = |kind: &str| {
+            self.history
+                .events
+                .iter()
+                .rev()
+                .map(|(_, event)| event)
+                .find(|event| event.kind == kind && event.line.who == Some(node().id.into()))
+        };
+        Some(match self.claim.kind {
+            "rule" => self.history.assumptions_hold(),
+            "note" => false,
+            "members-changing" => self.view.nodes.iter().any(|card| {
+                card.node.quorums.len() == 2
+                    && card.node.quorums.iter().all(|group| [self.nodes("old"), self.nodes("new")].contains(group))
+            }),
+            "leader-lacks-entry" => {
+                self.leads("node", "term")
+                    && node().node.last_slot == self.number("last")
+                    && self.number("last") < self.number("slot")
+            }
+            "leader-has-other-entry" => self.leads("node", "term") && entry_term() == Some(self.number("entry_term")),
+            "copies-missing" => {
+                self.leads("node", "term")
+                    && self.lacks_majority()
+                    && self.copies().and(self.nodes("voters")) == self.nodes("have")
+            }
+            "entry-of-earlier-term" => {
+                let majority =
+                    node().node.quorums.iter().all(|voters| self.copies().and(*voters).len() > voters.len() / 2);
+                entry_term() == Some(self.number("entry_term"))
+                    && entry_term() < Some(term(node()))
+                    && majority == self.get::<bool>("majority")
+            }
+            "leader-not-flushed" => node().is_leader() && node().node.durable < Some(self.number("slot")),
+            "later-epoch" => {
+                self.leads("leader", "led")
+                    && node().up
+                    && epoch_text(node()) == self.text("epoch")
+                    && term(node()) > term(self.card("leader"))
+            }
+            "repair" => {
+                self.card("leader").is_leader()
+                    && voters(self.card("leader")).or(self.card("leader").node.learners).contains(node().id)
+            }
+            "voters-down" => {
+                let (voters, running) = (self.nodes("voters"), self.nodes("running"));
+                running == voters.and(self.those(|card| card.up))
+                    && running.len() <= voters.len() / 2
+                    && self.number("needed") == u64::from(voters.len() / 2 + 1)
+                    && none_wins()
+            }
+            "no-majority-reachable" => {
+                self.reached_by(node()).and(self.nodes("voters")) == self.nodes("reached") && none_wins()
+            }
+            "log-too-old" => {
+                let reached = self.reached_by(node()).and(voters(node()));
+                let newer = self.those(|card| log_end(card) > log_end(node())).and(reached);
+                (reached, newer, log_end(node()))
+                    == (self.nodes("reached"), self.nodes("newer"), (self.number("term"), self.number("last")))
+                    && none_wins()
+            }
+            "no-voter-runs" => self.has_no_leader() && self.those(Judge::has_main_timer).is_empty(),
+            "removed-but-campaigning" => self.all(|card| {
+                Judge::has_main_timer(card) && newest().is_some_and(|newest| !voters(newest).contains(card.id))
+            }),
+            "no-candidate" => self.those(|card| card.up && card.node.mark == RoleMark::Seeking).is_empty(),
+            "campaigning" => self.tally().is_some_and(|it| {
+                let pre: bool = self.get("pre");
+                (it.granted.and(it.voters), it.refused.and(it.voters)) == (self.nodes("granted"), self.nodes("refused"))
+                    && self.nodes("silent").and(it.granted.or(it.refused)).is_empty()
+                    && pre == (node().node.role == "pre-candidate")
+                    && self.number("term") == term(node()) + u64::from(pre)
+            }),
+            "rival-candidates" => {
+                self.nodes("nodes").len() > 1
+                    && self.all(|card| card.node.role == "candidate" && term(card) == self.number("term"))
+            }
+            "held-for-transfer" => {
+                let has_timer = node().timers.iter().any(|timer| timer.name == "transfer");
+                has_timer
+                    && last_own("request-held").is_some()
+                    && last_own("transfer-started").is_some_and(|event| text_of(event, "target") == self.text("target"))
+            }
+            "read-unconfirmed" => self.lacks_majority() && fact(node(), "reads that wait") != "0",
+            "read-needs-commit" => {
+                let last =
+                    self.history.run.view(Some(node().node.committed.max(1))).nodes.swap_remove(node().id.index());
+                self.leads("node", "term")
+                    && slot_of(&last, last.node.committed).is_none_or(|slot| slot.epoch.number < term(node()))
+            }
+            "read-index-missing" => {
+                !fact(node(), "reads that wait").is_empty() && last_own("read-index-requested").is_some()
+            }
+            "read-behind" => {
+                !fact(node(), "reads that wait").is_empty()
+                    && node().node.applied == self.number("applied")
+                    && self.number("applied") < self.number("index")
+            }
+            "back-pressure" => {
+                node().is_leader()
+                    && node().node.committed < node().node.last_slot
+                    && self.option("uncommitted_bytes") == self.text("limit")
+                    && self.number("bytes") > 0
+            }
+            "preparing" => {
+                self.tally()
+                    .is_some_and(|it| it.granted == self.nodes("have") && u64::from(it.needed) == self.number("needed"))
+                    && epoch_text(node()) == self.text("ballot")
+            }
+            "accepts-missing" => {
+                let has_accepted = |id: NodeId| {
+                    slot_of(&self.view.nodes[id.index()], self.number("slot")).is_some()
+                        || !self.history.assumptions_hold()
+                };
+                self.leads("node", "ballot")
+                    && entry_term().is_none()
+                    && u64::from(self.nodes("have").len()) < self.number("needed")
+                    && self.nodes("have").iter().all(has_accepted)
+            }
+            "nothing-proposed" => {
+                self.leads("node", "ballot")
+                    && entry_term().is_none()
+                    && fact(node(), "next slot") == self.text("next")
+                    && self.number("next") <= self.number("slot")
+            }
+            "slot-missing" => {
+                entry_term().is_some()
+                    && node().node.applied + 1 == self.number("missing")
+                    && self.number("missing") < self.number("slot")
+            }
+            _ => return None,
+        })
+    }
+
+    pub(super) fn option(&self, name: &str) -> String {
+        self.history.run.options().into_iter().find(|option| option.name == name).expect("an option").value
+    }
+}
