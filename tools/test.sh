@@ -3,9 +3,9 @@
 
 readonly LOGS=target/test-logs
 # A whole run has two lanes side by side, because many steps use only one core. The stages of a lane depend on the same
-# folder, target/debug/ or dist/. native comes early, because crates needs its program. e2e comes last, so that its
-# browsers have the computer to themselves.
-readonly RUST_STAGES=(fmt workflows shell native clippy clippy-wasm doc wasm-firefox wasm-chrome wasm-node)
+# folder, target/debug/ or dist/. clippy-wasm and native come early, because crates reuses their macros and their
+# library. e2e comes last, so that its browsers have the computer to themselves.
+readonly RUST_STAGES=(fmt workflows shell clippy-wasm native clippy doc wasm-firefox wasm-chrome wasm-node)
 readonly PAGE_STAGES=(build sizes tsc eslint prettier unit webkit crates e2e)
 
 # ---------------------------------------------------------------------------------------------- processes
@@ -153,7 +153,8 @@ stage_crates() {
   need_browsers chromium firefox
   need_page
   node tools/npm-package.mjs target/npm
-  cargo build --locked
+  # With an example, the dependencies get the features that they have in tests. So this is the build of the stage native.
+  cargo build --locked --bins --examples
   # With the lock of cargo, because the other lane may be building there.
   { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
   # The first build of a new crate prints nothing.
@@ -245,6 +246,8 @@ run_tests() {
     # Incremental builds pay off only after an edit. So a clone in which nobody has made one does without them.
     compgen -G "$TARGET_DIR/debug/incremental/*" >/dev/null || export CARGO_INCREMENTAL=0
   fi
+  # With large pages of memory, rustc is a little faster. Its allocator complains where there are none.
+  [ ! -d /sys/kernel/mm/transparent_hugepage ] || export MALLOC_CONF=thp:always,metadata_thp:always
   mkdir -p "$LOGS"
   TEST_RUN=$(mktemp -d)
   export TEST_RUN
