@@ -1,7 +1,7 @@
 // The program as it is published, and the crates that it writes. Node does not work for any of them.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { HOME, TARGET } from './user.js';
 
@@ -19,6 +19,10 @@ export const env = {
   RUST_BACKTRACE: '0',
 };
 
+/** What the feature `serve` adds. */
+const BINDGEN = ['wasm-bindgen-cli-support', 'walrus', 'wasmparser', 'wasm-encoder', 'gimli'];
+const unoptimized = (/** @type {string} */ name) => `--config=profile.dev.package.${name}.opt-level=0`;
+
 /** Packs the crate, installs it, and deletes its source. */
 export function installProgram() {
   execFileSync('cargo', ['package', '--quiet', '--locked', '--allow-dirty', '--no-verify']);
@@ -31,8 +35,10 @@ export function installProgram() {
   execFileSync('tar', ['--extract', '--file', join(TARGET, `package/raft-playground-${version}.crate`)], { cwd: HOME });
   const install = ['install', '--quiet', '--locked', '--debug', '--path', source, '--root', HOME];
   // This program only writes and serves files.
-  const unoptimized = '--config=profile.dev.package.raft-playground.opt-level=0';
-  execFileSync('cargo', [...install, unoptimized], { cwd: HOME, env: { ...env, CARGO_INCREMENTAL: '0' } });
+  execFileSync('cargo', [...install, unoptimized('raft-playground')], {
+    cwd: HOME,
+    env: { ...env, CARGO_INCREMENTAL: '0' },
+  });
   rmSync(source, { recursive: true });
 }
 
@@ -50,8 +56,38 @@ export function newCrate(command, ...options) {
   cpSync('Cargo.lock', join(CRATE, 'Cargo.lock'));
 }
 
-/** @param {...string} args */
-export function cargo(...args) {
-  const { status, stdout, stderr } = spawnSync('cargo', args, { cwd: CRATE, env, encoding: 'utf8', maxBuffer: 1e8 });
+/** @param {string[]} command */
+function runInCrate([program, ...args]) {
+  const { status, stdout, stderr } = spawnSync(program, args, { cwd: CRATE, env, encoding: 'utf8', maxBuffer: 1e8 });
   return { status, output: stdout + stderr };
+}
+
+/**
+ * Optimizing the native code takes longer than all that it does here. The cargo that `serve` starts does not get these
+ * flags, so the wasm is the one that users get.
+ *
+ * @param {...string} args
+ */
+export function cargoCommand(...args) {
+  const [, name] = /^name = "(.*)"/m.exec(readFileSync(join(CRATE, 'Cargo.toml'), 'utf8')) ?? [];
+  return ['cargo', ...[name, 'raft-playground', ...BINDGEN].map(unoptimized), ...args];
+}
+
+/** @param {...string} args */
+export const cargo = (...args) => runInCrate(cargoCommand(...args));
+
+/**
+ * Like `cargo test`, but with the library that this clone has optimized already: for tests with long searches.
+ *
+ * @param {...string} filters
+ */
+export function testOptimized(...filters) {
+  const [libraries, tests] = [join(TARGET, 'debug/deps'), join(HOME, 'tests')];
+  const profile = ['opt-level=1', 'lto=off', 'debug-assertions', 'strip=debuginfo', `incremental=${HOME}/incremental`];
+  const library = ['-L', libraries, '--extern', `raft_playground=${libraries}/libraft_playground.rlib`];
+  const flags = ['--edition=2024', ...profile.map((option) => `-C${option}`), ...library];
+  const built = runInCrate(['rustc', '--test', 'src/lib.rs', '-o', tests, ...flags]);
+  if (built.status !== 0) return built;
+  const { status, output } = runInCrate([tests, ...filters]);
+  return { status, output: built.output + output };
 }

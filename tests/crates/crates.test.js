@@ -6,7 +6,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { openTab } from '../e2e/page.js';
-import { cargo, CRATE, env, installProgram, newCrate, playground, PROGRAM } from './crate.js';
+import {
+  cargo,
+  cargoCommand,
+  CRATE,
+  env,
+  installProgram,
+  newCrate,
+  playground,
+  PROGRAM,
+  testOptimized,
+} from './crate.js';
 import { cleanUp, expect, newPage, readView, seeLeader, serve, waitUntilReady } from './user.js';
 
 const guide = readFileSync('docs/your-own-protocol.md', 'utf8');
@@ -15,7 +25,7 @@ const [HELLO, HELLO_TEST] = [...guide.matchAll(/```rust\n(.*?)```/gs)].map(([, c
 const PANICS = HELLO.replace('self.heard += 1;', 'self.heard += 1; assert!(self.heard < 3, "too many greetings");');
 
 const serveCrate = async (/** @type {string[]} */ ...args) =>
-  (await serve(['cargo', 'run', '--', 'serve', ...args], { cwd: CRATE, env })).url;
+  (await serve(cargoCommand('run', '--', 'serve', ...args), { cwd: CRATE, env })).url;
 
 installProgram();
 
@@ -113,9 +123,9 @@ describe('the programming lab', () => {
   const STAGES = [1, 2, 3, 4, 5, 6, 7, 8];
 
   /** Tests some stages of a new lab, and checks which fail. @param {string[]} options @param {number[]} stages @param {number[]} failing */
-  function check(options, stages, failing) {
+  function check(options, stages, failing, runTests = testOptimized) {
     newCrate('new-lab', ...options);
-    const { output } = cargo('test', '--', ...stages.map((n) => `stage_${n}`));
+    const { output } = runTests(...stages.map((n) => `stage_${n}`));
     const having = (/** @type {string} */ result) =>
       stages.filter((stage) => new RegExp(`stage_${stage}::\\w+ \\.\\.\\. ${result}`).test(output));
     assert.deepEqual([having(''), having('FAILED')], [stages, failing], output);
@@ -123,7 +133,8 @@ describe('the programming lab', () => {
     assert.doesNotMatch(output, /warning/);
   }
 
-  test('the handout compiles, and fails each stage', () => check([], STAGES, STAGES));
+  test('the handout compiles, and fails each stage', () =>
+    check([], STAGES, STAGES, (...filters) => cargo('test', '--', ...filters)));
   test('the reference solution passes each stage', () => check(['--solution'], STAGES, []));
 
   test('the page shows a leader of the reference solution', async () => {
