@@ -63,17 +63,19 @@ readonly TARGET_DIR
 # folder. Does nothing if the wasm and the tools have not changed since the last time.
 wasm_package() {
   local kind=$1 folder=$2 name=${2##*/} wasm=$TARGET_DIR/${2##*/}/$WASM_TARGET/wasm/raft_playground.wasm stamp fresh
-  # wasm-opt reads the enabled wasm features from the file, so it needs no flags for them. gzip finds the copies of a
-  # generic function only if they are close to each other, so functions are in the order of their names and not inlined
-  # into their only caller. The full package does the long searches, which -O3 and inlining small functions make faster.
-  local optimise=(-Oz --low-memory-unused --one-caller-inline-max-function-size=0 --reorder-functions-by-name)
-  [ "$name" = raft ] || optimise[0]=-O3 optimise[2]=--one-caller-inline-max-function-size=60
-  stamp="$(sha256sum <"$wasm" | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]} $kind"
+  # wasm-opt reads the enabled wasm features from the file, so it needs no flags for them. What counts is the size with
+  # gzip, which finds more repetitions if functions are not inlined into their only caller and expressions not reused.
+  local optimise=(-Oz --low-memory-unused --one-caller-inline-max-function-size=0 --skip-pass=local-cse --reorder-functions)
+  stamp="$(cat "$wasm" tools/function-order.mjs | sha256sum | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]} $kind"
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
     note "wasm-bindgen --target $kind, wasm-opt ${optimise[0]} -> $folder"
     fresh=$(mktemp -d target/pkg-XXXXXX)
     wasm-bindgen --target "$kind" --out-dir "$fresh" --out-name "$name" "$wasm"
-    wasm-opt "${optimise[@]}" "$fresh/${name}_bg.wasm" -o "$fresh/${name}_bg.wasm"
+    wasm=$fresh/${name}_bg.wasm
+    wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
+    node tools/function-order.mjs "$wasm"
+    # The levels run no passes, but without them the file would be written less compactly.
+    wasm-opt --reorder-functions-by-name --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
     # The package for Node is CommonJS, but package.json of the project declares .js files to be ES modules.
     [ "$kind" != nodejs ] || echo '{ "type": "commonjs" }' >"$fresh/package.json"
     printf '%s\n' "$stamp" >"$fresh/.made-from"
@@ -99,8 +101,9 @@ build_wasm() {
   need_npm serve
   need_wasm_target
   need_wasm_bindgen
-  note "cargo build --profile wasm --target $WASM_TARGET ${*:3}"
-  cargo build --locked --profile wasm --lib --target "$WASM_TARGET" --target-dir "$TARGET_DIR/${2##*/}" "${@:3}"
+  note "cargo rustc --profile wasm --target $WASM_TARGET ${*:3}"
+  # If it also had to build the rlib, cargo would silently leave out link-time optimisation.
+  cargo rustc --locked --profile wasm --lib --crate-type cdylib --target "$WASM_TARGET" --target-dir "$TARGET_DIR/${2##*/}" "${@:3}"
   wasm_package "$1" "$2"
 }
 

@@ -7,7 +7,7 @@ use crate::drive::replay::cluster::{ReplayedCluster, start};
 use crate::drive::replay::{Action, MessageOrigin, NumberedAction, ReplayedAction};
 use crate::protocol::Protocol;
 use crate::sim::{Links, MAX_SETTLED_MESSAGES, Setup, SimEvent, Step};
-use crate::types::{MessageId, Process, Time};
+use crate::types::{MessageId, Process, SortedMap, Time};
 
 /// Added to [`MessageOrigin::nth`] for a copy that the network made at random.
 const RANDOM_COPY: u32 = 1 << 31;
@@ -63,7 +63,7 @@ pub(super) struct Origins {
     /// The inverse of `ids`.
     origins: BTreeMap<MessageId, MessageOrigin>,
     /// The number of the present action, and how many messages it has caused on each link.
-    sent: (u32, BTreeMap<(Process, Process), u32>),
+    sent: (u32, SortedMap<(Process, Process), u32>),
 }
 
 impl Origins {
@@ -84,12 +84,12 @@ impl Origins {
             _ => return,
         };
         if self.sent.0 != action {
-            self.sent = (action, BTreeMap::new());
+            self.sent = (action, SortedMap::default());
         }
-        let count = self.sent.1.entry((id.from, id.to)).or_default();
+        let count = self.sent.1.get(&(id.from, id.to)).copied().unwrap_or(0);
         // A random copy shares the number of its original, so that the messages after it keep their numbers.
-        let nth = if is_random_copy { *count | RANDOM_COPY } else { *count + 1 };
-        *count += u32::from(!is_random_copy);
+        let nth = if is_random_copy { count | RANDOM_COPY } else { count + 1 };
+        self.sent.1.insert((id.from, id.to), count + u32::from(!is_random_copy));
         self.insert(MessageOrigin { action, from: id.from, to: id.to, nth }, *id);
     }
 }
