@@ -187,7 +187,7 @@ fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) 
             let whom = if *candidate == node.to_string() { "itself".to_string() } else { candidate.clone() };
             say(claim!("voted"(node, candidate), "{node} votes for {}.", whom))
         }
-        Condition::Node(node, ..) if !is_up(*node, cluster) => {
+        Condition::Node(node, ..) | Condition::Up(node, _) if !is_up(*node, cluster) => {
             say(claim!("down"(nodes = Listed(NodeSet::EMPTY.with(*node))), "{nodes} is down."))
         }
         Condition::Node(node, NodeField::Vote, candidate) => {
