@@ -72,8 +72,10 @@ pub enum Topic<'a> {
     Busy(NodeId),
     /// What follows if this node has lost data.
     LostData(NodeId),
-    /// Whether the timeouts suit the network and the disks.
-    Timing(Delays<'a>),
+    /// Whether this leader reaches a majority.
+    Quorum(NodeId),
+    /// Whether the timeouts suit the network and the disks, for this node or else for the fastest.
+    Timing(Delays<'a>, Option<NodeId>),
     /// What helps against a node that was removed and starts elections.
     RemovedNode,
     /// What helps against a node that is cut off and starts elections.

@@ -119,7 +119,8 @@ impl SwarmConfig {
         let mut run = playground::start_fault_run(&settings, self.span, &faults, self.only_invariant())?;
         // A slow clock does harm on a leader, but by itself such a node hardly ever times out first.
         if self.bug().is_some_and(|bug| bug.needs.contains(&Need::Skew))
-            && let Some((node, _)) = settings.environment.clocks.iter().find(|(_, drift)| drift.is_slow())
+            && let Some((node, _)) =
+                settings.environment.clocks.iter().find(|(_, drift)| drift.stretch(self.span) > self.span)
             && let Some(timer) = playground::card(&settings.protocol)?.timers.first()
         {
             run.planned_steps().insert(0, (Time::START, Step::Timeout(*node, timer)));

@@ -20,10 +20,6 @@ pub struct Drift {
 impl Drift {
     const MAX_PPM: i32 = 500_000;
 
-    pub(crate) fn is_slow(self) -> bool {
-        self.ppm < 0
-    }
-
     /// A drift in percent, limited to -50 to 50.
     pub fn percent(percent: i32) -> Drift {
         Drift { ppm: percent.saturating_mul(10_000).clamp(-Self::MAX_PPM, Self::MAX_PPM) }

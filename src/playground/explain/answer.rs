@@ -103,7 +103,7 @@ impl<'a> Explainer<'a> {
 
     /// Quotes the most important lines that the event list has for a step.
     pub(super) fn add_event(&mut self, index: usize) {
-        for line in self.record.events[index].main_lines() {
+        for line in self.record.events[index].main_lines(None) {
             self.add_line(index, line.line.who, (line.kind, &line.values, &line.line.event));
         }
         self.events.push(index);
@@ -133,10 +133,14 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Quotes an event, and states the rules that explain it.
-    pub(super) fn add_event_with_rules(&mut self, index: usize) {
-        self.add_event(index);
-        self.record.events[index].main_rules().for_each(|rule| self.add_rule(rule.section, rule.text));
+    /// Quotes what happens to a process in an event, and states the rules that explain it.
+    pub(super) fn add_event_with_rules(&mut self, index: usize, of: Process) {
+        let event = &self.record.events[index];
+        for line in event.main_lines(Some(of)) {
+            self.add_line(index, line.line.who, (line.kind, &line.values, &line.line.event));
+        }
+        event.main_rules().for_each(|rule| self.add_rule(rule.section, rule.text));
+        self.events.push(index);
     }
 
     /// Says that the cause of the last claim is not among the recorded events, if there were earlier ones.

@@ -228,10 +228,11 @@ impl Event {
         self.rules.iter().filter(move |rule| Some(rule.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// The most important lines that the event list has for this step.
-    pub(super) fn main_lines(&self) -> impl Iterator<Item = &LoggedEvent> {
-        let weight = self.highest_weight();
-        self.lines.iter().filter(move |line| Some(line.line.event.weight) == weight).take(MAX_TEXTS)
+    /// The most important lines that the event list has for this step, without those of others than `of`.
+    pub(super) fn main_lines(&self, of: Option<Process>) -> impl Iterator<Item = &LoggedEvent> {
+        let own = self.lines.iter().filter(move |line| of.zip(line.line.who).is_none_or(|(of, who)| of == who));
+        let weight = own.clone().map(|line| line.line.event.weight).max();
+        own.filter(move |line| Some(line.line.event.weight) == weight).take(MAX_TEXTS)
     }
 
     /// Those lines without a full stop, or the step if there are none, and the section that describes them.
@@ -240,8 +241,8 @@ impl Event {
             Some(who) => format!("{} {}", name(who), line.event.text),
             None => line.event.text.clone(),
         };
-        let section = self.main_lines().map(|line| line.line.event.section).find(|section| !section.is_empty());
-        let texts: Vec<String> = self.main_lines().map(text).collect();
+        let section = self.main_lines(None).map(|line| line.line.event.section).find(|section| !section.is_empty());
+        let texts: Vec<String> = self.main_lines(None).map(text).collect();
         (if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") }, section.unwrap_or(""))
     }
 }

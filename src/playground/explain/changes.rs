@@ -23,10 +23,13 @@ impl<'a> Explainer<'a> {
         }
         self.add_stretch(stretch);
         if !self.is_over(stretch) {
-            self.add_claims(self.timing());
+            self.add_claims(self.timing(None));
         }
         match leader {
-            Some(leader) => self.add_leads(leader),
+            Some(leader) => {
+                self.add_leads(leader);
+                self.add_topic(Topic::Quorum(leader.id));
+            }
             None => self.add_no_leader(),
         }
     }
@@ -37,17 +40,17 @@ impl<'a> Explainer<'a> {
         let epochs = || stretch.iter().map(|attempt| attempt.epoch);
         if !self.is_over(stretch) && epochs().max().unwrap_or(0) + 1 >= epochs().min().unwrap_or(0) + MANY_EPOCHS {
             self.add_stretch(stretch);
-            self.add_bad_timing();
+            self.add_bad_timing(None);
         }
     }
 
-    fn timing(&self) -> Claims {
-        self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to)))
+    fn timing(&self, of: Option<NodeId>) -> Claims {
+        self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of))
     }
 
     /// Compares round trips and disk writes with the timeouts, if another timeout would help.
-    pub(super) fn add_bad_timing(&mut self) {
-        let timing = self.timing();
+    pub(super) fn add_bad_timing(&mut self, of: Option<NodeId>) {
+        let timing = self.timing(of);
         if timing.list.iter().any(|(_, claim)| claim.kind() == "option-helps") {
             self.add_claims(timing);
             let nodes = self.those(NodeSet::first(MAX_NODES), &|card| card.drift.is_some());
@@ -77,18 +80,20 @@ impl<'a> Explainer<'a> {
     /// Counts the elections of a stretch and their causes.
     fn add_stretch(&mut self, stretch: &[Attempt]) {
         let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
-            self.say(claim!("no-elections"(), "No election has begun."));
+            self.say(claim!("no-elections"(), "No node has reported an election."));
             return self.add_unrecorded();
         };
         let won = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Won).count() as u64;
         let started = stretch.len() as u64 - won;
         self.say(claim!(
             "elections-counted"(since = first.at, until = last.at, started, won),
-            "From {since} to {until}, nodes started {started} election{} and won {}.",
+            "{}, nodes started {started} election{} and won {}.",
+            if first.at == last.at { format!("At {}", first.at) } else { format!("From {} to {}", first.at, last.at) },
             plural(started),
             if won == 0 { "none".to_string() } else { won.to_string() }
         ));
         self.events.push(last.event);
+        self.add_disturber(stretch, started);
         // The end of a leadership comes an election timeout before the next election.
         let since = self.record.events.partition_point(|event| event.at + self.calm() < first.at);
         for crashed in [true, false] {
@@ -97,10 +102,10 @@ impl<'a> Explainer<'a> {
             let (Some((earliest, _)), count) = (ends.clone().next(), ends.clone().count() as u64) else { continue };
             self.say(claim!(
                 "leaders-gone"(since = self.record.events[*earliest].at, until = last.at, count, crashed),
-                "{} {}, {} at {since}.",
+                "{} {}{} at {since}.",
                 if count == 1 { "A leader".to_string() } else { format!("{count} times a leader") },
-                if crashed { "crashed" } else { "stepped down because it heard from no majority" },
-                if count == 1 { "that was" } else { "the first time" }
+                if crashed { "crashed" } else { "stepped down for lack of a majority" },
+                if count == 1 { "" } else { ", the first time" }
             ));
             self.events.extend(ends.last().map(|(event, _)| *event));
         }
@@ -115,6 +120,33 @@ impl<'a> Explainer<'a> {
                 Challenge::Unheard if count > 0 => self.add_losses(first.event, last.event),
                 _ => {}
             }
+        }
+    }
+
+    /// Names a node that started most elections of a stretch and won none, and what keeps it from winning.
+    fn add_disturber(&mut self, stretch: &[Attempt], started: u64) {
+        let count = |node: NodeId, step| stretch.iter().filter(|it| (it.node, it.step) == (node, step)).count() as u64;
+        let Some(card) = self.view.nodes.iter().max_by_key(|card| count(card.id, LeadAttempt::Started)) else { return };
+        let (node, count, won) = (card.id, count(card.id, LeadAttempt::Started), count(card.id, LeadAttempt::Won));
+        if count < MANY_EPOCHS || 2 * count <= started || won > 0 {
+            return;
+        }
+        self.say(claim!(
+            "most-elections"(node, count, since = stretch[0].at, until = stretch[stretch.len() - 1].at),
+            "{node} alone started {count} of them, and won none."
+        ));
+        if self.is_over(stretch) || !card.up {
+            return;
+        }
+        let voters = card.node.quorums.iter().fold(NodeSet::EMPTY, |all, voters| all.or(*voters));
+        let before = self.claims.len();
+        self.add_unreachable(node, voters);
+        self.add_bad_timing(Some(node));
+        // Pre-vote does not help if no other node could lead instead.
+        if self.claims.len() > before
+            && self.view.nodes.iter().any(|other| other.id != node && !self.timing(Some(other.id)).list.is_empty())
+        {
+            self.add_topic(Topic::ReturningNode);
         }
     }
 

@@ -11,7 +11,7 @@ use crate::types::NodeSet;
 impl Explainer<'_> {
     /// The answer to the question `elections`.
     pub(super) fn explain_elections(&mut self) {
-        self.add_bad_timing();
+        self.add_bad_timing(None);
         let is_too_slow = self.claims.iter().any(|claim| claim.kind == "timeout-too-short");
         for card in &self.view.nodes {
             let earlier = std::mem::take(&mut self.claims);
@@ -54,8 +54,10 @@ impl Explainer<'_> {
             return None;
         }
         let Some(election) = self.run.try_election(node) else {
-            self.add_role(card);
-            self.say(claim!("starts-no-election"(node), "So it starts no election."));
+            self.say(claim!(
+                "starts-no-election"(node, role = card.node.role),
+                "In its role, {role}, {node} starts no election."
+            ));
             return Some(false);
         };
         let votes = Listed(election.supporters.without(node));
@@ -65,6 +67,14 @@ impl Explainer<'_> {
                 _ => claim!("would-support"(node, votes), "{votes} would support {node}, so it has a majority."),
             });
             return Some(true);
+        }
+        self.add_if_no_member(node);
+        if let Some(rival) = election.rival {
+            self.say(claim!(
+                "would-be-beaten"(node, rival),
+                "{rival} would win first, in an election that is already under way."
+            ));
+            return Some(false);
         }
         for (who, refusal) in &election.refusals {
             let (event, values, text) = refusal.write(&|id| self.name(id.into()));

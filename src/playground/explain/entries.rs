@@ -6,8 +6,8 @@ use super::answer::Explainer;
 use super::futures::{Fate, Future, Search};
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
-use crate::protocol::{Listed, Topic, claim};
-use crate::types::{NodeId, NodeSet};
+use crate::protocol::{Listed, Topic, claim, listed};
+use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 /// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
 pub(super) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
@@ -38,7 +38,7 @@ impl Explainer<'_> {
             None if self.run.knows_committed(slot).is_some() || slot > self.view.committed => {}
             None => self.say(claim!(
                 "commit-unknown"(slot),
-                "No running node knows that it is committed, because those that did have crashed since."
+                "No running node knows that it is committed, because all that knew it have crashed since."
             )),
         }
     }
@@ -55,7 +55,7 @@ impl Explainer<'_> {
             ),
             Some(_) => claim!(
                 "differs-from-committed"(node, slot, command),
-                "{} {slot} of {node}, `{command}`, is not the one that was committed there first.",
+                "{} {slot} of {node}, `{command}`, differs from an entry that was committed there.",
                 self.noun()
             ),
         });
@@ -84,12 +84,12 @@ impl Explainer<'_> {
 
     fn explain_uncommitted(&mut self, of: Option<&NodeCard>, slot: u64) {
         let noun = self.noun();
-        // Without a node, the entry of the latest leader is meant, or else the most recent one.
+        // Without a node, the entry of the latest leader is meant, or else the one with the most copies.
         let leader = self.leaders().into_iter().next();
         let copies = self.view.nodes.iter().rev().filter_map(|card| Some((card, card.slot(slot)?)));
         let meant = copies.max_by_key(|(card, entry)| {
             let is = |other: Option<&NodeCard>| other.is_some_and(|other| other.id == card.id);
-            (is(of), is(leader), entry.epoch.number)
+            (is(of), is(leader), self.holders(entry).0.len(), entry.epoch.number)
         });
         if let Some(card) = of.filter(|card| card.slot(slot).is_none()) {
             self.add_lacking(card, slot);
@@ -117,6 +117,7 @@ impl Explainer<'_> {
                     ));
                 }
                 self.add_future(node, entry, Fate::Committed);
+                self.add_other_entries(node, entry);
             }
             None => self.say(claim!("no-entry"(slot), "No node has {} {slot}.", noun)),
         }
@@ -129,22 +130,53 @@ impl Explainer<'_> {
         }
     }
 
+    /// The nodes that have this entry.
+    fn holders(&self, entry: &Slot) -> Listed {
+        self.those(NodeSet::first(MAX_NODES), &|card| {
+            card.slot(entry.index).is_some_and(|own| own.digest == entry.digest)
+        })
+    }
+
+    /// Names the other entries in the same slot as that of a node.
+    fn add_other_entries(&mut self, node: NodeId, entry: &Slot) {
+        let others = self.view.nodes.iter().filter_map(|card| card.slot(entry.index));
+        for other in others.filter(|other| other.digest != entry.digest) {
+            let (nodes, slot) = (self.holders(other), entry.index);
+            self.say(claim!(
+                "other-entry"(node, slot, nodes, command = other.text),
+                "{nodes} {} another {} {slot}, `{command}`.",
+                nodes.verb("has", "have"),
+                self.noun()
+            ));
+        }
+    }
+
     /// Looks for a schedule in which an entry has this fate, and adds it. Returns whether there is one.
     fn add_future(&mut self, holder: NodeId, entry: &Slot, fate: Fate) -> bool {
         let search = Search { run: self.run, view: self.view, holder, entry };
-        let Some(Future { node, epoch, votes, steps }) = search.find(fate) else { return false };
+        let Some(Future { node, epoch, votes, crashes, steps }) = search.find(fate) else { return false };
         let (slot, word, is_elected, votes) = (entry.index, self.words.epoch, !votes.is_empty(), Listed(votes));
+        let crashes = Listed(crashes);
+        let condition = match crashes.0 {
+            NodeSet::EMPTY => String::new(),
+            nodes => format!(
+                " if a crash of {} comes before it is on disk there",
+                listed(nodes.iter().map(|id| self.name(id.into())))
+            ),
+        };
         let claim = match fate {
             Fate::Overwritten if is_elected => claim!(
-                "can-be-overwritten"(slot, holder, node, epoch, votes),
-                "It can still be overwritten: {node} can win {} {epoch} without it, with the {} of {votes}.",
+                "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
+                "It can still be overwritten{}: {node} can win {} {epoch} without it, with the {} of {votes}.",
+                condition,
                 word,
                 votes.verb("vote", "votes")
             ),
             Fate::Overwritten => claim!(
-                "can-be-overwritten"(slot, holder, node, epoch, votes),
-                "It can still be overwritten by {node}, which leads {} {epoch} without it.",
-                word
+                "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
+                "It can still be overwritten by {node}, which leads {} {epoch} without it{}.",
+                word,
+                condition
             ),
             Fate::Committed if is_elected => claim!(
                 "can-be-committed"(slot, holder, node, epoch, votes),

@@ -46,6 +46,8 @@ pub(super) struct Future {
     pub epoch: String,
     /// The nodes that elect it; none if it leads already.
     pub votes: NodeSet,
+    /// The nodes that crash before they have written the entry to their disks.
+    pub crashes: NodeSet,
     pub steps: Vec<Step>,
 }
 
@@ -109,13 +111,16 @@ impl Search<'_> {
         }
         play.settle(&|id| opening == Opening::Stale && id.to == node.into() && !is_unheard(id.from));
         let (mut lost, mut led) = (0, 0);
-        let had_entry = self.copy(&play.trial.view(Some(index)).nodes[self.holder.index()]).is_some();
+        let restarted = play.trial.view(Some(index)).nodes;
+        let lacks =
+            |id: &NodeId| self.view.nodes[id.index()].unflushed > 0 && self.copy(&restarted[id.index()]).is_none();
+        let crashes: NodeSet = holders.iter().filter(lacks).collect();
         for _ in 0..ROUNDS {
             let view = play.trial.view(Some(index));
             let (own, holder) = (&view.nodes[node.index()], &view.nodes[self.holder.index()]);
             let is_committed = view.nodes.iter().any(|card| self.copy(card).is_some_and(|slot| slot.committed));
             let is_gone = self.copy(holder).is_none() && holder.node.first_slot <= index;
-            let is_overwritten = is_gone && (had_entry || holder.slot(index).is_some());
+            let is_overwritten = is_gone && (!crashes.contains(self.holder) || holder.slot(index).is_some());
             if own.is_leader()
                 && if loses {
                     is_overwritten && (self.entry.committed || !is_committed) && self.copy(own).is_none()
@@ -123,9 +128,9 @@ impl Search<'_> {
                     is_committed
                 }
             {
-                let epoch = own.node.epoch.as_ref().map_or(String::new(), |epoch| epoch.text.clone());
+                let epoch = own.epoch_text();
                 let votes = play.election.map_or(NodeSet::EMPTY, |election| election.supporters);
-                return Some(Future { node, epoch, votes, steps: play.steps });
+                return Some(Future { node, epoch, votes, crashes, steps: play.steps });
             }
             if lost == ELECTIONS || loses && self.copy(own).is_some() {
                 return None;

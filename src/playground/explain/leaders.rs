@@ -18,10 +18,11 @@ impl Explainer<'_> {
         self.add_leads(first);
         let won = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.line.who == Some(node.into()));
         match self.last_event_of(node.into(), won) {
-            Some(event) => self.add_event_with_rules(event),
+            Some(event) => self.add_event_with_rules(event, node.into()),
             None => self.add_unrecorded(),
         }
         self.add_latest_epoch(first);
+        self.add_topic(Topic::Quorum(node));
         self.add_stuck_commit(first);
         self.add_cut_links(first);
         for other in stale {
@@ -85,12 +86,17 @@ impl Explainer<'_> {
 
     /// Says why no node leads, whose timer runs out next, and how the last leadership ended.
     pub(super) fn add_no_leader(&mut self) {
-        self.add_bad_timing();
+        self.add_bad_timing(None);
         let claims = self.run.claims(Topic::NoLeader);
         let candidates = self.view.nodes.iter().filter(|card| !card.paused && claims.electable.contains(card.id));
         let timers = candidates.flat_map(|card| card.timers.iter().map(|timer| (timer.due, card.id, timer.name)));
         let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).min();
+        // Other protocols than Raft and Multi-Paxos do not say which nodes they miss.
+        let is_vague = claims.list.iter().all(|(_, claim)| claim.kind() == "note");
         self.add_claims(claims);
+        if is_vague {
+            self.view.nodes.iter().for_each(|card| self.add_stopped(card));
+        }
         if let Some((due, node, timer)) = first {
             self.say(claim!(
                 "next-timeout"(node, timer, due),

@@ -35,7 +35,7 @@ impl Explainer<'_> {
             ));
         }
         match self.last_election_event(process) {
-            Some(event) => self.add_event_with_rules(event),
+            Some(event) => self.add_event_with_rules(event, process),
             None => self.add_unrecorded(),
         }
         if card.is_leader() {
@@ -74,7 +74,7 @@ impl Explainer<'_> {
             Some(index) => {
                 let event = &self.record.events[*index];
                 let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
-                self.add_event_with_rules(*index);
+                self.add_event_with_rules(*index, id.from);
                 let (from, to, at) = (id.from, id.to, event.at);
                 self.say(match message {
                     Some(message) => {

@@ -27,6 +27,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn add_obstacles(&mut self, waiting: NodeId, waiting_for: NodeSet) {
         let reachable = waiting_for.minus(self.add_unreachable(waiting, waiting_for)).without(waiting);
         for other in reachable.iter() {
+            self.add_lost_data(other);
             let ends: [(Process, Process); 2] = [(waiting.into(), other.into()), (other.into(), waiting.into())];
             self.in_flight(|id| ends.contains(&(id.from, id.to)))
                 .iter()

@@ -32,6 +32,13 @@ impl<'a> Explainer<'a> {
     /// Says what the answer was and where it came from. `index` is the event in which the client got it.
     fn add_answer(&mut self, client: ClientId, seq: u64, index: usize) {
         self.add_event(index);
+        if self.record.events[index].has("request-failed") {
+            self.say(claim!(
+                "outcome-unknown"(client, seq),
+                "This only means that the node stopped waiting, not that the command has no effect."
+            ));
+            self.add_entry_of(client, seq);
+        }
         let Some((applied_in, node, applied)) = self.origin_of_answer((client, seq), index) else { return };
         let (slot, at, noun) = (applied.slot, self.record.events[applied_in].at, self.noun());
         self.say(match applied.in_log {

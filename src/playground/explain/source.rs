@@ -74,7 +74,9 @@ pub struct TriedElection {
     pub(super) supporters: NodeSet,
     /// The voters that did not answer.
     pub(super) silent: NodeSet,
-    /// What other nodes answered to refuse.
+    /// A node that became leader in the meantime, in an election that had begun before.
+    pub(super) rival: Option<NodeId>,
+    /// What each other node answered last to refuse.
     pub(super) refusals: Vec<(NodeId, Description)>,
 }
 
@@ -93,6 +95,10 @@ impl TriedElection {
             trial.apply(&step).ok()?;
             election.observe(&*trial, candidate, Some(&step));
         }
+        let (before, after) = (run.view(None), trial.view(None));
+        let mut nodes = before.nodes.iter().zip(&after.nodes);
+        election.rival =
+            nodes.find(|(before, after)| after.is_leader() && !before.is_leader()).map(|(card, _)| card.id);
         Some(election)
     }
 
@@ -104,7 +110,9 @@ impl TriedElection {
             _ => (None, Some(candidate)),
         };
         if from == Some(candidate) {
-            self.refusals.extend(trial.refusals());
+            let latest = trial.refusals();
+            self.refusals.retain(|(node, _)| Some(*node) != to || latest.is_empty());
+            self.refusals.extend(latest);
         }
         let Some(node) = to.filter(|to| *to == candidate).and_then(|id| trial.node(id)) else { return };
         self.wins = node.mark == RoleMark::Crown;
@@ -170,9 +178,9 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         let state = ClusterState {
             config: match topic {
                 Topic::Uncommitted(_, of) => config_of_leader(cluster, of),
-                Topic::Busy(node) => cluster.config_of(node),
+                Topic::Busy(node) | Topic::Quorum(node) => cluster.config_of(node),
                 // There is no single timeout to compare with.
-                Topic::Timing(_) if !cluster.nodes_with_own_config().is_empty() => return Claims::default(),
+                Topic::Timing(..) if !cluster.nodes_with_own_config().is_empty() => return Claims::default(),
                 _ => cluster.config(),
             },
             nodes: cluster.states(),

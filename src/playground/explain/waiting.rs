@@ -40,7 +40,7 @@ impl Explainer<'_> {
     }
 
     /// Says which log has the request, and how far its entry has come. Returns whether it waits for its commit there.
-    fn add_entry_of(&mut self, client: ClientId, seq: u64) -> bool {
+    pub(super) fn add_entry_of(&mut self, client: ClientId, seq: u64) -> bool {
         let Some((node, slot)) = self.run.slot_of((client, seq)) else { return false };
         self.say(claim!("in-log"(client, seq, node, slot), "{node} has the request as {} {slot}.", self.noun()));
         let view = self.run.view(Some(slot));

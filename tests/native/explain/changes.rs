@@ -119,3 +119,34 @@ fn crashes_of_leaders_are_counted() {
         &["3 times a leader crashed, the first time at 800ms.", "That is less than the election timeout"],
     );
 }
+
+#[test]
+fn a_node_that_is_heard_but_hears_nothing_in_time_is_named() {
+    for (faults, expected) in [
+        (["cut n1->n3", "cut n2->n3"], "n1 and n2 are cut off from n3."),
+        (["latency n1->n3 1s", "latency n2->n3 1s"], "for n3: that is its round trip to n1."),
+    ] {
+        let mut run = cluster("num_nodes=3");
+        apply_all(&mut run, &faults);
+        advance(&mut run, 5_000);
+        assert_says(&ask(&run, "changes"), &["n3 alone started ", expected, "`pre_vote` helps"]);
+        run.apply("set pre_vote true").expect("a valid option");
+        assert_settles(&mut run, "n3");
+    }
+}
+
+#[test]
+fn a_leader_that_keeps_its_followers_but_has_no_majority_is_named() {
+    let mut run = cluster("num_nodes=3");
+    run.apply("timeout n1").expect("a valid step");
+    advance(&mut run, 100);
+    apply_all(&mut run, &["cut n2->n1", "cut n3->n1"]);
+    advance(&mut run, 3_000);
+    assert_says(&ask(&run, "leader"), &["n1 reaches no majority: of the voters, it exchanges messages with only n1."]);
+    follow_advice(&mut run);
+    // Now the others lead, and the answer names the former leader that disturbs them.
+    advance(&mut run, 5_000);
+    follow_advice(&mut run);
+    assert_settles(&mut run, "n1");
+    assert!(!run.view(None).nodes[0].is_leader());
+}

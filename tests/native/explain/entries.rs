@@ -74,6 +74,7 @@ fn an_entry_of_an_earlier_term_waits_for_one_of_the_current_term() {
         "It can still be committed: n5 can win term 5",
     ];
     assert_says(&ask(&run, "entry n5 2"), &expected);
+    assert_says(&ask(&run, "entry n5 2"), &["n1, n2 and n3 have another entry 2, "]);
 }
 
 #[test]

@@ -17,8 +17,8 @@ fn a_split_vote_lists_the_votes_of_each_candidate() {
     assert_says(
         &answer,
         &[
-            "n1 is asking for votes in term 1. It has 2 of the 3 votes that it needs: n1 and n3 voted for it; n2 refused; \
-             n4 has not answered. (Raft §5.2)",
+            "n1 is asking for votes in term 1. It has 2 of the 3 votes that it needs: n1 and n3 voted for it; n2 refused. \
+             It has no answer from n4. (Raft §5.2)",
             "n1 and n2 compete for the votes of term 1",
             " is the next one due, at ",
         ],

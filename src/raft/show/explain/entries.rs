@@ -106,7 +106,8 @@ pub(super) fn lost_data(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let claim = claim!(
         "repair"(node, leader),
         "To repair it, remove {node} and then add it: `tell {leader} remove {node}`, and once that is committed, \
-         `tell {leader} add {node}`."
+         `tell {leader} add {node}`. This needs a majority of the other voters; without one, only a new election \
+         resets matchIndex."
     );
     out.add("dissertation §3.8", claim);
 }

@@ -6,6 +6,7 @@ mod requests;
 mod timing;
 
 use crate::protocol::{Claims, ClusterState, Listed, Topic, claim};
+use crate::quorum::VoteResult;
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
 use crate::types::{NodeId, NodeSet};
@@ -29,7 +30,8 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::HeldRequest(client, seq) => requests::held(state, (client, seq), out),
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),
-        Topic::Timing(delays) => timing::compare(state, delays, out),
+        Topic::Quorum(node) => quorum(state, node, out),
+        Topic::Timing(delays, node) => timing::compare(state, delays, node, out),
         Topic::RemovedNode if !config.withhold_votes => {
             let (option, effect) = ("withhold_votes", "a node that hears its leader ignores candidates");
             out.add(
@@ -39,8 +41,7 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         }
         Topic::ReturningNode if !config.pre_vote => {
             let option = "pre_vote";
-            let effect =
-                "a node that reaches no majority keeps its term, and so does not depose the leader when it returns";
+            let effect = "a node that gets no answers from a majority keeps its term, and so disturbs no other node";
             out.add(
                 "dissertation §9.6",
                 claim!("option-helps"(option), "The option `{option}` helps: with it, {}.", effect),
@@ -49,6 +50,30 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::RemovedNode | Topic::ReturningNode => {}
     }
     claims
+}
+
+/// Says if a leader cannot exchange messages with a majority.
+fn quorum(state: &State<'_>, node: NodeId, out: &mut Claims) {
+    let Some(raft) = &state.nodes[node.index()] else { return };
+    let reached: NodeSet = raft.members().electorate().iter().filter(|other| (state.connected)(node, *other)).collect();
+    // A paused leader is connected to no node, not even to itself.
+    if !(state.connected)(node, node) || raft.members().vote_result(reached, NodeSet::EMPTY) == VoteResult::Won {
+        return;
+    }
+    let claim = claim!(
+        "leader-without-majority"(node, reached = Listed(reached)),
+        "{node} reaches no majority: of the voters, it exchanges messages with {}{reached}.",
+        if reached.is_empty() { "" } else { "only " }
+    );
+    out.add("Raft §5.3", claim);
+    if !state.config.check_quorum {
+        let (option, effect) =
+            ("check_quorum", "such a leader steps down, so that clients and followers look for another one");
+        out.add(
+            "dissertation §6.2",
+            claim!("option-helps"(option), "The option `{option}` helps: with it, {}.", effect),
+        );
+    }
 }
 
 /// The running nodes that believe that they lead.

@@ -168,13 +168,12 @@ fn add_tally(config: &Config, raft: &Raft, candidate: &Candidate, out: &mut Clai
         format!("{} of the {} votes that it needs{from}", granted.0.and(voters).len(), config.quorum_size(voters))
     };
     let mut text = listed(voter_groups(members).map(count));
-    let answers = [
-        (granted, if pre { "would vote for it" } else { "voted for it" }),
-        (refused, "refused"),
-        (silent, silent.verb("has not answered", "have not answered")),
-    ];
+    let answers = [(granted, if pre { "would vote for it" } else { "voted for it" }), (refused, "refused")];
     for (index, (nodes, answer)) in answers.into_iter().filter(|(nodes, _)| !nodes.0.is_empty()).enumerate() {
         text += &format!("{} {} {answer}", if index == 0 { ":" } else { ";" }, listed(nodes.0.iter()));
+    }
+    if !silent.0.is_empty() {
+        text += &format!(". It has no answer from {}", listed(silent.0.iter()));
     }
     let claim = claim!(
         "campaigning"(

@@ -32,25 +32,29 @@ fn last_voter(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<Node
 }
 
 /// Adds how long an election takes, each timeout that does not suit it, and what helps.
-pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, out: &mut Claims) {
+pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>, out: &mut Claims) {
     let config = state.config;
     let (timeout, heartbeat) = (config.election, config.heartbeat);
-    let candidates = state.nodes.iter().flatten().filter(|raft| raft.may_campaign());
+    let candidates =
+        state.nodes.iter().flatten().filter(|raft| raft.may_campaign() && of.is_none_or(|id| id == raft.id));
     let elections = candidates.filter_map(|raft| Some((raft.id, last_voter(state, raft, delays)?)));
     let fastest = elections.min_by_key(|(node, voter)| time_of_vote(*node, *voter, delays).min);
     let Some((node, voter)) = fastest else { return };
     let ((there, own_write), (back, voter_write)) = (delays(node, voter), delays(voter, node));
     let (total, round_trip) = (time_of_vote(node, voter, delays), sum(there, back));
+    let which = if of.is_some() { "" } else { "the fastest node, " };
     let claim = if own_write.max == Span::ZERO && voter_write.max == Span::ZERO {
         claim!(
             "election-duration"(node, voter, total, round_trip, own_write, voter_write),
-            "An election takes {total} for the fastest node, {node}: that is its round trip to {voter}."
+            "An election takes {total} for {}{node}: that is its round trip to {voter}.",
+            which
         )
     } else {
         claim!(
             "election-duration"(node, voter, total, round_trip, own_write, voter_write),
-            "An election takes {total} for the fastest node, {node}: {own_write} to write its term to disk, \
-             {round_trip} for the round trip to {voter}, and {voter_write} for {voter} to write its vote to disk."
+            "An election takes {total} for {}{node}: {own_write} to write its term to disk, \
+             {round_trip} for the round trip to {voter}, and {voter_write} for {voter} to write its vote to disk.",
+            which
         )
     };
     out.add(TIMING, claim);

@@ -8,6 +8,7 @@ use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Value;
+use raft_playground::protocol::view::Slot;
 use raft_playground::sim::Links;
 use raft_playground::types::{NodeId, NodeSet};
 
@@ -149,6 +150,8 @@ impl<'a> Judge<'a> {
                 // Asked about a node, this must also be true of that node's entry.
                 let asked = self.answer.answer.question.split(' ').nth(1).and_then(|word| word.parse::<NodeId>().ok());
                 let asked = asked.and_then(|id| slot_of(&self.view.nodes[id.index()], slot));
+                // After a violation, a slot can have several committed entries.
+                let asked = asked.filter(|_| self.view.violation.is_none());
                 committed.is_some_and(|digest| digest.zip(asked).is_none_or(|(digest, asked)| asked.digest == digest))
             }
             "not-committed" => {
@@ -156,10 +159,34 @@ impl<'a> Judge<'a> {
                     && own().is_some_and(|own| own.text == self.text("command") && own.epoch.text == self.text("epoch"))
             }
             "no-overwrite-found" => committed.is_none(),
-            "superseded" | "differs-from-committed" => {
-                let is_applied = self.claim.kind == "superseded" && self.card("node").node.applied >= slot;
-                differs() && !is_applied && own()?.text == self.text("command")
+            "superseded" => differs() && self.card("node").node.applied < slot && own()?.text == self.text("command"),
+            "differs-from-committed" => {
+                // Equal entries are different ones if those before them differ.
+                let before = self.history.run.view(Some(slot.saturating_sub(20).max(1)));
+                let is_other = |own: &Slot| {
+                    let mut others =
+                        before.nodes.iter().filter_map(|card| slot_of(card, own.index)).map(|slot| Some(&slot.digest));
+                    others.any(|other| other != Some(&own.digest))
+                        || self
+                            .history
+                            .committed
+                            .get(&own.index)
+                            .is_some_and(|digest| digest.as_ref() != Some(&own.digest))
+                };
+                committed.is_some()
+                    && before.nodes[self.card("node").id.index()]
+                        .node
+                        .slots
+                        .iter()
+                        .filter(|own| own.index <= slot)
+                        .any(is_other)
             }
+            "other-entry" => self.nodes("nodes").iter().all(|id| {
+                let entry = slot_of(&self.view.nodes[id.index()], slot);
+                entry.is_some_and(|entry| {
+                    entry.text == self.text("command") && Some(&entry.digest) != own().map(|own| &own.digest)
+                })
+            }),
             "never-committed" => differs() && self.promise(Promise::NeverCommitted(slot, own()?.digest.clone())),
             "never-overwritten" => committed.is_some() && self.promise(Promise::Stays(slot)),
             "lost" => committed.is_some_and(|digest| {
@@ -209,7 +236,14 @@ impl<'a> Judge<'a> {
                     events.iter().any(|event| event.kind == "slot-chosen" && text_of(event, "slot") == slot.to_string())
                 };
                 let happened = match claim.kind {
-                    "can-be-overwritten" => !has_it(holder) && !has_it(leader),
+                    "can-be-overwritten" => {
+                        !has_it(holder)
+                            && !has_it(leader)
+                            && self.nodes("crashes").iter().all(|id| {
+                                self.view.nodes[id.index()].unflushed > 0
+                                    && claim.schedule.contains(&format!("crash {id}"))
+                            })
+                    }
                     _ if leader.node.first_slot > slot => after.nodes.iter().any(has_it),
                     _ => has_it(leader) && (leader.node.applied >= slot || is_chosen()),
                 };
@@ -220,7 +254,8 @@ impl<'a> Judge<'a> {
                     && is_elected != votes.is_empty()
                     && votes.iter().all(supports)
             }
-            "would-win" | "would-lose" | "would-support" | "would-refuse" | "starts-no-election" => {
+            "would-win" | "would-lose" | "would-support" | "would-refuse" | "would-be-beaten"
+            | "starts-no-election" => {
                 let (node, since) = (self.get("node"), self.view.event_count);
                 if self.election.as_ref().is_none_or(|(of, _)| *of != node) {
                     let hold = |run: &mut Playground| {
@@ -233,11 +268,20 @@ impl<'a> Judge<'a> {
                     ("would-lose" | "starts-no-election", None) => true,
                     ("would-win", Some((wins, ..))) => wins,
                     ("would-lose", Some((wins, ..))) => !wins,
-                    ("would-support", Some((wins, _, after))) => {
-                        wins && self
-                            .nodes("votes")
-                            .iter()
-                            .all(|id| after.nodes[id.index()].node.epoch == after.nodes[node.index()].node.epoch)
+                    ("would-support", Some((wins, events, _))) => {
+                        let supports = |id: NodeId| {
+                            let mut own = events.iter().filter(|event| event.line.who == Some(id.into()));
+                            own.any(|event| {
+                                event.kind == "ballot-promised"
+                                    || event.kind == "vote-granted" && text_of(event, "candidate") == node.to_string()
+                            })
+                        };
+                        wins && self.nodes("votes").iter().all(supports)
+                    }
+                    ("would-be-beaten", Some((wins, _, after))) => {
+                        !wins
+                            && after.nodes[self.card("rival").id.index()].is_leader()
+                            && !self.card("rival").is_leader()
                     }
                     ("would-refuse", Some((_, events, _))) => events.iter().any(|event| self.quotes(event)),
                     _ => false,

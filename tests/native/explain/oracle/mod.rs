@@ -103,6 +103,14 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
     // None stands for a moment at which the questions are asked.
     let mut plan: Vec<(Time, Option<String>)> =
         plan.into_iter().map(|(at, step)| (at, Some(step.to_string()))).collect();
+    // Random faults seldom last long enough for a stale leader to fall far behind.
+    if seed % 4 == 2 {
+        let steps = ["isolate leader", "crash leader", "resume", "heal", "crash leader", "isolate leader"];
+        plan = (1..)
+            .zip(steps)
+            .map(|(turn, step)| (Time(turn * 400_000 + draw(300_000)), Some(step.to_string())))
+            .collect();
+    }
     plan.push((Time::START, Some("traffic on".to_string())));
     if seed % 3 == 1 {
         let at = Time(draw(LENGTH.0 / 2));

@@ -154,8 +154,9 @@ impl Judge<'_> {
             "retry" => self.running().is_some_and(|it| it.retry == self.get::<Time>("due")),
             "in-log" => {
                 let is_proposed = node().is_leader() && node().node.quorums.is_empty();
-                let client = self.view.clients[self.get::<ClientId>("client").index()].running.as_ref()?;
-                slot_of(node(), self.number("slot")).map_or(is_proposed, |slot| slot.text == client.text)
+                let running = self.running().filter(|it| it.seq == self.number("seq"));
+                slot_of(node(), self.number("slot"))
+                    .map_or(is_proposed, |slot| running.is_none_or(|it| slot.text == it.text))
             }
             _ => return None,
         })
@@ -200,6 +201,12 @@ impl Judge<'_> {
                 entry_term() == Some(self.number("entry_term"))
                     && entry_term() < Some(term(node()))
                     && majority == self.get::<bool>("majority")
+            }
+            "leader-without-majority" => {
+                let reached = self.reached_by(node()).and(voters(node()));
+                node().is_leader()
+                    && reached == self.nodes("reached")
+                    && node().node.quorums.iter().any(|voters| voters.and(reached).len() <= voters.len() / 2)
             }
             "leader-not-flushed" => node().is_leader() && node().node.durable < Some(self.number("slot")),
             "later-epoch" => {

@@ -94,6 +94,7 @@ impl Judge<'_> {
                         || self.history.sent.get(id).is_none_or(|sent| *sent <= asked || *sent < at())
                 })
             }
+            "outcome-unknown" => self.events_of("client", &["request-failed"]).next().is_some(),
             "throttled" => last_answer()
                 .is_some_and(|event| event.kind == "request-throttled" && text_of(event, "node") == self.text("node")),
             "turned-away" => {
@@ -155,6 +156,10 @@ impl Judge<'_> {
                 (self.count(STARTS, |_| true), self.count(WINS, |_| true))
                     == (self.number("started"), self.number("won"))
             }
+            "most-elections" => {
+                let is_own = |event: &LoggedEvent| event.line.who == Some(self.get("node"));
+                (self.count(STARTS, is_own), self.count(WINS, is_own)) == (self.number("count"), 0)
+            }
             "leaders-gone" if self.get("crashed") => {
                 // A leader is a node whose last change of role was an election that it won.
                 let roles = [
@@ -194,17 +199,12 @@ impl Judge<'_> {
             "timeout-tight" => spread("total").max >= timeout()?.min,
             "timeout-sufficient" => spread("total").max < timeout()?.min,
             "timeouts-too-similar" => {
-                timeout()?.max.0 - timeout()?.min.0
-                    < self
-                        .answer
-                        .claims
-                        .iter()
-                        .find_map(|claim| claim.values.get("total"))?
-                        .to_string()
-                        .parse::<Spread>()
-                        .ok()?
-                        .min
-                        .0
+                let totals = self
+                    .answer
+                    .claims
+                    .iter()
+                    .filter_map(|claim| claim.values.get("total")?.to_string().parse::<Spread>().ok());
+                timeout()?.max.0 - timeout()?.min.0 < totals.map(|total| total.min.0).max()?
             }
             "heartbeat-too-rare" => {
                 self.text("heartbeat") == self.option("heartbeat") && {
