@@ -20,8 +20,8 @@ const CHOICE: &str = "?";
 /// Claims that only state a result, so that the next one has to give the reason.
 const RESULTS: [&str; 5] = ["committed", "not-committed", "leads", "role", "waiting"];
 /// Claims that are too general or too long for a question.
-const ASIDES: [&str; 6] =
-    ["rule", "follows", "unexamined", "can-be-overwritten", "can-be-committed", "no-overwrite-found"];
+const ASIDES: [&str; 7] =
+    ["rule", "follows", "unexamined", "can-be-overwritten", "can-be-committed", "no-overwrite-found", "other-entry"];
 
 /// A question to a learner.
 #[derive(Clone, PartialEq, Eq, Debug)]
