@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sceneIds } from '../www/model/scene-ids.js';
-import { choiceLabel } from '../www/story/quiz.js';
+import { choiceLabel, reasonFor } from '../www/story/quiz.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 
 /** @typedef {import('../www/model/types.js').GradedQuestion} GradedQuestion */
@@ -12,10 +12,11 @@ import { escapeXml } from '../www/stage/to-svg.js';
 const FIGURE = /<raft-playground ([^>]*)><img src="([^"]*\/)([\w-]+)-(\w+)\.svg"[^>]*><\/raft-playground>/g;
 
 /** The same elements as for a question in the text. @param {GradedQuestion} question @param {Edition} edition */
-function questionHtml({ text, kind, choices }, { texts, translate }) {
-  const buttons = choices.map(({ id, is_right: isRight, reason }) => {
+function questionHtml(question, { texts, translate }) {
+  const { text, kind, choices } = question;
+  const buttons = choices.map(({ id, is_right: isRight }, at) => {
     // "Yes" and "No" have the same reason.
-    const why = isRight || kind !== 'yes-no' ? ` data-reason="${escapeXml(translate(reason))}"` : '';
+    const why = isRight || kind !== 'yes-no' ? ` data-reason="${escapeXml(reasonFor(question, at, translate))}"` : '';
     return `<button type="button" data-is-right="${isRight}"${why}>${escapeXml(choiceLabel(id, texts.practice))}</button>`;
   });
   return `<fieldset class="question"><legend>${escapeXml(translate(text))}</legend>${buttons.join('')}</fieldset>`;

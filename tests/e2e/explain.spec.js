@@ -1,7 +1,7 @@
 // "Why?": an answer with the events that led to it.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { findInRing, openPaused, readView } from './page.js';
+import { button, findInRing, openPaused, openScenarioText, readView } from './page.js';
 
 const FIRST_REASON = '.explanation .reasons li >> nth=0';
 
@@ -33,9 +33,9 @@ test('a click on an entry explains it, and selecting something else closes the e
   const leader = await openPaused(page);
   await page.locator('.logs .slot').first().click();
   const reason = page.locator(FIRST_REASON);
-  await expect(reason).toContainText('entry 1');
+  await expect(reason).toContainText('Entry 1 is committed');
   await page.locator('.explanation [name="slot"]').fill('77');
-  await page.getByRole('button', { name: 'Explain this entry' }).click();
+  await page.getByRole('button', { name: 'Is this entry safe?' }).click();
   await expect(reason).toContainText('77');
   await page.getByRole('button', { name: 'Why this leader?' }).click();
   await expect(reason).toContainText(leader);
@@ -43,6 +43,39 @@ test('a click on an entry explains it, and selecting something else closes the e
   await findInRing(page, leader === 'n2' ? /^n3,/ : /^n2,/).click();
   await expect(page.locator('.explanation')).toHaveCount(0);
   await expect(page.locator('.events .cause')).toHaveCount(0);
+});
+
+test('"Show me" plays a future on a new branch, Escape stops it, and a button leads back', async ({ page }) => {
+  await openPaused(page);
+  await openScenarioText(page, 'num_nodes = 3\n[given.n1]\nlog = "1"\n[given.n2]\nlog = "2"');
+  await expect.poll(() => readView(page, 'last_slot')).toBe(1);
+  const hash = await readView(page, 'hash');
+  await page.locator('.logs .slot').first().click();
+  const panel = page.locator('.explanation');
+  const reason = panel.locator('li', { hasText: 'can still be overwritten' });
+  // Only the test lets time pass, so Escape comes in time on any computer.
+  await page.evaluate(() => {
+    const { setTimeout } = window;
+    window.isHeld = true;
+    window.setTimeout = (run, pause) => setTimeout(run, window.isHeld && pause >= 200 ? 1e9 : 0);
+  });
+  await button(reason, 'Show me').press('Enter');
+  await expect(panel.locator('.future')).toContainText('“n2 overwrites entry 1”, step 0 of');
+  await expect(button(reason, 'Stop')).toBeFocused();
+  await expectAccessible(page, { include: '.explanation' });
+  await page.keyboard.press('Escape');
+  await expect(button(reason, 'Show me')).toBeFocused();
+
+  await page.evaluate(() => (window.isHeld = false));
+  await page.keyboard.press('Enter');
+  await expect(panel.locator('.future')).toContainText(/step (\d+) of \1\./);
+  expect((await readView(page, 'nodes'))[0].node.slots[0].epoch.number).toBe(2);
+  await button(panel, 'Back to my branch').click();
+  await expect(panel.locator('.future')).toHaveCount(0);
+  expect([await readView(page, 'hash'), await readView(page, 'timeline')]).toMatchObject([
+    hash,
+    { branch: 1, branches: 2 },
+  ]);
 });
 
 test('if explanations cannot be loaded, the page says so', async ({ page, pageErrors }) => {

@@ -69,7 +69,7 @@ test('questions are answered at any moment, and one key returns to the lecture',
   const before = await sentence(page).textContent();
   const hash = await readView(page, 'hash');
   await ask(page, '5');
-  await expect(sentence(page)).toContainText('n1: yes. n1 leads already.');
+  await expect(sentence(page)).toContainText('n1: yes. n1 leads term 1.');
   await expectAccessible(page, { include: '.stage-page' });
   await page.keyboard.press('PageDown');
   await expect(sentence(page)).toHaveText(before ?? '');

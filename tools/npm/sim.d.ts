@@ -1,7 +1,18 @@
-import type { Answer, LoggedEvent, View } from '../../src/wasm/wasm.js';
+import type { Explained, LoggedEvent, View } from '../../src/wasm/wasm.js';
 import type { Operation, Settings } from '../../src/wasm/input.js';
 
-export type { Answer, ClientCard, LinkCard, MessageCard, NodeCard, NodeView, Slot, View } from '../../src/wasm/wasm.js';
+export type {
+  Answer,
+  AnswerClaim,
+  Explained,
+  ClientCard,
+  LinkCard,
+  MessageCard,
+  NodeCard,
+  NodeView,
+  Slot,
+  View,
+} from '../../src/wasm/wasm.js';
 export type { Operation, Settings };
 
 /** What `apply` and `submit` throw. `kind`, such as `not-leader`, and the names in `values` stay the same in later versions. */
@@ -19,8 +30,8 @@ export interface Cluster {
   apply(step: string): void;
   /** The cluster now, as plain data. Logs start at `fromSlot`; by default the view has their ends. */
   view(fromSlot?: number): View;
-  /** Explains the present moment: `leader`, `entry n2 5`, `client c1`. */
-  why(question: string): Answer;
+  /** Explains the present moment: `leader`, `entry n2 5`, `client c1`. `claims` has the answer as data. */
+  why(question: string): Explained;
   /** Returns the memory at once, and not when the garbage collector runs. The cluster cannot be used afterwards. */
   free(): void;
 }

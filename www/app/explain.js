@@ -8,8 +8,8 @@ import { parseScenario } from './scenario-file.js';
 
 /** @typedef {import('./session.js').Session} Session */
 /** @typedef {import('../model/types.js').Answer} Answer */
-/** @typedef {import('../model/types.js').Candidacy} Candidacy */
-/** @typedef {import('./wasm.js').Core & { why(question: string): Answer, candidacies(): Candidacy[] }} ExplainingCore */
+/** The moment of a question. `script` is the run up to there, as a scenario. @typedef {{ script: string, branch: number, steps: number, at: number }} Origin */
+/** @typedef {import('./wasm.js').Core & { why(question: string): Answer }} ExplainingCore */
 
 export class Explainer {
   #session;
@@ -25,32 +25,19 @@ export class Explainer {
 
   /**
    * @param {string} question for example `leader`, `node n1` or `entry n1 3`
-   * @returns {Promise<Answer>}
+   * @returns {Promise<Answer & { origin: Origin }>}
    * @throws {Error} if there is no answer
    */
-  explain(question) {
-    return this.#ask((copy) => copy.why(question));
-  }
-
-  /** Whether each node would win an election now. @returns {Promise<Candidacy[]>} */
-  candidacies() {
-    return this.#ask((copy) => copy.candidacies());
-  }
-
-  /**
-   * @template T
-   * @param {(copy: ExplainingCore) => T} ask
-   * @returns {Promise<T>}
-   */
-  async #ask(ask) {
+  async explain(question) {
     const full = await this.#session.loadFullPackage().catch((error) => {
       throw new Error(`Explanations could not be loaded: ${error.cause?.message ?? error.message}`);
     });
     const { view, runId } = this.#session;
+    const origin = { script: this.#session.script(), branch: view.timeline.branch, steps: view.steps, at: view.now };
     const moment = `${runId} ${view.hash} ${view.steps} ${view.now}`;
     if (!this.#copy || this.#moment !== moment) {
       this.close();
-      const copy = /** @type {ExplainingCore} */ (full.Playground.open(parseScenario(this.#session.script())));
+      const copy = /** @type {ExplainingCore} */ (full.Playground.open(parseScenario(origin.script)));
       await runToGoal(copy);
       // Another question may have made a copy in the meantime.
       this.close();
@@ -58,7 +45,7 @@ export class Explainer {
       this.#moment = moment;
     }
     try {
-      return ask(this.#copy);
+      return { ...this.#copy.why(question), origin };
     } catch (error) {
       // A core that has panicked must not be used again.
       if (error instanceof WebAssembly.RuntimeError) this.#copy = undefined;

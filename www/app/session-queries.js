@@ -129,7 +129,11 @@ export class SessionQueries {
    * @returns {import('../model/types.js').GradedQuestion | undefined}
    */
   grade(line) {
-    return this.query((core) => ('grade' in core ? /** @type {any} */ (core).grade(line) : undefined));
+    /** @type {import('../model/types.js').GradedQuestion | undefined} */
+    const question = this.query((core) => ('grade' in core ? /** @type {any} */ (core).grade(line) : undefined));
+    // Recordings store the question, and the English of the claims is in its reasons already.
+    const claims = question?.claims?.map((list) => list.map(({ kind, values }) => ({ kind, values })));
+    return question && { ...question, claims };
   }
 
   /** The task of the scenario, once the run has come to it. The small package knows none. @returns {GoalCard | undefined} */

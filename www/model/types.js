@@ -51,10 +51,11 @@
 /** @typedef {import('../../src/wasm/wasm.js').OptionCard} OptionCard */
 
 // Explanations, metrics and the history of the clients.
-/** @typedef {import('../../src/wasm/wasm.js').Answer} Answer */
-/** @typedef {import('../../src/wasm/wasm.js').GradedQuestion} GradedQuestion */
+/** @typedef {import('../../src/wasm/wasm.js').Explained} Answer */
+/** @typedef {import('../../src/wasm/wasm.js').AnswerClaim} AnswerClaim */
+/** What a translation needs of a claim. @typedef {Pick<AnswerClaim, 'kind' | 'values'>} BareClaim */
+/** `claims` has those of the reason of each choice. @typedef {import('../../src/wasm/wasm.js').GradedQuestion & { claims?: BareClaim[][] }} GradedQuestion */
 /** @typedef {import('../../src/wasm/wasm.js').GoalCard} GoalCard */
-/** @typedef {import('../../src/wasm/wasm.js').Candidacy} Candidacy */
 /** @typedef {import('../../src/wasm/wasm.js').ChainLink} ChainLink */
 /** @typedef {import('../../src/wasm/wasm.js').Metrics} Metrics */
 /** @typedef {import('../../src/wasm/wasm.js').NodeMetrics} NodeMetrics */

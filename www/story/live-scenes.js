@@ -31,7 +31,9 @@ export class LiveScenes extends Scenes {
     const own = await super.question();
     // If nothing happens in a scene, its state has the question of the scene before.
     if (own || !this.current || this.current.from === this.current.to) return own;
-    return /** @type {Record<string, GradedQuestion>} */ (questions)[this.app.session.view.hash];
+    return /** @type {Record<string, GradedQuestion>} */ (/** @type {unknown} */ (questions))[
+      this.app.session.view.hash
+    ];
   }
 
   /** @param {Thing} thing */

@@ -12,6 +12,9 @@ const SIGNS = { open: '', chosen: '•', right: '✓', wrong: '✗', missed: '�
 /** What a choice is called. @param {string} id @param {{ yes: string, no: string }} words */
 export const choiceLabel = (id, { yes, no }) => ({ yes, no })[id] ?? id;
 
+/** Why a choice is right or wrong. @param {GradedQuestion} question @param {number} at its place among the choices @param {Language['translate']} translate */
+export const reasonFor = ({ choices, claims }, at, translate) => translate(choices[at]?.reason ?? '', claims?.[at]);
+
 export class Quiz {
   #chosen = new Set();
   isChecked = false;
@@ -61,8 +64,8 @@ export class Quiz {
 
   /** Whether the answer was right, and the reason for one choice. @param {Language} language */
   feedback({ texts, translate }) {
-    const reason = this.question.choices.find(({ id }) => id === this.#explained)?.reason ?? '';
-    return `${this.isRight ? texts.quiz.right : texts.quiz.wrong} ${translate(reason)}`;
+    const at = this.question.choices.findIndex(({ id }) => id === this.#explained);
+    return `${this.isRight ? texts.quiz.right : texts.quiz.wrong} ${reasonFor(this.question, at, translate)}`;
   }
 }
 

@@ -73,11 +73,11 @@ test('after a failed download the next question tries again', async () => {
 test('each kind of thing has its questions', () => {
   const questions = (/** @type {any} */ thing, special = {}) =>
     questionsAbout(thing, { ...view(), ...special }).map(([question]) => question);
-  assert.deepEqual(questions({ kind: 'node', id: 'n2' }), ['node n2', 'refusal n2', 'leader']);
-  assert.deepEqual(questions({ kind: 'client', id: 'c1' }), ['client c1', 'leader']);
+  assert.deepEqual(questions({ kind: 'node', id: 'n2' }), ['node n2', 'refusal n2', 'leader', 'changes']);
+  assert.deepEqual(questions({ kind: 'client', id: 'c1' }), ['client c1', 'leader', 'changes']);
   assert.deepEqual(questions({ kind: 'message', id: 'n1->n2#4' }), ['message n1->n2#4']);
   const violation = /** @type {any} */ ({ invariant: 'x' });
-  assert.deepEqual(questions(undefined, { violation }), ['leader', 'violation']);
+  assert.deepEqual(questions(undefined, { violation }), ['leader', 'changes', 'violation']);
 });
 
 test('the causes are the events of the chain, with their times', () => {

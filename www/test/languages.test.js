@@ -5,7 +5,8 @@ import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
 import { questions } from '../pkg/recordings/questions.js';
 import { Scenes } from '../story/scenes.js';
-import { kinds, sentences } from '../texts/de.js';
+import { reasonFor } from '../story/quiz.js';
+import { claims, kinds, sentences } from '../texts/de.js';
 import { loadLanguage } from '../texts/languages.js';
 import { fullPackage } from './packages.js';
 
@@ -28,12 +29,42 @@ test('every sentence of a shipped story or lecture has a translation', async () 
 
 test('so has every answer to a question', async () => {
   const { translate } = await loadLanguage('de');
-  const reasons = Object.values(questions).flatMap(({ choices }) => choices.map(({ reason }) => reason));
+  const reasons = Object.values(questions).flatMap((question) =>
+    question.choices.map(({ reason }, at) => [reason, reasonFor(question, at, translate)]),
+  );
   assert.ok(reasons.length > 20);
   assert.deepEqual(
-    reasons.filter((reason) => translate(reason) === reason),
+    reasons.filter(([english, german]) => german === english || /undefined/.test(german)),
     [],
   );
+});
+
+test('a reason is translated by its claims, whatever its English is', async () => {
+  const { translate } = await loadLanguage('de');
+  const refusal = { event: 'vote-refused', who: 'n2', candidate: 'n3', why: 'log-empty' };
+  for (const [kind, values, german] of [
+    ['cut-off', { nodes: ['n1', 'n3', 'n4'], node: 'n2' }, 'n1, n3 und n4 sind von n2 abgeschnitten.'],
+    ['paused', { nodes: ['n1'] }, 'n1 ist angehalten.'],
+    ['event', { event: 'paused', who: 'n4' }, 'n4 ist angehalten.'],
+    ['would-refuse', refusal, 'n2 stimmt nicht für n3: Das Log von n3 ist leer.'],
+    ['role', { node: 'n1', role: 'backup', epoch: '2' }, 'English.'],
+    ['crashed', {}, 'English.'],
+  ]) {
+    assert.equal(translate('English.', [{ kind, values }]), german);
+  }
+  assert.equal(reasonFor({ choices: [{ reason: 'Stored without claims.' }] }, 0, translate), 'Stored without claims.');
+});
+
+test('the translation of a claim uses only values that its kind has', async () => {
+  const rows = (await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8')).split('## Claims')[1];
+  const documented = new Map(
+    [...rows.matchAll(/`([\w-]+)`(?: \((.*?)\))?/g)].map(([, kind, values = '']) => [kind, values]),
+  );
+  for (const [kind, text] of Object.entries(claims)) {
+    assert.ok(documented.has(kind), kind);
+    for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
+      assert.ok(documented.get(kind).split(', ').includes(name), `${kind}: ${name}`);
+  }
 });
 
 /** Kinds whose sentence is a text of the protocol or of a parser, and refusals that no menu of the stage can cause. */
@@ -44,7 +75,9 @@ const NOT_TRANSLATED =
   no-change-pending change-committed change-of-earlier-term change-agreed already-cancelling`.split(/\s+/);
 
 test('so has every kind of event and refusal that the stage can show, with values that it has', async () => {
-  const rows = (await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8')).split('## Events')[1];
+  const rows = (await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8')).split(
+    /## Events|## Claims/,
+  )[1];
   const documented = [...rows.matchAll(/(?<=^\|.*)`([\w-]+)`(?: \((.*?)\))?/gm)];
   const needed = documented.filter(([, kind]) => !NOT_TRANSLATED.includes(kind));
   assert.deepEqual(Object.keys(kinds).sort(), needed.map(([, kind]) => kind).sort());
@@ -83,7 +116,7 @@ test('a scene that an event tells, and a refusal, are translated whatever their 
 test('a translation says the same with other names and numbers; other languages stay English', async () => {
   const { translate } = await loadLanguage('de-CH');
   assert.equal(translate('The leader crashes.'), 'Der Leader stürzt ab.');
-  assert.equal(translate('n1 and n4 are cut off from n2.'), 'n1 und n4 sind von n2 abgeschnitten.');
+  assert.equal(translate('link between n1 and n4'), 'Verbindung zwischen n1 und n4');
   assert.equal(translate('My own sentence about n2. And one more.'), 'My own sentence about n2. And one more.');
   assert.equal((await loadLanguage('fr')).tag, 'en');
 });

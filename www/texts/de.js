@@ -1,7 +1,8 @@
 // The texts of the stage in German: `?lang=de`, or `<raft-playground lang="de">`.
 //
-// stories-de.js has the sentences of the stories, and kinds-de.js and phrases-de.js what a live cluster says.
+// stories-de.js has the sentences of the stories, and kinds-de.js, claims-de.js and phrases-de.js what a live cluster says.
 
+export { claims } from './claims-de.js';
 export { kinds } from './kinds-de.js';
 export { phrases } from './phrases-de.js';
 export { sentences } from './stories-de.js';

@@ -7,8 +7,9 @@ import { glossary, texts } from './en.js';
  * @property {string} tag `en`
  * @property {typeof texts} texts
  * @property {typeof glossary} glossary
- * @property {(text: string, source?: import('./phrases.js').Source) => string} translate what a shipped story or the simulation
- *   says; other texts stay as they are. `source` is the event or the refusal that the text tells.
+ * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[]) => string} translate
+ *   what a shipped story or the simulation says; other texts stay as they are. `source` is the event or the refusal that the text
+ *   tells, or the claims that it consists of.
  */
 
 /** @type {Language} */
@@ -33,8 +34,10 @@ export async function loadLanguage(tag) {
     texts: { ...texts, ...translation.texts },
     glossary: Object.values(translation.glossary),
     translate: (text, source) =>
-      (source && find.translateKind(source, translation.kinds)) ??
-      translation.sentences[text] ??
-      find.translatePhrases(text, translation.phrases),
+      Array.isArray(source)
+        ? (find.translateClaims(source, translation) ?? text)
+        : ((source && find.translateKind(source, translation.kinds)) ??
+          translation.sentences[text] ??
+          find.translatePhrases(text, translation.phrases)),
   };
 }

@@ -1,4 +1,5 @@
-// What the simulation says on the stage, in German: reasons, labels and menus. See phrases.js; kinds-de.js has events and refusals.
+// What the simulation says on the stage, in German: labels and menus. See phrases.js; kinds-de.js has events and refusals, and
+// claims-de.js the reasons of questions.
 
 /** @type {import('./phrases.js').Phrases} */
 export const phrases = {
@@ -15,54 +16,6 @@ export const phrases = {
     'Eine neuere Version der Seite hat deine Einstellungen gespeichert, daher nutzt und ändert diese sie nicht.',
   'A newer version of this page saved your last session, so this one neither opens nor replaces it.':
     'Eine neuere Version der Seite hat deine letzte Sitzung gespeichert, daher öffnet und ersetzt diese sie nicht.',
-
-  // Answers to questions.
-  '# is paused.': '# ist angehalten.',
-  '# is down.': '# ist abgestürzt.',
-  '# votes for itself.': '# stimmt für sich selbst.',
-  '# votes for #.': '# stimmt für #.',
-  '# is asking for votes in term #.': '# bittet gerade in Amtszeit # um Stimmen.',
-  'It has # of the # votes that it needs: # voted for it; # has not answered.':
-    'Es hat # von # Stimmen, die es braucht. Dafür: #. Noch ohne Antwort: #.',
-  'It has # of the # votes that it needs: # voted for it; # have not answered.':
-    'Es hat # von # Stimmen, die es braucht. Dafür: #. Noch ohne Antwort: #.',
-  "# refuses to vote for #: #'s log is empty.": '# stimmt nicht für #: Das Log von # ist leer.',
-  "# refuses to vote for #: #'s log is shorter (# of # entries).":
-    '# stimmt nicht für #: Das Log von # ist kürzer als sein eigenes.',
-  "# refuses to vote for #: #'s log ends in term #, its own in term #.":
-    '# stimmt nicht für #: Das Log von # endet in Amtszeit #, sein eigenes in Amtszeit #.',
-  '# refuses to vote for #: it has already voted for # in this term.':
-    '# stimmt nicht für #: Es hat in dieser Amtszeit schon für # gestimmt.',
-  '# refuses to vote for #: # is still in term #.': '# stimmt nicht für #: # ist noch in Amtszeit #.',
-  '# refuses to vote for #: it has recently heard from a leader.':
-    '# stimmt nicht für #: Es hat gerade noch einen Leader gehört.',
-  "# refused to vote for #: #'s log was empty.": '# hat nicht für # gestimmt, denn das Log von # war leer.',
-  "# refused to vote for #: #'s log was shorter (# of # entries).":
-    '# hat nicht für # gestimmt, denn das Log von # war kürzer als sein eigenes.',
-  "# refused to vote for #: #'s log ended in term #, its own in term #.":
-    '# hat nicht für # gestimmt: Das Log von # endete in Amtszeit #, sein eigenes in Amtszeit #.',
-  '# refused to vote for #: it had already voted for # in this term.':
-    '# hat nicht für # gestimmt: Es hatte in dieser Amtszeit schon für # gestimmt.',
-  '# is cut off from #.': '# ist von # abgeschnitten.',
-  '# are cut off from #.': '# sind von # abgeschnitten.',
-  '# would support #, so it has a majority.': 'Mit den Stimmen von # hätte # eine Mehrheit.',
-  'Entry # is committed.': 'Eintrag # ist bestätigt.',
-  '# committed entry #: a majority held it.': '# hat Eintrag # bestätigt, denn eine Mehrheit hatte ihn.',
-  '# committed entries # to #: a majority held them.':
-    '# hat die Einträge # bis # bestätigt, denn eine Mehrheit hatte sie.',
-  'Entry # must be on the disks of # of # (a majority).':
-    'Eintrag # muss auf # der Platten von # stehen, also auf einer Mehrheit.',
-  'As far as #, the leader of term #, knows, none of them has it.':
-    'Soweit #, der Leader der Amtszeit #, weiß, hat ihn noch keiner.',
-  'As far as #, the leader of term #, knows, only # has it.':
-    'Soweit #, der Leader der Amtszeit #, weiß, hat ihn nur #.',
-  'As far as #, the leader of term #, knows, only # have it.':
-    'Soweit #, der Leader der Amtszeit #, weiß, haben ihn nur #.',
-  'A majority has entry #, but it is of term #, and a leader counts copies only of entries of its own term.':
-    'Eine Mehrheit hat Eintrag #. Aber er ist aus Amtszeit #, und ein Leader zählt nur Kopien aus seiner eigenen Amtszeit.',
-  'Entry # will be committed together with the first entry of term #.':
-    'Eintrag # wird zusammen mit dem ersten Eintrag aus Amtszeit # bestätigt.',
-  'Only a leader commits entries, and no node leads.': 'Nur ein Leader bestätigt Einträge, und kein Server ist Leader.',
 
   // What something is, such as `n1, leader, term 2`. The picture has some of these words, too.
   '#': '#',

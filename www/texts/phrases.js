@@ -1,26 +1,50 @@
-// Translates what the simulation says. Events and refusals are found by their kind. Reasons, labels and exercises have none, so they
+// Translates what the simulation says. Events, refusals and claims are found by their kind. Labels and exercises have none, so they
 // are found by a phrase for all sentences that differ only in names and numbers: `'# vote for #.': '# stimmen für #.'`.
 
-/** @typedef {Record<string, string | number | boolean>} Values */
-/** `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason. @typedef {Record<string, string | ((values: Values) => string)>} Kinds */
+/** @typedef {Record<string, string | number | boolean | string[]>} Values */
+/** `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason. @typedef {Record<string, string | ((values: Values) => string | undefined)>} Kinds */
 /** An event or a refusal. @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source */
 
 /** A value that consists of nodes: `n1`, `n1 n2 | n3`, `n1->n3`. */
 const NODES = /^[nc]\d+(?:[ |>-]+[nc]\d+)*$/;
 
-/** @param {Source} source @param {Kinds} kinds @returns {string | undefined} undefined if the kind has no translation */
-export function translateKind({ kind, values: own, who = '', nameOf = (id) => id }, kinds) {
+/**
+ * @param {Source} source
+ * @param {Kinds} kinds
+ * @param {string} [and] stands before the last node of a set
+ * @returns {string | undefined} undefined if the kind has no translation
+ */
+export function translateKind({ kind, values: own, who = '', nameOf = (id) => id }, kinds, and = ', ') {
   /** @type {Values} */
   const values = { ...own, who };
   for (const [name, value] of Object.entries(values))
-    if (NODES.test(`${value}`)) values[name] = `${value}`.replace(/n\d+/g, nameOf);
+    if (typeof value === 'string' && NODES.test(value)) values[name] = value.replace(/n\d+/g, nameOf);
+  const write = (/** @type {Values[string]} */ value) =>
+    Array.isArray(value) ? value.join(', ').replace(/, (?=[^,]*$)/, and) : `${value}`;
   /** @type {(text: Kinds[string] | undefined) => string | undefined} */
   const fill = (text) =>
     (typeof text === 'function' ? text(values) : text)?.replace(/\{(\w+)\}/g, (_, name) =>
-      name === 'why' ? (fill(kinds[`${values.why}`]) ?? '') : `${values[name]}`,
+      name === 'why' ? (fill(kinds[`${values.why}`]) ?? '') : write(values[name]),
     );
   // A sentence can begin with a name such as `acceptor 1`. An ID keeps its small letter.
   return fill(kinds[kind])?.replace(/^[a-z](?=[a-z]+[ :])(?=.*\.$)/, (letter) => letter.toUpperCase());
+}
+
+/** These claims quote the event whose kind is their value `event`. */
+const QUOTES = ['event', 'would-refuse'];
+
+/**
+ * @param {import('../model/types.js').BareClaim[]} list
+ * @param {{ claims: Kinds, kinds: Kinds, phrases: Phrases }} translation
+ * @returns {string | undefined} undefined if one of them has no translation
+ */
+export function translateClaims(list, { claims, kinds, phrases }) {
+  const sentences = list.map(({ kind, values }) =>
+    QUOTES.includes(kind)
+      ? translateKind({ kind: `${values.event}`, values, who: `${values.who ?? ''}` }, kinds)
+      : translateKind({ kind, values }, claims, phrases['# and #'].replaceAll('#', '')),
+  );
+  return sentences.includes(undefined) ? undefined : sentences.join(' ');
 }
 
 /** A command, stored values, and names or numbers, also as a list or a log. After “to” comes no list. */

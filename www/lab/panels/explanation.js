@@ -1,19 +1,24 @@
 // Answers to "Why?" in the inspector, with the events that led to the current state. A click on an event goes there.
 //
-// The answer stays during time travel, until the user selects something else.
+// The answer stays during time travel, until the user selects something else or goes to a branch that is not one of
+// its futures.
 
 import { html, nothing } from 'lit-html';
 import { Explainer } from '../../app/explain.js';
+import { Future } from '../../app/future.js';
 import { errorMessage, formatCount, formatMoment } from '../../model/format.js';
 import { thingKey } from '../../model/labels.js';
 import { findLeader } from '../../model/selectors.js';
 import { citation } from '../../ui/citation.js';
+import { prefersStillness } from '../../ui/motion.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../app/app.js').Causes} Causes */
+/** @typedef {import('../../app/explain.js').Origin} Origin */
 /** @typedef {import('../../model/labels.js').Thing} Thing */
 /** @typedef {import('../../model/types.js').View} View */
 /** @typedef {import('../../model/types.js').Answer} Answer */
+/** @typedef {import('../../model/types.js').AnswerClaim} AnswerClaim */
 /** @typedef {import('../../model/types.js').ChainLink} ChainLink */
 
 /**
@@ -25,7 +30,10 @@ import { citation } from '../../ui/citation.js';
  */
 export function questionsAbout(thing, view) {
   /** @type {[string, string][]} */
-  const general = [['leader', findLeader(view) ? 'Why this leader?' : 'Why no leader?']];
+  const general = [
+    ['leader', findLeader(view) ? 'Why this leader?' : 'Why no leader?'],
+    ['changes', 'Why does the leader keep changing?'],
+  ];
   if (view.violation) general.push(['violation', 'Why this violation?']);
   switch (thing?.kind) {
     case 'node':
@@ -47,14 +55,21 @@ export function findCauses(chain) {
   return { numbers: new Set(numbers), times: [...new Set(chain.map(({ at }) => at))] };
 }
 
+/** The same question at the same moment has the same futures. @param {Origin} origin @param {AnswerClaim} claim */
+const futureKey = ({ script }, { schedule }) => `${script}${schedule}`;
+
 export class ExplanationView {
   #app;
   #explainer;
   /** What the answer is about. Undefined if the view is closed. @type {string | undefined} */
   #subject;
   #question = '';
-  /** @type {{ explanation: Answer, steps: number, at: number } | undefined} */
+  /** @type {Answer & { origin: Origin } | undefined} */
   #answer;
+  /** The branch on which the question was asked. */
+  #branch = 0;
+  /** What "Show me" has opened since the view did, by `futureKey`. @type {Map<string, Future>} */
+  #futures = new Map();
   #error = '';
   /** Counts questions: only the last one gets an answer. */
   #questionCount = 0;
@@ -67,14 +82,14 @@ export class ExplanationView {
 
   /** @param {Thing | undefined} thing */
   #subjectOf(thing) {
-    const { runId, view } = this.#app.session;
-    return `${thing ? thingKey(thing) : ''} ${runId} ${view.timeline.branch}`;
+    return `${thing ? thingKey(thing) : ''} ${this.#app.session.runId}`;
   }
 
   /** @param {string} question see `Explainer` */
   async ask(question) {
     const number = (this.#questionCount += 1);
     this.#subject = this.#subjectOf(this.#app.selection);
+    this.#branch = this.#app.session.view.timeline.branch;
     this.#question = question;
     this.#error = '';
     this.#answer = undefined;
@@ -82,8 +97,7 @@ export class ExplanationView {
     try {
       const explanation = await this.#explainer.explain(question);
       if (number !== this.#questionCount) return;
-      const { steps, now } = this.#app.session.view;
-      this.#answer = { explanation, steps, at: now };
+      this.#answer = explanation;
       this.#highlight(findCauses(explanation.chain));
     } catch (error) {
       if (number !== this.#questionCount) return;
@@ -102,14 +116,52 @@ export class ExplanationView {
     this.#questionCount += 1;
     this.#subject = undefined;
     this.#answer = undefined;
+    for (const future of this.#futures.values()) future.stop();
+    this.#futures.clear();
     this.#explainer.close();
     this.#highlight(undefined);
   };
 
+  /** The future whose branch is visible. */
+  get #shownFuture() {
+    return [...this.#futures.values()].find(({ branch }) => branch === this.#app.session.view.timeline.branch);
+  }
+
+  /** @param {Future | undefined} future */
+  #belongsToAnswer(future) {
+    return future !== undefined && future.origin.script === this.#answer?.origin.script;
+  }
+
+  /** @param {AnswerClaim} claim @param {Origin} origin @param {HTMLElement} button */
+  async #showFuture(claim, origin, button) {
+    const future = this.#futures.get(futureKey(origin, claim)) ?? new Future(this.#app, origin, claim);
+    this.#futures.set(futureKey(origin, claim), future);
+    if (future.isPlaying) return future.stop();
+    // On a phone the logs, in which it all happens, are above the screen by now.
+    button.closest('.side')?.querySelector('.log')?.scrollIntoView({ block: 'nearest' });
+    const listening = new AbortController();
+    const stop = (/** @type {Event} */ event) => {
+      const key = event instanceof KeyboardEvent ? event.key : undefined;
+      // The button stops by itself.
+      const pressesButton = event.composedPath().includes(button) && [undefined, ' ', 'Enter'].includes(key);
+      if (pressesButton || key === 'Tab' || key === 'Shift' || !future.isPlaying) return;
+      // These keys mean "stop" now, and not "close" or "play".
+      if (key === 'Escape' || key === ' ') event.preventDefault();
+      future.stop();
+    };
+    for (const type of ['click', 'contextmenu', 'keydown']) {
+      document.addEventListener(type, stop, { capture: true, signal: listening.signal });
+    }
+    await future.play(prefersStillness() ? undefined : (pause) => new Promise((done) => setTimeout(done, pause)));
+    listening.abort();
+  }
+
   /** @param {Thing} [thing] the selection */
   template(thing) {
     if (this.#subject === undefined) return nothing;
-    if (this.#subject !== this.#subjectOf(thing)) {
+    const isElsewhere =
+      this.#branch !== this.#app.session.view.timeline.branch && !this.#belongsToAnswer(this.#shownFuture);
+    if (isElsewhere || this.#subject !== this.#subjectOf(thing)) {
       this.#close();
       return nothing;
     }
@@ -125,7 +177,8 @@ export class ExplanationView {
       >
         ×
       </button>
-      <div role="status">${this.#answerTemplate()}</div>
+      ${this.#futureTemplate()}
+      <div role="status" aria-atomic="false">${this.#answerTemplate()}</div>
       <div class="row" role="group" aria-label="Questions">
         ${questions.map(
           ([question, label]) =>
@@ -135,7 +188,7 @@ export class ExplanationView {
         )}
         ${canAskAboutSlot ? this.#slotForm(thing) : nothing}
       </div>
-      ${this.#answer && this.#answer.explanation.chain.length > 0 ? this.#causesTemplate(this.#answer.explanation) : nothing}
+      ${this.#answer && this.#answer.chain.length > 0 ? this.#causesTemplate(this.#answer) : nothing}
     </section>`;
   }
 
@@ -143,6 +196,7 @@ export class ExplanationView {
   #slotForm(thing) {
     const { vocabulary, view } = this.#app.session;
     const node = thing?.kind === 'node' ? `${thing.id} ` : '';
+    const asked = /^entry .*?(\d+)$/.exec(this.#question)?.[1];
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
@@ -150,24 +204,51 @@ export class ExplanationView {
     };
     return html`<form class="row" @submit=${submit}>
       <label>
-        ${vocabulary.slot} <input name="slot" type="number" min="1" required value=${Math.max(1, view.last_slot)} />
+        ${vocabulary.slot}
+        <input name="slot" type="number" min="1" required value=${asked ?? Math.max(1, view.last_slot)} />
       </label>
-      <button type="submit">Explain this entry</button>
+      <button type="submit">Is this entry safe?</button>
     </form>`;
+  }
+
+  #futureTemplate() {
+    const future = this.#shownFuture;
+    if (!future) return nothing;
+    const leave = async (/** @type {Event} */ { currentTarget }) => {
+      // The button is about to go, and the focus should stay nearby.
+      const button = /** @type {HTMLElement} */ (currentTarget);
+      if (button.matches(':focus-visible')) button.closest('section')?.querySelector('button')?.focus();
+      const isAnswered = this.#belongsToAnswer(future);
+      if ((await future.leave()) && !isAnswered) this.ask(this.#question);
+    };
+    return html`<p class="future">
+      <span>New branch “${future.name}”, step ${future.position} of ${future.length}.</span>
+      <button type="button" @click=${leave}>Back to my branch</button>
+    </p>`;
   }
 
   #answerTemplate() {
     if (this.#error) return html`<p class="error">${this.#error}</p>`;
     if (!this.#answer) return html`<p class="muted">…</p>`;
-    const { explanation, steps, at } = this.#answer;
+    const { reasons, claims, origin } = this.#answer;
+    const { steps, at } = origin;
     const moment = `${formatMoment(at)}, after ${formatCount(steps, 'event')}`;
     const hasMoved = this.#app.session.view.steps !== steps;
     const goBack = () => this.#app.seekStep(steps);
+    const showMe = (/** @type {AnswerClaim} */ claim) =>
+      html`<button
+        type="button"
+        class="show-me"
+        aria-description=${claim.text}
+        @click=${(/** @type {Event} */ event) => this.#showFuture(claim, origin, /** @type {HTMLElement} */ (event.currentTarget))}
+      >
+        ${this.#futures.get(futureKey(origin, claim))?.isPlaying ? 'Stop' : 'Show me'}
+      </button>`;
     return html`<p class="muted">
         ${hasMoved ? html`True at ${moment}. <button type="button" @click=${goBack}>Go there</button>` : html`At ${moment}:`}
       </p>
       <ul class="reasons">
-        ${explanation.reasons.map(({ text, section }) => html`<li>${text} ${citation(section)}</li>`)}
+        ${reasons.map(({ text, section }, index) => html`<li>${text} ${citation(section)} ${claims[index].schedule.length > 0 ? showMe(claims[index]) : nothing}</li>`)}
       </ul>`;
   }
 

@@ -1,7 +1,7 @@
 // A question to the audience, large on the projector. The audience raises hands, and the next step shows the answer.
 
 import { html } from 'lit-html';
-import { choiceLabel } from '../../story/quiz.js';
+import { choiceLabel, reasonFor } from '../../story/quiz.js';
 import { ENGLISH } from '../../texts/languages.js';
 
 /** @typedef {import('../../model/types.js').GradedQuestion} GradedQuestion */
@@ -17,12 +17,15 @@ const rightNames = ({ choices }, texts) =>
     .map(({ id }) => choiceLabel(id, texts.quiz))
     .join(', ') || texts.audience.none;
 
-/** The longest reason says most: `n1 votes for n3` explains less than why n2 refuses. @param {GradedQuestion} question */
-const reasonOf = ({ choices }) => choices.map(({ reason }) => reason).reduce((a, b) => (b.length > a.length ? b : a));
+/** The longest reason says most: `n1 votes for n3` explains less than why n2 refuses. @param {GradedQuestion} question @param {Language['translate']} translate */
+function reasonOf(question, translate) {
+  const lengths = question.choices.map(({ reason }) => reason.length);
+  return reasonFor(question, lengths.indexOf(Math.max(...lengths)), translate);
+}
 
 /** The answer, for the presenter. @param {GradedQuestion} question @param {Language} [language] */
 export const answerText = (question, { texts, translate } = ENGLISH) =>
-  `${rightNames(question, texts)}. ${translate(reasonOf(question))}`;
+  `${rightNames(question, texts)}. ${reasonOf(question, translate)}`;
 
 /** The audience chooses nodes in the figure, and everything else below the question. @param {GradedQuestion} question @param {Language['texts']} texts @param {string} [reason] once the answer is visible @returns {StageAnswer} */
 function show({ text, kind, choices }, texts, reason) {
@@ -43,7 +46,7 @@ function show({ text, kind, choices }, texts, reason) {
 export async function askAudience(stage) {
   const question = await stage.question();
   if (!question) return;
-  const { texts } = stage.language;
+  const { texts, translate } = stage.language;
   const isAsked = stage.answer?.question === 'open';
   if (!isAsked) {
     // The audience must see the moment that the question is about.
@@ -52,6 +55,6 @@ export async function askAudience(stage) {
   }
   // The next scene shows what happens, and its sentence says why.
   if (!question.is_now) await stage.nextScene();
-  const reason = question.is_now ? reasonOf(question) : stage.scenes.current?.sentence;
+  const reason = question.is_now ? reasonOf(question, translate) : stage.scenes.current?.sentence;
   stage.showAnswer(show(question, texts, reason));
 }

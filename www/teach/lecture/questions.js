@@ -6,6 +6,7 @@ import { fetchScenario } from '../../app/shipped-scenarios.js';
 import { errorMessage } from '../../model/format.js';
 import { findScene } from '../../model/scene-ids.js';
 import { closeDialog, openDialog } from '../../ui/dialog.js';
+import { electionLines, entryLines } from './answers.js';
 import { readStory } from './lecture-file.js';
 
 /** @typedef {import('../../app/app.js').App} App */
@@ -17,9 +18,6 @@ const STORIES = {
   oneWay: { story: 'leader_cannot_receive' },
   fourNodes: { story: 'four_nodes' },
 };
-
-/** Further reasons for an entry are left out after this many letters: the audience must be able to read them. */
-const MAX_LETTERS = 300;
 
 export class Questions {
   #app;
@@ -112,9 +110,7 @@ export class Questions {
   }
 
   async #explainElections() {
-    const { yes, no } = this.#language.texts.questions;
-    const candidacies = await this.#explainer.candidacies();
-    return candidacies.map(({ node, wins, reasons }) => `${node}: ${wins ? yes : no}. ${reasons[0]?.text ?? ''}`);
+    return electionLines((await this.#explainer.explain('elections')).claims, this.#language);
   }
 
   /** Explains an entry, or else the first one that is not committed. @param {{ node: string, index: number }} [entry] */
@@ -122,8 +118,6 @@ export class Questions {
     const { committed, last_slot: last } = this.#app.session.view;
     if (!entry && last <= committed) return [this.#language.texts.questions.allCommitted];
     const question = entry ? `entry ${entry.node} ${entry.index}` : `entry ${committed + 1}`;
-    const { reasons } = await this.#explainer.explain(question);
-    let letters = 0;
-    return reasons.map(({ text }) => text).filter((text, at) => (letters += text.length) <= MAX_LETTERS || at === 0);
+    return entryLines((await this.#explainer.explain(question)).claims, this.#language);
   }
 }

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { App } from '../app/app.js';
+import { Explainer } from '../app/explain.js';
+import { Future } from '../app/future.js';
+import { Player } from '../app/player.js';
+import { Session } from '../app/session.js';
+import { Wasm } from '../app/wasm.js';
+import * as small from '../pkg/raft/raft.js';
+import { MAX_LETTERS, electionLines, entryLines } from '../teach/lecture/answers.js';
+import { loadLanguage } from '../texts/languages.js';
+import { fullPackage } from './packages.js';
+
+const read = (path) => readFileSync(new URL(path, import.meta.url));
+small.initSync({ module: read('../pkg/raft/raft_bg.wasm') });
+
+/** The story of Figure 8 at (c), where a majority has entry 2. */
+async function figure8(session) {
+  assert.equal(await session.open(String(read('../scenarios/figure_8_overwritten.toml')), false, true), undefined);
+  while (session.view.steps < 84) await session.travel('event');
+  return 2;
+}
+
+async function figure8Revisited(session) {
+  await figure8(session);
+  while (session.view.steps < 100) await session.travel('event');
+  await session.seekStep(83);
+  return 2;
+}
+
+/** A run without a script, between two events, in which only the leader has an entry. */
+async function lonelyLeader(session) {
+  await session.seekTime(500_000);
+  const { id } = session.view.nodes.find(({ node }) => node.role === 'leader');
+  for (const step of [`isolate ${id}`, `put c1 a 1 to ${id}`]) assert.equal(session.apply(step), undefined);
+  await session.seekTime(530_001);
+  return session.view.last_slot;
+}
+
+async function ask(prepare, wasmPackage = small) {
+  const session = new Session(new Wasm(wasmPackage, async () => fullPackage), { seed: 1 });
+  const app = new App(session, new Player(session));
+  const slot = await prepare(session);
+  const explainer = new Explainer(session);
+  const { claims, origin } = await explainer.explain(`entry ${slot}`);
+  const futureOf = (kind) =>
+    new Future(
+      app,
+      origin,
+      claims.find((claim) => claim.kind === kind),
+    );
+  const { holder } = claims.find(({ kind }) => kind === 'can-be-overwritten').values;
+  const entry = () => session.view.nodes.find(({ id }) => id === holder).node.slots.find(({ index }) => index === slot);
+  return { app, session, explainer, claims, futureOf, entry };
+}
+
+const atOnce = async () => {};
+
+for (const [name, prepare, wasmPackage, travel, wait] of [
+  ['a story in the small package', figure8, small, atOnce, atOnce],
+  ['a story in the full package, after a travel back', figure8, fullPackage, (app) => app.seekStep(9), atOnce],
+  ['the past of a story', figure8Revisited, small, atOnce, atOnce],
+  ['the live end of a run', lonelyLeader, small, atOnce, atOnce],
+  ['a run that has gone on, without motion', lonelyLeader, small, (app) => app.seekTime(2_000_000), undefined],
+]) {
+  test(`both futures of an entry are branches, and the user's branch stays: ${name}`, async () => {
+    const { app, session, futureOf, entry } = await ask(prepare, wasmPackage);
+    const [asked, { text }] = [session.view, entry()];
+    await travel(app);
+    const [own] = session.branches();
+    const [overwritten, committed] = ['can-be-overwritten', 'can-be-committed'].map(futureOf);
+
+    await overwritten.play(wait);
+    assert.notEqual(entry()?.text, text);
+    await committed.play(wait);
+    assert.deepEqual([entry().text, entry().committed], [text, true]);
+    await overwritten.play(wait);
+    assert.notEqual(entry()?.text, text);
+    assert.deepEqual([app.feedback('inspector'), app.player.isPlaying, overwritten.isPlaying], ['', false, false]);
+    assert.deepEqual(
+      [session.scriptPosition.next, session.scriptPosition.failed],
+      [session.scenario.lines.length, undefined],
+    );
+    assert.equal(session.view.timeline.end_steps, asked.steps + overwritten.length);
+
+    await overwritten.leave();
+    const [first, ...others] = session.branches();
+    assert.deepEqual(first, own);
+    assert.match(others.map(({ name }) => name).join(), /^n\d overwrites entry \d,n\d commits entry \d$/);
+    assert.equal(session.view.steps, asked.steps);
+  });
+}
+
+test('whatever the user does stops a future, whose branch is complete all the same', async () => {
+  const { app, session, futureOf } = await ask(figure8);
+  const future = futureOf('can-be-overwritten');
+  for (const act of [() => future.stop(), () => app.run('play'), () => app.seekStep(87)]) {
+    await future.play(async () => future.position === 3 && act());
+    assert.deepEqual([future.position, future.isPlaying], [3, false]);
+    assert.equal(session.view.timeline.end_steps, 84 + future.length);
+  }
+});
+
+test('an election stays on screen for longer than a message that is dropped', async () => {
+  const { claims, futureOf } = await ask(figure8);
+  const pauses = [];
+  await futureOf('can-be-overwritten').play(async (pause) => pauses.push(pause));
+  const after = (start) => pauses[claims[1].schedule.findIndex((step) => step.startsWith(start)) + 1];
+  assert.ok(after('timeout n5') >= 600 && after('drop') < 100, String(pauses));
+});
+
+for (const [tag, verdict, reason, election] of [
+  ['en', /can still be overwritten: n5/, /of term 2, and a leader/, /^n1: yes\. n1 leads/],
+  ['de', /kann noch überschrieben werden: n5/, /aus Amtszeit 2, und ein Leader/, /^n1: ja\. n1 ist Leader/],
+]) {
+  test(`${tag}: a lecture has room for the verdict on an entry and for its reason, and for each candidate`, async () => {
+    const { claims, explainer } = await ask(figure8);
+    const language = await loadLanguage(tag);
+    const text = entryLines(claims, language).join('');
+    assert.match(text, verdict);
+    assert.match(text, reason);
+    assert.ok(text.length <= MAX_LETTERS);
+    const lines = electionLines((await explainer.explain('elections')).claims, language);
+    assert.deepEqual(
+      lines.map((line) => line.slice(0, 2)),
+      ['n1', 'n2', 'n3', 'n4', 'n5'],
+    );
+    assert.match(lines[0], election);
+  });
+}
