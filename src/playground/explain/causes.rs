@@ -126,14 +126,14 @@ impl Record {
             causes.extend(cause.filter(|cause| *cause < index).map(|cause| (cause, distance)));
         };
         for id in &event.arrived {
-            add(self.sent_in.get(id).copied(), 2);
+            add(self.sent_in(*id, index), 2);
         }
         for (id, why) in &event.lost {
-            add(self.sent_in.get(id).copied(), 2);
+            add(self.sent_in(*id, index), 2);
             add(self.cause_of_loss(*id, *why, index), 1);
         }
         for (_, original) in &event.copied {
-            add(self.sent_in.get(original).copied(), 2);
+            add(self.sent_in(*original, index), 2);
         }
         add(self.cause_of_timeout(index), 2);
         // A crash or a pause comes from outside, so the node's own past does not explain it.
@@ -198,7 +198,7 @@ impl Record {
             section,
             who: event.who.clone(),
             message: message.copied(),
-            sent: message.and_then(|id| self.sent_in.get(id)).map(|sender| self.events[*sender].steps),
+            sent: message.and_then(|id| self.sent_in(*id, index)).map(|sender| self.events[sender].steps),
         }
     }
 }

@@ -70,11 +70,11 @@ impl Explainer<'_> {
 
     pub(super) fn explain_message(&mut self, id: MessageId) -> Result<(), String> {
         let in_flight = self.in_flight(|message| message == id);
-        match self.record.sent_in.get(&id) {
+        match self.record.sent_in(id, usize::MAX) {
             Some(index) => {
-                let event = &self.record.events[*index];
+                let event = &self.record.events[index];
                 let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
-                self.add_event_with_rules(*index, id.from);
+                self.add_event_with_rules(index, id.from);
                 let (from, to, at) = (id.from, id.to, event.at);
                 self.say(match message {
                     Some(message) => {

@@ -1,7 +1,5 @@
 //! A record of some steps of a run: what each step did, and what depended on it. It does not depend on the protocol.
 
-use std::collections::BTreeMap;
-
 use super::source::{ExplainSource, Trial};
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RunState};
 use crate::protocol::view::{
@@ -158,8 +156,6 @@ pub struct Record {
     nodes: Vec<NodeSummary>,
     /// How many events the log had had after the last event.
     event_count: u64,
-    /// The event in which each message was sent.
-    pub(super) sent_in: BTreeMap<MessageId, usize>,
     /// The events in which each process took part, in order.
     pub(super) events_of: SortedMap<Process, Vec<usize>>,
     /// For each slot, the event in which it was first applied.
@@ -291,11 +287,16 @@ impl Record {
         }
     }
 
+    /// The event in which a message was sent, at the latest the event `by`.
+    pub(super) fn sent_in(&self, id: MessageId, by: usize) -> Option<usize> {
+        let sends = |event: &Event| {
+            event.sent.iter().any(|(sent, _)| *sent == id) || event.copied.iter().any(|(copy, _)| *copy == id)
+        };
+        self.events[..self.events.len().min(by.saturating_add(1))].iter().rposition(sends)
+    }
+
     fn push(&mut self, event: Event) {
         let index = self.events.len();
-        for id in event.sent.iter().map(|(id, _)| id).chain(event.copied.iter().map(|(copy, _)| copy)) {
-            self.sent_in.insert(*id, index);
-        }
         if event.environment_changed {
             self.environment_changes.push(index);
         }

@@ -69,7 +69,7 @@ impl<'a> Explainer<'a> {
                 && applied.request.origin == Some(origin)
                 && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome)
         };
-        let mut before = self.record.events[..=*self.record.sent_in.get(answer)?].iter().enumerate().rev();
+        let mut before = self.record.events[..=self.record.sent_in(*answer, arrival)?].iter().enumerate().rev();
         before
             .find_map(|(index, event)| event.applied.iter().find(is_it).map(|(node, applied)| (index, *node, applied)))
     }

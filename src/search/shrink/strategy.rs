@@ -1,12 +1,11 @@
 //! Runs the passes in some order until none of them makes the run smaller.
 
-use std::collections::BTreeSet;
-
 use crate::drive::replay::{Action, NumberedAction, ReplayedAction};
 use crate::search::FailingRun;
 use crate::search::shrink::failing_run::ConfirmedFailure;
 use crate::search::shrink::passes::Pass;
 use crate::search::shrink::remove::Cursor;
+use crate::types::SortedMap;
 
 /// The passes of the first round, in one order per strategy. No order is best for all runs.
 const FIRST_ROUND: [&[Pass]; 3] = [
@@ -76,7 +75,7 @@ const MAX_REJECTED: usize = 1_000_000;
 #[derive(Default)]
 pub(super) struct Attempts {
     /// The hashes of rejected candidates, so that none is replayed twice.
-    rejected: BTreeSet<u64>,
+    rejected: SortedMap<u64, ()>,
     pub(super) trials: u64,
 }
 
@@ -171,7 +170,7 @@ impl ShrinkStrategy {
     /// many steps were simulated.
     fn try_candidate(&mut self, candidate: FailingRun, attempts: &mut Attempts) -> (bool, u64) {
         let hash = candidate.hash();
-        if attempts.rejected.contains(&hash) {
+        if attempts.rejected.contains_key(&hash) {
             return (false, 0);
         }
         attempts.trials += 1;
@@ -180,9 +179,9 @@ impl ShrinkStrategy {
         let (failure, steps) = candidate.replay_within(max_steps);
         let Some(failure) = failure else {
             if attempts.rejected.len() >= MAX_REJECTED {
-                attempts.rejected.clear();
+                attempts.rejected = SortedMap::default();
             }
-            attempts.rejected.insert(hash);
+            attempts.rejected.insert(hash, ());
             return (false, steps);
         };
         self.run = candidate.trim(&failure);
