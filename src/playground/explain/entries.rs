@@ -10,8 +10,16 @@ use crate::protocol::{Listed, Topic, claim, listed};
 use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 /// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
-pub(super) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
+fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
     view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
+}
+
+/// The entry of a node if another one is committed in its slot. After a violation, a node can have committed a second one.
+pub(super) fn superseded_entry<'v>(view: &View, card: &'v NodeCard, slot: u64) -> Option<&'v Slot> {
+    let entry = card.slot(slot).filter(|entry| !entry.committed && card.node.applied < slot)?;
+    let is_other =
+        committed_entry(view, slot).map_or(slot <= view.committed, |(_, other)| other.digest != entry.digest);
+    is_other.then_some(entry)
 }
 
 impl Explainer<'_> {
@@ -25,7 +33,7 @@ impl Explainer<'_> {
         if slot > self.view.committed && committed_entry(self.view, slot).is_none() {
             return self.explain_uncommitted(of, slot);
         }
-        match of.and_then(|card| Some((card.id, card.slot(slot).filter(|entry| !entry.committed)?))) {
+        match of.and_then(|card| Some((card.id, superseded_entry(self.view, card, slot)?))) {
             Some((node, entry)) => self.add_superseded(node, entry),
             None => {
                 self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
@@ -46,7 +54,7 @@ impl Explainer<'_> {
     /// Says that another entry is committed in the place of this one.
     pub(super) fn add_superseded(&mut self, node: NodeId, entry: &Slot) {
         let (slot, command) = (entry.index, &entry.text);
-        // After a violation, this node may have committed its own entry, too.
+        // After a violation, this node may have committed its own entry, too, before a crash.
         self.say(match self.view.violation {
             None => claim!(
                 "superseded"(node, slot, command),

@@ -1,10 +1,10 @@
 //! Explains why a request has no answer yet. It is in a log, a node holds it back, or its last attempt met some fate.
 
 use super::answer::Explainer;
-use super::entries::committed_entry;
+use super::entries::superseded_entry;
 use super::record::Event;
 use crate::playground::view::{ClientCard, RunningRequest};
-use crate::protocol::{Topic, claim};
+use crate::protocol::{Topic, Value, claim};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 impl Explainer<'_> {
@@ -45,21 +45,14 @@ impl Explainer<'_> {
         self.say(claim!("in-log"(client, seq, node, slot), "{node} has the request as {} {slot}.", self.noun()));
         let view = self.run.view(Some(slot));
         let card = &view.nodes[node.index()];
-        match card.slot(slot) {
-            Some(entry) if entry.committed => {
-                self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
-                self.events.extend(self.commit_event(slot));
-            }
-            Some(entry) if slot <= view.committed || committed_entry(&view, slot).is_some() => {
-                self.add_superseded(node, entry);
-                // A stale leader still tries to commit it.
-                if !card.is_leader() {
-                    return false;
-                }
-            }
-            _ => {}
+        if let Some(entry) = superseded_entry(&view, card, slot) {
+            self.add_superseded(node, entry);
+        } else if card.slot(slot).is_some_and(|entry| entry.committed) {
+            self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
+            self.events.extend(self.commit_event(slot));
         }
         let waits = card.node.applied < slot;
+        // A stale leader still tries to commit an entry that has lost its place.
         if waits {
             self.add_uncommitted(Some(node), slot);
         }
@@ -105,7 +98,17 @@ impl Explainer<'_> {
                     "{node} had not answered by then, and has not since."
                 ));
             }
-            None => self.add_writing(NodeSet::EMPTY.with(node)),
+            None => {
+                // Another node than the one with the most recent copy can have appended it.
+                let mut proposed =
+                    self.record.events[arrived].lines.iter().filter(|line| line.kind.ends_with("-proposed"));
+                if let Some(Value::Number(slot)) =
+                    proposed.find_map(|line| line.values.get("index").or(line.values.get("slot")))
+                {
+                    self.add_uncommitted(Some(node), *slot);
+                }
+                self.add_writing(NodeSet::EMPTY.with(node));
+            }
         }
     }
 

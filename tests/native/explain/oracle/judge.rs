@@ -91,8 +91,8 @@ impl<'a> Judge<'a> {
     fn has_honest_words(&self) -> bool {
         let says = |word: &str| self.claim.text.split([' ', '.', ',']).any(|own| own == word);
         let is_quote = ["event", "rule", "violation"].contains(&self.claim.kind);
-        (!says("will") || self.claim.kind == "not-refilled" || self.claim.kind == "event")
-            && (!says("never") && !says("ever") || self.history.assumptions_hold() || self.claim.kind == "violation")
+        (!says("will") || self.claim.kind == "not-refilled" || is_quote)
+            && (!says("never") && !says("ever") || self.history.assumptions_hold() || is_quote)
             && (!says("can") || is_quote || !self.claim.schedule.is_empty())
     }
 

@@ -121,7 +121,9 @@ impl Judge<'_> {
 
     /// How a node came to start an election in this step while another one led.
     fn challenge(&self, steps: u64, node: NodeId, view: &View) -> Option<&'static str> {
-        let leader = &view.nodes[view.roles().leader?.index()];
+        // The only voter of a cluster has won its election already.
+        let leaders = view.nodes.iter().filter(|card| card.is_leader() && card.id != node);
+        let leader = leaders.max_by_key(|card| card.node.epoch.as_ref().map(|epoch| epoch.number))?;
         let mut events = self.history.events.iter().filter(|(own, _)| *own == steps);
         Some(match () {
             () if !voters(leader).is_empty() && !voters(leader).contains(node) => "removed",
