@@ -64,8 +64,10 @@ readonly TARGET_DIR
 wasm_package() {
   local kind=$1 folder=$2 name=${2##*/} wasm=$TARGET_DIR/${2##*/}/$WASM_TARGET/wasm/raft_playground.wasm stamp fresh
   # wasm-opt reads the enabled wasm features from the file, so it needs no flags for them. What counts is the size with
-  # gzip, which finds more repetitions if functions are not inlined into their only caller and expressions not reused.
-  local optimise=(-Oz --low-memory-unused --one-caller-inline-max-function-size=0 --skip-pass=local-cse --reorder-functions)
+  # gzip, which finds more repetitions if functions are neither inlined into their only caller nor merged, expressions
+  # are not reused, and all control flow is rebuilt in one way.
+  local optimise=(-Oz --flatten --rereloop -Oz -Oz --reorder-functions --low-memory-unused
+    --one-caller-inline-max-function-size=0 --skip-pass=local-cse --skip-pass=merge-similar-functions)
   stamp="$(cat "$wasm" tools/function-order.mjs | sha256sum | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]} $kind"
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
     note "wasm-bindgen --target $kind, wasm-opt ${optimise[0]} -> $folder"

@@ -267,17 +267,17 @@ impl<'a> Search<'a> {
         wanted.compact_sort();
         wanted.dedup();
         self.steps += self.spare_puts.move_to(horizon) / ITEMS_PER_STEP;
-        let called = self.spare_puts.called();
         // An answered put of the same value comes first.
         let is_useful = |place: &&usize| offered.binary_search(&unknown_puts[**place].0).is_err();
         let choice = |place: &usize, end: u64| (end, Some(Reverse(*place)), Choice::UnknownPut(*place));
-        for place in wanted.iter().filter(|place| called.contains(place)).filter(is_useful) {
+        for place in wanted.iter().filter(|place| self.spare_puts.is_called(**place)).filter(is_useful) {
             let end = self.first_reader(unknown_puts[*place].0).into_iter().chain(present).min();
             choices.extend(end.map(|end| choice(place, end)));
         }
         if let Some(end) = present {
             // Any put serves an answer that only needs some value.
-            let others = called.iter().rev().filter(is_useful).filter(|place| wanted.binary_search(place).is_err());
+            let others =
+                self.spare_puts.called().rev().filter(is_useful).filter(|place| wanted.binary_search(place).is_err());
             choices.extend(others.take(count).map(|place| choice(place, end)));
         }
         choices.compact_sort_by_key(|(end, rank, _)| Reverse((*end, *rank)));

@@ -12,8 +12,8 @@ pub(super) struct SparePuts<'a> {
     /// For each place with a put left, the call of the next one.
     next_calls: BTreeSet<(u64, usize)>,
     now: u64,
-    /// The places whose next put was called by `now`.
-    called: BTreeSet<usize>,
+    /// The places whose next put was called by `now`, each after a 0: with one type, both sets share their code in wasm.
+    called: BTreeSet<(u64, usize)>,
 }
 
 impl<'a> SparePuts<'a> {
@@ -33,12 +33,12 @@ impl<'a> SparePuts<'a> {
         let same = &self.history.unknown_puts[place].1;
         if let Some((call, _)) = same.get(self.used[place]) {
             self.next_calls.remove(&(*call, place));
-            self.called.remove(&place);
+            self.called.remove(&(0, place));
         }
         self.used[place] = count;
         if let Some((call, _)) = same.get(count) {
             self.next_calls.insert((*call, place));
-            self.called.extend((*call <= self.now).then_some(place));
+            self.called.extend((*call <= self.now).then_some((0, place)));
         }
     }
 
@@ -48,13 +48,17 @@ impl<'a> SparePuts<'a> {
         let mut changed = 0;
         // No place is `usize::MAX`, so the range starts after the earlier time and includes the later one.
         for (_, place) in self.next_calls.range((before.min(now), usize::MAX)..(before.max(now), usize::MAX)) {
-            _ = if now > before { self.called.insert(*place) } else { self.called.remove(place) };
+            _ = if now > before { self.called.insert((0, *place)) } else { self.called.remove(&(0, *place)) };
             changed += 1;
         }
         changed
     }
 
-    pub(super) fn called(&self) -> &BTreeSet<usize> {
-        &self.called
+    pub(super) fn is_called(&self, place: usize) -> bool {
+        self.called.contains(&(0, place))
+    }
+
+    pub(super) fn called(&self) -> impl DoubleEndedIterator<Item = &usize> {
+        self.called.iter().map(|(_, place)| place)
     }
 }

@@ -170,7 +170,7 @@ impl ShrinkStrategy {
     /// many steps were simulated.
     fn try_candidate(&mut self, candidate: FailingRun, attempts: &mut Attempts) -> (bool, u64) {
         let hash = candidate.hash();
-        if attempts.rejected.contains_key(&hash) {
+        if attempts.rejected.get(&hash).is_some() {
             return (false, 0);
         }
         attempts.trials += 1;
