@@ -12,6 +12,7 @@ use crate::protocol::FullBuild;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::{respell_names, respell_value};
+use crate::types::CompactSort;
 use crate::types::{did_you_mean, fold_name};
 
 /// The names of a file that are no settings.
@@ -190,17 +191,20 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     if !FullBuild::HERE {
         return Ok(respelt);
     }
-    let mut seen = std::collections::BTreeMap::new();
+    let mut names = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         let folded = fold_name(&respell_names(&entry.name.to_ascii_lowercase()));
         let known = NAMES.iter().chain(&SETTINGS).find(|name| fold_name(name) == folded);
         if let Some(name) = known.filter(|name| **name != entry.name) {
             respelt.to_mut()[index].name = (*name).to_string();
         }
-        if let Some(first) = seen.insert(folded, &entry.name).filter(|first| **first != entry.name) {
-            let why = format!("`{}` and `{first}` are the same setting: expected only one of them", entry.name);
-            return Err(EntryError::new(index, ErrorLocation::Name, why));
-        }
+        names.push((folded, index));
+    }
+    names.compact_sort();
+    let same = names.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| (pair[1].1, &entries[pair[0].1].name));
+    if let Some((index, first)) = same.filter(|(index, first)| entries[*index].name != **first).min() {
+        let why = format!("`{}` and `{first}` are the same setting: expected only one of them", entries[index].name);
+        return Err(EntryError::new(index, ErrorLocation::Name, why));
     }
     Ok(respelt)
 }

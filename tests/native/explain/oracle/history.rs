@@ -1,6 +1,6 @@
 //! A run, and all that has happened in it. It is observed step by step, without the code that explains.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
@@ -29,6 +29,10 @@ pub(super) struct History {
     pub steps: Vec<(Time, String)>,
     /// Each slot that a node has known to be committed, with the digest of its entry unless that was compacted at once.
     pub committed: BTreeMap<u64, Option<String>>,
+    /// The same for each time that a node learned it. After a violation, a slot can have several.
+    pub commits: BTreeSet<(u64, Option<String>)>,
+    /// The commit indexes after the last step.
+    known: Vec<u64>,
     /// The cluster after each start of an election.
     pub elections: Vec<(u64, NodeId, View)>,
     pub sent: BTreeMap<MessageId, Time>,
@@ -57,6 +61,8 @@ impl History {
             events: Vec::new(),
             steps: Vec::new(),
             committed: BTreeMap::new(),
+            commits: BTreeSet::new(),
+            known: Vec::new(),
             elections: Vec::new(),
             sent: BTreeMap::new(),
             arrived: BTreeMap::new(),
@@ -103,18 +109,19 @@ impl History {
         self.lost.extend(transition.lost.iter().map(|lost| (lost.id, now)));
         self.last_arrival = transition.delivered.iter().map(|message| message.id).next().or(self.last_arrival);
         let mut new: Vec<(usize, u64)> = Vec::new();
-        for (node, index) in self.commit_indexes().into_iter().enumerate() {
-            new.extend(
-                (1..=index).rev().take_while(|slot| !self.committed.contains_key(slot)).map(|slot| (node, slot)),
-            );
+        let (indexes, is_broken) = (self.commit_indexes(), !self.assumptions_hold());
+        for (node, index) in indexes.iter().enumerate() {
+            let slots = self.known.get(node).unwrap_or(&0) + 1..=*index;
+            new.extend(slots.filter(|slot| is_broken || !self.committed.contains_key(slot)).map(|slot| (node, slot)));
         }
+        self.known = indexes;
         for event in self.run.logged_events(self.events.last().map_or(0, |(_, event)| event.line.number)) {
             match (event.kind, event.line.who) {
                 ("slot-chosen", Some(Process::Node(id))) => {
-                    new.push((id.index(), text_of(&event, "slot").parse().expect("a slot")))
+                    new.push((id.index(), text_of(&event, "slot").parse().expect("a slot")));
                 }
                 ("election-started" | "prepare-sent", Some(Process::Node(id))) => {
-                    self.elections.push((steps, id, self.run.view_without_messages(None)))
+                    self.elections.push((steps, id, self.run.view_without_messages(None)));
                 }
                 _ => {}
             }
@@ -123,6 +130,7 @@ impl History {
         for (node, slot) in new {
             let digest =
                 slot_of(&self.run.view_without_messages(Some(slot)).nodes[node], slot).map(|slot| slot.digest.clone());
+            self.commits.insert((slot, digest.clone()));
             self.committed.entry(slot).or_insert(digest);
         }
     }

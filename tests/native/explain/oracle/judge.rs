@@ -8,7 +8,6 @@ use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Value;
-use raft_playground::protocol::view::Slot;
 use raft_playground::sim::Links;
 use raft_playground::types::{NodeId, NodeSet};
 
@@ -161,25 +160,8 @@ impl<'a> Judge<'a> {
             "no-overwrite-found" => committed.is_none(),
             "superseded" => differs() && self.card("node").node.applied < slot && own()?.text == self.text("command"),
             "differs-from-committed" => {
-                // Equal entries are different ones if those before them differ.
-                let before = self.history.run.view(Some(slot.saturating_sub(20).max(1)));
-                let is_other = |own: &Slot| {
-                    let mut others =
-                        before.nodes.iter().filter_map(|card| slot_of(card, own.index)).map(|slot| Some(&slot.digest));
-                    others.any(|other| other != Some(&own.digest))
-                        || self
-                            .history
-                            .committed
-                            .get(&own.index)
-                            .is_some_and(|digest| digest.as_ref() != Some(&own.digest))
-                };
-                committed.is_some()
-                    && before.nodes[self.card("node").id.index()]
-                        .node
-                        .slots
-                        .iter()
-                        .filter(|own| own.index <= slot)
-                        .any(is_other)
+                let digest = Some(own()?.digest.clone());
+                self.history.commits.iter().any(|(index, other)| *index == slot && *other != digest)
             }
             "other-entry" => self.nodes("nodes").iter().all(|id| {
                 let entry = slot_of(&self.view.nodes[id.index()], slot);
