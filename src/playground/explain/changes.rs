@@ -97,7 +97,7 @@ impl<'a> Explainer<'a> {
         // The end of a leadership comes an election timeout before the next election.
         let since = self.record.events.partition_point(|event| event.at + self.calm() < first.at);
         for crashed in [true, false] {
-            let ends =
+            let mut ends =
                 self.record.leaders_gone.iter().filter(|end| (since..last.event).contains(&end.0) && end.1 == crashed);
             let (Some((earliest, _)), count) = (ends.clone().next(), ends.clone().count() as u64) else { continue };
             self.say(claim!(
@@ -107,7 +107,7 @@ impl<'a> Explainer<'a> {
                 if crashed { "crashed" } else { "stepped down for lack of a majority" },
                 if count == 1 { "" } else { ", the first time" }
             ));
-            self.events.extend(ends.last().map(|(event, _)| *event));
+            self.events.extend(ends.next_back().map(|(event, _)| *event));
         }
         for why in Challenge::ALL {
             for card in &self.view.nodes {

@@ -102,7 +102,7 @@ impl<'a> Explainer<'a> {
                 self.events.push(*index);
             }
             None if known == 0 => {
-                self.say(claim!("no-change"(key, before), "No earlier command changed `{key}`. {}", rule))
+                self.say(claim!("no-change"(key, before), "No earlier command changed `{key}`. {}", rule));
             }
             None => self.add_unrecorded(),
         }

@@ -204,7 +204,7 @@ impl Leader {
                 self.learned.ask_for_missing(from, applied, out);
             }
             Message::Commit { slot, request } => {
-                if self.learned.choose(config, slot, request, out) {
+                if self.learned.choose(slot, request, out) {
                     self.failed_attempts = 0;
                 }
                 self.apply(out);
@@ -302,7 +302,7 @@ impl Leader {
         let request = proposal.request.clone();
         open.remove(&slot);
         out.note(Note::Chosen { slot, accepted, of: config.acceptors, needed });
-        self.learned.choose(config, slot, request.clone(), out);
+        self.learned.choose(slot, request.clone(), out);
         (self.failed_attempts, self.contact) = (0, Contact::default());
         for to in self.learners(config) {
             out.send(to, Message::Commit { slot, request: request.clone() });

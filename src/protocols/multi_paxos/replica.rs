@@ -26,10 +26,10 @@ impl Learned {
         learned
     }
 
-    /// Stores the chosen command of a slot. Returns false if it was known already.
-    pub(super) fn choose(&mut self, config: &Config, slot: SlotId, request: Arc<Request>, out: Out<'_>) -> bool {
-        if let Some(known) = self.chosen.get(slot) {
-            assert!(*known == request || config.bugs.any(), "two commands are chosen for slot {slot}");
+    /// Stores the chosen command of a slot. Returns false if it knew one already. That is the same command unless disks
+    /// have lost data or a bug is injected, which is for the invariants to report.
+    pub(super) fn choose(&mut self, slot: SlotId, request: Arc<Request>, out: Out<'_>) -> bool {
+        if self.chosen.get(slot).is_some() {
             return false;
         }
         self.chosen.insert(slot, request.clone());
@@ -82,7 +82,7 @@ impl Replica {
     }
 
     fn learn(&mut self, config: &Config, slot: SlotId, request: Arc<Request>, out: Out<'_>) {
-        if !self.learned.choose(config, slot, request, out) {
+        if !self.learned.choose(slot, request, out) {
             return;
         }
         if slot > self.learned.applied.next() {

@@ -191,3 +191,15 @@ fn the_repair_for_an_emptied_follower_works() {
     }
     assert_eq!(run.view(None).nodes[0].node.committed, 4);
 }
+
+#[test]
+fn a_second_command_for_a_slot_of_multi_paxos_is_a_violation_and_no_panic() {
+    // The leader and two acceptors forget slot 1, but the replicas do not.
+    let script = "crash n3\nput c1 a 1\nwhen answered c1 1 expect committed 1\nat 3s crash n1\ncrash n2\ncrash n4\n\
+                  wipe n1\nwipe n2\nwipe n4";
+    let mut run = run_script("protocol=multi_paxos", script);
+    apply_all(&mut run, &["restart n1", "restart n2", "restart n4", "put c1 b 2"]);
+    run.advance(Span::secs(5)).expect("time advances");
+    assert!(run.view(None).broken.contains(&"one-value-per-slot"), "{:?}", run.view(None).broken);
+    assert_says(&ask(&run, "violation"), &["So the guarantees of Multi-Paxos do not apply to this run."]);
+}
