@@ -10,8 +10,8 @@ fn why_prints_sentences_and_the_events_that_led_to_this() {
     let expected = [
         "leader, at 0ms#12:\n",
         "  n1 is asking for votes in term 1. It has 2 of the 3 votes that it needs: n1 and n3 voted for it; ",
-        "\nWhat led to this:\n\n  0ms#1   n1 asked for votes in term 1: its election timer had run out  (Raft §5.2)\n",
-        "  0ms#3   n3 voted for n1 in term 1  (Raft §5.2)  [n1->n3#1]\n",
+        "\nWhat led to this:\n\n  0ms#1   n1 asks for votes in term 1: its election timer has run out  (Raft §5.2)\n",
+        "  0ms#3   n3 votes for n1 in term 1  (Raft §5.2)  [n1->n3#1]\n",
     ];
     assert_contains(&printed, &expected);
 }
@@ -21,7 +21,9 @@ fn why_can_print_json() {
     let answer: Value =
         serde_json::from_str(&output_of(&["why", "split_vote", "entry", "n2", "1", "--json"])).expect("JSON");
     assert_eq!(answer["question"], "entry n2 1");
-    assert_eq!(answer["reasons"][0]["text"], "No node has entry 1: there is none yet.");
+    assert_eq!(answer["reasons"][0]["text"], "n2 does not have entry 1.");
+    assert_eq!(answer["claims"][0]["kind"], "lacks-entry");
+    assert_eq!(answer["claims"][0]["values"], serde_json::json!({ "node": "n2", "slot": 1 }));
     assert!(answer["chain"].is_array() && answer["all"].is_array(), "{answer}");
 }
 
@@ -30,7 +32,7 @@ fn an_invalid_question_is_refused_with_one_sentence() {
     for (arguments, sentence) in [
         (
             &["split_vote", "meaning"][..],
-            "`meaning` is not a question: expected leader, entry 5, entry n2 5, refusal n3",
+            "`meaning` is not a question: expected leader, changes, entry 5, entry n2 5, refusal n3",
         ),
         (&["split_vote", "entry", "0"], "`0` is not a valid number: expected 1 or more"),
         (&["split_vote", "node", "n9"], "there is no n9: expected n1 to n4"),
