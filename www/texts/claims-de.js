@@ -81,7 +81,7 @@ export const claims = {
   superseded:
     'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt: An seiner Stelle ist ein anderer bestätigt.',
   'differs-from-committed':
-    'Eintrag {slot} von {node}, `{command}`, unterscheidet sich von einem, der dort bestätigt wurde.',
+    'Bis Eintrag {slot}, `{command}`, weicht das Log von {node} von etwas ab, das bestätigt wurde.',
   'never-committed': 'Dieser wird dort also nie bestätigt.',
   'never-overwritten': 'Er wird nie überschrieben, solange die Platten ihre Daten behalten.',
   'can-be-overwritten': ({ votes, crashes }) => {

@@ -63,7 +63,7 @@ impl Explainer<'_> {
             ),
             Some(_) => claim!(
                 "differs-from-committed"(node, slot, command),
-                "{} {slot} of {node}, `{command}`, differs from an entry that was committed there.",
+                "Up to {} {slot}, `{command}`, what {node} has differs from something that was committed.",
                 self.noun()
             ),
         });

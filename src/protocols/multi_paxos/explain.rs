@@ -24,7 +24,8 @@ pub(super) fn slot_of(process: &MultiPaxos, origin: (ClientId, u64)) -> Option<u
         MultiPaxos::Leader(leader) => {
             let proposed = match &leader.phase {
                 Phase::Leading { open, .. } => {
-                    open.iter().filter(|(_, proposal)| is_it(&proposal.request)).map(|(slot, _)| *slot).next_back()
+                    let undecided = open.iter().filter(|(slot, _)| leader.learned.chosen.get(**slot).is_none());
+                    undecided.filter(|(_, proposal)| is_it(&proposal.request)).map(|(slot, _)| *slot).next_back()
                 }
                 Phase::Waiting | Phase::Preparing { .. } => None,
             };
@@ -72,8 +73,14 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
     let Phase::Leading { ballot, next, open } = &leader.phase else { return };
     let (node, ballot, missing) = (config.leader(leader.number), ballot.to_string(), leader.learned.applied.next());
     out.waiting = Some(node);
-    if leader.learned.chosen.get(slot).is_some() {
-        if missing < slot {
+    if let Some(chosen) = leader.learned.chosen.get(slot) {
+        if let Some(proposal) = open.get(&slot).filter(|proposal| proposal.request != *chosen) {
+            let claim = claim!(
+                "slot-taken"(node, slot = slot.0, command = proposal.request.command),
+                "{node} proposed `{command}` for slot {slot}, but has learned that another request was chosen."
+            );
+            out.add(SYNOD, claim);
+        } else if missing < slot {
             let claim = claim!(
                 "slot-missing"(node, slot = slot.0, missing = missing.0),
                 "{node} knows the command of slot {slot}, but not that of slot {missing}, and commands are applied in \

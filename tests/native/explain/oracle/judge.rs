@@ -31,6 +31,8 @@ const CAUSES: &[&str] = &[
     "copies-missing",
     "entry-of-earlier-term",
     "accepts-missing",
+    "slot-taken",
+    "differs-from-committed",
 ];
 
 pub(super) struct Judge<'a> {
@@ -160,8 +162,15 @@ impl<'a> Judge<'a> {
             "no-overwrite-found" => committed.is_none(),
             "superseded" => differs() && self.card("node").node.applied < slot && own()?.text == self.text("command"),
             "differs-from-committed" => {
-                let digest = Some(own()?.digest.clone());
-                self.history.commits.iter().any(|(index, other)| *index == slot && *other != digest)
+                let node = self.card("node").id.index();
+                self.history.commits.iter().rev().filter(|(index, _)| *index <= slot).any(|(index, digest)| {
+                    let view = self.history.run.view_without_messages(Some(*index));
+                    match slot_of(&view.nodes[node], *index) {
+                        Some(own) => Some(&own.digest) != digest.as_ref(),
+                        // Its snapshot has one of several committed entries.
+                        None => self.history.committed[index] != *digest,
+                    }
+                })
             }
             "other-entry" => self.nodes("nodes").iter().all(|id| {
                 let entry = slot_of(&self.view.nodes[id.index()], slot);

@@ -1,5 +1,6 @@
 //! Judges the claims about the present state of nodes, links and clients.
 
+use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{MessageCard, NodeCard, RunningRequest};
 use raft_playground::protocol::view::{RoleMark, Tally};
 use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
@@ -299,6 +300,18 @@ impl Judge<'_> {
                     && entry_term().is_none()
                     && fact(node(), "next slot") == self.text("next")
                     && self.number("next") <= self.number("slot")
+            }
+            "slot-taken" => {
+                let is_it = |event: &LoggedEvent| {
+                    event.kind == "slot-proposed"
+                        && ["slot", "command"].iter().all(|name| text_of(event, name) == self.text(name))
+                };
+                entry_term().is_some()
+                    && self
+                        .history
+                        .events
+                        .iter()
+                        .any(|(_, event)| is_it(event) && event.line.who == Some(node().id.into()))
             }
             "slot-missing" => {
                 entry_term().is_some()
