@@ -18,7 +18,7 @@ use crate::types::{NodeId, NodeSet};
 /// Stands for each choice in the condition of a question.
 const CHOICE: &str = "?";
 /// Claims that only state a result, so that the next one has to give the reason.
-const RESULTS: [&str; 5] = ["committed", "not-committed", "leads", "role", "waiting"];
+const RESULTS: [&str; 4] = ["committed", "leads", "role", "waiting"];
 /// Claims that are too general or too long for a question.
 const ASIDES: [&str; 7] =
     ["rule", "follows", "unexamined", "can-be-overwritten", "can-be-committed", "no-overwrite-found", "other-entry"];
@@ -204,6 +204,10 @@ fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) 
         _ => Vec::new(),
     };
     claims.retain(|claim| !ASIDES.contains(&claim.kind));
+    // The learner sees the entry, and needs only the reason.
+    if claims.len() > 1 && claims[0].kind == "not-committed" {
+        claims.remove(0);
+    }
     claims.truncate(if claims.first().is_some_and(|first| RESULTS.contains(&first.kind)) { 2 } else { 1 });
     Ok((is_right, if claims.is_empty() { say(claim!("note"(), "{}.", seen)) } else { claims }))
 }

@@ -173,10 +173,10 @@ fn check_clusters(declarations: &mut Declarations) {
                 &cluster,
                 "grade",
                 &["ask \"Who can win?\" now electable ?".into()],
-                "GradedQuestion",
+                "ExplainedQuestion",
             );
             for question in ["leader", "entry 1", "node n1", "client c1", "violation"] {
-                declarations.check_call(&cluster, "why", &[question.into()], "Answer");
+                declarations.check_call(&cluster, "why", &[question.into()], "Explained");
             }
             for message in Array::from(&get(&view, "messages")).iter() {
                 declarations.check_call(&cluster, "message", &[get(&message, "id")], "MessageDetails");

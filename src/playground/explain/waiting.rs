@@ -108,6 +108,8 @@ impl Explainer<'_> {
                     self.add_uncommitted(Some(node), *slot);
                 }
                 self.add_writing(NodeSet::EMPTY.with(node));
+                // A protocol that has gone wrong can drop a request without a trace.
+                self.add_breaches();
             }
         }
     }

@@ -32,7 +32,7 @@ const CAUSES: &[&str] = &[
     "entry-of-earlier-term",
     "accepts-missing",
     "slot-taken",
-    "differs-from-committed",
+    "no-guarantee",
 ];
 
 pub(super) struct Judge<'a> {
