@@ -77,7 +77,7 @@ wasm_package() {
     wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
     node tools/function-order.mjs "$wasm"
     # The levels run no passes, but without them the file would be written less compactly.
-    wasm-opt --reorder-functions-by-name --strip-producers --strip-target-features --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
+    wasm-opt --reorder-functions-by-name --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
     # The package for Node is CommonJS, but package.json of the project declares .js files to be ES modules.
     [ "$kind" != nodejs ] || echo '{ "type": "commonjs" }' >"$fresh/package.json"
     printf '%s\n' "$stamp" >"$fresh/.made-from"
