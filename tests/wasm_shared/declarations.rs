@@ -74,8 +74,12 @@ impl Declarations {
             for (part, item) in parts.into_iter().zip(Array::from(value).iter()) {
                 self.check(&item, part.split(": ").last().unwrap_or(part), place);
             }
-        } else if kind == "Record<string, string | number | boolean>" {
+        } else if kind.starts_with("Record<string, string | number | boolean") {
             for inner in field_names(value).iter().map(|name| get(value, name)) {
+                if kind.ends_with("| string[]>") && Array::is_array(&inner) {
+                    self.check(&inner, "Array<string>", place);
+                    continue;
+                }
                 let is_plain = inner.is_string() || inner.as_f64().is_some() || inner.as_bool().is_some();
                 assert!(is_plain, "{place} has {inner:?}, declared as {kind}");
             }
@@ -139,8 +143,8 @@ fn everything_that_crosses_to_javascript_is_as_declared() {
     check_fuzzer(&mut declarations);
     check_exploration(&mut declarations);
     check_exercises(&mut declarations);
-    // Only parts of `LoggedEvent` and of `ProtocolCard`.
-    let never = ["EventLine", "Vocabulary"];
+    // Only parts of `Explained`, `LoggedEvent`, `ExplainedQuestion` and `ProtocolCard`.
+    let never = ["Answer", "EventLine", "GradedQuestion", "Vocabulary"];
     let unchecked: Vec<&String> =
         declarations.interfaces.keys().filter(|name| !declarations.checked.contains(*name)).collect();
     assert_eq!(unchecked, never, "interfaces that did not occur");

@@ -1,7 +1,7 @@
 //! Checks what "Why?" says as the invariants check the core: asks every question at random moments of runs with random
 //! faults, and compares each claim with the state of the cluster, with its past, and with the rest of the run.
 //!
-//! `CLAIMS=500000 cargo test --release --test native oracle -- --nocapture` checks so many claims for each protocol, and
+//! `CLAIMS=500000 cargo test --test native oracle -- --nocapture` checks so many claims for each protocol, and
 //! `FIRST_SEED=7` begins with that seed.
 
 mod history;
