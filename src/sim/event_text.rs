@@ -1,8 +1,8 @@
 //! Events as sentences for the event list.
 //!
 //! If an event is about a node or a client, the sentence continues after its name: `n3` and `crashes; only data on disk
-//! survives`. Otherwise it is complete: `The network splits: n1 n2 | n3`. Explanations put these sentences into the
-//! past tense, see `playground/explain/tense.rs`.
+//! survives`. Otherwise it is complete: `The network splits: n1 n2 | n3`. Explanations quote these sentences as they
+//! are, after the time of the event.
 
 use crate::kv::{Command, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
