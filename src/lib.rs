@@ -86,6 +86,8 @@ pub mod protocols;
 pub mod quorum;
 pub mod raft;
 pub mod rng;
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+mod room;
 pub mod scenario;
 #[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 #[doc(hidden)]

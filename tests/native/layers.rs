@@ -24,7 +24,7 @@ const LAYERS: [&[&str]; 19] = [
     &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
-    &["search", "exercise"],
+    &["search", "exercise", "room"],
     &["test_cluster"],
     &["bench", "compat::json"],
     &["wasm", "cli"],

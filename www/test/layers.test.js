@@ -14,6 +14,7 @@ const LAYERS = [
     'worker.js',
     'sim.js',
     'site/',
+    'room/',
     'teach/learn/',
     'teach/experiments/',
   ],
