@@ -20,6 +20,10 @@ pub(super) struct Kind {
 pub(super) const SCENARIO: Kind =
     Kind { expected: "a scenario file, or a name that `raft-playground list` shows", max_megabytes: 10 };
 pub(super) const HISTORY: Kind = Kind { expected: "a history with one JSON object per request", max_megabytes: 256 };
+#[cfg(feature = "room")]
+pub(super) const DEFINITION: Kind = Kind { expected: "a scenario or a lecture file", max_megabytes: 1 };
+#[cfg(feature = "room")]
+pub(super) const KEY: Kind = Kind { expected: "the presenter's key of a master", max_megabytes: 1 };
 
 const MEGABYTE: u64 = 1 << 20;
 

@@ -10,6 +10,8 @@
 #[macro_use]
 mod output;
 
+#[cfg(feature = "room")]
+mod apply;
 mod bugs;
 mod check;
 mod event_printer;
@@ -20,6 +22,12 @@ mod input;
 mod lab_mistakes;
 mod limits;
 mod manual;
+#[cfg(feature = "room")]
+mod master {
+    pub(super) mod store;
+}
+#[cfg(feature = "room")]
+mod master_client;
 mod memory;
 mod metrics;
 mod new_crate;
@@ -102,6 +110,9 @@ enum Command {
     Check(check::Check),
     /// Print an exercise about Raft, made up from a seed
     Exercise(exercise::ExerciseCommand),
+    /// Give scenarios and lectures to a running master
+    #[cfg(feature = "room")]
+    Apply(apply::Apply),
     /// Print a script that completes commands and options in a shell
     Completions(manual::Completions),
     /// Print the manual page; read it with: raft-playground man | man -l -
@@ -193,6 +204,8 @@ pub fn main() -> ExitCode {
         Command::Bugs(bugs) => bugs.run(),
         Command::Check(check) => check.run(),
         Command::Exercise(exercise) => exercise.run(),
+        #[cfg(feature = "room")]
+        Command::Apply(apply) => apply.run(),
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };

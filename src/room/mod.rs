@@ -1,1 +1,4 @@
 //! A room: one live cluster that a class shares. This is its logic, without clock, threads or I/O; `cli::master` runs it.
+
+pub(crate) mod definitions;
+pub(crate) mod lecture;

@@ -36,7 +36,7 @@ pub struct ScenarioError {
 }
 
 impl ScenarioError {
-    fn at(source: &str, span: Range<usize>, why: impl Into<String>) -> ScenarioError {
+    pub(crate) fn at(source: &str, span: Range<usize>, why: impl Into<String>) -> ScenarioError {
         let start = char_boundary(source, span.start);
         let from = source[..start].rfind('\n').map_or(0, |end| end + 1);
         let to = source[start..].find('\n').map_or(source.len(), |end| start + end);
@@ -51,7 +51,7 @@ impl ScenarioError {
     }
 
     /// The error with the line that the user typed. If that line was repaired, all of it is marked.
-    fn with_line_of(self, source: &str) -> ScenarioError {
+    pub(crate) fn with_line_of(self, source: &str) -> ScenarioError {
         match plain_line_ends(source).split('\n').nth(self.line - 1).filter(|typed| *typed != self.text) {
             Some(typed) => ScenarioError { column: 1, width: typed.chars().count().max(1), text: typed.into(), ..self },
             None => self,
@@ -138,7 +138,7 @@ impl Scenario {
         Ok((candidates, warnings))
     }
 
-    /// Whether a file is a lecture, which only the page reads.
+    /// Whether a file is a lecture.
     #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn is_lecture(source: &str) -> bool {
         DeTable::parse(&tidy_toml(source)).is_ok_and(|table| parts(table.get_ref()).is_some())

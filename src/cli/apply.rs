@@ -1,0 +1,54 @@
+//! `raft-playground apply`: gives a master scenarios and lectures, all or none of them.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Args;
+use serde_json::json;
+
+use crate::cli::master_client::MasterArgs;
+use crate::cli::{input, output};
+use crate::room::definitions::{Applied, Definitions, File};
+use crate::sim::Refused;
+
+const EXAMPLES: &str = "\
+Examples:
+  raft-playground apply week_1.toml my_story.toml
+  raft-playground apply *.toml --master https://example.org/raft/ --key-file presenter.key
+
+A file defines the name before its `.toml`. Changed content is a new revision, and a running room
+keeps the one that it has. If one file is wrong, none is applied.";
+
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Apply {
+    /// Scenario and lecture files
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+    #[command(flatten)]
+    master: MasterArgs,
+    /// Print the counts and the warnings as a JSON object
+    #[arg(long)]
+    json: bool,
+}
+
+impl Apply {
+    pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        if self.files.iter().any(input::is_standard_input) {
+            return Err(Refused("standard input has no name for its definition: expected a file".to_string()));
+        }
+        let read = |path| Ok(File { name: input::name(path), text: input::read_text(path, input::DEFINITION)? });
+        let files = self.files.iter().map(read).collect::<Result<Vec<File>, Refused>>()?;
+        Definitions::check(&files).map_err(Refused)?;
+        let result = self.master.connect()?.request(json!({ "do": "apply", "files": files }))?;
+        let applied: Applied = serde_json::from_value(result)
+            .map_err(|error| Refused(format!("the answer of the master cannot be read: {error}")))?;
+        if self.json {
+            println!("{}", json!(applied));
+        } else {
+            applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
+            println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+}

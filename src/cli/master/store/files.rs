@@ -1,0 +1,129 @@
+//! Files that are private, durable and locked, on each system.
+
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+#[cfg(unix)]
+use rustix::fs::{FlockOperation, flock};
+
+/// The start of the name of a file that is being written.
+const PARTIAL: &str = ".raft-partial-";
+
+pub(super) fn data_folder() -> Option<PathBuf> {
+    Some(directories::ProjectDirs::from("", "", "raft-playground")?.data_local_dir().into())
+}
+
+/// A folder that already has files keeps its permissions, since it may serve other purposes, too.
+pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
+    fs::create_dir_all(folder)?;
+    if list(folder)?.is_empty() {
+        // Both can fail for a mounted folder, whose files are private all the same.
+        let _ = keep_private(folder, 0o700);
+        let _ = sync_parent(&std::path::absolute(folder)?);
+    }
+    Ok(())
+}
+
+/// On Windows, the user's data folder is private by itself.
+#[cfg_attr(not(unix), allow(unused_variables))]
+pub(super) fn keep_private(path: &Path, mode: u32) -> io::Result<()> {
+    #[cfg(unix)]
+    fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))?;
+    Ok(())
+}
+
+/// Sorted. A missing folder has no files.
+pub(super) fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths: Vec<PathBuf> = match fs::read_dir(folder) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+        entries => entries?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?,
+    };
+    paths.sort();
+    Ok(paths)
+}
+
+/// Writes beside the file and renames, so that it is whole at any moment. Only its owner can read it.
+pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<Lock> {
+    let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(path.parent().unwrap_or(path))?;
+    #[cfg(unix)]
+    flock(partial.as_file(), FlockOperation::NonBlockingLockExclusive)?;
+    partial.as_file().write_all(bytes)?;
+    partial.as_file().sync_all()?;
+    let file = partial.persist(path)?;
+    sync_parent(path).map(|()| Lock(file))
+}
+
+pub(super) fn remove(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        removed => removed.and_then(|()| sync_parent(path)),
+    }
+}
+
+/// Removes what a killed master was writing.
+pub(super) fn remove_partial(folder: &Path) {
+    list(folder)
+        .unwrap_or_default()
+        .iter()
+        .filter(|path| is_partial(path))
+        .for_each(|path| drop(fs::remove_file(path)));
+}
+
+pub(super) fn is_partial(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(PARTIAL))
+}
+
+/// Makes a new name last. Windows cannot open a folder, and some network file systems cannot sync one.
+fn sync_parent(path: &Path) -> io::Result<()> {
+    let Some(folder) = path.parent().filter(|_| cfg!(unix)) else { return Ok(()) };
+    match File::open(folder)?.sync_all() {
+        Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),
+        synced => synced,
+    }
+}
+
+/// Holds a file until it is dropped, or the process ends in any way. On Windows, being open for writing is the lock.
+pub(super) struct Lock(#[cfg_attr(not(unix), allow(dead_code))] File);
+
+impl Lock {
+    /// Fails with `WouldBlock` if the file is locked.
+    pub(super) fn exclusive(path: &Path) -> io::Result<Lock> {
+        Lock::open(path, true)
+    }
+
+    pub(super) fn is_held(path: &Path) -> bool {
+        Lock::open(path, false).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
+    }
+
+    fn open(path: &Path, is_exclusive: bool) -> io::Result<Lock> {
+        let mut options = OpenOptions::new();
+        options.read(true).write(is_exclusive).create(is_exclusive);
+        #[cfg(unix)]
+        {
+            use FlockOperation::{NonBlockingLockExclusive, NonBlockingLockShared};
+            let file = std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600).open(path)?;
+            flock(&file, if is_exclusive { NonBlockingLockExclusive } else { NonBlockingLockShared })?;
+            Ok(Lock(file))
+        }
+        #[cfg(windows)]
+        {
+            const FILE_SHARE_READ: u32 = 1;
+            const ERROR_SHARING_VIOLATION: i32 = 32;
+            match std::os::windows::fs::OpenOptionsExt::share_mode(&mut options, FILE_SHARE_READ).open(path) {
+                Err(error) if error.raw_os_error() == Some(ERROR_SHARING_VIOLATION) => {
+                    Err(ErrorKind::WouldBlock.into())
+                }
+                opened => opened.map(Lock),
+            }
+        }
+    }
+}
+
+/// Closing is not enough while a child process that is just starting has a copy of the file.
+#[cfg(unix)]
+impl Drop for Lock {
+    fn drop(&mut self) {
+        let _ = flock(&self.0, FlockOperation::Unlock);
+    }
+}

@@ -1,0 +1,217 @@
+//! The state of a master, in a folder that only one master can use at a time.
+//!
+//! `presenter.key` has the key, `definitions.json` all revisions, and `rooms/CODE.json` a room. Each file is replaced as
+//! a whole, so damage to one of them costs nothing else.
+
+mod announcement;
+mod files;
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use sha2::{Digest, Sha256};
+
+use crate::room::definitions::Definitions;
+pub(in crate::cli) use announcement::{Address, Announcement};
+use files::Lock;
+
+/// Raise it when an older master would misunderstand a file, and keep reading all earlier ones.
+const FORMAT: u64 = 1;
+pub(in crate::cli) const KEY_FILE: &str = "presenter.key";
+const DEFINITIONS_FILE: &str = "definitions.json";
+const ROOMS: &str = "rooms";
+/// The end of a key is a checksum of the rest, so that its file needs nothing else.
+const KEY_CHECK_DIGITS: usize = 8;
+
+pub(in crate::cli) struct Store {
+    folder: PathBuf,
+    _lock: Lock,
+}
+
+pub(in crate::cli) struct Loaded<Room> {
+    pub(in crate::cli) key: String,
+    pub(in crate::cli) definitions: Definitions,
+    /// By their codes.
+    pub(in crate::cli) rooms: Vec<(String, Room)>,
+    pub(in crate::cli) warnings: Vec<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Stored<'a> {
+    format: u64,
+    /// Of `state`, as it is written.
+    sha256: &'a str,
+    #[serde(borrow)]
+    state: &'a RawValue,
+}
+
+impl Store {
+    pub(in crate::cli) fn default_folder() -> Result<PathBuf, String> {
+        let folder = files::data_folder().ok_or("this user has no home folder: name a folder with --state")?;
+        Ok(folder.join("master"))
+    }
+
+    /// Creates the folder if need be. Damaged files are set aside, but only after all files have been read.
+    pub(in crate::cli) fn open<Room: DeserializeOwned>(folder: &Path) -> Result<(Store, Loaded<Room>), String> {
+        let unusable = |error: io::Error| {
+            format!(
+                "{} cannot hold the state, because {}: name another folder with --state",
+                folder.display(),
+                cause(&error)
+            )
+        };
+        files::create_folder(folder).map_err(unusable)?;
+        let lock = Lock::exclusive(&folder.join("master.lock")).map_err(|error| match error.kind() {
+            ErrorKind::WouldBlock => {
+                let at = Address::in_folder(folder).map(|address| format!(", at {}", address.url)).unwrap_or_default();
+                format!("another master uses {}{at}: stop it, or name another folder with --state", folder.display())
+            }
+            _ => unusable(error),
+        })?;
+        let store = Store { folder: std::path::absolute(folder).map_err(unusable)?, _lock: lock };
+        let (rooms_folder, key_file) = (store.folder.join(ROOMS), store.folder.join(KEY_FILE));
+        let (mut rooms, mut damaged) = (Vec::new(), Vec::new());
+        let definitions = load(&store.folder.join(DEFINITIONS_FILE), &mut damaged)?.unwrap_or_default();
+        for path in files::list(&rooms_folder).map_err(unusable)? {
+            let code = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".json"));
+            if let Some(code) = code.filter(|code| code.chars().all(|c| c.is_ascii_alphanumeric())) {
+                rooms.extend(load(&path, &mut damaged)?.map(|room| (code.to_string(), room)));
+            }
+        }
+        let mut key = read(&key_file)?.map(|bytes| String::from_utf8_lossy(&bytes).trim().to_string());
+        let is_whole = |key: &String| {
+            key.split_at_checked(key.len().saturating_sub(KEY_CHECK_DIGITS))
+                .is_some_and(|(rest, _)| *key == key_of(rest))
+        };
+        if key.take_if(|key| !is_whole(key)).is_some() {
+            damaged.push((key_file.clone(), "it is damaged, so there is a new key".to_string()));
+        }
+        let warnings = damaged.iter().map(|(path, why)| set_aside(path, why)).collect::<Result<_, _>>()?;
+        files::create_folder(&rooms_folder).map_err(unusable)?;
+        [&store.folder, &rooms_folder].into_iter().for_each(|folder| files::remove_partial(folder));
+        let key = match key {
+            Some(key) => files::keep_private(&key_file, 0o600).map(|()| key).map_err(unusable)?,
+            None => {
+                let key = key_of(&random_hex(20));
+                write(&key_file, format!("{key}\n").as_bytes()).map(|()| key)?
+            }
+        };
+        Ok((store, Loaded { key, definitions, rooms, warnings }))
+    }
+
+    /// When this returns, the definitions are on disk. After an error, the old ones are.
+    pub(in crate::cli) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
+        save(&self.folder.join(DEFINITIONS_FILE), definitions)
+    }
+
+    /// As [`Store::save_definitions`].
+    pub(in crate::cli) fn save_room(&self, code: &str, room: &impl Serialize) -> Result<(), String> {
+        save(&self.room_file(code), room)
+    }
+
+    pub(in crate::cli) fn remove_room(&self, code: &str) -> Result<(), String> {
+        let path = self.room_file(code);
+        files::remove(&path).map_err(|error| format!("{} cannot be removed, because {}", path.display(), cause(&error)))
+    }
+
+    /// Keeps the file of a room that cannot be restored under a new name. Returns the warning.
+    pub(in crate::cli) fn set_aside(&self, code: &str, why: &str) -> String {
+        set_aside(&self.room_file(code), why).unwrap_or_else(|error| error)
+    }
+
+    fn room_file(&self, code: &str) -> PathBuf {
+        self.folder.join(ROOMS).join(format!("{code}.json"))
+    }
+}
+
+/// Twice as many digits as `bytes`, which nobody can guess.
+pub(in crate::cli) fn random_hex(bytes: usize) -> String {
+    let mut random = vec![0_u8; bytes];
+    getrandom::fill(&mut random).expect("the system has random numbers");
+    random.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+fn checksum(text: &str) -> String {
+    format!("{:x}", Sha256::digest(text))
+}
+
+fn key_of(random: &str) -> String {
+    format!("{random}{}", &checksum(random)[..KEY_CHECK_DIGITS])
+}
+
+/// What follows "because".
+fn cause(error: &io::Error) -> String {
+    match error.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => "the disk is full".to_string(),
+        ErrorKind::AlreadyExists | ErrorKind::NotADirectory => "a file is in the place of a folder".to_string(),
+        ErrorKind::PermissionDenied => "this user has no permission".to_string(),
+        _ => format!("of an error ({error})"),
+    }
+}
+
+/// None if there is no such file.
+fn read(path: &Path) -> Result<Option<Vec<u8>>, String> {
+    match fs::read(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        read => read.map(Some).map_err(|error| format!("{} cannot be read, because {}", path.display(), cause(&error))),
+    }
+}
+
+/// None if the file is missing or damaged. `damaged` gets it in the second case.
+fn load<T: DeserializeOwned>(path: &Path, damaged: &mut Vec<(PathBuf, String)>) -> Result<Option<T>, String> {
+    // All that a newer format must keep.
+    #[derive(Deserialize)]
+    struct Version {
+        format: u64,
+    }
+    let Some(bytes) = read(path)? else { return Ok(None) };
+    let why = match (serde_json::from_slice(&bytes), serde_json::from_slice::<Stored<'_>>(&bytes)) {
+        (Ok(Version { format }), _) if format > FORMAT => {
+            return Err(format!(
+                "{} has format {format}, and this version reads formats up to {FORMAT}: use a newer version of Raft \
+                 Playground, or name another folder with --state",
+                path.display()
+            ));
+        }
+        (_, Ok(Stored { format: 1.., sha256, state })) if sha256 == checksum(state.get()) => {
+            match serde_json::from_str(state.get()) {
+                Ok(state) => return Ok(Some(state)),
+                Err(error) => format!("it has an unknown form ({error})"),
+            }
+        }
+        _ => "it is damaged".to_string(),
+    };
+    damaged.push((path.into(), why));
+    Ok(None)
+}
+
+fn save(path: &Path, state: &impl Serialize) -> Result<(), String> {
+    let state = &serde_json::value::to_raw_value(state).expect("the state is plain data");
+    let stored = Stored { format: FORMAT, sha256: &checksum(state.get()), state };
+    write(path, &serde_json::to_vec(&stored).expect("the state is plain data"))
+}
+
+fn write(path: &Path, bytes: &[u8]) -> Result<(), String> {
+    files::replace(path, bytes).map(drop).map_err(|error| cannot_save(path, &error))
+}
+
+fn cannot_save(path: &Path, error: &io::Error) -> String {
+    let is_full = matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded);
+    let advice = if is_full { "free some space" } else { "repair that" };
+    format!("{} cannot be saved, because {}: {advice}, and try again", path.display(), cause(error))
+}
+
+/// Returns the warning.
+fn set_aside(path: &Path, why: &str) -> Result<String, String> {
+    let (shown, name) = (path.display(), path.file_name().unwrap_or_default().display());
+    let free = (1..).map(|number| format!("{name}.damaged-{number}")).find(|name| !path.with_file_name(name).exists());
+    let free = free.expect("a folder has fewer files than there are numbers");
+    match fs::rename(path, path.with_file_name(&free)) {
+        Ok(()) => Ok(format!("{shown} was set aside as {free}, and the master goes on without it: {why}")),
+        Err(error) => Err(format!("{shown} is unusable ({why}), and cannot be set aside, because {}", cause(&error))),
+    }
+}

@@ -1,0 +1,254 @@
+//! How `apply` and `steer` find a master and talk to it. `www/room/protocol.d.ts` has the messages.
+
+use std::collections::VecDeque;
+use std::io::{self, ErrorKind, Read};
+use std::net::{TcpStream, ToSocketAddrs};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use serde_json::Value;
+use tungstenite::error::ProtocolError;
+use tungstenite::http::Uri;
+use tungstenite::stream::MaybeTlsStream;
+use tungstenite::{ClientRequestBuilder, Error, HandshakeError, Message, WebSocket};
+
+use crate::cli::master::store::{Address, KEY_FILE};
+use crate::cli::output::quoted_path;
+use crate::cli::{input, program};
+use crate::sim::Refused;
+use crate::types::excerpt;
+
+const PROTOCOL: &str = "raft-room-1";
+const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
+/// For each stage of connecting, and for sending.
+const NETWORK_TIME: Duration = Duration::from_secs(10);
+const REPLY_TIME: Duration = Duration::from_secs(120);
+/// Of a message after zlib.
+const MAX_MESSAGE_BYTES: u64 = 64 << 20;
+
+// No doc comment: clap would use it as the description of each command that has these arguments.
+#[derive(Args, Clone)]
+pub(super) struct MasterArgs {
+    /// The address of a master on another computer, such as https://example.org/raft/
+    #[arg(long, value_name = "URL")]
+    master: Option<String>,
+    /// A copy of that master's presenter.key; or put the key into RAFT_PLAYGROUND_KEY
+    #[arg(long, value_name = "FILE")]
+    key_file: Option<PathBuf>,
+    /// The folder of a master on this computer, if several are running
+    #[arg(long, value_name = "DIR", conflicts_with = "master")]
+    state: Option<PathBuf>,
+}
+
+/// The socket of the overview, with the presenter's key.
+pub(super) struct Connection {
+    socket: WebSocket<MaybeTlsStream<TcpStream>>,
+    /// The same socket, to set its time limits.
+    stream: TcpStream,
+    /// Of the master, for people.
+    pub(super) url: String,
+    last_id: u64,
+    /// Messages that `receive` has yet to return.
+    waiting: VecDeque<Value>,
+}
+
+impl MasterArgs {
+    /// Looks for the master anew, since it may have another port after a restart. The first message is its `hello`.
+    pub(super) fn connect(&self) -> Result<Connection, Refused> {
+        let (url, folder) = self.find()?;
+        let variable = std::env::var(KEY_VARIABLE).ok().filter(|key| !key.is_empty());
+        let (key, origin) = match (&self.key_file, variable, folder) {
+            (Some(file), ..) => read_key(file)?,
+            (_, Some(key), _) => (key, KEY_VARIABLE.to_string()),
+            (.., Some(folder)) => read_key(&folder.join(KEY_FILE))?,
+            _ => {
+                let how = format!("name a copy of its {KEY_FILE} with --key-file, or put the key into {KEY_VARIABLE}");
+                return Err(Refused(format!("the master at {url} needs the presenter's key: {how}")));
+            }
+        };
+        let wrong_key = || Refused(format!("{origin} has not the key of the master at {url}: expected its {KEY_FILE}"));
+        let key = key.trim();
+        if !(1..=256).contains(&key.len()) || !key.chars().all(|c| c.is_ascii_alphanumeric()) {
+            return Err(wrong_key());
+        }
+        let mut connection = Connection::open(&url, key)?;
+        let first = connection.receive(NETWORK_TIME)?.unwrap_or_default();
+        match (first["type"].as_str(), first["reason"].as_str()) {
+            (Some("hello"), _) => connection.waiting.push_back(first),
+            (Some("bye"), Some("wrong-key")) => return Err(wrong_key()),
+            (Some("bye"), Some("version")) => return Err(other_version(&url)),
+            (Some("bye"), _) => return Err(connection.bye(&first)),
+            _ => return Err(no_master(&url, "it does not greet")),
+        }
+        Ok(connection)
+    }
+
+    /// The address, and the folder if the master is one of this user. Only such a master gets a key from its folder.
+    fn find(&self) -> Result<(String, Option<PathBuf>), Refused> {
+        let mut running = match &self.state {
+            Some(folder) => Vec::from_iter(Address::in_folder(folder)),
+            None => Address::all(),
+        };
+        if let Some(typed) = &self.master {
+            let url = site_url(typed)?;
+            let numeric = url.replacen("://localhost:", "://127.0.0.1:", 1);
+            running.retain(|address| site_url(&address.url).is_ok_and(|own| own == numeric));
+            if running.is_empty() {
+                return Ok((url, None));
+            }
+        }
+        match &running[..] {
+            [Address { url, folder }] => Ok((site_url(url)?, Some(folder.clone()))),
+            [] => {
+                let state = self.state.as_ref().map(|folder| format!(" --state {}", quoted_path(folder)));
+                let (place, state) =
+                    (if state.is_some() { "in that folder" } else { "here" }, state.unwrap_or_default());
+                let start = format!("start one with `{} master{state}`", program());
+                Err(Refused(format!("no master is running {place}: {start}, or name another with --master URL")))
+            }
+            several => {
+                let choice = |Address { url, folder }: &Address| format!("--state {} ({url})", quoted_path(folder));
+                let choices = several.iter().map(choice).collect::<Vec<_>>().join(" or ");
+                Err(Refused(format!("{} masters are running here: choose one with {choices}", several.len())))
+            }
+        }
+    }
+}
+
+/// The key, and where it is from.
+fn read_key(file: &Path) -> Result<(String, String), Refused> {
+    Ok((input::read_text(file, input::KEY)?, input::name(file)))
+}
+
+/// An address as people type it, as `http://HOST/PATH/` or `https://HOST/PATH/`.
+fn site_url(typed: &str) -> Result<String, Refused> {
+    let plain = typed.trim().split(['?', '#']).next().unwrap_or_default();
+    let (scheme, rest) = plain.split_once("://").unwrap_or(("http", plain));
+    let scheme = match scheme.to_ascii_lowercase().as_str() {
+        "http" | "ws" => "http",
+        "https" | "wss" => "https",
+        _ => "",
+    };
+    let url = format!("{scheme}://{}/", rest.trim_end_matches("room/steer.html").trim_end_matches('/'));
+    let is_whole = |uri: Uri| {
+        let plain =
+            uri.host().unwrap_or_default().to_string() + &uri.port().map_or(String::new(), |port| format!(":{port}"));
+        !scheme.is_empty() && uri.authority().is_some_and(|all| all.as_str() == plain && !all.host().is_empty())
+    };
+    url.parse().is_ok_and(is_whole).then_some(url).ok_or_else(|| {
+        Refused(format!("`{}` is not the address of a master: expected one such as http://HOST:PORT/", excerpt(typed)))
+    })
+}
+
+fn no_master(url: &str, why: &str) -> Refused {
+    Refused(format!("{url} is not a master, since {why}: expected the address that `{} master` prints", program()))
+}
+
+fn other_version(url: &str) -> Refused {
+    Refused(format!("the master at {url} is another version of Raft Playground: use the same one on both sides"))
+}
+
+impl Connection {
+    /// Follows no redirection, which would take the key elsewhere.
+    fn open(url: &str, key: &str) -> Result<Connection, Refused> {
+        let unreachable = |error: io::Error| {
+            Refused(format!("no master answers at {url} ({error}): check the address, and that the master is running"))
+        };
+        let uri: Uri =
+            format!("ws{}api/socket", &url["http".len()..]).parse().map_err(|_| no_master(url, "it is too long"))?;
+        let host = uri.host().unwrap_or_default().trim_matches(['[', ']']);
+        let port = uri.port_u16().unwrap_or(if url.starts_with("https") { 443 } else { 80 });
+        let mut stream = Err(ErrorKind::NotFound.into());
+        for address in (host, port).to_socket_addrs().map_err(unreachable)? {
+            stream = stream.or_else(|_| TcpStream::connect_timeout(&address, NETWORK_TIME));
+        }
+        let stream = stream.map_err(unreachable)?;
+        let limited = stream.set_read_timeout(Some(NETWORK_TIME)).and(stream.set_write_timeout(Some(NETWORK_TIME)));
+        let copy = limited.and(stream.set_nodelay(true)).and(stream.try_clone()).map_err(unreachable)?;
+        let request =
+            ClientRequestBuilder::new(uri).with_sub_protocol(PROTOCOL).with_sub_protocol(format!("key.{key}"));
+        let (socket, _) = tungstenite::client_tls(request, copy).map_err(|error| match error {
+            HandshakeError::Interrupted(_) => unreachable(ErrorKind::TimedOut.into()),
+            HandshakeError::Failure(Error::Io(error)) if error.kind() == ErrorKind::InvalidData => Refused(format!(
+                "{url} has no TLS that this computer trusts ({error}): check the address and its certificate"
+            )),
+            HandshakeError::Failure(Error::Io(error)) => unreachable(error),
+            HandshakeError::Failure(Error::Protocol(ProtocolError::SecWebSocketSubProtocolError(_))) => {
+                other_version(url)
+            }
+            HandshakeError::Failure(Error::Http(response)) => {
+                let body = String::from_utf8_lossy(response.body().as_deref().unwrap_or_default());
+                let is_sentence = !body.trim().is_empty() && !body.contains('<');
+                match response.status() {
+                    status if is_sentence && matches!(status.as_u16(), 403 | 421 | 429 | 503) => {
+                        Refused(format!("{url} refuses the connection: {}", excerpt(body.trim())))
+                    }
+                    status if status.is_server_error() => unreachable(io::Error::other(status.to_string())),
+                    status => no_master(url, &format!("it answers `{status}`")),
+                }
+            }
+            HandshakeError::Failure(_) => no_master(url, "it does not answer as one"),
+        })?;
+        Ok(Connection { socket, stream, url: url.to_string(), last_id: 0, waiting: VecDeque::new() })
+    }
+
+    /// Returns the ID that the reply will have.
+    pub(super) fn send(&mut self, mut command: Value) -> Result<u64, Refused> {
+        self.last_id += 1;
+        command["id"] = self.last_id.into();
+        self.socket.send(Message::text(command.to_string())).map_err(|_| self.lost())?;
+        Ok(self.last_id)
+    }
+
+    /// The next message of any type, or none within this time.
+    pub(super) fn receive(&mut self, time: Duration) -> Result<Option<Value>, Refused> {
+        self.waiting.pop_front().map_or_else(|| self.read(Instant::now() + time), |message| Ok(Some(message)))
+    }
+
+    /// The result of a command, or its error. What arrives in the meantime is left for `receive`.
+    pub(super) fn request(&mut self, command: Value) -> Result<Value, Refused> {
+        let (id, end) = (self.send(command)?, Instant::now() + REPLY_TIME);
+        while let Some(mut message) = self.read(end)? {
+            match (message["type"].as_str(), message["error"].as_str()) {
+                (Some("reply"), Some(error)) if message["id"] == id => return Err(Refused(error.to_string())),
+                (Some("reply"), None) if message["id"] == id => return Ok(message["result"].take()),
+                (Some("bye"), _) => return Err(self.bye(&message)),
+                _ => self.waiting.push_back(message),
+            }
+        }
+        Err(Refused(format!("the master at {} has not answered in {} s: try again", self.url, REPLY_TIME.as_secs())))
+    }
+
+    fn read(&mut self, end: Instant) -> Result<Option<Value>, Refused> {
+        loop {
+            // A time of 0 would mean no limit.
+            let time = end.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
+            // On macOS this fails once the master has closed, although its last messages can still be read.
+            let _ = self.stream.set_read_timeout(Some(time));
+            let message = match self.socket.read() {
+                Ok(Message::Text(text)) => serde_json::from_str(&text),
+                Ok(Message::Binary(packed)) => {
+                    let json = flate2::read::ZlibDecoder::new(&packed[..]).take(MAX_MESSAGE_BYTES);
+                    serde_json::from_reader(io::BufReader::new(json))
+                }
+                Ok(_) => continue,
+                Err(Error::Io(error)) if error.kind() == ErrorKind::Interrupted => continue,
+                Err(Error::Io(error)) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => {
+                    return Ok(None);
+                }
+                Err(_) => return Err(self.lost()),
+            };
+            return message.map(Some).map_err(|_| no_master(&self.url, "it does not send JSON"));
+        }
+    }
+
+    fn lost(&self) -> Refused {
+        Refused(format!("the connection to the master at {} was lost: try again when it is back", self.url))
+    }
+
+    fn bye(&self, bye: &Value) -> Refused {
+        let text = bye["text"].as_str().unwrap_or_default();
+        Refused(format!("the master at {} has closed the connection: {text}", self.url))
+    }
+}

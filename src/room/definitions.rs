@@ -1,0 +1,395 @@
+//! The scenarios and lectures that were applied to a master, each with all its revisions.
+//!
+//! The ID of a revision is the SHA-256 of its canonical form. For a scenario that is the file as this version prints it,
+//! and for a lecture a file that contains all its scenarios in this form. So a revision never depends on another one.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use crate::playground::settings::TomlString;
+use crate::room::lecture::{self, Lecture, Remark, Story, fold_name};
+use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
+use crate::types::{did_you_mean, excerpt};
+
+const MB: usize = 1 << 20;
+/// Of a file, and of a lecture with its scenarios. A room saves its program with each step.
+const MAX_BYTES: usize = MB;
+const MAX_APPLY_BYTES: usize = 2 * MB;
+const MAX_HISTORY_BYTES: usize = 64 * MB;
+const MAX_NAME: usize = 64;
+/// Of a scenario, which a room plays again after a restart.
+const MAX_STEPS: u64 = 200_000;
+
+/// `name` may be a path.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct File {
+    pub(crate) name: String,
+    pub(crate) text: String,
+}
+
+/// The counts are those of the names of the files.
+#[derive(Default, Debug, Serialize, Deserialize)]
+pub(crate) struct Applied {
+    pub(crate) created: usize,
+    pub(crate) updated: usize,
+    pub(crate) unchanged: usize,
+    pub(crate) warnings: Vec<String>,
+}
+
+/// What a room plays. A scenario is a program of one part.
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Program {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) source: Option<Source>,
+    pub(crate) title: String,
+    pub(crate) subtitle: String,
+    pub(crate) end: String,
+    pub(crate) parts: Vec<Part>,
+}
+
+/// A shipped definition has no revision.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Source {
+    pub(crate) name: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) revision: Option<u64>,
+    pub(crate) id: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct Part {
+    pub(crate) title: String,
+    /// The shipped story whose translations fit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) story: Option<String>,
+    /// A scenario file. It names its format, so later versions play it under the same rules.
+    pub(crate) text: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Kind {
+    Scenario,
+    Lecture,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Revision {
+    id: String,
+    kind: Kind,
+    /// As it was applied, with its comments.
+    text: String,
+    program: Program,
+}
+
+/// The revisions of each name, the oldest first. A clone shares them.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Definitions(BTreeMap<String, Vec<Arc<Revision>>>);
+
+/// A file that is right, as far as one can tell without the other definitions.
+enum Parsed {
+    Scenario(Box<Scenario>),
+    Lecture(Lecture),
+}
+
+impl Definitions {
+    /// Finds the errors that do not depend on what a master has.
+    pub(crate) fn check(files: &[File]) -> Result<(), String> {
+        parse_all(files, &mut Vec::new()).map(drop)
+    }
+
+    /// The definitions with these files. This plays their scripts, which can take seconds.
+    pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), String> {
+        let (mut next, mut applied) = (self.clone(), Applied::default());
+        let mut parsed = parse_all(files, &mut applied.warnings)?;
+        parsed.sort_by_key(|(_, _, parsed)| matches!(parsed, Parsed::Lecture(_)));
+        let (mut given, mut changed) = (BTreeMap::new(), Vec::new());
+        for (name, file, parsed) in parsed {
+            let revision = next.revision_of(file, parsed, &mut applied.warnings)?;
+            if let Some((other, id)) = given.insert(name.clone(), (&file.name, revision.id.clone())) {
+                if id == revision.id {
+                    continue;
+                }
+                return Err(format!("{other} and {} differ, but both define `{name}`: rename one of them", file.name));
+            }
+            if next.add(&name, revision) {
+                *if self.0.contains_key(&name) { &mut applied.updated } else { &mut applied.created } += 1;
+                changed.push(Story::Named(name));
+            } else {
+                applied.unchanged += 1;
+            }
+        }
+        for (name, revisions) in self.0.iter().filter(|(name, _)| !given.contains_key(*name)) {
+            let lecture = revisions.last().filter(|last| last.kind == Kind::Lecture);
+            let lecture = lecture.and_then(|last| Some((Lecture::parse(&last.text).ok()?, last.text.clone())));
+            let Some((lecture, text)) = lecture else { continue };
+            if lecture.parts.iter().any(|part| changed.contains(&part.story)) {
+                let file = File { name: format!("the lecture `{name}`"), text };
+                let revision = next.revision_of(&file, Parsed::Lecture(lecture), &mut applied.warnings)?;
+                if next.add(name, revision) {
+                    applied
+                        .warnings
+                        .push(format!("{} has a new revision, too, since it names a changed scenario", file.name));
+                }
+            }
+        }
+        let size: usize = next.0.values().flatten().map(|revision| revision.text.len() + revision.program.size()).sum();
+        if size > MAX_HISTORY_BYTES && !changed.is_empty() {
+            let most = MAX_HISTORY_BYTES / MB;
+            return Err(format!("all revisions would take more than {most} MB: start a master with a new --state"));
+        }
+        Ok((next, applied))
+    }
+
+    /// Returns false if the latest revision has this content.
+    fn add(&mut self, name: &str, revision: Revision) -> bool {
+        let revisions = self.0.entry(name.to_string()).or_default();
+        let is_new = revisions.last().is_none_or(|last| last.id != revision.id && last.present_id() != revision.id);
+        revisions.extend(is_new.then(|| Arc::new(revision)));
+        is_new
+    }
+
+    fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, String> {
+        let (kind, program) = match parsed {
+            Parsed::Scenario(scenario) => {
+                let part = Part { title: scenario.title.clone(), story: None, text: scenario.to_string() };
+                (Kind::Scenario, Program { title: scenario.title, parts: vec![part], ..Program::default() })
+            }
+            Parsed::Lecture(mut lecture) => {
+                let parts = self.parts_of(&mut lecture).map_err(|error| file.locate(error))?;
+                warnings.extend(lecture.warnings.into_iter().map(|warning| file.locate(warning)));
+                let Lecture { title, subtitle, end, .. } = lecture;
+                (Kind::Lecture, Program { source: None, title, subtitle, end, parts })
+            }
+        };
+        if program.size() > MAX_BYTES {
+            return Err(format!("{} has more than {} MB with its scripts: expected less", file.name, MAX_BYTES / MB));
+        }
+        Ok(Revision { id: program.id(kind), kind, text: file.text.clone(), program })
+    }
+
+    fn parts_of(&self, lecture: &mut Lecture) -> Result<Vec<Part>, Remark> {
+        let mut parts = Vec::new();
+        for (part, number) in lecture.parts.iter().zip(1..) {
+            let wrong = |error: ScenarioError| (part.span.clone(), format!("Part {number} is wrong: {}", error.why));
+            let (text, shipped_name) = match &part.story {
+                Story::Text(text) => (text.as_str(), None),
+                Story::Named(name) => self.scenario(name).map_err(|why| (part.span.clone(), why))?,
+            };
+            let mut scenario = Scenario::parse(text).map_err(wrong)?;
+            let story = shipped_name.filter(|_| has_scenes(&scenario) && !part.has_own_scenes()).map(String::from);
+            lecture.warnings.extend(part.edit(&mut scenario, &format!("part {number}")));
+            // A sentence can be empty, or too long for a line.
+            let scenario = Scenario::parse(&scenario.to_string()).map_err(wrong)?;
+            let title = if part.title.is_empty() { &scenario.title } else { &part.title };
+            parts.push(Part { title: title.clone(), story, text: scenario.to_string() });
+        }
+        Ok(parts)
+    }
+
+    /// The text of the scenario that a lecture names, and its name if it is a shipped one.
+    fn scenario(&self, name: &str) -> Result<(&str, Option<&str>), String> {
+        let applied = self.0.iter().filter_map(|(name, revisions)| {
+            let last = revisions.last().filter(|last| last.kind == Kind::Scenario)?;
+            Some((name.as_str(), (last.program.parts.first()?.text.as_str(), None)))
+        });
+        let all = applied.chain(scenario::shipped().iter().map(|(name, text)| (*name, (*text, Some(*name)))));
+        all.clone().find(|(known, _)| *known == name).map(|(_, found)| found).ok_or_else(|| {
+            let similar = did_you_mean(name, all.map(|(name, _)| name));
+            format!(
+                "there is no scenario `{name}`: apply {name}.toml with this lecture, or name a shipped one{similar}"
+            )
+        })
+    }
+
+    /// An applied definition, by default its latest revision, or else a shipped one.
+    pub(crate) fn program(&self, name: &str, revision: Option<u64>) -> Result<Program, String> {
+        let (source, found) = self.find(name, revision)?;
+        let title = if found.program.title.is_empty() { &source.name } else { &found.program.title }.clone();
+        Ok(Program { source: Some(source), title, ..found.program.clone() })
+    }
+
+    /// The file of a revision, as it was applied.
+    pub(crate) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, String> {
+        Ok(self.find(name, revision)?.1.text.clone())
+    }
+
+    fn find(&self, typed: &str, revision: Option<u64>) -> Result<(Source, Arc<Revision>), String> {
+        let name = name_of(typed).unwrap_or_default();
+        let (revision, found) = match (self.0.get(&name), shipped_files().find(|(known, _)| *known == name)) {
+            (Some(revisions), _) => {
+                let mut numbered = (1..).zip(revisions);
+                let number = revision.unwrap_or(revisions.len() as u64);
+                let (_, found) = numbered
+                    .find(|(each, _)| *each == number)
+                    .ok_or_else(|| format!("`{name}` has no revision {number}: expected 1 to {}", revisions.len()))?;
+                (Some(number), found.clone())
+            }
+            (None, Some(_)) if revision.is_some() => return Err(format!("`{name}` is shipped, and has no revisions")),
+            (None, Some((_, text))) => (None, Arc::new(shipped_revision(&name, text)?)),
+            (None, None) => {
+                let names = self.0.keys().map(String::as_str).chain(shipped_files().map(|(name, _)| name));
+                let (similar, typed) = (did_you_mean(typed, names), excerpt(typed));
+                return Err(format!(
+                    "there is no definition `{typed}`: apply it first, or name a shipped one{similar}"
+                ));
+            }
+        };
+        Ok((Source { name, revision, id: found.id.clone() }, found))
+    }
+
+    /// `definitions` of the overview. `state_of` gets a name, and knows the rooms.
+    pub(crate) fn list<State: Serialize>(&self, state_of: impl Fn(&str) -> State) -> Value {
+        let summary = |(each, number): (&Arc<Revision>, u64)| json!({ "revision": number, "id": each.id, "title": each.program.title });
+        let definition = |(name, revisions): (&String, &Vec<Arc<Revision>>)| {
+            let kind = revisions.last().map(|last| last.kind);
+            let revisions: Value = revisions.iter().zip(1..).map(summary).collect();
+            json!({ "name": name, "kind": kind, "state": state_of(name), "revisions": revisions })
+        };
+        self.0.iter().map(definition).collect()
+    }
+
+    /// `shipped` of the overview.
+    pub(crate) fn shipped() -> &'static Value {
+        static LIST: LazyLock<Value> = LazyLock::new(|| {
+            let summary = |(name, text): (&str, &str)| {
+                let (kind, title) = match Scenario::is_lecture(text) {
+                    true => (Kind::Lecture, Lecture::parse(text).ok()?.title),
+                    false => (Kind::Scenario, Scenario::parse(text).ok()?.title),
+                };
+                Some(json!({ "name": name, "kind": kind, "title": title }))
+            };
+            shipped_files().filter_map(summary).collect()
+        });
+        &LIST
+    }
+}
+
+fn shipped_files<'a>() -> impl Iterator<Item = (&'a str, &'a str)> {
+    lecture::SHIPPED.iter().chain(scenario::shipped()).copied()
+}
+
+/// A shipped lecture has the shipped scenarios, whatever was applied.
+fn shipped_revision(name: &str, text: &str) -> Result<Revision, String> {
+    let file = File { name: name.to_string(), text: text.to_string() };
+    let parsed = match Scenario::is_lecture(text) {
+        true => Parsed::Lecture(Lecture::parse(text).map_err(|error| file.locate(error))?),
+        false => Parsed::Scenario(Scenario::parse(text).map_err(|error| error.in_file(name))?.into()),
+    };
+    let is_story = matches!(&parsed, Parsed::Scenario(scenario) if has_scenes(scenario));
+    let mut revision = Definitions::default().revision_of(&file, parsed, &mut Vec::new())?;
+    if is_story {
+        revision.program.parts[0].story = Some(file.name);
+    }
+    Ok(revision)
+}
+
+fn has_scenes(scenario: &Scenario) -> bool {
+    scenario.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Say { .. })))
+}
+
+/// `talks/Week-1.toml` defines `week_1`.
+fn name_of(path: &str) -> Option<String> {
+    let file = path.rsplit(['/', '\\']).next()?;
+    let name = fold_name(&file.rsplit_once('.').map_or(file, |(stem, _)| stem).replace('.', "_"))?;
+    (name.len() <= MAX_NAME && name.contains(|c: char| c != '_')).then_some(name)
+}
+
+fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(String, &'a File, Parsed)>, String> {
+    if let Some(file) = files.iter().find(|file| file.text.len() > MAX_BYTES) {
+        return Err(format!("{} is too large for a room: expected at most {} MB", excerpt(&file.name), MAX_BYTES / MB));
+    } else if files.iter().map(|file| file.name.len() + file.text.len()).sum::<usize>() > MAX_APPLY_BYTES {
+        return Err(format!("these files have more than {} MB together: apply fewer at once", MAX_APPLY_BYTES / MB));
+    }
+    let parse = |file: &'a File| {
+        let name = name_of(&file.name).ok_or_else(|| {
+            let expected = format!("up to {MAX_NAME} letters from a to z, digits, `_`, `-` or spaces before `.toml`");
+            format!("`{}` cannot name a definition: expected a file with {expected}", excerpt(&file.name))
+        })?;
+        Ok((name, file, file.parse(warnings)?))
+    };
+    files.iter().map(parse).collect()
+}
+
+impl File {
+    fn parse(&self, warnings: &mut Vec<String>) -> Result<Parsed, String> {
+        if !Scenario::is_lecture(&self.text) {
+            return Ok(Parsed::Scenario(read_scenario(&self.name, &self.text, warnings)?.into()));
+        }
+        let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error))?;
+        for (part, number) in lecture.parts.iter_mut().zip(1..) {
+            if let Story::Text(text) = &mut part.story {
+                *text = read_scenario(&format!("{}, text of part {number}", self.name), text, warnings)?.to_string();
+            }
+        }
+        Ok(Parsed::Lecture(lecture))
+    }
+
+    /// A remark about this lecture, with its place.
+    fn locate(&self, remark: Remark) -> String {
+        lecture::locate(&self.text, remark).in_file(&self.name)
+    }
+}
+
+/// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is about.
+fn read_scenario(name: &str, text: &str, warnings: &mut Vec<String>) -> Result<Scenario, String> {
+    let (candidates, suspects) = Scenario::read_candidates(text).map_err(|error| error.in_file(name))?;
+    warnings.extend(suspects.iter().map(|warning| warning.in_file(name)));
+    let play = |scenario: &Scenario| {
+        let mut run = Run::new(scenario).map_err(|why| format!("{name}: {why}"))?;
+        let is_cancelled = run.is_cancelled.clone();
+        let verdict = run.play(&mut |cluster| is_cancelled.set(cluster.steps() > MAX_STEPS));
+        if is_cancelled.get() {
+            let at = run.cluster().moment().at;
+            return Err(format!(
+                "{name} is too long for a room: expected at most {MAX_STEPS} steps, which it has at {at}"
+            ));
+        }
+        Ok(verdict)
+    };
+    // Choosing among the formats of an old saved run plays it, too, and almost without a limit.
+    let verdicts = candidates.iter().map(play).collect::<Result<Vec<_>, String>>()?;
+    let scenario = Scenario::choose(candidates.clone()).map_err(|why| format!("{name}: {why}"))?;
+    if let Some((_, Err(failure))) = candidates.iter().zip(verdicts).find(|(each, _)| **each == scenario) {
+        warnings.push(format!("{name} fails when it is played: {failure}"));
+    }
+    Ok(scenario)
+}
+
+impl Program {
+    fn size(&self) -> usize {
+        let parts = self.parts.iter().map(|part| part.title.len() + part.text.len());
+        self.title.len() + self.subtitle.len() + self.end.len() + parts.sum::<usize>()
+    }
+
+    fn id(&self, kind: Kind) -> String {
+        let line = |key: &str, text: &str| format!("{key} = {}\n", TomlString(text));
+        let canonical: String = match kind {
+            Kind::Scenario => self.parts.iter().map(|part| part.text.as_str()).collect(),
+            Kind::Lecture => {
+                let part =
+                    |part: &Part| format!("[[part]]\n{}{}", line("title", &part.title), line("text", &part.text));
+                let head = [line("title", &self.title), line("subtitle", &self.subtitle), line("end", &self.end)];
+                head.into_iter().chain(self.parts.iter().map(part)).collect()
+            }
+        };
+        format!("{:x}", Sha256::digest(canonical))
+    }
+}
+
+impl Revision {
+    /// The ID that this version gives the content. It differs from the stored one if that was printed in an older format.
+    fn present_id(&self) -> String {
+        let mut program = self.program.clone();
+        for part in &mut program.parts {
+            if let Ok(scenario) = Scenario::parse(&part.text) {
+                part.text = scenario.to_string();
+            }
+        }
+        program.id(self.kind)
+    }
+}
