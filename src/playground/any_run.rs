@@ -40,6 +40,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn hash(&self) -> u64;
     fn delivery_steps(&self, links: Links) -> Vec<Step>;
     fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId>;
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    fn add_to_trace(&self, trace: &mut super::request_trace::RequestTrace);
 
     /// The small build has no analysis, so that the compiler removes the code.
     fn analysis(&self) -> Result<&dyn Analysis, String>;
@@ -128,6 +130,11 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
         self.cluster().oldest_message(from, to, kind)
+    }
+
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    fn add_to_trace(&self, trace: &mut super::request_trace::RequestTrace) {
+        trace.record_step(self.cluster());
     }
 
     fn analysis(&self) -> Result<&dyn Analysis, String> {

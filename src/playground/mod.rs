@@ -26,6 +26,8 @@ mod impossible_states;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod past_steps;
 mod registry;
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+pub(crate) mod request_trace;
 mod set_by_name;
 pub mod settings;
 pub mod timeline;

@@ -83,6 +83,22 @@ impl Playground {
         Ok(Explanations { cluster: self, record, breaches })
     }
 
+    /// The messages of a request in these steps of the run, which count from 1; see [`super::request_trace`].
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn trace_request(
+        &self,
+        origin: (crate::types::ClientId, u64),
+        steps: std::ops::RangeInclusive<u64>,
+    ) -> Result<super::request_trace::RequestTrace, Refused> {
+        let mut past = self.timeline.branch_copy_at(self.current_branch(), steps.start().saturating_sub(1))?;
+        past.record(|run| run.mute_events(true));
+        let mut trace = super::request_trace::RequestTrace::new(origin);
+        while past.present().steps() < *steps.end() && past.step()? {
+            past.present().add_to_trace(&mut trace);
+        }
+        Ok(trace)
+    }
+
     /// Says for each node whether it would win an election at this moment, and why.
     #[doc(hidden)]
     pub fn candidacies(&self) -> Vec<Candidacy> {

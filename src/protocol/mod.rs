@@ -176,6 +176,13 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
         None
     }
 
+    /// Whether a message that this node has just sent is about a client's request. Replies need not say so.
+    #[doc(hidden)]
+    fn is_about_request(&self, message: &Self::Message, origin: (ClientId, u64)) -> bool {
+        let _ = (message, origin);
+        false
+    }
+
     /// The node as the page shows it, with the part of its log that is in `window`.
     fn observe(&self, config: &Self::Config, window: Window) -> NodeView;
 

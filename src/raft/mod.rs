@@ -242,6 +242,18 @@ impl Protocol for Raft {
         (self.log.base().index.0 + 1..=self.log.last_index().0).rev().find(has_request)
     }
 
+    fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
+        match message {
+            Message::AppendEntries(append) if append.entries.is_empty() => self.confirms_read(append.round, origin),
+            Message::AppendEntries(append) => {
+                append.entries.iter().filter_map(Entry::request).any(|request| request.origin == Some(origin))
+            }
+            Message::Forward { request, .. } => request.origin == Some(origin),
+            Message::ReadIndex { request, .. } | Message::ReadIndexReply { request, .. } => *request == origin,
+            _ => false,
+        }
+    }
+
     fn observe(&self, config: &Config, window: Window) -> NodeView {
         self.observe_keys(config, window, ShownKeys::All)
     }

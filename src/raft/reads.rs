@@ -21,7 +21,7 @@ use crate::protocol::{After, Answer};
 use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
-use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader};
+use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader, Role};
 use crate::raft::{Config, Message, Note, Out, Raft, Timer};
 use crate::types::{ClientId, Gather, LogIndex, NodeId, NodeSet, Span, Spread};
 
@@ -130,6 +130,13 @@ impl Raft {
         self.start_round(config, false, out);
         // The only voter of a cluster is a majority by itself.
         self.record_answer(config, me, 0, out);
+    }
+
+    /// Whether a read waits at this leader that the answers to `round` would confirm.
+    pub(super) fn confirms_read(&self, round: u64, origin: (ClientId, u64)) -> bool {
+        let waits =
+            |read: &LeaderRead| read.reader.origin() == Some(origin) && read.round.is_some_and(|own| own <= round);
+        matches!(&self.role, Role::Leader(leader) if leader.reads.iter().any(waits))
     }
 
     /// Answers the reads whose round is confirmed.

@@ -297,6 +297,10 @@ impl Protocol for MultiPaxos {
         explain::slot_of(self, origin)
     }
 
+    fn is_about_request(&self, message: &Message, origin: (ClientId, u64)) -> bool {
+        matches!(message, Message::Accept { request, .. } | Message::Commit { request, .. } if request.origin == Some(origin))
+    }
+
     fn observe(&self, config: &Config, window: Window) -> NodeView {
         self.observe_keys(config, window, ShownKeys::All)
     }

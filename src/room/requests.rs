@@ -1,0 +1,139 @@
+//! The simulated clients of a room with their requests, for `steer`. The run must be [recorded](Playground::record).
+
+use serde::{Deserialize, Serialize};
+
+use crate::check::RequestRow;
+use crate::kv::ShownKeys;
+use crate::playground::Playground;
+use crate::playground::request_trace::{Fate, TracedMessage};
+use crate::sim::{LastAnswer, LossReason};
+use crate::types::{ClientId, Process};
+
+const LATEST: usize = 4;
+/// How many steps after a request are searched for its messages. The room waits for their replay.
+const MAX_STEPS: u64 = 20_000;
+const MAX_MESSAGES: usize = 500;
+/// An AppendEntries names all its entries.
+const MAX_LETTERS: usize = 300;
+
+/// Times are virtual microseconds, rounded down.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct ClientSummary {
+    pub id: String,
+    pub requests: usize,
+    pub answered: usize,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mean: Option<u64>,
+    /// The population standard deviation, since no request is left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub deviation: Option<u64>,
+    /// The newest first.
+    pub latest: Vec<RequestSummary>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct RequestSummary {
+    pub number: u64,
+    pub text: String,
+    pub at: u64,
+    /// From the first attempt to the answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub duration: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_ok: Option<bool>,
+}
+
+/// Without `from`, it is a note that the history goes on.
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct RequestMessage {
+    pub at: u64,
+    pub from: String,
+    pub to: String,
+    pub text: String,
+    pub fate: String,
+}
+
+fn duration(row: &RequestRow) -> Option<u64> {
+    Some(row.ended?.at.since(row.asked.at).0)
+}
+
+pub(crate) fn clients(run: &Playground) -> Vec<ClientSummary> {
+    let cards = run.brief_view(Some(1), ShownKeys::None).clients;
+    let mut rows = vec![Vec::new(); cards.len()];
+    for row in run.requests() {
+        rows[row.client.index()].push(row);
+    }
+    cards.iter().zip(rows).map(|(card, rows)| summary(card.id, &rows)).collect()
+}
+
+fn summary(id: ClientId, rows: &[&RequestRow]) -> ClientSummary {
+    let durations: Vec<u128> = rows.iter().filter_map(|row| duration(row)).map(u128::from).collect();
+    let average = |sum: u128| sum.checked_div(durations.len() as u128);
+    let mean = average(durations.iter().sum());
+    let variance = mean.and_then(|mean| average(durations.iter().map(|one| one.abs_diff(mean).pow(2)).sum()));
+    let request = |row: &&RequestRow| RequestSummary {
+        number: row.seq,
+        text: row.read.map_or_else(|| row.command.to_string(), |read| format!("{} by {read}", row.command)),
+        at: row.asked.at.0,
+        duration: duration(row),
+        answer: row.answer.as_ref().map(LastAnswer::text),
+        is_ok: row.answer.as_ref().map(LastAnswer::is_ok),
+    };
+    ClientSummary {
+        id: id.to_string(),
+        requests: rows.len(),
+        answered: durations.len(),
+        mean: mean.and_then(|mean| mean.try_into().ok()),
+        deviation: variance.and_then(|variance| variance.isqrt().try_into().ok()),
+        latest: rows.iter().rev().take(LATEST).map(request).collect(),
+    }
+}
+
+/// The messages of a request, in the order in which they were sent.
+pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<Vec<RequestMessage>, String> {
+    let origin = (client.parse::<ClientId>()?, request);
+    let row = run.requests().into_iter().rfind(|row| (row.client, row.seq) == origin);
+    let row = row.ok_or_else(|| format!("{client} has not sent a request {request} in this run"))?;
+    let end = run.steps().min(row.asked.steps + MAX_STEPS);
+    let traced = run.trace_request(origin, row.asked.steps..=end).map_err(|why| why.0)?.messages;
+    let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(describe).collect();
+    let is_open = row.ended.is_none_or(|ended| ended.steps > end)
+        || traced.iter().any(|message| matches!(message.fate, Fate::InFlight | Fate::Held));
+    if traced.len() > MAX_MESSAGES || is_open && end < run.steps() {
+        let text =
+            format!("A history ends after {MAX_MESSAGES} messages or {MAX_STEPS} steps, so later ones are missing.");
+        let at = messages.last().map_or(0, |last| last.at);
+        messages.push(RequestMessage { at, text, ..RequestMessage::default() });
+    }
+    Ok(messages)
+}
+
+fn describe(TracedMessage { id, sent, view, fate }: &TracedMessage) -> RequestMessage {
+    let content = match (id.from, id.to) {
+        (Process::Node(_), Process::Node(_)) => {
+            view.facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect::<Vec<_>>().join(", ")
+        }
+        _ => view.label.clone(),
+    };
+    let mut text = format!("{}{}: {content}", view.kind, if id.copy > 0 { " (duplicate)" } else { "" });
+    if let Some((end, _)) = text.char_indices().nth(MAX_LETTERS) {
+        text.replace_range(end.., "…");
+    }
+    let fate = match fate {
+        Fate::InFlight => "on its way".to_string(),
+        Fate::Held => format!("waits: {} is paused", id.to),
+        Fate::Arrived(at) => format!("arrived after {}", at.since(*sent)),
+        Fate::Lost(LossReason::Random) => "lost in the network".to_string(),
+        Fate::Lost(LossReason::Cut) => "lost: the link was cut".to_string(),
+        Fate::Lost(LossReason::Down) => format!("lost: {} was down", id.to),
+        Fate::Lost(LossReason::Manual) => "lost: a step dropped it".to_string(),
+    };
+    RequestMessage { at: sent.0, from: id.from.to_string(), to: id.to.to_string(), text, fate }
+}
+
+#[cfg(test)]
+#[path = "requests_tests.rs"]
+mod tests;
