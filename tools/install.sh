@@ -175,6 +175,9 @@ need_download_tools() {
   need_command xz xz-utils
 }
 
+# The tests of `steer` run it in a real terminal.
+need_tmux() { need_command tmux tmux; }
+
 need_geckodriver() { need_tool geckodriver "$GECKODRIVER_VERSION" from_conda_or_cargo; }
 
 # actionlint checks the workflows of GitHub Actions.
@@ -212,6 +215,7 @@ need_everything() {
   need_rust
   need_node
   need_download_tools
+  need_tmux
   local need job jobs=()
   for need in 'need_browsers chromium chromedriver firefox webkit' 'need_npm all' need_wasm_bindgen; do
     $need &

@@ -105,3 +105,9 @@ test("a linker and Python's venv are installed if they are missing", async (t) =
   assert.equal(status, 0, stderr);
   assert.deepEqual(system.list('installed'), ['gcc', 'libc6-dev', 'python3-venv']);
 });
+
+test('tmux is installed if it is missing, once', async (t) => {
+  const system = new System(t, { tmux: { tmux: '' } });
+  assert.equal((await system.run('need_tmux; command -v tmux')).stdout, '~/bin/tmux\n');
+  assert.equal((await system.run('need_tmux')).stderr, '');
+});
