@@ -190,6 +190,14 @@ impl Playground {
         Ok(Difference { number: common + 1, left: next(left)?, right: next(right)?, differences })
     }
 
+    /// A copy of the current branch at the moment after so many steps. It replays the later ones, and leaves this run
+    /// where it is.
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn copy_at(&self, steps: u64) -> Result<Playground, Refused> {
+        let timeline = self.timeline.branch_copy_at(self.current_branch(), steps)?;
+        Ok(Playground { settings: self.settings.clone(), timeline })
+    }
+
     /// The current branch as a strip that is divided into `places` of equal length.
     #[doc(hidden)]
     pub fn strip(&self, places: u32) -> Strip {

@@ -7,7 +7,7 @@ use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 /// A rule or one of its checks, with the values that are reported.
 #[derive(Clone, Copy)]
-pub(super) enum Rule {
+pub(crate) enum Rule {
     /// Starts the report of an input: the node, the sending node, whether a bug is injected.
     Input,
 

@@ -113,6 +113,8 @@ mod votes;
 pub use config::Config;
 pub use disk::{Disk, Write};
 pub use entry::{Content, Entry};
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+pub(crate) use fired::Rule;
 pub use log::Log;
 pub use membership::Members;
 pub use message::{AppendEntries, AppendResult, InstallSnapshot, Message, RequestVote};

@@ -34,7 +34,8 @@ const LAYERS: [&[&str]; 19] = [
 const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "protocols::single_server"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
-const PROTOCOL_USERS: [&str; 4] = ["playground::registry", "playground::tla_trace", "exercise::raft_node", "bench"];
+const PROTOCOL_USERS: [&str; 5] =
+    ["playground::registry", "playground::tla_trace", "exercise::raft_node", "room::decisions", "bench"];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.
 const CORE_LAYERS: usize = 7;

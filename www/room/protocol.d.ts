@@ -160,6 +160,8 @@ export type Round = { id: number; phase: 'open' | 'resolved'; decisions: Decisio
 export type Decision = {
   node: string;
   kind: 'vote' | 'append' | 'commit';
+  /** The sender of the message. */
+  from: string;
   isSkipped: boolean;
   /** Once the round is resolved: the votes of the team, what Raft does, and `rules` of that step. */
   outcome?: { yes: number; no: number; raft: boolean; rules: number[] };
@@ -175,8 +177,51 @@ export type You = {
   team?: Team;
 };
 
-/** All that a node knows. */
-export type Team = { node: string; size: number; card: unknown; message?: unknown; yes?: boolean };
+/**
+ * `node` is the member's own. In a round in which the team decides, `card` is that of `decidesFor` just before the message arrives.
+ * That is another node only if the own one is down and the other has no team. `yes` is what this member has decided.
+ */
+export type Team = {
+  node: string;
+  card: Card;
+  round?: number;
+  decidesFor?: string;
+  question?: Question;
+  yes?: boolean;
+};
+
+/** `text` is `put x 1`, `noop`, or `snapshot` for all entries up to `index`. */
+export type LogEntry = { index: number; term: number; text: string };
+
+/** What one node knows. */
+export type Card = {
+  /** Also `crashed` and `paused`. */
+  role: string;
+  currentTerm: number;
+  votedFor?: string;
+  commitIndex: number;
+  /** In order: the last entries, and those on which the decision depends. */
+  log: LogEntry[];
+  /** Two groups while the members change. */
+  voters: string[][];
+  /** Empty unless it leads. Its own value is the last entry on its disk. */
+  matchIndex: Record<string, number>;
+};
+
+/** A RequestVote, an AppendEntries or its acknowledgement. What the message does not have is 0. */
+export type Question = {
+  kind: Decision['kind'];
+  from: string;
+  term: number;
+  /** lastLogIndex, prevLogIndex, or the acknowledged index. */
+  index: number;
+  /** lastLogTerm or prevLogTerm. */
+  logTerm: number;
+  /** The first ones of `count`. */
+  entries: LogEntry[];
+  count: number;
+  leaderCommit: number;
+};
 
 /** For screens and presenters. `teams` has the connected members of each node, and how many have decided. */
 export type Tally = {

@@ -19,7 +19,7 @@ import { NUMBERED, SECTIONS, TWO_LINES, light } from './figure-2.js';
  */
 
 /** A line of values; see figure-2.js. @param {string} line */
-const values = (line) =>
+export const values = (line) =>
   line.split(/(\*.*?\*|\{\d+\})/).map((part) => {
     const inner = part.slice(1, -1);
     if (part.startsWith('{')) return html`<b class="rule-term ${epochClass({ number: Number(inner) })}">${inner}</b>`;

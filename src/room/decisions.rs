@@ -1,0 +1,184 @@
+//! What a node of Raft knows, and what it has to decide in a step. The core reports the rules that it has applied
+//! (`raft/fired.rs`), so nothing here judges a message.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::kv::ShownKeys;
+use crate::playground::Playground;
+use crate::playground::view::Message;
+use crate::protocol::Protocol;
+use crate::protocol::view::{RoleMark, Slot};
+use crate::raft::{Raft, Rule};
+use crate::types::{MessageId, NodeId};
+
+/// A card has so many of the last entries of the log, and a question so many of the first ones in the message.
+const SHOWN_ENTRIES: usize = 3;
+
+/// How many nodes the run had at its start; none if its protocol is not Raft.
+pub(super) fn first_nodes(cluster: &Playground) -> Option<usize> {
+    cluster.states::<Raft>()?;
+    Some(Raft::node_count(&cluster.settings().setup::<Raft>().ok()?.protocol).into())
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Kind {
+    Vote,
+    Append,
+    Commit,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub(super) index: u64,
+    pub(super) term: u64,
+    pub(super) text: String,
+}
+
+/// What one node knows. `protocol.d.ts` explains the fields of this and of [`Question`].
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Card {
+    pub(super) role: String,
+    /// Whether it is running and a member.
+    #[serde(skip)]
+    pub(super) is_active: bool,
+    pub(super) current_term: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) voted_for: Option<String>,
+    pub(super) commit_index: u64,
+    pub(super) log: Vec<Entry>,
+    pub(super) voters: Vec<Vec<String>>,
+    pub(super) match_index: BTreeMap<String, u64>,
+}
+
+impl Card {
+    /// It has the end of the log, the entry at `index`, and those of which a leader counts the copies.
+    pub(super) fn of(cluster: &Playground, id: NodeId, index: u64) -> Card {
+        let from = |slot| cluster.brief_view(Some(slot), ShownKeys::None).nodes.swap_remove(id.index());
+        let machine = from(1);
+        let node = machine.node;
+        let mut match_index: BTreeMap<_, _> = node.peers.iter().map(|it| (it.node.to_string(), it.matched)).collect();
+        if node.mark == RoleMark::Crown {
+            match_index.insert(id.to_string(), node.durable.unwrap_or(node.last_slot));
+        }
+        let counted = match_index.values().copied().chain([index]);
+        let mut shown: BTreeSet<u64> = (1..=node.last_slot).rev().take(SHOWN_ENTRIES).collect();
+        shown.extend(counted.filter(|at| *at > node.committed).chain([index]));
+        // Of a snapshot that overlaps the log, the view does not tell the term before the first entry.
+        let snapshot = node.snapshot.filter(|snapshot| snapshot.slot + 1 == node.first_slot);
+        let snapshot = snapshot.map(|it| Entry { index: it.slot, term: it.epoch.number, text: "snapshot".into() });
+        let entry = |slot: &Slot| Entry { index: slot.index, term: slot.epoch.number, text: slot.text.clone() };
+        let kept = shown.into_iter().filter(|at| (node.first_slot..=node.last_slot).contains(at));
+        Card {
+            role: if machine.paused {
+                "paused"
+            } else if machine.up {
+                node.role
+            } else {
+                "crashed"
+            }
+            .into(),
+            is_active: machine.up && !machine.paused && node.mark != RoleMark::Absent,
+            current_term: node.epoch.map_or(0, |epoch| epoch.number),
+            voted_for: node.vote.map(|id| id.to_string()),
+            commit_index: node.committed,
+            log: snapshot.into_iter().chain(kept.filter_map(|at| from(at).node.slots.first().map(entry))).collect(),
+            voters: node.quorums.iter().map(|group| group.iter().map(|id| id.to_string()).collect()).collect(),
+            match_index,
+        }
+    }
+}
+
+/// The message about which a node decides.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Question {
+    pub(super) kind: Kind,
+    pub(super) from: String,
+    pub(super) term: u64,
+    pub(super) index: u64,
+    pub(super) log_term: u64,
+    pub(super) entries: Vec<Entry>,
+    pub(super) count: usize,
+    pub(super) leader_commit: u64,
+}
+
+impl Question {
+    fn new(kind: Kind, from: NodeId, Message { message, .. }: &Message) -> Question {
+        let fact = |names: &[&str]| message.facts.iter().find(|fact| names.contains(&fact.name));
+        let number = |names| fact(names).and_then(|fact| fact.value.parse().ok()).unwrap_or(0);
+        let index = number(&["lastLogIndex", "prevLogIndex", "matchIndex"]);
+        // `put x 1 (term 2), noop (term 3)`
+        let texts = fact(&["entries"]).into_iter().flat_map(|fact| fact.value.split("), "));
+        let entry = |(text, index): (&str, u64)| {
+            let (text, term) = text.rsplit_once(" (term ")?;
+            Some(Entry { index, term: term.trim_end_matches(')').parse().ok()?, text: text.into() })
+        };
+        let mut entries: Vec<Entry> = texts.zip(index + 1..).filter_map(entry).collect();
+        let count = entries.len();
+        entries.truncate(SHOWN_ENTRIES);
+        let (term, leader_commit) = (number(&["term"]), number(&["leaderCommit"]));
+        let log_term = number(&["lastLogTerm", "prevLogTerm"]);
+        Question { kind, from: from.to_string(), term, index, log_term, entries, count, leader_commit }
+    }
+}
+
+/// A decision that a node has made.
+pub(super) struct Decided {
+    pub(super) node: NodeId,
+    pub(super) message: MessageId,
+    pub(super) question: Question,
+    /// Whether it has granted, accepted or committed.
+    pub(super) is_yes: bool,
+    /// The report of this message alone.
+    pub(super) rules: Vec<u64>,
+}
+
+impl Decided {
+    /// The decision of the last step, if Figure 2 covers it. It does not cover a pre-vote, a withheld vote, or a check
+    /// against an entry that a snapshot has replaced. A heartbeat that is accepted is no decision.
+    pub(super) fn in_last_step(cluster: &Playground) -> Option<Decided> {
+        let report = cluster.rules();
+        let (mut records, mut end) = (Vec::new(), 0);
+        // Further inputs are the node's own writes.
+        while let [rule, count, rest @ ..] = &report[end..]
+            && (end == 0 || *rule != Rule::Input as u64)
+        {
+            let values = rest.get(..usize::try_from(*count).ok()?)?;
+            records.push((*rule, values));
+            end += 2 + values.len();
+        }
+        let values = |rule: Rule| records.iter().find(|record| record.0 == rule as u64).map(|record| record.1);
+        let passes = |rule| values(rule).is_some_and(|values| values.last() == Some(&1));
+        let (kind, is_yes) = if values(Rule::VoteTerm).is_some() {
+            (Kind::Vote, passes(Rule::Vote))
+        } else if values(Rule::AppendTerm).is_some() {
+            let is_routine = matches!(values(Rule::Append), Some([_, 0, _]));
+            let is_compacted = matches!(values(Rule::PreviousEntry), Some([index, .., base, _]) if index < base);
+            if is_routine || is_compacted || values(Rule::Invalid).is_some() {
+                return None;
+            }
+            (Kind::Append, passes(Rule::PreviousEntry))
+        } else {
+            values(Rule::Accepted).and(values(Rule::Commit))?;
+            (Kind::Commit, passes(Rule::Commit))
+        };
+        let [node, from, _] = *values(Rule::Input)? else { return None };
+        let (node, from) = (NodeId(node.try_into().ok()?), NodeId(from.try_into().ok()?));
+        let message = cluster.transition().delivered.into_iter().next()?;
+        let question = Question::new(kind, from, &message);
+        Some(Decided { node, message: message.id, question, is_yes, rules: report[..end].to_vec() })
+    }
+
+    /// What the node knows at the moment of `cluster`. None if that lacks the entry which the message names, although
+    /// the log reaches so far.
+    pub(super) fn card(&self, cluster: &Playground) -> Option<Card> {
+        let index = if self.question.kind == Kind::Vote { 0 } else { self.question.index };
+        let card = Card::of(cluster, self.node, index);
+        let is_beyond = card.log.last().is_none_or(|last| last.index < index);
+        (index == 0 || is_beyond || card.log.iter().any(|entry| entry.index == index)).then_some(card)
+    }
+}

@@ -1,0 +1,241 @@
+//! Participants play the nodes in teams. The run is deterministic, so a copy of it tells when a node will have to decide.
+//! The room waits before that step and asks the team, whose answer changes nothing: the core then does what Raft does.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::decisions::{Card, Decided, Question, first_nodes};
+use crate::playground::Playground;
+use crate::types::NodeId;
+
+/// The decisions of a round lie within so many steps.
+const MAX_ROUND_STEPS: u64 = 200;
+
+/// A team has the index of its node.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Teams {
+    /// By token. A seat modulo the number of teams is the team, so a part with more or fewer nodes has even teams, too.
+    seats: BTreeMap<String, usize>,
+    #[serde(skip)]
+    online: BTreeSet<String>,
+    /// Of each team, at the moment on screen. There are none while the protocol is not Raft.
+    cards: Vec<Card>,
+    round: Option<Round>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Round {
+    id: u64,
+    /// The number of steps after the last decision.
+    end: u64,
+    is_open: bool,
+    decisions: Vec<Decision>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct Decision {
+    node: String,
+    /// That of the node, or one that stands in for it.
+    team: usize,
+    card: Card,
+    question: Question,
+    is_yes: bool,
+    rules: Vec<u64>,
+    is_skipped: bool,
+    /// By token.
+    answers: BTreeMap<String, bool>,
+}
+
+fn node_of(team: usize) -> NodeId {
+    NodeId(u8::try_from(team + 1).expect("a cluster has few nodes"))
+}
+
+impl Teams {
+    pub(crate) fn new<'a>(cluster: &Playground, online: impl IntoIterator<Item = &'a str>) -> Result<Teams, String> {
+        let mut teams = Teams::default();
+        teams.follow(cluster);
+        if teams.cards.is_empty() {
+            let protocol = &cluster.settings().protocol;
+            return Err(format!("teams can only play Raft, and this run has {protocol}: open a part with Raft first"));
+        }
+        for token in online {
+            teams.join(token);
+        }
+        Ok(teams)
+    }
+
+    /// A newcomer gets a seat in the team with the fewest connected members. Returns whether it is a newcomer.
+    pub(crate) fn join(&mut self, token: &str) -> bool {
+        let is_new = !self.seats.contains_key(token);
+        if is_new {
+            let count = self.cards.len().max(1);
+            let mut sizes = vec![(0, 0); count];
+            for (token, seat) in &self.seats {
+                let (connected, seated) = &mut sizes[seat % count];
+                (*connected, *seated) = (*connected + usize::from(self.online.contains(token)), *seated + 1);
+            }
+            let team = (0..count).min_by_key(|team| sizes[*team]).unwrap_or(0);
+            let taken: BTreeSet<usize> = self.seats.values().copied().collect();
+            let seat = (team..).step_by(count).find(|seat| !taken.contains(seat)).unwrap_or(team);
+            self.seats.insert(token.into(), seat);
+        }
+        self.online.insert(token.into());
+        is_new
+    }
+
+    /// The seat stays.
+    pub(crate) fn leave(&mut self, token: &str) {
+        self.online.remove(token);
+    }
+
+    fn team_of(&self, token: &str) -> Option<usize> {
+        self.seats.get(token)?.checked_rem(self.cards.len())
+    }
+
+    /// The connected members.
+    fn members(&self, team: usize) -> impl Iterator<Item = &String> {
+        self.online.iter().filter(move |token| self.team_of(token) == Some(team))
+    }
+
+    /// Takes the cards of the teams from the present moment.
+    pub(crate) fn follow(&mut self, cluster: &Playground) {
+        self.cards = (0..first_nodes(cluster).unwrap_or(0)).map(|team| Card::of(cluster, node_of(team), 0)).collect();
+    }
+
+    /// Opens a round if a team has to decide in the recorded steps after `from` and up to `to`, and returns the number of
+    /// steps before that decision. If no script follows (`is_free`), the round may end after `to`.
+    pub(crate) fn hold(&mut self, id: u64, cluster: &Playground, from: u64, to: u64, is_free: bool) -> Option<u64> {
+        self.round = None;
+        if first_nodes(cluster) != Some(self.cards.len()) {
+            self.follow(cluster);
+        }
+        let teams: BTreeSet<usize> = self.online.iter().filter_map(|token| self.team_of(token)).collect();
+        teams.first()?;
+        let (mut ahead, mut before) = (cluster.copy_at(from).ok()?, cluster.copy_at(from).ok()?);
+        let (mut held, mut limit) = (None::<Playground>, to);
+        let mut round = Round { id, end: 0, is_open: true, decisions: Vec::new() };
+        while ahead.steps() < limit && ahead.seek(ahead.steps() + 1).is_ok() {
+            let Some(decided) = Decided::in_last_step(&ahead) else { continue };
+            before.seek(ahead.steps() - 1).ok()?;
+            let Some(card) = decided.card(&before) else { continue };
+            let is_busy = |team: &usize| round.decisions.iter().any(|decision| decision.team == *team);
+            // A team whose node is down would have nothing to do, so it stands in for a node without a team.
+            let is_idle = |team: &&usize| !is_busy(team) && !Card::of(&before, node_of(**team), 0).is_active;
+            let Some(&team) = teams.get(&decided.node.index()).or_else(|| teams.iter().find(is_idle)) else { continue };
+            let node = decided.node.to_string();
+            if let Some(held) = &held {
+                let is_in_flight = held.message(&decided.message.to_string()).is_ok();
+                let is_second = is_busy(&team) || round.decisions.iter().any(|decision| decision.node == node);
+                if is_second || !is_in_flight || decided.card(held).as_ref() != Some(&card) {
+                    break;
+                }
+            } else {
+                held = Some(cluster.copy_at(before.steps()).ok()?);
+                limit = (before.steps() + MAX_ROUND_STEPS).min(if is_free { u64::MAX } else { to });
+            }
+            let Decided { question, is_yes, rules, .. } = decided;
+            let answers = BTreeMap::new();
+            round.decisions.push(Decision { node, team, card, question, is_yes, rules, is_skipped: false, answers });
+            round.end = ahead.steps();
+        }
+        round.decisions.sort_by_key(|decision| decision.node.parse::<NodeId>().ok());
+        self.round = held.is_some().then_some(round);
+        held.map(|held| held.steps())
+    }
+
+    /// Replaces an earlier decision of this member.
+    pub(crate) fn decide(&mut self, token: &str, round: u64, yes: bool) -> Result<(), String> {
+        let team = self.team_of(token);
+        let open = self.round.as_mut().filter(|it| it.is_open && it.id == round).ok_or("this round is over")?;
+        let decision = open.decisions.iter_mut().find(|it| Some(it.team) == team && !it.is_skipped);
+        decision.ok_or("your team has nothing to decide in this round")?.answers.insert(token.into(), yes);
+        Ok(())
+    }
+
+    pub(crate) fn skip(&mut self, node: &str) -> Result<(), String> {
+        let open = self.round.as_mut().filter(|it| it.is_open).ok_or("no team is deciding, so none can be skipped")?;
+        let nodes = open.decisions.iter().map(|it| it.node.as_str()).collect::<Vec<_>>().join(", ");
+        let decision = open.decisions.iter_mut().find(|it| it.node == node);
+        decision.ok_or(format!("this node has nothing to decide: skip one of {nodes}"))?.is_skipped = true;
+        Ok(())
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        self.round.as_ref().is_some_and(|round| round.is_open)
+    }
+
+    fn decisions(&self) -> &[Decision] {
+        self.round.as_ref().map_or(&[], |round| &round.decisions)
+    }
+
+    /// Whether the open round waits for nobody. If the whole class has lost the network, it still waits.
+    pub(crate) fn is_complete(&self) -> bool {
+        let has_decided = |it: &Decision| self.members(it.team).all(|token| it.answers.contains_key(token));
+        let is_done = |it: &Decision| it.is_skipped || !self.online.is_empty() && has_decided(it);
+        self.is_open() && self.decisions().iter().all(is_done)
+    }
+
+    /// Reveals the outcomes of the open round, and returns the number of steps after its last decision.
+    pub(crate) fn resolve(&mut self) -> Option<u64> {
+        let round = self.round.as_mut().filter(|round| round.is_open)?;
+        round.is_open = false;
+        Some(round.end)
+    }
+
+    pub(crate) fn cancel(&mut self) {
+        self.round = None;
+    }
+
+    /// `Round` in `protocol.d.ts`.
+    pub(crate) fn round(&self) -> Option<Value> {
+        let round = self.round.as_ref()?;
+        let public = |it: &Decision| {
+            let Question { kind, from, .. } = &it.question;
+            let mut public = json!({ "node": it.node, "kind": kind, "from": from, "isSkipped": it.is_skipped });
+            if !round.is_open {
+                let yes = it.answers.values().filter(|yes| **yes).count();
+                let no = it.answers.len() - yes;
+                public["outcome"] = json!({ "yes": yes, "no": no, "raft": it.is_yes, "rules": it.rules });
+            }
+            public
+        };
+        let decisions: Vec<Value> = round.decisions.iter().map(public).collect();
+        Some(
+            json!({ "id": round.id, "phase": if round.is_open { "open" } else { "resolved" }, "decisions": decisions }),
+        )
+    }
+
+    /// `teams` of `Tally` in `protocol.d.ts`.
+    pub(crate) fn tally(&self) -> Value {
+        let count = |team, decided: usize| json!({ "size": self.members(team).count(), "decided": decided });
+        let decided = |it: &Decision| self.members(it.team).filter(|token| it.answers.contains_key(*token)).count();
+        let all = (0..self.cards.len()).map(|team| (node_of(team).to_string(), count(team, 0)));
+        let deciding = self.decisions().iter().map(|it| (it.node.clone(), count(it.team, decided(it))));
+        Value::Object(all.chain(deciding).collect())
+    }
+
+    /// Whether this participant sees only one node.
+    pub(crate) fn plays(&self, token: &str) -> bool {
+        self.team_of(token).is_some()
+    }
+
+    /// `Team` in `protocol.d.ts`. It has nothing that changes when another member joins or decides.
+    pub(crate) fn team(&self, token: &str) -> Option<Value> {
+        let team = self.team_of(token)?;
+        let mut own = json!({ "node": node_of(team), "card": self.cards[team] });
+        if let Some(decision) = self.decisions().iter().find(|decision| decision.team == team) {
+            let Decision { node, card, question, answers, .. } = decision;
+            (own["card"], own["question"], own["decidesFor"]) = (json!(card), json!(question), json!(node));
+            own["round"] = json!(self.round.as_ref()?.id);
+            if let Some(yes) = answers.get(token) {
+                own["yes"] = json!(yes);
+            }
+        }
+        Some(own)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,227 @@
+use super::*;
+use crate::scenario::{Run, Scenario, shipped};
+use crate::types::Span;
+
+fn played(text: &str) -> Playground {
+    let mut run = Run::new(&Scenario::parse(text).expect("a scenario")).expect("valid settings");
+    run.play(&mut |_| ()).expect("the script holds");
+    run.into_cluster()
+}
+
+fn story(name: &str) -> Playground {
+    played(shipped().iter().find(|(it, _)| *it == name).expect("a shipped story").1)
+}
+
+/// Five nodes, of which n1 is elected and commits its first entry.
+fn election() -> Playground {
+    played("num_nodes = 5\nscript = '''\ntimeout n1\nat 100ms expect commit n1 = 1\n'''")
+}
+
+/// The tokens are `0`, `1` and so on.
+fn class(cluster: &Playground, count: usize) -> Teams {
+    let tokens: Vec<String> = (0..count).map(|token| token.to_string()).collect();
+    Teams::new(cluster, tokens.iter().map(String::as_str)).expect("Raft")
+}
+
+fn sizes(teams: &Teams) -> Vec<usize> {
+    (0..teams.cards.len()).map(|team| teams.members(team).count()).collect()
+}
+
+/// The decisions of each round of a run.
+fn rounds(cluster: &Playground, count: usize) -> Vec<Vec<Decision>> {
+    let (mut teams, mut rounds, mut from) = (class(cluster, count), Vec::new(), 0);
+    while let Some(held) = teams.hold(1, cluster, from, cluster.steps(), false) {
+        assert!(held >= from);
+        rounds.push(teams.decisions().to_vec());
+        from = teams.resolve().expect("an open round");
+    }
+    rounds
+}
+
+fn told(round: &[Decision]) -> String {
+    let words = round.iter().map(|it| format!("{} {:?} {}", it.node, it.question.kind, it.is_yes));
+    words.collect::<Vec<_>>().join(", ")
+}
+
+/// What a student answers who has Figure 2 and a phone.
+fn by_figure_2(team: &Value) -> bool {
+    let card: Card = serde_json::from_value(team["card"].clone()).expect("a card");
+    let Question { from, term, index, log_term, .. } = serde_json::from_value(team["question"].clone()).expect("one");
+    match team["question"]["kind"].as_str() {
+        _ if term < card.current_term => false,
+        Some("vote") => {
+            let is_free = term > card.current_term || card.voted_for.is_none_or(|node| node == from);
+            is_free && (log_term, index) >= card.log.last().map_or((0, 0), |last| (last.term, last.index))
+        }
+        Some("append") => index == 0 || card.log.iter().any(|entry| (entry.index, entry.term) == (index, log_term)),
+        _ => card.log.iter().any(|entry| {
+            let has = |node: &&String| if **node == from { index } else { card.match_index[*node] } >= entry.index;
+            let is_stored = card.voters.iter().all(|group| 2 * group.iter().filter(has).count() > group.len());
+            entry.index > card.commit_index && entry.term == card.current_term && is_stored
+        }),
+    }
+}
+
+/// Checks each decision of a run, and counts them by kind and verdict.
+fn check_cards(name: &str, cluster: &Playground, seen: &mut BTreeMap<String, usize>) {
+    let (mut teams, mut from) = (class(cluster, first_nodes(cluster).expect("Raft")), 0);
+    while teams.hold(1, cluster, from, cluster.steps(), false).is_some() {
+        for decision in teams.decisions() {
+            let phone = teams.team(&decision.team.to_string()).expect("a member");
+            assert_eq!(by_figure_2(&phone), decision.is_yes, "{name}: {phone}");
+            *seen.entry(format!("{:?} {}", decision.question.kind, decision.is_yes)).or_default() += 1;
+        }
+        from = teams.resolve().expect("an open round");
+    }
+}
+
+#[test]
+fn the_verdict_follows_from_the_card_in_random_runs() {
+    let options = ["", "noop = false\nbatch = 1", "preset = \"practice\"", "snapshot_every = 4\nsnapshot_keep = 0"];
+    let more =
+        ["snapshot_every = 5\nsnapshot_keep = 2", "disk.all = \"1ms..20ms\"\nasync_writes = true", "reads = \"lease\""];
+    let mut seen = BTreeMap::new();
+    for (seed, option) in (0..14_usize).zip(options.iter().chain(&more).cycle()) {
+        let nodes = 3 + seed % 3;
+        let network = "[network]\nlatency = \"1ms..60ms\"\nloss = \"10%\"\nduplication = \"5%\"\nreordering = \"10%\"";
+        let text = format!("seed = {seed}\nnum_nodes = {nodes}\ntraffic = true\n{option}\n{network}");
+        let mut cluster = Run::new(&Scenario::parse(&text).expect("a scenario")).expect("settings").into_cluster();
+        for turn in 0..10 {
+            cluster.advance(Span::millis(250)).expect("time passes");
+            let dice = usize::try_from(cluster.hash() % 1000).expect("a small number");
+            let node = 1 + dice % nodes;
+            let fault = ["isolate", "crash", "timeout", "timeout"][dice / 10 % 4];
+            // A step that is impossible at this moment changes nothing.
+            let _ = cluster.apply(&format!("{fault} n{node}"));
+            if turn % 3 == 2 {
+                let _ = cluster.apply("heal");
+                (1..=nodes).for_each(|node| drop(cluster.apply(&format!("restart n{node}"))));
+            }
+        }
+        check_cards(&text, &cluster, &mut seen);
+    }
+    assert!(seen.len() == 6 && seen.values().all(|count| *count >= 10), "{seen:?}");
+}
+
+#[test]
+fn the_verdict_follows_from_the_card_in_stories() {
+    let stories = "election_restriction figure_7 figure_8_overwritten figure_8_committed split_vote joint_consensus \
+         single_server_change learner install_snapshot pre_vote disruptive_server removed_leader slow_disk";
+    for name in stories.split_whitespace() {
+        let mut seen = BTreeMap::new();
+        check_cards(name, &story(name), &mut seen);
+        assert!(!seen.is_empty(), "{name}");
+    }
+}
+
+#[test]
+fn four_teams_decide_at_once_and_heartbeats_are_no_decision() {
+    let mut cluster = election();
+    cluster.advance(Span::secs(1)).expect("time passes");
+    let all: Vec<String> = rounds(&cluster, 5).iter().map(|round| told(round)).collect();
+    let followers = |kind| ["n2", "n3", "n4", "n5"].map(|node| format!("{node} {kind} true")).join(", ");
+    assert_eq!(all, [followers("Vote"), followers("Append"), "n1 Commit false".into(), "n1 Commit true".into()]);
+}
+
+#[test]
+fn a_round_reaches_beyond_its_scene_only_without_a_script() {
+    let cluster = election();
+    let mut teams = class(&cluster, 5);
+    let held = teams.hold(1, &cluster, 0, cluster.steps(), false).expect("a round");
+    assert_eq!(teams.hold(2, &cluster, 0, held, true), None);
+    for (is_free, count) in [(false, 1), (true, 4)] {
+        assert_eq!(teams.hold(3, &cluster, 0, held + 1, is_free), Some(held));
+        assert_eq!(teams.decisions().len(), count);
+    }
+}
+
+#[test]
+fn the_leader_of_figure_8_waits_although_a_majority_has_the_entry() {
+    let is_the_case = |it: &Decision| {
+        let copies = it.card.match_index.values().filter(|index| **index >= 2).count();
+        it.node == "n1" && it.card.current_term == 4 && it.question.index == 2 && copies == 2 && !it.is_yes
+    };
+    assert!(rounds(&story("figure_8_overwritten"), 5).iter().flatten().any(is_the_case));
+}
+
+#[test]
+fn a_rejected_heartbeat_is_a_decision() {
+    let script = "timeout n1\nsettle\nisolate n1\ntimeout n2\nsettle\nheal\ntimeout n1 heartbeat\ndeliver n1->n3";
+    let all = rounds(&played(&format!("num_nodes = 3\nscript = '''\n{script}\n'''")), 3);
+    let last = all.last().expect("rounds");
+    assert_eq!((told(last).as_str(), last[0].question.count), ("n3 Append false", 0));
+}
+
+#[test]
+fn teams_are_even_and_stay() {
+    let cluster = election();
+    let mut teams = class(&cluster, 203);
+    assert_eq!(sizes(&teams), [41, 41, 41, 40, 40]);
+    let node = |teams: &Teams, token| teams.team(token).expect("a member")["node"].clone();
+    ["1", "6"].into_iter().for_each(|token| teams.leave(token));
+    assert!(teams.join("late") && !teams.join("1"));
+    assert_eq!([node(&teams, "late"), node(&teams, "1")], ["n2", "n2"]);
+
+    let mut restored: Teams = serde_json::from_value(json!(teams)).expect("what was saved");
+    assert!(!restored.join("7"));
+    assert_eq!(restored.team("7"), teams.team("7"));
+
+    let mut teams = class(&cluster, 200);
+    teams.follow(&played("num_nodes = 3"));
+    assert_eq!(sizes(&teams), [67, 67, 66]);
+}
+
+#[test]
+fn a_node_without_a_team_plays_by_itself_unless_a_team_is_idle() {
+    assert_eq!(told(&rounds(&election(), 3)[0]), "n2 Vote true, n3 Vote true");
+    assert!(rounds(&election(), 0).is_empty());
+
+    let cluster = played("num_nodes = 3\nscript = '''\ncrash n1\ntimeout n2\nsettle\n'''");
+    let mut teams = class(&cluster, 1);
+    assert_eq!(teams.team("0").expect("a member")["card"]["role"], "crashed");
+    teams.hold(1, &cluster, 0, cluster.steps(), false).expect("a round");
+    let phone = teams.team("0").expect("a member");
+    assert_eq!([&phone["node"], &phone["decidesFor"], &phone["card"]["role"]], ["n1", "n3", "follower"]);
+    assert_eq!(teams.tally()["n3"], json!({ "size": 1, "decided": 0 }));
+}
+
+#[test]
+fn a_round_waits_for_each_connected_member_and_keeps_its_secret() {
+    let cluster = election();
+    let mut teams = class(&cluster, 10);
+    teams.hold(7, &cluster, 0, cluster.steps(), false).expect("a round");
+    assert_eq!(teams.decide("1", 6, true), Err("this round is over".into()));
+    for stranger in ["0", "unknown"] {
+        assert_eq!(teams.decide(stranger, 7, true), Err("your team has nothing to decide in this round".into()));
+    }
+    assert_eq!(teams.skip("n1"), Err("this node has nothing to decide: skip one of n2, n3, n4, n5".into()));
+    for (token, yes) in [("1", true), ("1", false), ("6", true), ("2", true)] {
+        teams.decide(token, 7, yes).expect("a member");
+    }
+    ["n4", "n5"].into_iter().for_each(|node| teams.skip(node).expect("it decides"));
+    assert!(!teams.is_complete() && teams.decide("3", 7, true).is_err());
+    assert_eq!(teams.tally()["n3"], json!({ "size": 2, "decided": 1 }));
+    let visible = json!([teams.round(), teams.team("1"), teams.tally()]).to_string();
+    assert!(["outcome", "rules", "is_yes"].iter().all(|secret| !visible.contains(secret)), "{visible}");
+
+    let mut restored: Teams = serde_json::from_value(json!(teams)).expect("what was saved");
+    assert!(restored.is_open() && !restored.is_complete(), "nobody is back yet");
+    restored.join("1");
+    assert_eq!(restored.team("1"), teams.team("1"));
+
+    teams.leave("7");
+    assert!(teams.is_complete() && teams.resolve().is_some());
+    let outcome = &teams.round().expect("a round")["decisions"][0]["outcome"];
+    assert_eq!(json!([outcome["yes"], outcome["no"], outcome["raft"]]), json!([1, 1, true]));
+    assert!(teams.decide("1", 7, true).is_err() && teams.resolve().is_none());
+}
+
+#[cfg(feature = "all-protocols")]
+#[test]
+fn only_raft_has_teams() {
+    let other = story("paxos_round");
+    assert!(Teams::new(&other, []).is_err_and(|why| why.starts_with("teams can only play Raft")));
+    let mut teams = class(&election(), 5);
+    assert_eq!(teams.hold(1, &other, 0, other.steps(), false), None);
+    assert!(teams.join("late") && !teams.plays("0") && teams.team("late").is_none());
+}

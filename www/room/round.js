@@ -1,0 +1,77 @@
+// A round on the projector: how many of each team have decided, and then what Raft does and why.
+
+import { html, nothing } from 'lit-html';
+import { teamTexts } from '../texts/team.js';
+import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
+
+/** @typedef {import('./protocol.js').Decision} Decision */
+/** @typedef {import('./connection.js').Connection} Connection */
+/** @typedef {import('../texts/team.js').TeamTexts} TeamTexts */
+
+/** @param {Connection} master @param {{ tag: string }} language */
+export function roundTemplate(master, language) {
+  const { round } = master.room ?? {};
+  if (!round) return nothing;
+  const [texts, { decisions }] = [teamTexts(language), round];
+  return html`<section class="round is-${round.phase} ${decisions.length > 4 ? 'is-crowded' : ''}">
+    ${round.phase === 'open' ? progress(master, decisions, texts) : outcomes(decisions, texts)}
+  </section>`;
+}
+
+/** It does not tell how a team leans, or the others would copy. @param {Connection} master @param {Decision[]} decisions @param {TeamTexts} texts */
+function progress(master, decisions, texts) {
+  const row = (/** @type {Decision} */ { node, isSkipped }) => {
+    const { size = 0, decided = 0 } = master.tally?.teams[node] ?? {};
+    // If this fails, the round is over or the banner tells of the lost master.
+    const skip = () => master.send({ do: 'skip', node }).catch(() => {});
+    const canSkip = master.hello?.role === 'presenter' && !isSkipped && decided < size;
+    return html`<li>
+      <b>${node}</b>
+      <span>${isSkipped ? texts.skipped : texts.rules.words.of(decided, size)}</span>
+      ${barTemplate(decided, size)}
+      ${
+        canSkip
+          ? html`<button type="button" aria-label="${texts.skip}: ${node}" @click=${skip}>${texts.skip}</button>`
+          : nothing
+      }
+    </li>`;
+  };
+  const [{ kind }] = decisions;
+  return html`<h2>${decisions.every((other) => other.kind === kind) ? texts.asks[kind] : texts.decide}</h2>
+    <ul class="round-teams">
+      ${decisions.map(row)}
+    </ul>`;
+}
+
+/** How many have said what the node does, and how many have decided. @param {Decision} decision */
+function agreement({ outcome }) {
+  const { yes = 0, no = 0, raft = false } = outcome ?? {};
+  return { same: raft ? yes : no, all: yes + no, raft };
+}
+
+/** There is room for one rule: that of a node which breaks it, or of the team that erred most, or of a no. @param {Decision[]} decisions @param {TeamTexts} texts */
+function outcomes(decisions, texts) {
+  const rows = decisions.map((decision) => {
+    const [{ same, all, raft }, verdict] = [agreement(decision), verdictOf(decision, texts)];
+    const interest = (verdict?.deviates ? 2 : 0) + (all - same) / (all || 1) + (raft ? 0 : 0.01);
+    return { ...decision, same, all, raft, verdict, interest };
+  });
+  const { kind, verdict } = rows.reduce((best, row) => (row.interest > best.interest ? row : best));
+  return html`<h2>${verdict?.deviates ? texts.whatHappens : texts.whatRaftDoes}</h2>
+    <ul class="round-outcomes">
+      ${rows.map(
+        ({ node, kind, raft, same, all }) =>
+          html`<li>
+            <b>${node} ${texts.does[kind][Number(raft)]}</b>${barTemplate(same, all)}
+            <span>${all > 0 ? texts.agree(same, all) : texts.nobody}</span>
+          </li>`,
+      )}
+    </ul>
+    ${
+      verdict &&
+      html`<div class="round-why">
+        <div><b>${verdict.sentence}</b> ${verdict.note}</div>
+        ${ruleTemplate(kind, verdict.last, texts)}
+      </div>`
+    }`;
+}

@@ -1,0 +1,165 @@
+// The phone of a team's member: what its node knows, the message that arrives, and the two things that it can do.
+
+import { html, nothing } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { epochClass } from '../model/epoch-colors.js';
+import { requestText } from '../stage/frame.js';
+import { teamTexts } from '../texts/team.js';
+import { CHECKS, ruleTemplate, verdictOf } from './verdict.js';
+
+/** @typedef {import('./protocol.js').Card} Card */
+/** @typedef {import('./protocol.js').Decision} Decision */
+/** @typedef {import('./protocol.js').LogEntry} LogEntry */
+/** @typedef {import('./protocol.js').Question} Question */
+/** @typedef {import('./protocol.js').Team} Team */
+/** @typedef {import('./connection.js').Connection} Connection */
+/** @typedef {import('../texts/team.js').TeamTexts} TeamTexts */
+
+const MESSAGES = { vote: 'RequestVote', append: 'AppendEntries', commit: 'success = true' };
+/** A cross and a tick. */
+const MARKS = ['M8 8l8 8m0-8l-8 8', 'M7 12.5l3.5 3.5L17 8.5'];
+
+/** @param {Connection} master @param {{ tag: string }} language */
+export function teamTemplate(master, language) {
+  const team = master.you?.team;
+  if (!team) return nothing;
+  const texts = teamTexts(language);
+  const { card, question, decidesFor: node = team.node } = team;
+  const { round } = master.room ?? {};
+  const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
+  const { log, commitIndex } = card;
+  /** The newest entry is on top, and a gap stands for those that the card leaves out. @param {boolean} isCommitted */
+  const rows = (isCommitted) =>
+    log
+      .map((entry, at) => ({ entry, hasGap: entry.text !== 'snapshot' && entry.index > (log[at - 1]?.index ?? 0) + 1 }))
+      .filter(({ entry }) => entry.index <= commitIndex === isCommitted)
+      .reverse()
+      .map(({ entry, hasGap }) => [
+        html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`,
+        hasGap ? html`<div class="team-gap">⋯</div>` : nothing,
+      ]);
+  return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
+    <h1 aria-live="polite" aria-atomic="true">
+      <span>${node === team.node ? texts.youAre(node) : texts.standsIn(team.node, node)}</span>
+      <span>
+        ${question ? texts.arrives[question.kind](question.from, question.count) : (texts.idle[card.role] ?? texts.waits)}
+      </span>
+    </h1>
+    <div class="team-sky">
+      ${question && messageTemplate(question, texts)}
+      <div class="team-column is-${card.role}">
+        ${disc(node, card.currentTerm, texts)}
+        <div class="team-quiet">${texts.roles[card.role] ?? card.role}</div>
+        ${
+          card.role === 'leader' && question?.kind !== 'vote'
+            ? nothing
+            : html`<div>${texts.voted(card.votedFor, card.currentTerm)}</div>`
+        }
+        ${node in card.matchIndex ? card.voters.map((_, group) => matches(card, group, question, texts)) : nothing}
+        <div class="team-log">
+          ${log.length > 0 ? rows(false) : html`<div class="team-quiet">${texts.emptyLog}</div>`}
+        </div>
+      </div>
+    </div>
+    <div class="team-ground">
+      <div>${texts.committed}<br />commitIndex ${commitIndex}</div>
+      <div class="team-log">${rows(true)}</div>
+    </div>
+    ${
+      question &&
+      (decision?.outcome
+        ? outcomeTemplate(team, decision, texts)
+        : choiceTemplate(master, team, question, decision, texts))
+    }
+  </section>`;
+}
+
+/** @param {string} node @param {number} term @param {TeamTexts} texts */
+const disc = (node, term, texts) =>
+  html`<div class="team-disc ${epochClass({ number: term })}"><b>${node}</b> ${texts.term(term)}</div>`;
+
+/** @param {Omit<LogEntry, 'index'>} entry @param {TeamTexts} texts */
+const entryTemplate = ({ term, text }, texts) =>
+  html`<div class="team-entry ${epochClass({ number: term })}">
+    <b>${text === 'noop' ? 'no-op' : requestText(text)}</b> <span>${texts.term(term)}</span>
+  </div>`;
+
+/** @param {Question} question @param {TeamTexts} texts */
+function messageTemplate({ kind, from, term, index, logTerm, entries, count, leaderCommit }, texts) {
+  const quiet = (/** @type {string} */ text) => html`<div class="team-quiet">${text}</div>`;
+  const named = (/** @type {string} */ words, /** @type {string} */ field) => [
+    quiet(words),
+    entryTemplate({ term: logTerm, text: `${field} ${index}` }, texts),
+  ];
+  const fields = {
+    vote: () => (index > 0 ? named(texts.lastEntry, 'lastLogIndex') : quiet(texts.emptyLog)),
+    append: () => [
+      count > entries.length ? quiet(texts.more(count - entries.length)) : nothing,
+      [...entries].reverse().map((entry) => entryTemplate(entry, texts)),
+      index > 0 ? named(texts.previous, 'prevLogIndex') : [quiet(texts.fromStart), quiet('prevLogIndex 0')],
+      quiet(`leaderCommit ${leaderCommit}`),
+    ],
+    commit: () => [quiet(texts.stored), html`<b>index ${index}</b>`],
+  };
+  return html`<div class="team-message"><b>${MESSAGES[kind]}</b>${disc(from, term, texts)}${fields[kind]()}</div>`;
+}
+
+/** What a leader knows of the logs of one group of voters. @param {Card} card @param {number} group @param {Question | undefined} question @param {TeamTexts} texts */
+function matches({ voters, matchIndex }, group, question, texts) {
+  const cell = (/** @type {string} */ node) => {
+    const news = question?.kind === 'commit' && question.from === node ? ` → ${question.index}` : '';
+    return html`<span>${node} <b>${matchIndex[node] ?? 0}${news}</b></span>`;
+  };
+  return html`<div>matchIndex${voters.length > 1 ? `, ${texts.voters[group]}` : ''}</div>
+    <div class="team-matches">${voters[group].map(cell)}</div>`;
+}
+
+/** @param {Connection} master @param {Team} team @param {Question} question @param {Decision | undefined} decision @param {TeamTexts} texts */
+function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, decision, texts) {
+  /** @param {boolean} yes @param {Event} event */
+  const decide = async (yes, { currentTarget }) => {
+    const button = /** @type {HTMLElement} */ (currentTarget);
+    const alert = /** @type {Element} */ (button.parentElement?.querySelector('[role=alert]'));
+    alert.textContent = '';
+    button.setAttribute('aria-busy', 'true');
+    await master.send({ do: 'decide', round, yes }).catch(() => (alert.textContent = texts.notSent));
+    button.removeAttribute('aria-busy');
+  };
+  const button = (/** @type {boolean} */ yes) =>
+    html`<button
+      type="button"
+      aria-pressed=${chosen === yes}
+      ?disabled=${decision?.isSkipped}
+      @click=${(/** @type {Event} */ event) => decide(yes, event)}
+    >
+      <svg viewBox="0 0 24 24" aria-hidden="true">
+        <circle cx="12" cy="12" r="11" />
+        <path d=${MARKS[Number(yes)]} />
+      </svg>
+      ${texts.choices[kind][Number(yes)]}
+    </button>`;
+  const status = decision?.isSkipped ? texts.youAreSkipped : chosen === undefined ? '' : texts.canChange;
+  const note = kind === 'vote' ? texts.newTerm : kind === 'commit' && card.voters.length > 1 && texts.rules.notes.joint;
+  return html`<div class="team-choices ${chosen === undefined ? '' : 'has-choice'}">
+      ${[true, false].map(button)}
+      <div role="status">${status}</div>
+      ${keyed(round, html`<div role="alert"></div>`)}
+    </div>
+    <details class="team-below">
+      <summary>${texts.showRule}</summary>
+      ${Object.keys(CHECKS[kind]).map((rule) => ruleTemplate(kind, { rule }, texts))} ${note || nothing}
+    </details>`;
+}
+
+/** @param {Team} team @param {Decision} decision @param {TeamTexts} texts */
+function outcomeTemplate({ yes: chosen }, decision, texts) {
+  const { kind, outcome: { yes = 0, no = 0, raft = false } = {} } = decision;
+  const verdict = verdictOf(decision, texts);
+  const [against, inFavor] = texts.choices[kind];
+  return html`<div class="team-outcome" role="status">
+      ${chosen === undefined || verdict?.deviates ? nothing : html`<b>${texts.agrees[Number(chosen === raft)]}</b>`}
+      <div>${verdict?.sentence} ${verdict?.note}</div>
+      <div>${texts.yourTeam}: ${yes + no > 0 ? `${yes} × ${inFavor}, ${no} × ${against}` : texts.nobody}</div>
+    </div>
+    <div class="team-below">${verdict?.checks.map((check) => ruleTemplate(kind, check, texts))}</div>`;
+}
