@@ -194,7 +194,11 @@ impl Playground {
     /// where it is.
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
     pub(crate) fn copy_at(&self, steps: u64) -> Result<Playground, Refused> {
-        let timeline = self.timeline.branch_copy_at(self.current_branch(), steps)?;
+        let mut timeline = self.timeline.branch_copy();
+        // A seek to the present would replay from the last checkpoint.
+        if steps != self.steps() {
+            timeline.seek(steps)?;
+        }
         Ok(Playground { settings: self.settings.clone(), timeline })
     }
 

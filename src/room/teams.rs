@@ -113,12 +113,13 @@ impl Teams {
         }
         let teams: BTreeSet<usize> = self.online.iter().filter_map(|token| self.team_of(token)).collect();
         teams.first()?;
-        let (mut ahead, mut before) = (cluster.copy_at(from).ok()?, cluster.copy_at(from).ok()?);
+        let mut before = cluster.copy_at(from).ok()?;
+        let mut ahead = before.copy_at(from).ok()?;
         let (mut held, mut limit) = (None::<Playground>, to);
         let mut round = Round { id, end: 0, is_open: true, decisions: Vec::new() };
         while ahead.steps() < limit && ahead.seek(ahead.steps() + 1).is_ok() {
             let Some(decided) = Decided::in_last_step(&ahead) else { continue };
-            before.seek(ahead.steps() - 1).ok()?;
+            before = before.copy_at(ahead.steps() - 1).ok()?;
             let Some(card) = decided.card(&before) else { continue };
             let is_busy = |team: &usize| round.decisions.iter().any(|decision| decision.team == *team);
             // A team whose node is down would have nothing to do, so it stands in for a node without a team.
@@ -132,7 +133,7 @@ impl Teams {
                     break;
                 }
             } else {
-                held = Some(cluster.copy_at(before.steps()).ok()?);
+                held = Some(before.copy_at(before.steps()).ok()?);
                 limit = (before.steps() + MAX_ROUND_STEPS).min(if is_free { u64::MAX } else { to });
             }
             let Decided { question, is_yes, rules, .. } = decided;

@@ -223,6 +223,13 @@ impl<M: RunState> Timeline<M> {
         Ok(copy)
     }
 
+    /// A separate timeline with a copy of the current branch, at the present moment. It needs no replay.
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn branch_copy(&self) -> Self {
+        let (present, branches) = (self.present.snapshot(), vec![self.branch().copy()]);
+        Timeline { present, branches, current: 0, replayed: self.replayed, undone: Vec::new(), last_id: self.last_id }
+    }
+
     /// The step that this branch has next; none at its end.
     pub fn next_known_step(&self) -> Option<NextStep> {
         if let Some(recorded) = self.next_recorded_step() {

@@ -65,13 +65,15 @@ fn by_figure_2(team: &Value) -> bool {
 /// Checks each decision of a run, and counts them by kind and verdict.
 fn check_cards(name: &str, cluster: &Playground, seen: &mut BTreeMap<String, usize>) {
     let (mut teams, mut from) = (class(cluster, first_nodes(cluster).expect("Raft")), 0);
-    while teams.hold(1, cluster, from, cluster.steps(), false).is_some() {
+    let mut shown = cluster.copy_at(0).expect("the start");
+    while teams.hold(1, &shown, from, cluster.steps(), false).is_some() {
         for decision in teams.decisions() {
             let phone = teams.team(&decision.team.to_string()).expect("a member");
             assert_eq!(by_figure_2(&phone), decision.is_yes, "{name}: {phone}");
             *seen.entry(format!("{:?} {}", decision.question.kind, decision.is_yes)).or_default() += 1;
         }
         from = teams.resolve().expect("an open round");
+        shown.seek(from).expect("a recorded step");
     }
 }
 
