@@ -237,6 +237,12 @@ impl Playground {
         self.present().view(from_slot, false, keys)
     }
 
+    /// A view with messages, but without [`View::timeline`], whose stores may lack other keys than these.
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn view_with_keys(&self, keys: ShownKeys<'_>) -> View {
+        self.present().view(None, true, keys)
+    }
+
     /// The events with a number above `since`; only the latest ones are kept.
     pub fn events(&self, since: u64) -> Vec<EventLine> {
         self.logged_events(since).into_iter().map(|event| event.line).gather()

@@ -23,6 +23,29 @@ impl Run {
         result.map_err(|seen| Failure::Unexpected { line: action.to_string(), at: self.cluster.moment(), seen })
     }
 
+    /// Takes a step of a person, which can also name messages as a script does: `drop n1->n3`, `settle`. Returns its
+    /// text, with nodes in place of roles if it was a single step. After an error nothing has changed.
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+    pub(crate) fn perform_by_hand(&mut self, text: &str) -> Result<String, String> {
+        let card = playground::card(&self.cluster.settings().protocol).map_err(|error| error.to_string())?;
+        let Some(line @ Line { wait: None, action: Some(action) }) = &Line::parse(text, &card)? else {
+            return Err("this is not a step: expected one without `at` and `when`, such as `crash n3`".to_string());
+        };
+        if action.is_text() || action.is_check() {
+            return Err("only a script can have this line: expected a step, such as `crash n3`".to_string());
+        }
+        let before = self.cluster.script().len();
+        let (result, mut count) = (self.carry_out(action, &mut |_| ()), 0);
+        while *action == ScriptAction::Settle && self.settle_one(line, count, &mut |_| ()) == Ok(true) {
+            count += 1;
+        }
+        match &self.cluster.script()[before..] {
+            [] => Err(result.map_or_else(|why| why.to_string(), |()| "no such message is on its way".to_string())),
+            [only] => Ok(only.step.to_string()),
+            _ => Ok(action.to_string()),
+        }
+    }
+
     fn carry_out(&mut self, action: &ScriptAction, observer: Observer<'_>) -> Result<(), Refusal> {
         match action {
             ScriptAction::Say { .. } | ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Goal(..) => Ok(()),

@@ -1,0 +1,145 @@
+//! What the screens get of a scene: a view after each step, and the events to tell.
+//!
+//! Two views differ in little. So each node, entry, message and client is sent once, in a table, and a view has their
+//! places in the tables. `www/room/unpack-scene.js` puts the views together again.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use serde_json::value::{RawValue, to_raw_value};
+use serde_json::{Value, json};
+
+use crate::kv::ShownKeys;
+use crate::playground::Playground;
+use crate::playground::view::{ClientCard, LinkCard, MessageCard, NodeCard, View};
+use crate::protocol::view::{Slot, Weight};
+use crate::sim::Refused;
+
+/// A scene shows at most this many steps, the last ones, as in `www/story/scenes.js`.
+const MAX_FRAMES: u64 = 160;
+/// A view has at most this many messages. Thousands can wait for a paused node.
+const MAX_MESSAGES: usize = 200;
+const MAX_EVENTS: usize = 100;
+/// Larger stores are left out. The stage draws a store only in place of a log.
+const MAX_KEYS: usize = 24;
+/// The facts that `www/stage/frame.js` reads.
+const FACTS: [&str; 3] = ["members", "quorum", "snapshot on its way"];
+
+/// The motion of a scene takes at most the first time, the second for each step, and never more than the third; see
+/// `www/stage/animation.js`. In milliseconds.
+const MOTION: (u64, u64, u64) = (1_900, 700, 5_000);
+const PAUSE: u64 = 800;
+
+pub(super) struct Picture {
+    /// The run at the last view.
+    pub(super) cluster: Playground,
+    pub(super) tables: Box<RawValue>,
+    pub(super) events: Value,
+    /// How long the motion and a pause take.
+    pub(super) length: Duration,
+}
+
+impl Picture {
+    /// Replays the steps after `from` up to `to` on a copy of a run. It tells the events after `told`, or else those of
+    /// these steps if `tells_all`.
+    pub(super) fn new(
+        run: &Playground,
+        from: u64,
+        to: u64,
+        told: Option<u64>,
+        tells_all: bool,
+    ) -> Result<Self, Refused> {
+        let end = run.view(None);
+        let is_large = |card: &NodeCard| card.node.store.as_ref().is_some_and(|store| store.len() > MAX_KEYS);
+        let has_stores = end.last_slot == 0 || !end.nodes.iter().any(is_large);
+        let frames = MAX_FRAMES * MAX_MESSAGES as u64 / end.messages.len().max(MAX_MESSAGES) as u64;
+        let from = from.clamp(to.saturating_sub(frames), to);
+        let mut cluster = run.copy_at(from)?;
+        let (mut tables, mut told) = (Tables::default(), told);
+        loop {
+            let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
+            told = told.or(tells_all.then_some(view.event_count));
+            tables.add(view, &cluster, has_stores);
+            if cluster.steps() >= to || !cluster.step()? {
+                break;
+            }
+        }
+        let mut events = told.map_or_else(Vec::new, |told| cluster.logged_events(told));
+        // Details are told only if a step has caused nothing else.
+        if tells_all || events.iter().any(|event| event.line.event.weight != Weight::Detail) {
+            events.retain(|event| event.line.event.weight != Weight::Detail);
+        }
+        let events = without_nulls(json!(events[events.len().saturating_sub(MAX_EVENTS)..]));
+        let tables = to_raw_value(&without_nulls(json!(tables))).map_err(|error| Refused(error.to_string()))?;
+        let length = Duration::from_millis((MOTION.0 + MOTION.1 * (to - from)).min(MOTION.2) + PAUSE);
+        Ok(Picture { cluster, tables, events, length })
+    }
+}
+
+#[derive(Default, Serialize)]
+struct Tables {
+    slots: Vec<Slot>,
+    logs: Vec<Vec<usize>>,
+    /// Each with the place of its log.
+    nodes: Vec<(NodeCard, usize)>,
+    messages: Vec<MessageCard>,
+    clients: Vec<ClientCard>,
+    links: Vec<Vec<LinkCard>>,
+    views: Vec<Value>,
+}
+
+impl Tables {
+    fn add(&mut self, mut view: View, cluster: &Playground, has_stores: bool) {
+        let mut nodes = Vec::new();
+        for mut card in view.nodes {
+            let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));
+            card.node.facts.retain(|fact| FACTS.contains(&fact.name));
+            card.node.store.take_if(|_| !has_stores);
+            nodes.push(place(&mut self.nodes, (card, place(&mut self.logs, log))));
+        }
+        // Those that wait for a paused node come first.
+        view.messages.drain(..view.messages.len().saturating_sub(MAX_MESSAGES));
+        self.views.push(json!({
+            "now": view.now,
+            "steps": view.steps,
+            "traffic": view.traffic,
+            "committed": view.committed,
+            "last_slot": view.last_slot,
+            "violation": view.violation,
+            "rules": cluster.rules(),
+            "refused": cluster.refused_slots(),
+            "nodes": nodes,
+            "messages": place_all(&mut self.messages, view.messages),
+            "clients": place_all(&mut self.clients, view.clients),
+            "links": place(&mut self.links, view.links),
+        }));
+    }
+}
+
+/// The place of an item in a table, which gets it if it is new.
+fn place<T: PartialEq>(table: &mut Vec<T>, item: T) -> usize {
+    table.iter().rposition(|known| *known == item).unwrap_or_else(|| {
+        table.push(item);
+        table.len() - 1
+    })
+}
+
+fn place_all<T: PartialEq>(table: &mut Vec<T>, items: Vec<T>) -> Vec<usize> {
+    items.into_iter().map(|item| place(table, item)).collect()
+}
+
+/// The protocol leaves out a missing value, as the wasm packages do.
+pub(super) fn without_nulls(mut value: Value) -> Value {
+    fn strip(value: &mut Value) {
+        match value {
+            Value::Object(fields) => fields.retain(|_, field| {
+                strip(field);
+                !field.is_null()
+            }),
+            Value::Array(items) => items.iter_mut().for_each(strip),
+            _ => {}
+        }
+    }
+    strip(&mut value);
+    value
+}

@@ -1,0 +1,131 @@
+//! Questions to the class, and the counts of their answers.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+/// The most polls of a room.
+const MAX_POLLS: usize = 500;
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Phase {
+    Open,
+    Closed,
+    Revealed,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Poll {
+    id: u64,
+    pub(super) phase: Phase,
+    /// The ID of the scene after which it was asked.
+    pub(super) scene: u64,
+    /// The title of the part.
+    part: String,
+    /// A `GradedQuestion` with its claims.
+    graded: Value,
+    /// The choices of each participant.
+    answers: BTreeMap<String, Vec<String>>,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Polls {
+    pub(super) current: Option<Poll>,
+    count: usize,
+    /// The counts of all earlier polls, as lines of CSV.
+    results: String,
+}
+
+impl Poll {
+    /// Whether the scene on screen has the answer, and not the next one.
+    pub(super) fn is_now(&self) -> bool {
+        self.graded["is_now"] == true
+    }
+
+    fn choices(&self) -> impl Iterator<Item = (&str, bool)> {
+        let choices = self.graded["choices"].as_array().into_iter().flatten();
+        choices.map(|choice| (choice["id"].as_str().unwrap_or_default(), choice["is_right"] == true))
+    }
+
+    pub(super) fn answer_of(&self, token: &str) -> Option<&Vec<String>> {
+        self.answers.get(token)
+    }
+
+    pub(super) fn answered(&self) -> usize {
+        self.answers.len()
+    }
+
+    pub(super) fn counts(&self) -> Vec<usize> {
+        self.choices().map(|(id, _)| self.answers.values().flatten().filter(|chosen| *chosen == id).count()).collect()
+    }
+
+    /// What everybody may know.
+    pub(super) fn public(&self) -> Value {
+        let is_counted = self.phase != Phase::Open;
+        json!({
+            "id": self.id,
+            "phase": self.phase,
+            "text": self.graded["text"],
+            "kind": self.graded["kind"],
+            "choices": self.choices().map(|(id, _)| id).collect::<Vec<_>>(),
+            "counts": is_counted.then(|| self.counts()),
+            "answered": is_counted.then(|| self.answered()),
+            "graded": (self.phase == Phase::Revealed).then_some(&self.graded),
+        })
+    }
+
+    fn rows(&self, number: usize) -> String {
+        let (part, question) = (cell(&self.part), cell(self.graded["text"].as_str().unwrap_or_default()));
+        let row = |((id, is_right), count)| {
+            format!("{number},{part},{question},{id},{is_right},{count},{}\r\n", self.answered())
+        };
+        self.choices().zip(self.counts()).map(row).collect()
+    }
+}
+
+/// A text as a field of CSV, which no spreadsheet takes for a formula.
+fn cell(text: &str) -> String {
+    let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+    format!("\"{guard}{}\"", text.replace('"', "\"\"").replace(char::is_control, " "))
+}
+
+impl Polls {
+    pub(super) fn open(&mut self, scene: u64, part: &str, graded: Value) -> Result<(), String> {
+        if self.count >= MAX_POLLS {
+            return Err(format!("this room has had its {MAX_POLLS} polls: start a new room"));
+        }
+        self.dismiss();
+        self.count += 1;
+        let (id, part) = (self.count as u64, part.to_string());
+        self.current = Some(Poll { id, phase: Phase::Open, scene, part, graded, answers: BTreeMap::new() });
+        Ok(())
+    }
+
+    /// Takes the poll off the screens, and keeps its counts. Returns whether there was one.
+    pub(super) fn dismiss(&mut self) -> bool {
+        self.current.take().map(|poll| self.results += &poll.rows(self.count)).is_some()
+    }
+
+    pub(super) fn answer(&mut self, token: &str, id: u64, choices: &[String]) -> Result<(), String> {
+        let poll = self.current.as_mut().filter(|poll| poll.id == id && poll.phase == Phase::Open);
+        let poll = poll.ok_or("this question is closed")?;
+        let known = poll.choices().map(|(id, _)| id.to_string());
+        let chosen: Vec<String> = known.filter(|id| choices.contains(id)).collect();
+        if chosen.len() != choices.len() {
+            return Err("this is no answer to the question: expected some of its choices, each once".to_string());
+        }
+        if poll.graded["kind"] == "yes-no" && chosen.len() != 1 {
+            return Err("this is no answer to the question: expected either yes or no".to_string());
+        }
+        poll.answers.insert(token.to_string(), chosen);
+        Ok(())
+    }
+
+    /// The counts of all polls as CSV.
+    pub(super) fn results(&self) -> String {
+        let current = self.current.as_ref().map(|poll| poll.rows(self.count)).unwrap_or_default();
+        format!("poll,part,question,choice,is_right,count,answered\r\n{}{current}", self.results)
+    }
+}

@@ -1,0 +1,364 @@
+//! One run, played scene by scene: by its script, or as the consequences of a step.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::consequences::{Ending, Watcher, outline};
+use crate::playground::Playground;
+use crate::playground::timeline::Moment;
+use crate::playground::view::ClientCard;
+use crate::scenario::{Ask, Condition, GoalLine, Line, Run, Scenario, ScriptAction, StepOutcome};
+use crate::sim::{Refused, Step};
+use crate::types::{Span, Time};
+
+/// The most steps of a run. This bounds the work of each command, and that of a restart.
+const MAX_STEPS: u64 = 500_000;
+/// The most steps that people add to a run.
+const MAX_INJECTED: usize = 5_000;
+/// The consequences of a step end after this many scenes.
+const MAX_CONSEQUENCES: u32 = 20;
+/// `back` takes back this many scenes of a changed run.
+const MAX_HISTORY: usize = 100;
+
+pub(super) const CLASS_TITLE: &str = "The cluster of the class";
+const CLASS: &str = "num_nodes = 5\nnum_clients = 9\noverwrite = true\ntraffic = false";
+
+/// Where a scene lies in its run, and what is said about it.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Scene {
+    pub(super) number: usize,
+    /// How many steps the run has had at the first picture, and at the last.
+    pub(super) from: u64,
+    pub(super) to: u64,
+    /// The time at its end.
+    now: u64,
+    pub(super) sentence: Option<String>,
+    /// Without a sentence, the page tells the events after the one with this number.
+    pub(super) told: Option<u64>,
+    pub(super) notes: Vec<String>,
+    ask: Option<String>,
+    pub(super) failure: Option<String>,
+    ending: Option<Ending>,
+    /// How many scenes it is after the last step of a script or a person.
+    place: u32,
+    /// What is no news any more.
+    known: Vec<String>,
+}
+
+/// A [`Show`] on disk.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct SavedShow {
+    /// An ordinary saved run.
+    run: String,
+    /// How many lines of its script are still to come.
+    lines_left: usize,
+    progress: Progress,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+struct Progress {
+    scene: Scene,
+    /// The scenes before it since the run was changed. Those of the script can be played again.
+    earlier: Vec<Scene>,
+    /// The number of the last scene that the script has played.
+    scripted: usize,
+    is_changed: bool,
+    /// How many steps people have added.
+    injected: usize,
+}
+
+pub(super) struct Show {
+    run: Run,
+    progress: Progress,
+}
+
+/// The sentence of the scene that a line starts.
+fn sentence_of(line: &Line) -> Option<&String> {
+    match line.action.as_ref().filter(|_| line.wait.is_none())? {
+        ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => Some(text),
+        _ => None,
+    }
+}
+
+/// The lines without the solution of a task.
+fn told_lines(scenario: &Scenario) -> &[Line] {
+    let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution, _)));
+    scenario.script.split(is_solution).next().unwrap_or_default()
+}
+
+/// How many scenes a script has; none if it does not say where they start.
+pub(super) fn count_scenes(scenario: &Scenario) -> Option<usize> {
+    Some(told_lines(scenario).iter().filter_map(sentence_of).count()).filter(|count| *count > 0)
+}
+
+impl Show {
+    fn new(scenario: &Scenario, progress: Progress) -> Result<Show, String> {
+        let mut run = Run::new(scenario).map_err(|Refused(why)| why)?;
+        run.record();
+        Ok(Show { run, progress })
+    }
+
+    /// Plays a scenario up to the scene with this number, or to its last one.
+    pub(super) fn open(scenario: &Scenario, number: usize) -> Result<Show, String> {
+        let mut show = Show::new(scenario, Progress::default())?;
+        loop {
+            show.next(Vec::new(), false);
+            if show.scene().number >= number || show.is_over() {
+                return Ok(show);
+            }
+        }
+    }
+
+    /// The cluster of the class, which has elected a leader.
+    pub(super) fn class() -> Result<Show, String> {
+        let scenario = Scenario::parse(CLASS).map_err(|error| error.to_string())?;
+        let mut show = Show::new(
+            &Scenario { title: CLASS_TITLE.to_string(), ..scenario },
+            Progress { is_changed: true, ..Progress::default() },
+        )?;
+        show.run.cluster_mut().advance(Span::secs(1)).map_err(|Refused(why)| why)?;
+        show.next(Vec::new(), false);
+        show.forget_earlier();
+        Ok(show)
+    }
+
+    pub(super) fn saved(&self) -> SavedShow {
+        SavedShow { run: self.saved_run(), lines_left: self.lines_left(), progress: self.progress.clone() }
+    }
+
+    pub(super) fn saved_run(&self) -> String {
+        self.run.saved().to_string()
+    }
+
+    pub(super) fn restore(saved: &SavedShow) -> Result<Show, String> {
+        let scenario = Scenario::parse(&saved.run).map_err(|error| format!("its run cannot be read: {error}"))?;
+        let mut show = Show::new(&scenario, saved.progress.clone())?;
+        let Scene { to, now, .. } = saved.progress.scene;
+        // `Run::open` would stop before the lines that took no step.
+        while show.cluster().steps() < to.min(MAX_STEPS) || show.lines_left() > saved.lines_left {
+            if matches!(show.run.step_until(Time(now), &mut |_| ()), Err(_) | Ok(StepOutcome::Nothing)) {
+                break;
+            }
+        }
+        let has_arrived = show.run.cluster_mut().advance_to(Moment { at: Time(now), steps: Some(to) }).is_ok();
+        if !has_arrived || scenario.opens_hash != Some(show.cluster().hash()) {
+            return Err("its run does not replay as it was saved: the hashes differ".to_string());
+        }
+        Ok(show)
+    }
+
+    pub(super) fn cluster(&self) -> &Playground {
+        self.run.cluster()
+    }
+
+    pub(super) fn clients(&self) -> Vec<ClientCard> {
+        outline(self.cluster()).clients
+    }
+
+    pub(super) fn scene(&self) -> &Scene {
+        &self.progress.scene
+    }
+
+    pub(super) fn scripted(&self) -> usize {
+        self.progress.scripted
+    }
+
+    /// Whether the run has left its script.
+    pub(super) fn is_changed(&self) -> bool {
+        self.progress.is_changed
+    }
+
+    /// Whether no consequence is left to play.
+    pub(super) fn is_settled(&self) -> bool {
+        self.scene().ending.is_some()
+    }
+
+    /// Whether this is the last scene of the script.
+    pub(super) fn is_over(&self) -> bool {
+        !self.is_changed() && self.is_settled()
+    }
+
+    /// The sentence of the next scene of the script.
+    pub(super) fn next_sentence(&self) -> Option<&String> {
+        self.coming_lines().iter().find_map(sentence_of)
+    }
+
+    /// Whether the script shows how a guarantee breaks.
+    pub(super) fn expects_violation(&self) -> bool {
+        let expects = |line: &Line| matches!(line.action, Some(ScriptAction::Expect(Condition::Violation(Some(_)))));
+        !self.is_changed() && self.run.scenario().script.iter().any(expects)
+    }
+
+    /// Fails if the run is too long, or has no room for so many more steps of people.
+    pub(super) fn check_room(&self, steps: usize) -> Result<(), String> {
+        if self.cluster().steps() >= MAX_STEPS {
+            Err(format!("this run has reached the {MAX_STEPS} events that a room allows: go on with another one"))
+        } else if steps > 0 && self.progress.injected + steps > MAX_INJECTED {
+            Err(format!("this run has reached its {MAX_INJECTED} steps and writes: go on with another one"))
+        } else {
+            Ok(())
+        }
+    }
+
+    fn lines_left(&self) -> usize {
+        let next = self.cluster().played_lines().last().map_or(0, |played| played.line + 1);
+        self.run.scenario().script.len().saturating_sub(next)
+    }
+
+    fn coming_lines(&self) -> &[Line] {
+        let scenario = self.run.scenario();
+        told_lines(scenario).get(scenario.script.len() - self.lines_left()..).unwrap_or_default()
+    }
+
+    /// Unlike `Run::end_script`, this also drops the solution of a task, which does not fit a changed run.
+    fn end_script(&mut self) {
+        let (line, steps) = (self.run.scenario().script.len(), self.cluster().steps());
+        if self.lines_left() > 0 {
+            self.run.cluster_mut().mark_line_played(line, steps);
+        }
+    }
+
+    /// Plays the next scene, which starts with these writes. In a batch of writes it ends when no client waits any more.
+    pub(super) fn next(&mut self, writes: Vec<Step>, is_batch: bool) {
+        let mut scene = Scene { from: self.cluster().steps(), ..Scene::default() };
+        let has_writes = !writes.is_empty();
+        for write in writes {
+            self.progress.injected += usize::from(self.run.cluster_mut().apply_step(write).is_ok());
+        }
+        let lines = self.coming_lines().to_vec();
+        let is_told = lines.iter().any(|line| sentence_of(line).is_some());
+        let result =
+            if is_told { self.play_lines(&mut scene, lines.len()) } else { self.play_on(&mut scene, is_batch) };
+        for line in &lines[..lines.len() - self.coming_lines().len()] {
+            match &line.action {
+                Some(ScriptAction::Note(text)) => scene.notes.push(text.clone()),
+                Some(ScriptAction::Ask(ask)) if scene.ask.is_none() => scene.ask = Some(ask.to_string()),
+                _ => {}
+            }
+        }
+        if let Err(why) = result {
+            (scene.failure, scene.ending) = (Some(why), Some(Ending::Over));
+            self.end_script();
+        }
+        self.push(scene);
+        if has_writes {
+            self.forget_earlier();
+        }
+    }
+
+    /// Plays one event or line. Returns false if nothing will ever happen.
+    fn step(&mut self) -> Result<bool, String> {
+        self.check_room(0)?;
+        let outcome = self.run.step_until(Time::END, &mut |_| ()).map_err(|why| why.to_string())?;
+        Ok(outcome != StepOutcome::Nothing)
+    }
+
+    /// Plays a sentence of the script, and the lines up to the next. Those before the first only prepare it.
+    fn play_lines(&mut self, scene: &mut Scene, count: usize) -> Result<(), String> {
+        let end = self.lines_left() - count;
+        while self.lines_left() > end {
+            let script = &self.run.scenario().script;
+            if let Some(sentence) = sentence_of(&script[script.len() - self.lines_left()]) {
+                if scene.sentence.is_some() {
+                    return Ok(());
+                }
+                (scene.sentence, scene.from) = (Some(sentence.clone()), self.cluster().steps());
+            }
+            self.step()?;
+        }
+        scene.ending = Some(Ending::Over);
+        Ok(())
+    }
+
+    /// Lets the run go on until something matters, or until it rests.
+    fn play_on(&mut self, scene: &mut Scene, is_batch: bool) -> Result<(), String> {
+        let last = self.scene();
+        let mut watcher = Watcher::new(self.cluster(), scene.from, last.known.clone(), is_batch);
+        let is_fresh = last.ending.is_some() || scene.from < self.cluster().steps() || !self.coming_lines().is_empty();
+        scene.place = if is_fresh { 1 } else { last.place + 1 };
+        let end = self.lines_left() - self.coming_lines().len();
+        while !watcher.is_done() {
+            let has_stepped = self.step()?;
+            watcher.observe(self.cluster(), has_stepped, self.lines_left() > end);
+        }
+        (scene.from, scene.told) = (watcher.start(self.cluster()), watcher.told);
+        scene.ending = watcher.ending.or((scene.place >= MAX_CONSEQUENCES).then_some(Ending::Busy));
+        scene.known = watcher.known;
+        Ok(())
+    }
+
+    fn push(&mut self, scene: Scene) {
+        let (to, now) = (self.cluster().steps(), self.cluster().moment().at.0);
+        let progress = &mut self.progress;
+        let number = progress.scene.number + 1;
+        let last = std::mem::replace(&mut progress.scene, Scene { number, to, now, ..scene });
+        if !progress.is_changed {
+            progress.scripted = number;
+        } else if last.number > progress.scripted {
+            progress.earlier.push(last);
+            progress.earlier.drain(..progress.earlier.len().saturating_sub(MAX_HISTORY));
+        }
+    }
+
+    /// Applies a step as a scene of its own. It follows the steps on screen, which can end within the scene.
+    pub(super) fn inject(&mut self, text: &str, shown: u64) -> Result<String, String> {
+        self.check_room(1)?;
+        if shown < self.scene().to {
+            // On a copy, so that a refusal leaves the rest of the scene.
+            let mut copy = Show::restore(&self.saved())?;
+            copy.end_scene_at(self.cluster().copy_at(shown).map_err(|Refused(why)| why)?.exact_moment());
+            return copy.inject(text, shown).inspect(|_| *self = copy);
+        }
+        let (from, told) = (self.cluster().steps(), outline(self.cluster()).event_count);
+        let step = self.run.perform_by_hand(text)?;
+        self.end_script();
+        self.progress.is_changed = true;
+        self.progress.injected += usize::try_from(self.cluster().steps() - from).unwrap_or(MAX_INJECTED);
+        self.push(Scene { from, told: Some(told), ..Scene::default() });
+        Ok(step)
+    }
+
+    /// Makes the scene of a changed run last until it has this many steps.
+    pub(super) fn extend(&mut self, steps: u64) {
+        if steps > self.scene().to && self.run.cluster_mut().seek(steps).is_ok() {
+            self.end_scene_at(self.cluster().exact_moment());
+        }
+    }
+
+    fn end_scene_at(&mut self, end: Moment) {
+        let scene = &mut self.progress.scene;
+        (scene.to, scene.now, scene.told, scene.ending) = (end.steps.unwrap_or(scene.to), end.at.0, None, None);
+        self.rewind();
+    }
+
+    /// Forgets what comes after the scene, so that no branch is left.
+    fn rewind(&mut self) {
+        let (to, at) = (self.scene().to, Time(self.scene().now));
+        let cluster = self.run.cluster_mut();
+        // Cannot fail: the run has been there.
+        let _ = cluster.seek_moment(Moment { at, steps: Some(to) });
+        cluster.truncate_after((to, at), cluster.played_lines().len());
+        self.end_script();
+    }
+
+    /// Takes back the last scene of a changed run. Returns false if there is no earlier one.
+    pub(super) fn take_back(&mut self) -> bool {
+        let Some(scene) = self.progress.earlier.pop() else { return false };
+        self.progress.scene = scene;
+        self.rewind();
+        true
+    }
+
+    /// Makes final all that has happened.
+    pub(super) fn forget_earlier(&mut self) {
+        self.progress.earlier.clear();
+    }
+
+    /// The question after this scene, with its right answer. If the next scene has that, a copy of the run plays it.
+    pub(super) fn question(&self) -> Option<Value> {
+        let ask: Ask = self.scene().ask.as_ref()?.parse().ok()?;
+        let mut later = if ask.is_now || self.is_over() { None } else { Some(Show::restore(&self.saved()).ok()?) };
+        later.iter_mut().for_each(|later| later.next(Vec::new(), false));
+        serde_json::to_value(ask.grade_with_claims(later.as_ref().unwrap_or(self).cluster()).ok()?).ok()
+    }
+}

@@ -1,0 +1,20 @@
+// Puts the views of a scene together. src/room/picture.rs sends each node, entry, message and client once, in tables.
+
+/** @typedef {import('./protocol.js').Scene} Scene */
+
+/** Views share the parts that are equal, so nobody may change them. @param {any} message of the master @returns {Scene} */
+export function unpackScene({ tables, ...scene }) {
+  const pick = (/** @type {any[]} */ table, /** @type {number[]} */ places) => places.map((place) => table[place]);
+  const nodes = tables.nodes.map((/** @type {[any, number]} */ [card, log]) => ({
+    ...card,
+    node: { ...card.node, slots: pick(tables.slots, tables.logs[log]) },
+  }));
+  const views = tables.views.map((/** @type {any} */ view) => ({
+    ...view,
+    nodes: pick(nodes, view.nodes),
+    messages: pick(tables.messages, view.messages),
+    clients: pick(tables.clients, view.clients),
+    links: tables.links[view.links],
+  }));
+  return { ...scene, views };
+}
