@@ -27,7 +27,8 @@ function progress(master, decisions, texts) {
     const canSkip = master.hello?.role === 'presenter' && !isSkipped && decided < size;
     return html`<li>
       <b>${node}</b>
-      <span>${isSkipped ? texts.skipped : texts.rules.words.of(decided, size)}</span>
+      <span>${texts.rules.words.of(decided, size)}</span>
+      <small>${isSkipped ? texts.skipped : texts.decided}</small>
       ${barTemplate(decided, size)}
       ${
         canSkip

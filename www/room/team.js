@@ -139,7 +139,7 @@ function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, deci
       ${texts.choices[kind][Number(yes)]}
     </button>`;
   const status = decision?.isSkipped ? texts.youAreSkipped : chosen === undefined ? '' : texts.canChange;
-  const note = kind === 'vote' ? texts.newTerm : kind === 'commit' && card.voters.length > 1 && texts.rules.notes.joint;
+  const note = kind === 'commit' && card.voters.length > 1 && texts.rules.notes.joint;
   return html`<div class="team-choices ${chosen === undefined ? '' : 'has-choice'}">
       ${[true, false].map(button)}
       <div role="status">${status}</div>

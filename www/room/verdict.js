@@ -39,7 +39,10 @@ export function verdictOf({ kind, outcome }, { rules: texts }) {
 /** A rule, with its values once it was applied. @param {string} kind @param {{ rule: string, lines?: string[] }} check @param {TeamTexts} texts */
 export const ruleTemplate = (kind, { rule, lines = [] }, texts) =>
   html`<div class="verdict-rule">
-    <div>${texts.rules.rules[rule]} <cite>${texts.figure}, ${CHECKS[kind][rule]}</cite></div>
+    <div>
+      ${texts.rules.rules[rule]} ${rule === 'newerTerm' ? texts.newTerm : ''}
+      <cite>${texts.figure}, ${CHECKS[kind][rule]}</cite>
+    </div>
     ${lines.map((line) => html`<div class="verdict-values">${values(line)}</div>`)}
   </div>`;
 

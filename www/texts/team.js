@@ -12,7 +12,7 @@ const english = {
   arrives: {
     vote: (from) => `${from} asks for your vote.`,
     append: (from, count) => `${from} sends you ${['a heartbeat', 'an entry'][count] ?? `${count} entries`}.`,
-    commit: (from) => `${from} answers. Can you commit more?`,
+    commit: (from) => `${from} answers. Can you commit?`,
   },
   /** @type {Record<string, string>} */
   idle: { crashed: 'You have crashed.', paused: 'You are paused.' },
@@ -37,7 +37,7 @@ const english = {
   /** @type {Record<string, string>} */
   asks: { vote: 'Grant or refuse?', append: 'Accept or reject?', commit: 'Commit or wait?' },
   decide: 'The teams decide.',
-  canChange: 'You can change your mind until all have decided.',
+  canChange: 'You can change your mind while the round is open.',
   notSent: 'Your decision has not arrived.',
   showRule: 'Show me the rule',
   newTerm: 'In a new term, votedFor is null again.',
@@ -48,6 +48,7 @@ const english = {
   yourTeam: 'Your team',
   nobody: 'nobody has decided',
   agree: (/** @type {number} */ some, /** @type {number} */ all) => `${some} of ${all} said so`,
+  decided: 'decided',
   skip: 'Skip',
   skipped: 'skipped',
   youAreSkipped: 'Your team was skipped in this round.',
@@ -62,7 +63,7 @@ const german = {
     vote: (from) => `${from} bittet um deine Stimme.`,
     append: (from, count) =>
       `${from} schickt dir ${['einen Heartbeat', 'einen Eintrag'][count] ?? `${count} Einträge`}.`,
-    commit: (from) => `${from} antwortet. Kannst du mehr bestätigen?`,
+    commit: (from) => `${from} antwortet. Kannst du bestätigen?`,
   },
   idle: { crashed: 'Du bist abgestürzt.', paused: 'Du bist angehalten.' },
   waits: 'Noch ist nichts zu entscheiden.',
@@ -84,7 +85,7 @@ const german = {
   does: { vote: ['lehnt ab', 'stimmt zu'], append: ['lehnt ab', 'nimmt an'], commit: ['wartet', 'bestätigt'] },
   asks: { vote: 'Zustimmen oder ablehnen?', append: 'Annehmen oder ablehnen?', commit: 'Bestätigen oder warten?' },
   decide: 'Die Teams entscheiden.',
-  canChange: 'Du kannst dich umentscheiden, bis alle entschieden haben.',
+  canChange: 'Solange die Runde läuft, kannst du wechseln.',
   notSent: 'Deine Entscheidung ist nicht angekommen.',
   showRule: 'Zeig mir die Regel',
   newTerm: 'In einer neuen Amtszeit ist votedFor wieder null.',
@@ -95,6 +96,7 @@ const german = {
   yourTeam: 'Dein Team',
   nobody: 'ohne Antwort',
   agree: (some, all) => `wie ${some} von ${all}`,
+  decided: 'entschieden',
   skip: 'Auslassen',
   skipped: 'ausgelassen',
   youAreSkipped: 'Dein Team wurde in dieser Runde ausgelassen.',
