@@ -23,9 +23,7 @@ mod lab_mistakes;
 mod limits;
 mod manual;
 #[cfg(feature = "room")]
-mod master {
-    pub(super) mod store;
-}
+mod master;
 #[cfg(feature = "room")]
 mod master_client;
 mod memory;
@@ -110,6 +108,9 @@ enum Command {
     Check(check::Check),
     /// Print an exercise about Raft, made up from a seed
     Exercise(exercise::ExerciseCommand),
+    /// Serve the page with live rooms, which a class joins with its phones
+    #[cfg(feature = "room")]
+    Master(master::Master),
     /// Give scenarios and lectures to a running master
     #[cfg(feature = "room")]
     Apply(apply::Apply),
@@ -183,8 +184,11 @@ pub fn main() -> ExitCode {
         Err(usage) => return output::exit_status(print_usage(usage), true),
     };
     set_color(color);
-    if !matches!(command, Command::Serve(_) | Command::NewProtocol(_) | Command::NewLab(_)) {
-        output::end_when_unread();
+    match command {
+        Command::Serve(_) | Command::NewProtocol(_) | Command::NewLab(_) => {}
+        #[cfg(feature = "room")]
+        Command::Master(_) => {}
+        _ => output::end_when_unread(),
     }
     // What these print only accompanies their verdict.
     let keeps_verdict = matches!(command, Command::Run(_) | Command::Watch(_));
@@ -204,6 +208,8 @@ pub fn main() -> ExitCode {
         Command::Bugs(bugs) => bugs.run(),
         Command::Check(check) => check.run(),
         Command::Exercise(exercise) => exercise.run(),
+        #[cfg(feature = "room")]
+        Command::Master(master) => master.run(),
         #[cfg(feature = "room")]
         Command::Apply(apply) => apply.run(),
         Command::Completions(completions) => Ok(completions.run(Cli::command())),

@@ -2,8 +2,8 @@
 
 #[cfg(feature = "serve")]
 mod own_crate;
-mod page;
-mod routes;
+pub(super) mod page;
+pub(super) mod routes;
 mod watch;
 
 use std::collections::BTreeMap;
@@ -36,7 +36,7 @@ Examples:
   raft-playground serve ten_minutes     a shipped lecture; the other one is in_practice";
 
 /// Files of the site, by their path without a slash at the start.
-type Files = BTreeMap<String, Bytes>;
+pub(super) type Files = BTreeMap<String, Bytes>;
 
 /// A part of the site: the page, the user's file, or the user's protocol.
 struct Part {

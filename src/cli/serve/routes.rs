@@ -11,7 +11,7 @@ use axum::http::header::{
     ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, CONTENT_TYPE, HOST, LOCATION, X_CONTENT_TYPE_OPTIONS,
 };
 use axum::http::uri::Authority;
-use axum::http::{StatusCode, Uri};
+use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
@@ -58,13 +58,21 @@ pub(super) fn serve(listener: TcpListener, mut site: Site) -> io::Result<()> {
 /// Another site can point its own name to 127.0.0.1, and would then read the user's files (DNS rebinding). Any port is
 /// fine, since it may be forwarded.
 async fn check_host(request: Request, next: Next) -> Response {
-    let host = request.headers().get(HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-    let name = host.map(|host| host.host().to_ascii_lowercase()).unwrap_or_default();
-    if ["127.0.0.1", "[::1]", "localhost"].contains(&name.as_str()) || name.ends_with(".localhost") {
+    if is_loopback_name(&host_name(request.headers())) {
         next.run(request).await
     } else {
         (StatusCode::FORBIDDEN, "This server answers only to the names 127.0.0.1 and localhost.\n").into_response()
     }
+}
+
+/// The header `Host`, in lower case and without its port.
+pub(in crate::cli) fn host_name(headers: &HeaderMap) -> String {
+    let host = headers.get(HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
+    host.map(|host| host.host().to_ascii_lowercase()).unwrap_or_default()
+}
+
+pub(in crate::cli) fn is_loopback_name(name: &str) -> bool {
+    ["127.0.0.1", "[::1]", "localhost"].contains(&name) || name.ends_with(".localhost")
 }
 
 /// For live-reload.js.
@@ -77,22 +85,38 @@ async fn status(State(site): State<Arc<Site>>) -> Response {
 }
 
 async fn file(State(site): State<Arc<Site>>, uri: Uri) -> Response {
-    let redirect = |to: String| (StatusCode::FOUND, [(LOCATION, to)]).into_response();
-    let path = uri.path();
-    if let ("/", None, Some(query)) = (path, uri.query(), site.query()) {
-        return redirect(format!("/?{query}"));
+    if let ("/", None, Some(query)) = (uri.path(), uri.query(), site.query()) {
+        return redirect(&format!("/?{query}"), None);
     }
-    let name = format!("{}{}", path.trim_start_matches('/'), if path.ends_with('/') { "index.html" } else { "" });
+    let name = file_name(uri.path());
     if let Some(own) = site.watched.iter().find_map(|watched| watched.latest().part.files.get(&name).cloned()) {
         content(&name, own)
     } else if let Some(shipped) = site.page.files.get(&name) {
-        // A document on another server may show figures from here. The user's own files stay private.
-        ([(ACCESS_CONTROL_ALLOW_ORIGIN, "*")], content(&name, shipped.clone())).into_response()
+        shipped_content(&name, shipped.clone())
     } else if site.page.files.contains_key(&format!("{name}/index.html")) {
-        redirect(format!("/{name}/{}", uri.query().map(|query| format!("?{query}")).unwrap_or_default()))
+        redirect(&format!("/{name}/"), uri.query())
     } else {
-        (StatusCode::NOT_FOUND, "There is no such page.\n").into_response()
+        not_found()
     }
+}
+
+/// The key in [`super::Files`] for the path of a request.
+pub(in crate::cli) fn file_name(path: &str) -> String {
+    format!("{}{}", path.trim_start_matches('/'), if path.ends_with('/') { "index.html" } else { "" })
+}
+
+pub(in crate::cli) fn redirect(path: &str, query: Option<&str>) -> Response {
+    let to = query.map_or(path.to_string(), |query| format!("{path}?{query}"));
+    (StatusCode::FOUND, [(LOCATION, to)]).into_response()
+}
+
+pub(in crate::cli) fn not_found() -> Response {
+    (StatusCode::NOT_FOUND, "There is no such page.\n").into_response()
+}
+
+/// A document on another server may show figures from here. The user's own files stay private.
+pub(in crate::cli) fn shipped_content(name: &str, bytes: Bytes) -> Response {
+    ([(ACCESS_CONTROL_ALLOW_ORIGIN, "*")], content(name, bytes)).into_response()
 }
 
 fn content(name: &str, content: Bytes) -> Response {

@@ -1,0 +1,67 @@
+//! Who is the presenter: whoever has the key, or a ticket that is exchanged for it. Only tickets appear in addresses.
+
+use std::sync::Mutex;
+use std::time::Instant;
+
+use sha2::{Digest, Sha256};
+
+use super::limits::TICKET_TIME;
+use super::store::random_hex;
+
+/// A further ticket replaces the oldest one.
+const TICKETS: usize = 32;
+
+pub(super) struct Access {
+    pub key: String,
+    tickets: Mutex<Vec<Ticket>>,
+}
+
+struct Ticket {
+    text: String,
+    made: Instant,
+    is_local: bool,
+}
+
+impl Access {
+    pub(super) fn new(key: String) -> Access {
+        Access { key, tickets: Mutex::default() }
+    }
+
+    pub(super) fn is_key(&self, text: &str) -> bool {
+        is_same_secret(text, &self.key)
+    }
+
+    /// `is_local`: whether it works only on this computer.
+    pub(super) fn new_ticket(&self, is_local: bool) -> String {
+        let (mut tickets, text) = (super::lock(&self.tickets), random_hex(16));
+        tickets.truncate(TICKETS - 1);
+        tickets.insert(0, Ticket { text: text.clone(), made: Instant::now(), is_local });
+        text
+    }
+
+    /// A try from elsewhere does not use up a local ticket.
+    pub(super) fn redeem(&self, text: &str, is_local: bool) -> bool {
+        let mut tickets = super::lock(&self.tickets);
+        let found =
+            tickets.iter().position(|ticket| is_same_secret(text, &ticket.text) && (is_local || !ticket.is_local));
+        found.is_some_and(|index| tickets.remove(index).made.elapsed() < TICKET_TIME)
+    }
+}
+
+/// Its time does not depend on how much of the secret is right.
+fn is_same_secret(guess: &str, secret: &str) -> bool {
+    Sha256::digest(guess).iter().zip(Sha256::digest(secret)).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_ticket_expires() {
+        let access = Access::new(random_hex(16));
+        let (old, new) = (access.new_ticket(false), access.new_ticket(false));
+        access.tickets.lock().unwrap()[1].made -= TICKET_TIME;
+        assert_eq!((access.redeem(&old, true), access.redeem(&new, true)), (false, true));
+    }
+}

@@ -1,0 +1,112 @@
+//! Accepts connections, and answers their requests. All redirects are relative, because a proxy may add a path.
+
+use std::collections::VecDeque;
+use std::convert::Infallible;
+use std::io::{self, ErrorKind};
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::{FromRequestParts, WebSocketUpgrade};
+use axum::http::request::Parts;
+use axum::http::{Method, Request, StatusCode};
+use axum::response::{IntoResponse, Response};
+use hyper::body::Incoming;
+use hyper::server::conn::http1;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use tokio::task::JoinHandle;
+
+use super::address::Ends;
+use super::rooms::parse_code;
+use super::{Context, limits, socket};
+use crate::cli::serve::routes::{file_name, not_found, redirect};
+
+/// A class scans the code at the same moment.
+const BACKLOG: u32 = 4096;
+
+/// It never takes another port, because phones must find the same address after a restart.
+pub(super) fn listen(address: SocketAddr) -> Result<TcpListener, String> {
+    let listen = || {
+        let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+        // For a restart without a pause. On Windows it would let two programs share the port.
+        socket.set_reuseaddr(cfg!(unix))?;
+        socket.set_send_buffer_size(limits::SEND_BUFFER_BYTES)?;
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    };
+    let (ip, port) = (address.ip(), address.port());
+    listen().map_err(|error: io::Error| match error.kind() {
+        ErrorKind::AddrInUse => {
+            format!("port {port} is taken: stop the program that uses it, or choose another --port")
+        }
+        ErrorKind::AddrNotAvailable => format!("{ip} is no address of this computer: --listen alone takes all of them"),
+        _ => format!("port {port} of {ip} cannot be used ({error}): choose another --port"),
+    })
+}
+
+/// Beyond `limit` connections that are no WebSockets, a new one ends the oldest. So idle ones cannot lock anybody out.
+pub(super) async fn accept(listener: TcpListener, master: Arc<Context>, limit: usize) -> Infallible {
+    let mut open: VecDeque<JoinHandle<_>> = VecDeque::new();
+    loop {
+        let Ok((stream, _)) = listener.accept().await else {
+            // Most likely there are too many open files.
+            tokio::time::sleep(Duration::from_millis(50)).await;
+            continue;
+        };
+        open.retain(|task| !task.is_finished());
+        if open.len() >= limit {
+            open.pop_front().inspect(|oldest| oldest.abort());
+        }
+        open.push_back(tokio::spawn(tokio::time::timeout(limits::HTTP_TIME, connection(stream, master.clone()))));
+        // Lets the connection read its request before later ones can end it.
+        tokio::task::yield_now().await;
+    }
+}
+
+async fn connection(stream: TcpStream, master: Arc<Context>) -> io::Result<()> {
+    stream.set_nodelay(true)?;
+    let ends = Ends { own: stream.local_addr()?.ip().to_canonical(), peer: stream.peer_addr()?.ip().to_canonical() };
+    let service = hyper::service::service_fn(move |request: Request<Incoming>| {
+        let master = master.clone();
+        async move { Ok::<_, Infallible>(respond(master, request.into_parts().0, ends).await) }
+    });
+    let mut http = http1::Builder::new();
+    http.timer(TokioTimer::new()).header_read_timeout(limits::HEADER_TIME).max_buf_size(limits::HEADER_BYTES);
+    http.serve_connection(TokioIo::new(stream), service).with_upgrades().await.map_err(io::Error::other)
+}
+
+async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Response {
+    if !master.address.knows_host(&request.headers, ends) {
+        return (StatusCode::FORBIDDEN, "This master does not know this name: start it with --url.\n").into_response();
+    }
+    if ![Method::GET, Method::HEAD].contains(&request.method) {
+        return (StatusCode::METHOD_NOT_ALLOWED, [("allow", "GET, HEAD")]).into_response();
+    }
+    let uri = request.uri.clone();
+    // A proxy may or may not remove its path.
+    let base = master.address.public.as_ref().map_or("", |url| url.path.trim_end_matches('/'));
+    let path =
+        uri.path().strip_prefix(base).filter(|rest| rest.is_empty() || rest.starts_with('/')).unwrap_or(uri.path());
+    let name = file_name(path);
+    if name == "api/socket" {
+        if !master.address.knows_origin(&request.headers) {
+            let text = "Only the master's own pages may connect. Behind a proxy, start it with --url.\n";
+            return (StatusCode::FORBIDDEN, text).into_response();
+        }
+        let code = uri.query().and_then(|query| query.split('&').find_map(|pair| pair.strip_prefix("room=")));
+        match WebSocketUpgrade::from_request_parts(&mut request, &()).await {
+            Ok(upgrade) => socket::upgrade(master, upgrade, &request.headers, code, ends.is_local(&request.headers)),
+            Err(rejection) => rejection.into_response(),
+        }
+    } else if let Some(file) = master.site.file(&name, &request.headers).await {
+        file
+    } else if path.is_empty() || master.site.has_folder(&name) {
+        redirect(&format!("./{}/", uri.path().rsplit('/').next().unwrap_or_default()), uri.query())
+    } else if let Some(code) = parse_code(path.trim_matches('/')) {
+        let more = uri.query().map(|query| format!("&{query}")).unwrap_or_default();
+        redirect(if path.ends_with('/') { "../room/" } else { "./room/" }, Some(&format!("code={code}{more}")))
+    } else {
+        not_found()
+    }
+}

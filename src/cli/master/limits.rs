@@ -1,0 +1,58 @@
+//! What a client may use. docs/classroom.md states these numbers.
+
+use std::time::Duration;
+
+/// Unit tests wait for the time limits.
+const SECOND: Duration = Duration::from_millis(if cfg!(test) { 30 } else { 1000 });
+
+/// For the headers of a request, and between two requests of a connection.
+pub(super) const HEADER_TIME: Duration = SECOND.saturating_mul(15);
+/// For a connection that does not become a WebSocket.
+pub(super) const HTTP_TIME: Duration = SECOND.saturating_mul(300);
+/// For a client to take one message.
+pub(super) const SEND_TIME: Duration = SECOND.saturating_mul(20);
+/// Between two pings. They also keep proxies from closing a quiet connection.
+pub(super) const PING_TIME: Duration = SECOND.saturating_mul(20);
+/// For a client that sends nothing, not even a pong.
+pub(super) const SILENT_TIME: Duration = SECOND.saturating_mul(60);
+/// For a room to answer a command.
+pub(super) const COMMAND_TIME: Duration = SECOND.saturating_mul(60);
+pub(super) const TICKET_TIME: Duration = SECOND.saturating_mul(15 * 60);
+/// After a signal, for the commands that have begun.
+pub(super) const FINISH_TIME: Duration = Duration::from_secs(2);
+/// For a client to take the last message.
+pub(super) const BYE_TIME: Duration = Duration::from_secs(1);
+
+pub(super) const HEADER_BYTES: usize = 32 << 10;
+/// A guest is a participant or a screen.
+pub(super) const GUEST_MESSAGE_BYTES: usize = 4 << 10;
+pub(super) const PRESENTER_MESSAGE_BYTES: usize = 16 << 20;
+/// With more, the kernel would hold many outdated scenes for a slow phone.
+pub(super) const SEND_BUFFER_BYTES: u32 = 64 << 10;
+
+/// A guest may send one message in this time, and [`BURST`] at once.
+pub(super) const MESSAGE_TIME: Duration = Duration::from_millis(100);
+pub(super) const BURST: u32 = 50;
+
+/// Connections of one participant: tabs, and those that a phone has lost without notice.
+pub(super) const TABS: usize = 4;
+/// Rooms of one master, with those that have stopped.
+pub(super) const ROOMS: usize = 100;
+/// Commands that wait for one room. Each connection has at most one.
+pub(super) const QUEUE: usize = 4096;
+/// Of each kind: guests, and connections for files. There is no limit for each IP address, since a hall shares one.
+pub(super) const CONNECTIONS: usize = 2000;
+/// Connections that wait for the client to confirm their end.
+pub(super) const CLOSING: usize = 32;
+/// Open files for presenters, for the state, and for [`CLOSING`].
+const RESERVED_FILES: usize = 128;
+
+/// Raises the soft limit of open files, which is often 256 or 1,024. Returns how many guests and how many connections for
+/// files fit.
+pub(super) fn connections() -> (usize, usize) {
+    let wanted = 2 * CONNECTIONS + RESERVED_FILES;
+    let files = rlimit::increase_nofile_limit(wanted as u64).ok().and_then(|files| usize::try_from(files).ok());
+    let spare = files.unwrap_or(wanted).saturating_sub(RESERVED_FILES).max(16);
+    let guests = CONNECTIONS.min(spare / 4 * 3);
+    (guests, CONNECTIONS.min(spare - guests))
+}

@@ -1,0 +1,219 @@
+//! `raft-playground master`: the site, and live rooms that a whole class shares.
+//!
+//! One thread serves all connections, and never blocks. Each room has a thread of its own.
+
+mod access;
+mod address;
+mod commands;
+mod http;
+mod limits;
+mod overview;
+mod push;
+mod room_thread;
+mod rooms;
+mod site;
+mod socket;
+pub(super) mod store;
+#[cfg(test)]
+mod tests;
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use clap::Args;
+use tokio::net::TcpListener;
+use tokio::sync::{Semaphore, watch};
+
+use crate::cli::serve::{Files, page};
+use crate::cli::{input, output};
+use crate::room::definitions::File;
+use crate::sim::Refused;
+use access::Access;
+use address::{Address, PublicUrl};
+use rooms::Rooms;
+use site::Site;
+use store::Store;
+
+const EXAMPLES: &str = "\
+Examples:
+  raft-playground master ten_minutes --listen       a shipped lecture, for the phones in the hall
+  raft-playground master story.toml lecture.toml    apply both, and open a room for the last one
+  raft-playground master --url https://a.org/raft/  behind a proxy";
+
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Master {
+    /// Scenarios and lectures to apply, or a shipped name; the last one gets a room
+    #[arg(value_name = "FILE")]
+    files: Vec<String>,
+    /// Where to keep the state [default: in your data folder]
+    #[arg(long, value_name = "DIR")]
+    state: Option<PathBuf>,
+    /// Let other computers connect, at all addresses or at this one
+    #[arg(long, value_name = "ADDRESS", num_args = 0..=1, default_missing_value = "0.0.0.0", value_parser = parse_ip)]
+    listen: Option<IpAddr>,
+    /// The port; 0 for any free port
+    #[arg(long, value_name = "N", default_value_t = 8090)]
+    port: u16,
+    /// The address at which participants reach it, as behind a proxy
+    #[arg(long, value_name = "PUBLIC_URL", value_parser = PublicUrl::parse)]
+    url: Option<PublicUrl>,
+    /// Serve this built site in place of the program's own
+    #[arg(long, value_name = "DIR")]
+    site: Option<PathBuf>,
+}
+
+fn parse_ip(text: &str) -> Result<IpAddr, &'static str> {
+    text.parse().map_err(|_| "expected an IP address of this computer; files go before --listen")
+}
+
+/// What all connections share.
+struct Context {
+    rooms: Rooms,
+    access: Access,
+    address: Address,
+    site: Site,
+    /// Places for participants and screens. Presenters need none.
+    guests: Semaphore,
+    closing: Semaphore,
+    /// Each WebSocket has a receiver.
+    stopping: watch::Sender<bool>,
+}
+
+impl Context {
+    fn new(rooms: Rooms, key: String, address: Address, site: Site, guests: usize) -> Context {
+        let (guests, closing) = (Semaphore::new(guests), Semaphore::new(limits::CLOSING));
+        Context { rooms, access: Access::new(key), address, site, guests, closing, stopping: watch::Sender::new(false) }
+    }
+
+    /// Serves until the signal, and then tells every client.
+    async fn serve(self: Arc<Self>, listener: TcpListener, connections: usize, signal: impl Future<Output = ()>) {
+        tokio::select! {
+            () = signal => {}
+            never = http::accept(listener, self.clone(), connections) => match never {},
+        }
+        self.stopping.send_replace(true);
+        drop(tokio::time::timeout(limits::FINISH_TIME + 2 * limits::BYE_TIME, self.stopping.closed()).await);
+    }
+}
+
+/// What these locks guard is replaced whole, so it is intact after a panic.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl Master {
+    pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+        let result = runtime.block_on(self.start());
+        // Waits for no thread. Whatever a client has seen is on disk, and a save that is cut short leaves the last one.
+        runtime.shutdown_background();
+        result.map(|()| ExitCode::SUCCESS)
+    }
+
+    async fn start(&self) -> Result<(), Refused> {
+        let site = self.site.as_deref().map(read_site).transpose()?;
+        let folder = self.state.clone().map_or_else(Store::default_folder, Ok).map_err(Refused)?;
+        let (rooms, key) = Rooms::open(&folder).map_err(Refused)?;
+        let ip = self.listen.unwrap_or(Ipv4Addr::LOCALHOST.into());
+        let listener = http::listen(SocketAddr::new(ip, self.port)).map_err(Refused)?;
+        let address = Address { bound: listener.local_addr().map_err(failed)?, public: self.url.clone() };
+        let code = self.open_room(&rooms)?;
+        // A build takes minutes, so everything else that can fail comes first.
+        let site = Site::new(site.map_or_else(page::load, Ok)?);
+        if let Some(PublicUrl { path, .. }) =
+            self.url.as_ref().filter(|url| site.has_folder(url.path.trim_matches('/')))
+        {
+            return Err(Refused(format!("the site has a folder {path} of its own: choose another path for --url")));
+        }
+        let (guests, connections) = limits::connections();
+        if guests < limits::CONNECTIONS / 2 {
+            rooms
+                .overview
+                .warn(&format!("only {guests} participants fit: raise the limit of open files (`ulimit -n`)"));
+        }
+        let _announcement: store::Announcement = rooms.store.announce(&address.local_url());
+        let master = Arc::new(Context::new(rooms, key, address, site, guests));
+        let signal = signal().map_err(failed)?;
+        print_addresses(&master, code.as_deref());
+        println!("The state is in {}. Ctrl-C stops the master; its rooms go on at the next start.", folder.display());
+        // Nobody has learned the address. `main` turns the lost line into the status.
+        if !output::is_stdout_lost() {
+            master.serve(listener, connections, signal).await;
+        }
+        Ok(())
+    }
+
+    /// Applies the files. Returns the code of the room for the last one.
+    fn open_room(&self, rooms: &Rooms) -> Result<Option<String>, Refused> {
+        let is_file = |name: &&String| name.contains(['.', '/', '\\']) || Path::new(name).is_file();
+        let read = |name: &String| Ok(File { name: name.clone(), text: input::read_text(name, input::DEFINITION)? });
+        let files = self.files.iter().filter(is_file).map(read).collect::<Result<Vec<_>, Refused>>()?;
+        for name in self.files.iter().filter(|name| !is_file(name)) {
+            rooms.text(name, None).map_err(Refused)?;
+        }
+        if !files.is_empty() {
+            let applied = rooms.apply(&files).map_err(Refused)?;
+            applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
+            println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
+        }
+        let Some(last) = self.files.last() else { return Ok(None) };
+        if let Some(code) = rooms.running(last).map_err(Refused)? {
+            println!("Room {code} goes on where it was. To begin anew, stop it and run this again.");
+            return Ok(Some(code));
+        }
+        rooms.start(Some(last), None, None).map(Some).map_err(Refused)
+    }
+}
+
+fn failed(error: std::io::Error) -> Refused {
+    Refused(format!("the master cannot start: {error}"))
+}
+
+fn read_site(folder: &Path) -> Result<Files, Refused> {
+    if !folder.join("index.html").is_file() {
+        return Err(Refused(format!("{} has no index.html: expected a built site, such as dist", folder.display())));
+    }
+    page::read(folder)
+}
+
+fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>) {
+    let (url, is_local) = (address.url(), address.public.is_none());
+    println!("The master listens at {}", address.local_url());
+    println!("Participants join at {url}{}", code.unwrap_or("room/"));
+    match &address.network_urls()[..] {
+        _ if !is_local => {}
+        [] if address.bound.ip().is_loopback() => println!("  Only this computer can; --listen lets others in."),
+        [] if address.bound.ip().is_unspecified() => println!("  This computer is in no network yet."),
+        [_, others @ ..] if !others.is_empty() => println!("  If they cannot, try --url with {}", others.join(" or ")),
+        _ => {}
+    }
+    if !address.bound.ip().is_loopback() {
+        println!("  Plain http is not encrypted: others in the network can read what is sent, so present from here.");
+    }
+    // The terminal may be on the projector.
+    let (site, ticket) = (if is_local { address.local_url() } else { url }, access.new_ticket(is_local));
+    let page = code.map_or("steer.html".to_string(), |code| format!("screen.html?code={code}"));
+    println!("Present at {site}room/{page}#ticket={ticket}");
+    let place = if is_local { "only on this computer" } else { "for anybody who sees it" };
+    println!("  This link works once, within {} minutes, and {place}.", limits::TICKET_TIME.as_secs() / 60);
+}
+
+/// Catches SIGINT and SIGTERM from now on, and waits for the first.
+pub(super) fn signal() -> std::io::Result<impl Future<Output = ()>> {
+    #[cfg(unix)]
+    let (mut interrupt, mut terminate) = {
+        use tokio::signal::unix::{SignalKind, signal};
+        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?)
+    };
+    #[cfg(windows)]
+    let (mut interrupt, mut terminate) = (tokio::signal::windows::ctrl_c()?, tokio::signal::windows::ctrl_close()?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
+}

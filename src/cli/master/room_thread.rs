@@ -1,0 +1,351 @@
+//! The thread of one room. It takes all commands that have arrived, in their order, and saves the room once. Only then does
+//! anybody learn of their effects.
+
+use std::io::Read;
+use std::sync::{Arc, mpsc};
+use std::time::{Duration, Instant};
+
+use axum::extract::ws::Message;
+use flate2::{Compression, read::ZlibEncoder};
+use serde_json::Value;
+use tokio::sync::{oneshot, watch};
+
+use super::limits::{COMMAND_TIME, QUEUE, TABS};
+use super::overview::Overview;
+use super::push::{self, Latest, Shared};
+use super::store::Store;
+use crate::panics;
+use crate::room::{Room, SavedRoom};
+
+/// Between two tallies, and between two summaries for the overview. They change with each answer.
+const THROTTLE: Duration = Duration::from_millis(100);
+/// Before a room plays on by itself again, after that has failed.
+const RETRY: Duration = Duration::from_secs(5);
+/// As much as the main thread has.
+const STACK_BYTES: usize = 8 << 20;
+
+pub(super) type Outcome = Result<Value, String>;
+
+#[derive(Clone, PartialEq)]
+pub(super) enum Role {
+    Presenter,
+    /// With the token.
+    Participant(String),
+    Screen,
+}
+
+type Work = Box<dyn Fn(&mut Room) -> Outcome + Send>;
+
+struct Job {
+    role: Role,
+    /// It runs again if a later job of its batch panics.
+    work: Work,
+    /// The connection that is in the room once the work is saved.
+    joins: Option<watch::Sender<Latest>>,
+    reply: oneshot::Sender<Outcome>,
+}
+
+impl Job {
+    /// The cause can name the lecturer's folders, so guests do not learn it.
+    fn failure(&self, cause: &str) -> Outcome {
+        Err(if self.role == Role::Presenter { cause } else { "the master cannot save this now: try again later" }
+            .into())
+    }
+}
+
+enum Input {
+    Job(Job),
+    /// A connection has closed.
+    Wake,
+    /// Nothing is saved after the answer to this.
+    End(mpsc::Sender<()>),
+}
+
+/// One connection.
+struct Member {
+    role: Role,
+    latest: watch::Sender<Latest>,
+    you: Shared,
+}
+
+#[derive(Clone)]
+pub(super) struct RoomHandle(mpsc::SyncSender<Input>);
+
+impl RoomHandle {
+    /// Returns when the room is on disk and in the overview.
+    pub(super) fn spawn(
+        code: &str,
+        is_saved: bool,
+        make: impl FnOnce() -> Result<Room, String> + Send + 'static,
+        store: Arc<Store>,
+        overview: Arc<Overview>,
+    ) -> Result<RoomHandle, String> {
+        let ((handle, inputs), (started, start)) = (mpsc::sync_channel(QUEUE), mpsc::channel());
+        let code = code.to_string();
+        let thread = std::thread::Builder::new().name(format!("room {code}")).stack_size(STACK_BYTES);
+        let run = move || match attempt(|| RoomThread::new(code, make()?, is_saved, store, overview)) {
+            Ok(thread) => {
+                drop(started.send(Ok(RoomHandle(handle))));
+                thread.run(&inputs);
+            }
+            Err(why) => drop(started.send(Err(why))),
+        };
+        thread.spawn(run).map_err(|error| format!("the room cannot start: {error}"))?;
+        start.recv().expect("the thread catches its panics")
+    }
+
+    /// Returns when the effect is on disk and has been published.
+    pub(super) async fn ask(&self, role: Role, work: impl Fn(&mut Room) -> Outcome + Send + 'static) -> Outcome {
+        self.submit(role, Box::new(work), None).await
+    }
+
+    /// Call [`Self::wake`] after dropping the result.
+    pub(super) async fn join(&self, role: Role) -> Result<watch::Receiver<Latest>, String> {
+        let (latest, receiver) = watch::channel(Latest::default());
+        self.submit(role.clone(), Box::new(move |room| join(room, &role)), Some(latest)).await.map(|_| receiver)
+    }
+
+    /// Lets the room notice who has left. With a full queue it is awake anyway.
+    pub(super) fn wake(&self) {
+        drop(self.0.try_send(Input::Wake));
+    }
+
+    /// Blocks until the thread has ended.
+    pub(super) fn end(&self) {
+        let (sender, ended) = mpsc::channel();
+        drop(self.0.send(Input::End(sender)));
+        ended.recv().unwrap_or_default();
+    }
+
+    async fn submit(&self, role: Role, work: Work, joins: Option<watch::Sender<Latest>>) -> Outcome {
+        let (reply, outcome) = oneshot::channel();
+        let job = Input::Job(Job { role, work, joins, reply });
+        self.0.try_send(job).map_err(|_| "the room takes no commands now: try again")?;
+        let late = "the room has not answered in time, and may still carry out the command";
+        let outcome = tokio::time::timeout(COMMAND_TIME, outcome).await.map_err(|_| late)?;
+        outcome.map_err(|_| "the room has failed: see the master's warnings")?
+    }
+}
+
+fn join(room: &mut Room, role: &Role) -> Outcome {
+    if let Role::Participant(token) = role {
+        room.join(token)?;
+    }
+    Ok(Value::Null)
+}
+
+fn attempt<T>(work: impl FnOnce() -> Result<T, String>) -> Result<T, String> {
+    panics::catch(work).map_err(|panic| format!("internal error: {panic}"))?
+}
+
+struct RoomThread {
+    code: String,
+    room: Room,
+    saved: SavedRoom,
+    saved_version: u64,
+    store: Arc<Store>,
+    overview: Arc<Overview>,
+    /// The warning about the last save, if it has failed.
+    save_warning: Option<String>,
+    members: Vec<Member>,
+    scene_id: Option<u64>,
+    /// From when the room's rest counts.
+    rests_since: Instant,
+    scene: Shared,
+    public: Shared,
+    notes: Shared,
+    tally: Shared,
+    tallied: Instant,
+    is_tally_old: bool,
+}
+
+impl RoomThread {
+    fn new(
+        code: String,
+        room: Room,
+        is_saved: bool,
+        store: Arc<Store>,
+        overview: Arc<Overview>,
+    ) -> Result<Self, String> {
+        let mut thread = RoomThread {
+            code,
+            saved: room.saved(),
+            saved_version: room.version(),
+            room,
+            store,
+            overview,
+            save_warning: None,
+            members: Vec::new(),
+            scene_id: None,
+            rests_since: Instant::now(),
+            scene: None,
+            public: None,
+            notes: None,
+            tally: None,
+            tallied: Instant::now(),
+            is_tally_old: false,
+        };
+        if !is_saved {
+            thread.store.save_room(&thread.code, &thread.saved)?;
+        }
+        thread.publish();
+        Ok(thread)
+    }
+
+    fn run(mut self, inputs: &mpsc::Receiver<Input>) {
+        loop {
+            let due = [self.tick_due(), self.is_tally_old.then(|| self.tallied + THROTTLE)].into_iter().flatten().min();
+            let wait = due.map_or(Duration::MAX, |due| due.saturating_duration_since(Instant::now()));
+            let first = match inputs.recv_timeout(wait) {
+                Err(mpsc::RecvTimeoutError::Disconnected) => return,
+                first => first.ok(),
+            };
+            let mut jobs = Vec::new();
+            for input in first.into_iter().chain(inputs.try_iter().take(QUEUE)) {
+                match input {
+                    Input::Job(job) => jobs.push(job),
+                    Input::Wake => {}
+                    Input::End(_ended) => return,
+                }
+            }
+            if let Err(panic) = panics::catch(|| self.turn(jobs)) {
+                self.record(&panic);
+                self.is_tally_old = false;
+                if let Err(why) = panics::catch(|| self.roll_back()) {
+                    return self.overview.warn(&format!("room {} cannot go on: {why}", self.code));
+                }
+            }
+        }
+    }
+
+    fn tick_due(&self) -> Option<Instant> {
+        self.room.rest().map(|rest| self.rests_since + rest)
+    }
+
+    fn turn(&mut self, mut jobs: Vec<Job>) {
+        self.remove_members(|_, member| member.latest.is_closed());
+        let mut outcomes = Vec::new();
+        // Before the jobs, since they could start a scene whose rest has not begun.
+        if self.tick_due().is_some_and(|due| due <= Instant::now()) {
+            self.rests_since = Instant::now();
+            let work = Box::new(|room: &mut Room| {
+                room.tick();
+                Ok(Value::Null)
+            });
+            jobs.insert(0, Job { role: Role::Presenter, work, joins: None, reply: oneshot::channel().0 });
+        }
+        while let Some(job) = jobs.get(outcomes.len()) {
+            match panics::catch(|| (job.work)(&mut self.room)) {
+                Ok(outcome) => outcomes.push(outcome),
+                Err(panic) => {
+                    let failure = job.failure(&self.record(&panic));
+                    drop(jobs.remove(outcomes.len()).reply.send(failure));
+                    outcomes.clear();
+                    self.roll_back();
+                }
+            }
+        }
+        if let Err(why) = self.save() {
+            outcomes = jobs.iter().map(|job| job.failure(&why)).collect();
+            self.roll_back();
+        }
+        for (job, outcome) in jobs.iter_mut().zip(&outcomes) {
+            if let (Some(latest), Ok(_)) = (job.joins.take(), outcome) {
+                self.admit(Member { role: job.role.clone(), latest, you: None });
+            }
+        }
+        self.publish();
+        for (job, outcome) in jobs.into_iter().zip(outcomes) {
+            drop(job.reply.send(outcome));
+        }
+    }
+
+    fn record(&self, panic: &str) -> String {
+        let error = format!("room {} goes on from its saved state, after an internal error: {panic}", self.code);
+        self.overview.warn(&error);
+        error
+    }
+
+    fn save(&mut self) -> Result<(), String> {
+        if self.room.version() == self.saved_version {
+            return Ok(());
+        }
+        let saved = self.room.saved();
+        if let Err(why) = self.store.save_room(&self.code, &saved) {
+            self.overview.warn(self.save_warning.get_or_insert_with(|| why.clone()));
+            return Err(why);
+        }
+        if let Some(warning) = self.save_warning.take() {
+            self.overview.withdraw(&warning);
+        }
+        (self.saved, self.saved_version) = (saved, self.room.version());
+        Ok(())
+    }
+
+    fn roll_back(&mut self) {
+        self.room = Room::restore(&self.saved).expect("a room that was saved can be restored");
+        for member in &self.members {
+            drop(join(&mut self.room, &member.role));
+        }
+        self.saved_version = self.room.version();
+        self.rests_since = Instant::now() + RETRY;
+    }
+
+    fn admit(&mut self, member: Member) {
+        let mut tabs = (0..self.members.len()).rev().filter(|index| self.members[*index].role == member.role);
+        if let (Role::Participant(_), Some(oldest)) = (&member.role, tabs.nth(TABS - 1)) {
+            self.members[oldest].latest.send_modify(|latest| latest.is_replaced = true);
+            self.remove_members(|index, _| index == oldest);
+        }
+        self.members.push(member);
+    }
+
+    fn remove_members(&mut self, has_left: impl Fn(usize, &Member) -> bool) {
+        for index in (0..self.members.len()).rev() {
+            if has_left(index, &self.members[index])
+                && let Role::Participant(token) = self.members.remove(index).role
+            {
+                self.room.leave(&token);
+            }
+        }
+    }
+
+    fn publish(&mut self) {
+        let room = &self.room;
+        if room.scene_id() != self.scene_id {
+            self.scene = room.scene_id().map(|_| Arc::new(compressed(&room.scene_json())));
+            (self.scene_id, self.rests_since) = (room.scene_id(), Instant::now());
+        }
+        push::update(&mut self.public, &room.public());
+        push::update(&mut self.notes, &room.notes());
+        self.is_tally_old = self.tally.is_some() && self.tallied.elapsed() < THROTTLE;
+        if !self.is_tally_old {
+            push::update(&mut self.tally, &room.tally());
+        }
+        for Member { role, latest, you } in &mut self.members {
+            let messages = match role {
+                Role::Presenter => [&self.scene, &self.public, &self.tally, &self.notes],
+                Role::Screen => [&self.scene, &self.public, &self.tally, &None],
+                Role::Participant(token) => {
+                    push::update(you, &room.you(token));
+                    [if room.sees_scenes(token) { &self.scene } else { &None }, &self.public, you, &None]
+                }
+            };
+            latest.send_if_modified(|latest| {
+                let is_new = !latest.messages.iter().zip(messages).all(|(old, new)| push::is_same(old, new));
+                latest.messages = messages.map(Clone::clone);
+                is_new
+            });
+        }
+        if !self.is_tally_old {
+            self.overview.set_room(room.summary());
+            self.tallied = Instant::now();
+        }
+    }
+}
+
+fn compressed(json: &[u8]) -> Message {
+    let mut bytes = Vec::new();
+    ZlibEncoder::new(json, Compression::default()).read_to_end(&mut bytes).expect("it is all in memory");
+    Message::binary(bytes)
+}

@@ -1,0 +1,140 @@
+//! The definitions and rooms of a master. All that changes them blocks, and takes its turn at one lock.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+use super::limits::ROOMS;
+use super::lock;
+use super::overview::Overview;
+use super::room_thread::RoomHandle;
+use super::store::{Store, random_hex};
+use crate::room::Room;
+use crate::room::definitions::{Applied, Definitions, File, Program};
+
+/// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and B.
+const CODE_CHARACTERS: &[u8] = b"CDFHJKMNPQRTVWX3479";
+const CODE_LENGTH: usize = 4;
+const NAME_LENGTH: usize = 80;
+
+/// The code that a user means, in any letter case.
+pub(super) fn parse_code(text: &str) -> Option<String> {
+    let code = text.to_ascii_uppercase();
+    (code.len() == CODE_LENGTH && code.bytes().all(|byte| CODE_CHARACTERS.contains(&byte))).then_some(code)
+}
+
+pub(super) struct Rooms {
+    pub store: Arc<Store>,
+    pub overview: Arc<Overview>,
+    definitions: Mutex<Definitions>,
+    /// By their codes. Nobody holds this lock for long.
+    handles: Mutex<BTreeMap<String, RoomHandle>>,
+}
+
+impl Rooms {
+    /// Lets the saved rooms go on. Also returns the presenter's key.
+    pub(super) fn open(folder: &Path) -> Result<(Rooms, String), String> {
+        let (store, loaded) = Store::open(folder)?;
+        let (store, overview, mut handles) = (Arc::new(store), Arc::new(Overview::new()), BTreeMap::new());
+        overview.set_definitions(&loaded.definitions);
+        loaded.warnings.iter().for_each(|warning| overview.warn(warning));
+        for (code, saved) in loaded.rooms {
+            match RoomHandle::spawn(&code, true, move || Room::restore(&saved), store.clone(), overview.clone()) {
+                Ok(handle) => drop(handles.insert(code, handle)),
+                Err(why) => overview.warn(&store.set_aside(&code, &why)),
+            }
+        }
+        Ok((
+            Rooms { store, overview, definitions: Mutex::new(loaded.definitions), handles: Mutex::new(handles) },
+            loaded.key,
+        ))
+    }
+
+    pub(super) fn find(&self, code: &str) -> Result<RoomHandle, String> {
+        let handle = parse_code(code).and_then(|code| lock(&self.handles).get(&code).cloned());
+        handle.ok_or_else(|| format!("there is no room with the code `{code:.20}`"))
+    }
+
+    pub(super) fn apply(&self, files: &[File]) -> Result<Applied, String> {
+        let mut definitions = lock(&self.definitions);
+        let (new, applied) = definitions.apply(files)?;
+        if applied.created + applied.updated > 0 {
+            self.store.save_definitions(&new)?;
+            self.overview.set_definitions(&new);
+            *definitions = new;
+        }
+        Ok(applied)
+    }
+
+    pub(super) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, String> {
+        lock(&self.definitions).text(name, revision)
+    }
+
+    /// The code of a room that runs the newest revision of this definition and has not stopped.
+    pub(super) fn running(&self, definition: &str) -> Result<Option<String>, String> {
+        let source = serde_json::json!(lock(&self.definitions).program(definition, None)?.source);
+        let mut rooms = self.overview.rooms().into_iter();
+        let room = rooms.rfind(|room| room["definition"] == source && room["state"] != "stopped");
+        Ok(room.and_then(|room| room["code"].as_str().map(str::to_string)))
+    }
+
+    /// Returns the code.
+    pub(super) fn start(
+        &self,
+        definition: Option<&str>,
+        revision: Option<u64>,
+        name: Option<&str>,
+    ) -> Result<String, String> {
+        let definitions = lock(&self.definitions);
+        let program = definition.map_or_else(|| Ok(Program::default()), |name| definitions.program(name, revision))?;
+        let rooms = self.overview.rooms();
+        if rooms.len() >= ROOMS {
+            return Err(format!("a master keeps at most {ROOMS} rooms: remove one that has stopped"));
+        }
+        let owner = |name: &str| rooms.iter().find(|room| room["name"] == name).and_then(|room| room["code"].as_str());
+        let name = match name.map(str::trim).filter(|name| !name.is_empty()) {
+            Some(name) if name.chars().count() > NAME_LENGTH || name.contains(char::is_control) => {
+                return Err(format!(
+                    "this is no name for a room: expected one line of at most {NAME_LENGTH} characters"
+                ));
+            }
+            Some(name) => match owner(name) {
+                Some(code) => return Err(format!("the name `{name}` is taken by room {code}: choose another one")),
+                None => name.to_string(),
+            },
+            None => {
+                let base = program.source.as_ref().map_or("class", |source| &source.name);
+                let mut names =
+                    (1..).map(|count| if count == 1 { base.to_string() } else { format!("{base}-{count}") });
+                names.find(|name| owner(name).is_none()).expect("there are more numbers than rooms")
+            }
+        };
+        let code = std::iter::repeat_with(random_code).find(|code| self.find(code).is_err()).expect("it never ends");
+        let copy = code.clone();
+        let make = move || Room::new(&copy, &name, program);
+        let handle = RoomHandle::spawn(&code, false, make, self.store.clone(), self.overview.clone())?;
+        lock(&self.handles).insert(code.clone(), handle);
+        Ok(code)
+    }
+
+    /// The room must have stopped, so that it is not saved again.
+    pub(super) fn remove(&self, code: &str) -> Result<(), String> {
+        let _turn = lock(&self.definitions);
+        let (handle, code) = (self.find(code)?, code.to_ascii_uppercase());
+        self.store.remove_room(&code)?;
+        lock(&self.handles).remove(&code);
+        handle.end();
+        self.overview.remove_room(&code);
+        // Somebody may have joined in the meantime.
+        self.store.remove_room(&code).or(Ok(()))
+    }
+}
+
+fn random_code() -> String {
+    let mut number = usize::from_str_radix(&random_hex(4), 16).expect("these are hex digits");
+    let mut next = || {
+        number /= CODE_CHARACTERS.len();
+        char::from(CODE_CHARACTERS[number % CODE_CHARACTERS.len()])
+    };
+    (0..CODE_LENGTH).map(|_| next()).collect()
+}

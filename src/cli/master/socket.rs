@@ -1,0 +1,229 @@
+//! One WebSocket, from `hello` to `bye`. It carries out one command at a time, and waits for no other client.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+
+use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
+use axum::http::HeaderMap;
+use axum::http::header::SEC_WEBSOCKET_PROTOCOL;
+use axum::response::Response;
+use serde_json::{Value, json};
+use tokio::sync::watch;
+use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, timeout};
+
+use super::push::{self, Bye, Latest, bye};
+use super::room_thread::{Role, RoomHandle};
+use super::{Context, commands, limits};
+
+const PROTOCOL: &str = "raft-room-1";
+const TOKEN_LENGTH: usize = 64;
+/// How many messages a request for the saved runs counts as. It is the only one of a guest with a large answer.
+const RUNS_COST: u32 = 10;
+
+struct Client {
+    role: Role,
+    /// None for the overview.
+    room: Option<RoomHandle>,
+    has_ticket: bool,
+}
+
+/// A client that is refused gets its WebSocket all the same, because a page cannot read the status of a failed one.
+pub(super) fn upgrade(
+    master: Arc<Context>,
+    upgrade: WebSocketUpgrade,
+    headers: &HeaderMap,
+    code: Option<&str>,
+    is_local: bool,
+) -> Response {
+    let offered =
+        headers.get_all(SEC_WEBSOCKET_PROTOCOL).iter().flat_map(|list| list.to_str().unwrap_or("").split(','));
+    let offered: Vec<&str> = offered.map(str::trim).collect();
+    let client = identify(&master, &offered, code, is_local);
+    let size = match &client {
+        Ok(Client { role: Role::Presenter, .. }) => limits::PRESENTER_MESSAGE_BYTES,
+        _ => limits::GUEST_MESSAGE_BYTES,
+    };
+    let version = offered.iter().find(|name| name.starts_with("raft-room-")).map(|name| name.to_string());
+    let upgrade = upgrade.protocols(version).max_message_size(size).max_frame_size(size);
+    let stopping = master.stopping.subscribe();
+    upgrade.read_buffer_size(limits::GUEST_MESSAGE_BYTES).write_buffer_size(0).on_upgrade(async move |mut socket| {
+        let last = match client {
+            Ok(client) => attend(&master, &client, &mut socket, stopping.clone()).await,
+            Err(refusal) => Some(refusal),
+        };
+        drop(timeout(limits::BYE_TIME, close(&master, socket, last)).await);
+        // The master ends when the last of these is gone.
+        drop(stopping);
+    })
+}
+
+fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bool) -> Result<Client, Bye> {
+    if !offered.contains(&PROTOCOL) {
+        return Err(bye("version", "the master has another version: reload the page, or use the master's program"));
+    }
+    let room = code.map(|code| master.rooms.find(code)).transpose().map_err(|why| bye("no-room", why))?;
+    let credential = offered.iter().find_map(|name| name.split_once('.'));
+    let role = match credential {
+        Some(("key", key)) if master.access.is_key(key) => Role::Presenter,
+        Some(("ticket", ticket)) if master.access.redeem(ticket, is_local) => Role::Presenter,
+        Some(("ticket", _)) => {
+            return Err(bye("wrong-key", "this link is used up, too old, or only for the master's own computer"));
+        }
+        Some(("participant", token)) if room.is_some() && (1..=TOKEN_LENGTH).contains(&token.len()) => {
+            Role::Participant(token.to_string())
+        }
+        None if room.is_some() => Role::Screen,
+        Some(("key", _)) => return Err(bye("wrong-key", "this is not the presenter's key of this master")),
+        _ => return Err(bye("wrong-key", "this needs the presenter's key")),
+    };
+    Ok(Client { role, room, has_ticket: matches!(credential, Some(("ticket", _))) })
+}
+
+/// Returns the last message, unless the connection is lost.
+async fn attend(
+    master: &Arc<Context>,
+    client: &Client,
+    socket: &mut WebSocket,
+    mut stopping: watch::Receiver<bool>,
+) -> Option<Bye> {
+    let _seat = match (client.role != Role::Presenter).then(|| master.guests.try_acquire()) {
+        Some(Err(_)) => return Some(bye("full", "the master has no room for more connections")),
+        seat => seat,
+    };
+    let too_late = async {
+        drop(stopping.wait_for(|is_stopping| *is_stopping).await);
+        sleep(limits::FINISH_TIME).await;
+    };
+    let last = tokio::select! {
+        Err(last) = converse(master, client, socket) => last,
+        () = too_late => Some(shutdown()),
+    };
+    client.room.iter().for_each(RoomHandle::wake);
+    last
+}
+
+fn shutdown() -> Bye {
+    bye("shutdown", "the master has shut down; its rooms go on when it starts again")
+}
+
+async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket) -> Result<Infallible, Option<Bye>> {
+    let mut latest = match &client.room {
+        Some(room) => room.join(client.role.clone()).await.map_err(|why| bye("closed", why))?,
+        None => master.rooms.overview.subscribe(),
+    };
+    let role = match client.role {
+        Role::Presenter => "presenter",
+        Role::Participant(_) => "participant",
+        Role::Screen => "screen",
+    };
+    let mut hello = json!({ "type": "hello", "role": role, "url": master.address.url() });
+    if client.has_ticket {
+        hello["key"] = master.access.key.as_str().into();
+    }
+    send(socket, push::text(&hello)).await?;
+
+    let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
+    let (mut heard, mut rate) = (Instant::now(), Rate::new(&client.role));
+    let mut pings = interval_at(heard + limits::PING_TIME, limits::PING_TIME);
+    pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        catch_up(socket, &mut latest, &mut sent).await?;
+        if *stopping.borrow_and_update() {
+            return Err(Some(shutdown()));
+        }
+        let message = tokio::select! {
+            message = socket.recv() => message.ok_or(None)?.map_err(too_large)?,
+            _ = stopping.changed() => continue,
+            changed = latest.changed() => match changed {
+                Ok(()) => continue,
+                Err(_) => return Err(Some(bye("no-room", "this room no longer exists"))),
+            },
+            _ = pings.tick() => {
+                if heard.elapsed() > limits::SILENT_TIME {
+                    return Err(Some(bye("slow", "the master has heard nothing from this client for a minute")));
+                }
+                send(socket, Message::Ping(Default::default())).await?;
+                continue;
+            }
+        };
+        rate.spend(1)?;
+        if let Message::Text(_) | Message::Binary(_) = message {
+            let request: Value = serde_json::from_slice(&message.into_data()).unwrap_or_default();
+            rate.spend(if request["do"] == "runs" { RUNS_COST - 1 } else { 0 })?;
+            let mut reply = json!({ "type": "reply", "id": request["id"].as_u64().unwrap_or(0) });
+            match commands::carry_out(master, &client.role, client.room.as_ref(), request).await {
+                Ok(Value::Null) => {}
+                Ok(result) => reply["result"] = result,
+                Err(error) => reply["error"] = error.into(),
+            }
+            // So a client that has the reply also has the effect.
+            catch_up(socket, &mut latest, &mut sent).await?;
+            send(socket, push::text(&reply)).await?;
+        }
+        heard = Instant::now();
+    }
+}
+
+/// Sends the messages that have changed.
+async fn catch_up(
+    socket: &mut WebSocket,
+    latest: &mut watch::Receiver<Latest>,
+    sent: &mut Latest,
+) -> Result<(), Option<Bye>> {
+    let old = std::mem::replace(sent, latest.borrow_and_update().clone());
+    if sent.is_replaced {
+        return Err(Some(bye("replaced", "this room is open in too many other tabs")));
+    }
+    for (old, new) in old.messages.iter().zip(&sent.messages) {
+        if let Some(message) = new.as_deref().filter(|_| !push::is_same(old, new)) {
+            send(socket, message.clone()).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn send(socket: &mut WebSocket, message: Message) -> Result<(), Option<Bye>> {
+    let sent = timeout(limits::SEND_TIME, socket.send(message)).await;
+    sent.map_err(|_| bye("slow", "this connection is too slow"))?.map_err(|_| None)
+}
+
+fn too_large(error: axum::Error) -> Option<Bye> {
+    use tungstenite::error::{CapacityError, Error};
+    match *error.into_inner().downcast().ok()? {
+        Error::Capacity(CapacityError::MessageTooLong { max_size, .. }) => {
+            Some(bye("flood", format!("a message is larger than the limit of {} KB", max_size >> 10)))
+        }
+        _ => None,
+    }
+}
+
+async fn close(master: &Context, mut socket: WebSocket, last: Option<Bye>) -> Result<(), axum::Error> {
+    let Some(last) = last else { return Ok(()) };
+    socket.send(push::text(&last)).await?;
+    socket.send(Message::Close(None)).await?;
+    // Closing with unread input resets the connection, and the client may then lose the last message.
+    if let Ok(_place) = master.closing.try_acquire() {
+        while let Some(Ok(_)) = socket.recv().await {}
+    }
+    Ok(())
+}
+
+/// A leaky bucket: the time until which the messages so far have used up the allowance. Presenters have no limit.
+struct Rate(Option<Instant>);
+
+impl Rate {
+    fn new(role: &Role) -> Rate {
+        Rate((*role != Role::Presenter).then(Instant::now))
+    }
+
+    fn spend(&mut self, messages: u32) -> Result<(), Bye> {
+        let now = Instant::now();
+        self.0 = self.0.map(|until| until.max(now) + limits::MESSAGE_TIME * messages);
+        match self.0 {
+            Some(until) if until > now + limits::MESSAGE_TIME * limits::BURST => {
+                Err(bye("flood", "this client has sent too many messages"))
+            }
+            _ => Ok(()),
+        }
+    }
+}

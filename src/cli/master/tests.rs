@@ -1,0 +1,145 @@
+//! What needs a fault inside of the master, or its shortened time limits. tests/room/ has all else.
+
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use tempfile::TempDir;
+use tokio::sync::oneshot;
+use tungstenite::{ClientRequestBuilder, Message, WebSocket};
+
+use super::room_thread::{Outcome, Role, RoomHandle};
+use super::*;
+use crate::room::definitions::Definitions;
+use crate::room::{Room, Sender};
+
+/// A master on a thread of its own, with one room.
+struct Running {
+    master: Arc<Context>,
+    code: String,
+    stop: oneshot::Sender<()>,
+    thread: std::thread::JoinHandle<()>,
+    _folder: TempDir,
+}
+
+fn runtime() -> tokio::runtime::Runtime {
+    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap()
+}
+
+impl Running {
+    fn start() -> Running {
+        let (folder, runtime, (stop, stopped)) = (TempDir::new().unwrap(), runtime(), oneshot::channel());
+        let (rooms, key) = Rooms::open(folder.path()).unwrap();
+        let code = rooms.start(Some("ten_minutes"), None, None).unwrap();
+        let listener = runtime.block_on(async { http::listen((Ipv4Addr::LOCALHOST, 0).into()).unwrap() });
+        let address = Address { bound: listener.local_addr().unwrap(), public: None };
+        let master = Arc::new(Context::new(rooms, key, address, Site::new(Files::new()), 10));
+        let copy = master.clone();
+        let thread =
+            std::thread::spawn(move || runtime.block_on(copy.serve(listener, 10, async { drop(stopped.await) })));
+        Running { master, code, stop, thread, _folder: folder }
+    }
+
+    fn room(&self) -> RoomHandle {
+        self.master.rooms.find(&self.code).unwrap()
+    }
+
+    fn stream(&self) -> TcpStream {
+        let stream = TcpStream::connect(self.master.address.bound).unwrap();
+        stream.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
+        stream
+    }
+
+    fn connect(&self, credential: &str) -> WebSocket<TcpStream> {
+        let url = format!("ws://{}/api/socket?room={}", self.master.address.bound, self.code);
+        let request = ClientRequestBuilder::new(url.parse().unwrap()).with_sub_protocol("raft-room-1");
+        let mut socket = tungstenite::client(request.with_sub_protocol(credential), self.stream()).unwrap().0;
+        wait_for(&mut socket, "room");
+        socket
+    }
+
+    fn await_no_sockets(&self) {
+        let is_reached = |_| {
+            std::thread::sleep(Duration::from_millis(10));
+            self.master.stopping.receiver_count() == 0
+        };
+        assert!((0..6000).any(is_reached));
+    }
+}
+
+fn wait_for(socket: &mut WebSocket<TcpStream>, kind: &str) -> Value {
+    let mut messages = std::iter::repeat_with(|| serde_json::from_slice(&socket.read().unwrap().into_data()));
+    messages.find_map(|message| message.ok().filter(|message: &Value| message["type"] == kind)).unwrap()
+}
+
+fn open(room: &mut Room, part: i32) -> Outcome {
+    room.command(Sender::Presenter, serde_json::from_value(json!({ "do": "open", "part": part })).unwrap())
+}
+
+/// Keeps the room's thread busy until the result is dropped.
+fn block(room: RoomHandle) -> std::sync::mpsc::Sender<()> {
+    let ((release, released), (begin, begun)) = (std::sync::mpsc::channel(), std::sync::mpsc::channel());
+    let work = move |_: &mut Room| Ok(json!([begin.send(()).is_ok(), released.recv().is_ok()]));
+    std::thread::spawn(move || runtime().block_on(room.ask(Role::Presenter, work)));
+    begun.recv().unwrap();
+    release
+}
+
+#[test]
+fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
+    let running = Running::start();
+    let (room, blocked) = (running.room(), block(running.room()));
+    let (before, panicked, after, ()) = runtime().block_on(async {
+        tokio::join!(
+            room.ask(Role::Presenter, |room| open(room, 1)),
+            room.ask(Role::Presenter, |room| panic!("on purpose, after {:?}", open(room, 2))),
+            room.ask(Role::Presenter, |room| Ok(room.public())),
+            async { drop(blocked) }
+        )
+    });
+    let error = panicked.unwrap_err();
+    assert!(before.is_ok() && after.unwrap()["part"] == 1 && error.contains("on purpose"), "{error}");
+    let overview = running.master.rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
+    assert!(overview.to_text().unwrap().contains("on purpose"));
+}
+
+#[test]
+fn a_room_that_cannot_be_restored_is_set_aside() {
+    let folder = TempDir::new().unwrap();
+    let mut saved =
+        json!(Room::new("KQ7M", "a", Definitions::default().program("partition", None).unwrap()).unwrap().saved());
+    saved["program"]["parts"][0]["text"] = "script = 'explode n1'".into();
+    Rooms::open(folder.path()).unwrap().0.store.save_room("KQ7M", &saved).unwrap();
+    let (rooms, _) = Rooms::open(folder.path()).unwrap();
+    let overview = rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
+    assert!(rooms.find("KQ7M").is_err() && overview.to_text().unwrap().contains("KQ7M"), "{overview:?}");
+}
+
+#[test]
+fn idle_silent_and_slow_clients_are_dropped() {
+    let running = Running::start();
+    let (mut idle, mut halfway, mut silent) = (running.stream(), running.stream(), running.connect("participant.a"));
+    halfway.write_all(b"GET / HTTP/1.1\r\nHo").unwrap();
+    // It asks for more than all buffers hold, and reads nothing.
+    let mut slow = running.connect(&format!("key.{}", running.master.access.key));
+    (0..500).for_each(|_| slow.send(Message::text(r#"{"do":"definition","name":"ten_minutes"}"#)).unwrap());
+    running.await_no_sockets();
+    assert!(idle.read_to_end(&mut Vec::new()).is_ok() && halfway.read_to_end(&mut Vec::new()).is_ok());
+    let mut rest = Vec::new();
+    silent.get_mut().read_to_end(&mut rest).unwrap();
+    assert!(String::from_utf8_lossy(&rest).contains(r#""reason":"slow""#));
+}
+
+#[test]
+fn a_stuck_room_delays_neither_the_others_nor_the_end() {
+    let running = Running::start();
+    let key = format!("key.{}", running.master.access.key);
+    let ([mut waiting, mut other], _blocked) = ([running.connect(&key), running.connect(&key)], block(running.room()));
+    waiting.send(Message::text(r#"{"do":"next"}"#)).unwrap();
+    other.send(Message::text(r#"{"do":"start"}"#)).unwrap();
+    assert!(wait_for(&mut other, "reply")["result"]["code"].is_string());
+    drop(running.stop);
+    assert_eq!([&mut waiting, &mut other].map(|socket| wait_for(socket, "bye")["reason"].clone()), ["shutdown"; 2]);
+    running.thread.join().unwrap();
+}
