@@ -9,12 +9,13 @@ import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
+import { LECTURES } from '../www/model/lectures.js';
 import { makeBook } from './book.mjs';
 import { addPolicy, allowInline } from './csp.mjs';
 import { doorPage } from './door-page.mjs';
 import { makeManual } from './manual.mjs';
 import { drawScenes } from './picture.mjs';
-import { joinStoryTexts } from './story-texts.mjs';
+import { joinStoryTexts, readStoryTexts } from './story-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from './styles.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
@@ -58,7 +59,7 @@ const separatePackages = {
   },
 };
 
-/** The element has its styles in its scripts. @type {import('esbuild').Plugin} */
+/** The element has its styles in its scripts, and a page of a room in one sheet. @type {import('esbuild').Plugin} */
 const ownStyles = {
   name: 'own-styles',
   setup(context) {
@@ -236,6 +237,40 @@ export async function bundleElement(from, to, wasm = WASM.map((path) => join(fro
   await drawScenes(from, join(to, 'pictures'));
 }
 
+/** The pages of a room, by the name of their script. */
+const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.html' };
+
+/**
+ * Bundles each page of a room by itself, so that neither the first page nor a phone pays for the others.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundleRoom(from, to, options) {
+  const stories = 'stories-de';
+  await cp(join(from, 'texts', stories), join(to, stories), { recursive: true });
+  // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
+  const german = await readStoryTexts(from, 'de');
+  const sentences = Object.assign({}, ...Object.keys(LECTURES).map((name) => german[name]));
+  /** @type {import('esbuild').Plugin} */
+  const noStories = {
+    name: 'no-stories',
+    setup: (context) =>
+      context.onLoad({ filter: /sentences-de\.js$/ }, () => ({
+        contents: `export const sentences = ${JSON.stringify(sentences)};`,
+      })),
+  };
+  for (const [name, page] of Object.entries(ROOM_PAGES)) {
+    const script = join(from, `room/${name}.js`);
+    if (!(await exists(script))) continue;
+    const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
+    const entryPoints = [script, join(from, `styles/room-${name}.css`)];
+    await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
+    await writePage(join(to, page), await readFile(join(from, 'room', page), 'utf8'));
+  }
+}
+
 /** @param {string} path @param {string} html */
 const writePage = (path, html) => writeFile(path, addPolicy(html, basename(path)));
 
@@ -295,6 +330,7 @@ export async function bundle(from, to, development) {
       build({ ...shared, entryPoints: classic, ...CLASSIC }),
       makeBook(from, fresh, wasm[wasm.length - 1]),
       makeManual(join(from, '..'), fresh),
+      bundleRoom(from, join(fresh, 'room'), options),
     ]);
     // After an error, no part may still write into the folder when it is removed.
     await Promise.allSettled(parts);

@@ -83,7 +83,7 @@ function tell(highlight, before, view, memory) {
 /**
  * With which frame of a scene its sentence becomes true, and how things stand until then if that does not change.
  *
- * @param {Told} told
+ * @param {Pick<Told, 'step'>} told
  * @param {View[]} views one for each frame
  */
 export function cueOf({ step }, views) {

@@ -1,0 +1,265 @@
+// The connection of a page to its master: the latest state, commands with their replies, and a new socket after each loss.
+
+import { unzlibSync } from 'fflate';
+import { roomTexts } from '../texts/room.js';
+import { randomId } from '../ui/random-id.js';
+import { showBanner } from './banner.js';
+import { unpackScene } from './unpack-scene.js';
+
+/** @import { Bye, Hello, Notes, Overview, Push, Room, Scene, Tally, You } from './protocol.js' */
+
+const PROTOCOL = 'raft-room-1';
+/** After these, another attempt would end in the same way, or push out the user's other tab. */
+const FINAL = ['no-room', 'wrong-key', 'version', 'replaced'];
+/** The pause before an attempt doubles from `first` to `longest`. A master that has refused gets the longest at once. */
+const BACKOFF = { first: 500, longest: 8000 };
+/** A socket can die without an event. So it gets a ping after a silence, which is shorter while the user waits. */
+const SILENCE = { idle: 15_000, waiting: 2000 };
+/** How long the master has to say anything, after a ping or to a new socket. All times are milliseconds. */
+const PATIENCE = 6000;
+const KEY = 'key';
+
+/** A command has no reply, because the connection is lost. */
+export class Disconnected extends Error {}
+
+/** Reads or writes a secret. A browser that forbids `localStorage` may still let a tab remember it. */
+function stored(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
+  const item = `raft-playground.room.${name}`;
+  for (const kind of /** @type {const} */ (['localStorage', 'sessionStorage'])) {
+    try {
+      if (value === null) globalThis[kind].removeItem(item);
+      else if (value !== undefined) return void globalThis[kind].setItem(item, value);
+      else if (globalThis[kind].getItem(item)) return String(globalThis[kind].getItem(item));
+    } catch {
+      // The secret then lasts as long as the page.
+    }
+  }
+  return undefined;
+}
+
+/** @param {string} text an address */
+const ticketIn = (text) => /#ticket=([\w-]+)/.exec(text)?.[1];
+
+export class Connection {
+  /** @type {Hello | undefined} */ hello;
+  /** The one that `room` names. @type {Scene | undefined} */ scene;
+  /** @type {Room | undefined} */ room;
+  /** @type {You | undefined} */ you;
+  /** @type {Tally | undefined} */ tally;
+  /** @type {Notes | undefined} */ notes;
+  /** @type {Overview | undefined} */ overview;
+  /** Why the master has ended the connection, until it accepts a new one. @type {Bye | undefined} */ bye;
+  isOnline = false;
+
+  #code;
+  #onChange;
+  #token;
+  /** @type {string | undefined} */ #key;
+  /** @type {string | undefined} */ #ticket;
+  /** @type {WebSocket | undefined} */ #socket;
+  /** @type {Scene | undefined} */ #newestScene;
+  /** Whether the master still sends what has happened before this socket. */
+  #isCatchingUp = false;
+  #failures = 0;
+  /** For the next attempt, or for the silence of the socket. */
+  #timer = 0;
+  #isPinged = false;
+  #lastId = 0;
+  /** @type {Map<number, { resolve: (result: unknown) => void, reject: (error: Error) => void }>} */
+  #waiting = new Map();
+
+  /** @param {{ code?: string, as: 'participant' | 'presenter', onChange: () => void }} options without a key, a presenter is a screen */
+  constructor({ code, as, onChange }) {
+    this.#code = code;
+    this.#onChange = onChange;
+    if (as === 'participant') this.#token = stored(`token.${code}`) ?? randomId() + randomId();
+    else {
+      this.#key = stored(KEY);
+      this.#takeTicket();
+      addEventListener('hashchange', () => this.#takeTicket() && this.reconnect());
+    }
+    addEventListener('online', () => this.#wake());
+    addEventListener('offline', () => this.#wake());
+    document.addEventListener('visibilitychange', () => document.hidden || this.#wake());
+    this.#connect();
+  }
+
+  /** Whether only the user can bring about another attempt. */
+  get hasGivenUp() {
+    return FINAL.includes(this.bye?.reason ?? '');
+  }
+
+  /** Why there is no connection, in one sentence. */
+  get problem() {
+    const { bye, lost, noMaster } = roomTexts();
+    if (this.isOnline || (this.#failures === 0 && !this.hello)) return undefined;
+    return this.bye ? (bye[this.bye.reason] ?? this.bye.text) : this.hello ? lost : noMaster;
+  }
+
+  /**
+   * A command is never repeated, because it may have had its effect.
+   *
+   * @param {{ do: string } & Record<string, unknown>} command
+   * @returns {Promise<any>} its result. It fails with the master's sentence, or with `Disconnected`.
+   */
+  send(command) {
+    if (!this.isOnline) return Promise.reject(new Disconnected(roomTexts().notSent));
+    const id = this.#transmit(command);
+    if (this.#waiting.size === 0 && !this.#isPinged) this.#watch(SILENCE.waiting);
+    return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
+  }
+
+  /** @param {string} text the presenter's key, or a link with a ticket */
+  useKey(text) {
+    this.#ticket = ticketIn(text);
+    // A browser refuses to offer other characters, and no key has them.
+    if (!this.#ticket) this.#key = text.trim().replace(/[^\w-]/g, '_') || '_';
+    this.reconnect();
+  }
+
+  reconnect() {
+    this.#disconnect();
+    this.bye = undefined;
+    this.#failures = 0;
+    this.#connect();
+    this.#update();
+  }
+
+  /** Ends the connection for good. */
+  close() {
+    this.#disconnect();
+    this.#wake = () => {};
+    showBanner();
+  }
+
+  /** The ticket must leave the address at once, because the projector may show it. */
+  #takeTicket() {
+    const ticket = ticketIn(location.hash);
+    if (ticket) history.replaceState(null, '', location.pathname + location.search);
+    this.#ticket = ticket ?? this.#ticket;
+    return ticket;
+  }
+
+  #connect() {
+    const url = new URL(`../api/socket${this.#code ? `?room=${encodeURIComponent(this.#code)}` : ''}`, location.href);
+    const secrets = { participant: this.#token, ticket: this.#ticket, key: this.#key };
+    const offer = Object.entries(secrets).find(([, secret]) => secret);
+    this.#after(PATIENCE, () => this.#lose());
+    // A page that was opened as a file has no master.
+    if (!url.protocol.startsWith('http')) return;
+    const socket = new WebSocket(url.href.replace('http', 'ws'), offer ? [PROTOCOL, offer.join('.')] : [PROTOCOL]);
+    socket.binaryType = 'arraybuffer';
+    // Old browsers have no DecompressionStream, and with it a later message could overtake this one.
+    socket.onmessage = ({ data }) =>
+      this.#receive(
+        JSON.parse(typeof data === 'string' ? data : new TextDecoder().decode(unzlibSync(new Uint8Array(data)))),
+      );
+    socket.onclose = () => this.#lose();
+    this.#socket = socket;
+  }
+
+  /** @param {Push} message */
+  #receive(message) {
+    const waiting = message.type === 'reply' ? this.#waiting.get(message.id) : undefined;
+    if (message.type === 'reply') this.#waiting.delete(message.id);
+    this.#watch(this.#waiting.size > 0 ? SILENCE.waiting : SILENCE.idle);
+    switch (message.type) {
+      case 'reply':
+        return message.error === undefined
+          ? waiting?.resolve(message.result)
+          : waiting?.reject(new Error(message.error));
+      case 'bye':
+        return this.#lose(message);
+      case 'hello':
+        this.#greet(message);
+        break;
+      case 'scene': {
+        const scene = unpackScene(message);
+        this.#newestScene = this.#isCatchingUp ? { ...scene, isFinished: true } : scene;
+        break;
+      }
+      default:
+        if (message.type === 'room') this.#isCatchingUp = false;
+        Object.assign(this, { [message.type]: message });
+    }
+    const id = this.room?.scene;
+    if (id !== this.scene?.id) this.scene = id === this.#newestScene?.id ? this.#newestScene : undefined;
+    this.#update();
+  }
+
+  /** @param {Hello} hello */
+  #greet(hello) {
+    this.hello = hello;
+    this.isOnline = this.#isCatchingUp = true;
+    this.bye = this.#ticket = undefined;
+    this.#failures = 0;
+    this.#key = hello.key ?? this.#key;
+    if (this.#token) stored(`token.${this.#code}`, this.#token);
+    else if (hello.role === 'presenter') stored(KEY, this.#key);
+  }
+
+  /** @param {object} command */
+  #transmit(command) {
+    this.#socket?.send(JSON.stringify({ ...command, id: (this.#lastId += 1) }));
+    return this.#lastId;
+  }
+
+  /** @param {number} silence */
+  #watch(silence) {
+    this.#isPinged = false;
+    this.#after(silence, () => {
+      this.#isPinged = true;
+      this.#transmit({ do: 'ping' });
+      this.#after(PATIENCE, () => this.#lose());
+    });
+  }
+
+  /** After sleep or a change of the network, neither a pause nor an open socket means anything. */
+  #wake = () => {
+    if (this.isOnline) return this.#isPinged || this.#watch(0);
+    if (this.hasGivenUp) return undefined;
+    this.#disconnect();
+    return this.#connect();
+  };
+
+  /** @param {Bye} [bye] */
+  #lose(bye) {
+    this.#disconnect();
+    if (bye?.reason === 'wrong-key') {
+      const wasTicket = this.#ticket !== undefined;
+      this.#ticket = undefined;
+      // A browser that has used a link before still has the key.
+      if (wasTicket && this.#key) return this.#connect();
+      if (this.#key === stored(KEY)) stored(KEY, null);
+      this.#key = undefined;
+    }
+    // That the master has shut down stays true while nobody answers.
+    this.bye = bye ?? (this.bye?.reason === 'shutdown' ? this.bye : undefined);
+    const doublings = bye && bye.reason !== 'shutdown' ? Infinity : this.#failures;
+    this.#failures += 1;
+    // The random part keeps 200 phones from coming back in the same moment.
+    const pause = Math.min(BACKOFF.longest, BACKOFF.first * 2 ** doublings) * (0.5 + Math.random() / 2);
+    if (!this.hasGivenUp) this.#after(pause, () => this.#connect());
+    return this.#update();
+  }
+
+  #disconnect() {
+    clearTimeout(this.#timer);
+    if (this.#socket) Object.assign(this.#socket, { onmessage: null, onclose: null }).close();
+    this.#socket = undefined;
+    this.isOnline = false;
+    for (const { reject } of this.#waiting.values()) reject(new Disconnected(roomTexts().noReply));
+    this.#waiting.clear();
+  }
+
+  /** @param {number} millis @param {() => void} run */
+  #after(millis, run) {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(run, millis);
+  }
+
+  #update() {
+    showBanner(this.problem);
+    this.#onChange();
+  }
+}

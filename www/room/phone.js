@@ -1,0 +1,3 @@
+import './connection.js';
+import './room-stage.js';
+import './take-home.js';

@@ -1,0 +1,112 @@
+// The sentence and the moving picture of the scene that the master has sent.
+
+import { frameOf } from '../stage/frame.js';
+import { ScenePlayer } from '../stage/scene-player.js';
+import { fitSentence } from '../story/controls.js';
+import { watchSize } from '../ui/resize.js';
+import { tellScene } from './tell-scene.js';
+
+/** @import { Room, Scene } from './protocol.js' */
+/** @import { Look } from '../stage/animation.js' */
+
+/** The motion takes at most this share of the time until the next scene, so that its end can be seen. */
+const MOVING_SHARE = 0.8;
+
+export class RoomStage {
+  #player;
+  #language;
+  #onChange;
+  #sentence;
+  #figure;
+  #end = new AbortController();
+  /** @type {Scene | undefined} */
+  #scene;
+  /** @type {Look | undefined} */
+  #look;
+  /** @type {Parameters<RoomStage['setTicks']>[0]} */
+  #ticks;
+  /** The sentence on screen, translated. */
+  sentence = '';
+
+  /**
+   * @param {HTMLElement} host gets elements with the classes `sentence` and `stage`, unless it has them
+   * @param {object} options
+   * @param {import('../texts/languages.js').Language} options.language
+   * @param {Partial<import('../stage/stage.js').StageHandlers>} [options.handlers]
+   * @param {() => void} [options.onChange] when a motion has ended, or has reached what the sentence tells
+   */
+  constructor(host, { language, handlers, onChange = () => {} }) {
+    const part = (/** @type {string} */ tag, /** @type {string} */ className) =>
+      /** @type {HTMLElement} */ (
+        host.querySelector(`.${className}`) ??
+          host.appendChild(Object.assign(document.createElement(tag), { className }))
+      );
+    const { signal } = this.#end;
+    this.#language = language;
+    this.#onChange = onChange;
+    this.#sentence = part('p', 'sentence');
+    this.#sentence.setAttribute('aria-live', 'polite');
+    this.#figure = part('div', 'stage');
+    const all = { onSelect() {}, onMenu() {}, ...handlers };
+    this.#player = new ScenePlayer(this.#figure, all, signal, { language, onChange, onRest() {} });
+    watchSize(host, signal, () => fitSentence(this.#sentence));
+    // Nothing moves in a hidden page, but the room has gone on.
+    document.addEventListener('visibilitychange', () => (this.finish(), onChange()), { signal });
+  }
+
+  /** The state of the cluster at the end of the scene. */
+  get view() {
+    return this.#scene?.views.at(-1);
+  }
+
+  get isMoving() {
+    return this.#player.isMoving;
+  }
+
+  /**
+   * A new scene takes the place of the one that moves. The same scene goes on, so each render can call this.
+   *
+   * @param {Scene | undefined} scene
+   * @param {Room} [_room]
+   * @param {{ isFinished?: boolean, look?: Look }} [options]
+   */
+  show(scene, _room, { isFinished, look } = {}) {
+    if (!scene) return;
+    const isNew = scene.id !== this.#scene?.id;
+    const fitted = { ...look, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
+    if (!isNew && look !== this.#look) this.#player.setLook(fitted);
+    this.#look = look;
+    if (!isNew) return;
+    this.#scene = scene;
+    const told = tellScene(scene);
+    this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || scene.isFinished || document.hidden, fitted);
+    if (!told.cue || !this.isMoving) return this.#say(told);
+    // What has been told stays until the picture reaches the news.
+    if (!this.sentence) this.#say(told.meanwhile ?? told);
+    this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
+  }
+
+  /** Marks nodes as the choices of a question. @param {Map<string, import('../stage/shapes.js').Tick>} [ticks] */
+  setTicks(ticks) {
+    if (`${[...(ticks ?? [])]}` !== `${[...(this.#ticks ?? [])]}`) this.#player.setTicks(ticks);
+    this.#ticks = ticks;
+  }
+
+  /** Shows the end of the scene at once. */
+  finish() {
+    if (this.#scene) this.#player.finish();
+  }
+
+  /** Makes room for another stage, as for another language. */
+  remove() {
+    this.#end.abort();
+    this.#sentence.remove();
+    this.#figure.remove();
+  }
+
+  /** @param {import('../story/autoplay.js').Words} words */
+  #say({ sentence, event }) {
+    this.#sentence.textContent = this.sentence = this.#language.translate(sentence, event);
+    fitSentence(this.#sentence);
+  }
+}
