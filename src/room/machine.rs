@@ -25,6 +25,8 @@ const SHOWN_STEPS: usize = 10;
 const MAX_STEP_BYTES: usize = 500;
 /// How long a title page, the answer to a question or the outcome of a round stays, if scenes follow by themselves.
 const READING: Duration = Duration::from_secs(8);
+/// A round waits at least so long for members who have left: a phone may only have lost the network for a moment.
+const RECONNECTING: Duration = Duration::from_secs(20);
 
 const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
 
@@ -188,6 +190,7 @@ impl Room {
         let token = token.ok_or_else(|| format!("this room is full: it has {MAX_PARTICIPANTS} participants"))?;
         participants.remove(&token);
         writes.forget(&token);
+        self.saved.teams.iter_mut().for_each(|teams| teams.forget(&token));
         Ok(())
     }
 
@@ -293,6 +296,9 @@ impl Room {
     pub(crate) fn rest(&self) -> Option<Duration> {
         let SavedRoom { plays, polls, teams, shown, .. } = &self.saved;
         let phase = polls.current.as_ref().map(|poll| poll.phase);
+        if phase.is_none() && teams.as_ref().is_some_and(Teams::is_complete) {
+            return Some(RECONNECTING);
+        }
         if self.is_stopped()
             || teams.as_ref().is_some_and(Teams::is_open)
             || phase.is_some_and(|it| it != Phase::Revealed)

@@ -90,6 +90,10 @@ impl Teams {
         self.online.remove(token);
     }
 
+    pub(crate) fn forget(&mut self, token: &str) {
+        self.seats.remove(token);
+    }
+
     fn team_of(&self, token: &str) -> Option<usize> {
         self.seats.get(token)?.checked_rem(self.cards.len())
     }

@@ -1,4 +1,6 @@
 use super::*;
+use crate::room::definitions::Definitions;
+use crate::room::{Room, Sender};
 use crate::scenario::{Run, Scenario, shipped};
 use crate::types::Span;
 
@@ -226,4 +228,121 @@ fn only_raft_has_teams() {
     let mut teams = class(&election(), 5);
     assert_eq!(teams.hold(1, &other, 0, other.steps(), false), None);
     assert!(teams.join("late") && !teams.plays("0") && teams.team("late").is_none());
+}
+
+const PHONES: [&str; 5] = ["a", "b", "c", "d", "e"];
+
+fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
+    room.command(sender, serde_json::from_value(command).expect("a command"))
+}
+
+fn steer(room: &mut Room, command: Value) {
+    send(room, Sender::Presenter, command).expect("the presenter may");
+}
+
+/// With a phone for each node. Without a story it has the cluster of the class.
+fn room(story: Option<&str>) -> Room {
+    let program = story.map(|name| Definitions::default().program(name, None).expect("a shipped story"));
+    let mut room = Room::new("KQ7M", "test", program.unwrap_or_default()).expect("a room");
+    PHONES.iter().for_each(|phone| room.join(phone).expect("there is room"));
+    if story.is_some() {
+        steer(&mut room, json!({ "do": "next" }));
+    }
+    steer(&mut room, json!({ "do": "set", "teams": true }));
+    room
+}
+
+/// Presses "next" until a round is open, and returns it. None if the run has nothing more to ask.
+fn next_round(room: &mut Room) -> Option<Value> {
+    for _ in 0..12 {
+        let public = json!(room.public());
+        if public["round"]["phase"] == "open" || public["place"] == "end" {
+            return public.get("round").filter(|round| round["phase"] == "open").cloned();
+        }
+        steer(room, json!({ "do": "next" }));
+    }
+    None
+}
+
+/// Each phone follows Figure 2, and must be right. Returns the decisions of all rounds.
+fn play_rounds(room: &mut Room) -> Vec<String> {
+    let mut all = Vec::new();
+    while let Some(round) = next_round(room) {
+        // A restart changes nothing.
+        let saved = serde_json::from_value(json!(room.saved())).expect("what was saved");
+        *room = Room::restore(&saved).expect("a room");
+        PHONES.iter().for_each(|phone| room.join(phone).expect("a member"));
+        assert_eq!(json!(room.public())["round"], round);
+        for phone in PHONES {
+            let team = json!(room.you(phone))["team"].take();
+            assert!(!room.sees_scenes(phone));
+            if team.get("question").is_some() {
+                let decide = json!({ "do": "decide", "round": round["id"], "yes": by_figure_2(&team) });
+                send(room, Sender::Participant(phone), decide).expect("an open round");
+            }
+        }
+        let public = json!(room.public());
+        let told = public["round"]["decisions"].as_array().expect("a round").iter().map(|it| {
+            assert_eq!(it["outcome"][if it["outcome"]["raft"] == true { "no" } else { "yes" }], 0, "{it}");
+            format!("{} {}", it["kind"].as_str().expect("a kind"), it["outcome"]["raft"])
+        });
+        all.push(told.collect::<Vec<_>>().join(", "));
+    }
+    all
+}
+
+#[test]
+fn the_class_decides_a_write_and_an_election() {
+    let mut room = room(None);
+    let same = |words, count| vec![words; count].join(", ");
+    let commit = || ["commit false".to_string(), "commit true".into()];
+    steer(&mut room, json!({ "do": "set", "writes": true }));
+    send(&mut room, Sender::Participant("a"), json!({ "do": "write", "key": "x", "value": "1" })).expect("a write");
+    assert_eq!(play_rounds(&mut room), [&[same("append true", 4)][..], &commit()].concat());
+    steer(&mut room, json!({ "do": "step", "step": "crash leader" }));
+    assert_eq!(play_rounds(&mut room), [&[same("vote true", 3), same("append true", 3)][..], &commit()].concat());
+}
+
+#[test]
+fn teams_play_the_scenes_of_a_story_without_changing_its_run() {
+    for name in ["election_restriction", "figure_8_overwritten"] {
+        let (mut with, mut without) = (room(Some(name)), room(Some(name)));
+        steer(&mut without, json!({ "do": "set", "teams": false }));
+        assert!(play_rounds(&mut with).iter().any(|round| round.contains("vote false")), "{name}");
+        assert_eq!(next_round(&mut without), None);
+        let runs = |room| send(room, Sender::Presenter, json!({ "do": "runs" }));
+        assert_eq!(runs(&mut with), runs(&mut without));
+    }
+}
+
+#[test]
+fn an_injected_step_replaces_the_open_round() {
+    let mut room = room(None);
+    steer(&mut room, json!({ "do": "step", "step": "put c1 x 1" }));
+    let old = next_round(&mut room).expect("a round");
+    let node = old["decisions"][0]["node"].as_str().expect("a node");
+    let phone = PHONES[node.parse::<NodeId>().expect("a node").index()];
+    assert!(send(&mut room, Sender::Presenter, json!({ "do": "step", "step": "crash n9" })).is_err());
+    assert_eq!(json!(room.public())["round"], old);
+
+    steer(&mut room, json!({ "do": "step", "step": format!("crash {node}") }));
+    let decide = json!({ "do": "decide", "round": old["id"], "yes": true });
+    assert_eq!(send(&mut room, Sender::Participant(phone), decide), Err("this round is over".into()));
+    let team = json!(room.you(phone))["team"].take();
+    assert!(team["card"]["role"] == "crashed" && team.get("question").is_none(), "{team}");
+    assert_eq!(play_rounds(&mut room)[0], "append true, append true, append true");
+}
+
+#[test]
+fn a_round_ends_by_itself_when_the_last_undecided_member_has_left() {
+    let mut room = room(None);
+    steer(&mut room, json!({ "do": "step", "step": "put c1 x 1" }));
+    let round = next_round(&mut room).expect("a round");
+    let nodes = round["decisions"].as_array().expect("decisions").iter().map(|it| it["node"].as_str().expect("a node"));
+    let nodes: Vec<&str> = nodes.collect();
+    nodes[1..].iter().for_each(|node| steer(&mut room, json!({ "do": "skip", "node": node })));
+    assert_eq!(room.rest(), None);
+    room.leave(PHONES[nodes[0].parse::<NodeId>().expect("a node").index()]);
+    room.tick();
+    assert_eq!(json!(room.public())["round"]["phase"], "resolved");
 }
