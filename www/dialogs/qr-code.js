@@ -2,17 +2,15 @@
 
 import { html, render } from 'lit-html';
 import { parse, stringify } from 'smol-toml';
-import { renderSVG } from 'uqr';
 import { encodeLink } from '../app/share-link.js';
 import { FORMATS } from '../model/formats.js';
 import { pageTexts } from '../texts/page.js';
 import { openDialog } from '../ui/dialog.js';
 import { pageUrl } from '../ui/page-url.js';
+import { isLocal, qrImage } from '../ui/qr-image.js';
 
 /** A QR code with more characters has squares that a phone cannot tell apart from the last row. */
 export const MAX_LENGTH = 1200;
-/** Names by which a computer means itself. */
-const LOCAL = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.*\.)?localhost)$/;
 const ONLY_HERE =
   'No phone can open this address, which leads to this computer only: put the page on a web server first.';
 const TOO_LONG = 'This run is too long for a QR code. Copy its link in the Lab.';
@@ -62,7 +60,6 @@ function openQrCode(host, url) {
     render(html`<p>${TOO_LONG}</p>`, body);
     return;
   }
-  const image = `data:image/svg+xml,${encodeURIComponent(renderSVG(url, { border: 2 }))}`;
-  const hint = LOCAL.test(new URL(url).hostname) ? html`<p role="note">${ONLY_HERE}</p>` : '';
-  render(html`${hint}<img src=${image} alt=${texts.qrCode} /><a href=${url}>${url}</a>`, body);
+  const hint = isLocal(url) ? html`<p role="note">${ONLY_HERE}</p>` : '';
+  render(html`${hint}<img src=${qrImage(url)} alt=${texts.qrCode} /><a href=${url}>${url}</a>`, body);
 }

@@ -66,7 +66,9 @@ export function listenToDrags(svg, headAt, onDrop) {
     end();
     if (!dropped?.isMoving) return;
     const box = svg.getBoundingClientRect();
-    onDrop(dropped.head, { x: event.clientX - box.left, y: event.clientY - box.top });
+    // A presenter's window shows the figure smaller.
+    const scale = svg.clientWidth / box.width || 1;
+    onDrop(dropped.head, { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale });
   });
   svg.addEventListener('pointercancel', end);
 }

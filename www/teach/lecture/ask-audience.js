@@ -12,14 +12,14 @@ import { lectureTexts } from '../../texts/lecture.js';
 /** @typedef {import('../../texts/languages.js').Language} Language */
 
 /** The names of the right choices: `n1, n3`. @param {GradedQuestion} question @param {Language} language */
-const rightNames = ({ choices }, { tag, texts }) =>
+export const rightNames = ({ choices }, { tag, texts }) =>
   choices
     .filter(({ is_right: isRight }) => isRight)
     .map(({ id }) => choiceLabel(id, texts.quiz))
     .join(', ') || lectureTexts(tag).audience.none;
 
 /** The longest reason says most: `n1 votes for n3` explains less than why n2 refuses. @param {GradedQuestion} question @param {Language['translate']} translate */
-function reasonOf(question, translate) {
+export function reasonOf(question, translate) {
   const lengths = question.choices.map(({ reason }) => reason.length);
   return reasonFor(question, lengths.indexOf(Math.max(...lengths)), translate);
 }

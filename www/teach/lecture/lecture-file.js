@@ -75,7 +75,7 @@ export function parseLecture(text, unknown = []) {
     throw new Error(`This lecture cannot be read, in line ${error.line}: ${reason}.`, { cause: error });
   }
   const file = readKeys(table, ['format', 'title', 'subtitle', 'end', 'part'], 'this lecture', unknown);
-  const format = Number(file.format ?? 1);
+  const format = typeof file.format === 'object' ? NaN : Number(file.format ?? 1);
   if (isNewer('lecture', format)) throw new Error(NEWER.lecture);
   if (!Number.isInteger(format) || format < 1)
     throw new Error(`\`format\` must be the number of a version. Write format = ${FORMATS.lecture}.`);
@@ -122,7 +122,7 @@ function readText(value = '', name) {
 
 /** @param {unknown} scene @returns {string} */
 const readScene = (scene) =>
-  String(scene)
+  (typeof scene === 'object' ? '' : String(scene))
     .trim()
     .toLowerCase()
     .replace(/^0+(?=\d)/, '');
@@ -139,7 +139,9 @@ function readPart(table, name, unknown) {
           .trim()
           .replace(/\.(toml)?$/i, '')
       : '';
-  const isName = /^\w+$/.test(String(keys.scenario ?? '')) || (text === undefined && /^[\w -]+$/.test(typed));
+  const isName =
+    (typeof keys.scenario !== 'object' && /^\w+$/.test(String(keys.scenario ?? ''))) ||
+    (text === undefined && /^[\w -]+$/.test(typed));
   const scenario = isName ? typed.toLowerCase().replace(/[ -]/g, '_') : '';
   if (!scenario && typeof text !== 'string') {
     const cause = typed ? `: “${typed.slice(0, SHOWN_LENGTH)}” is not a name` : '';

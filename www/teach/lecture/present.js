@@ -17,6 +17,7 @@ import { Lecture } from './lecture.js';
 import { loadLecture } from './load-lecture.js';
 import { Pen } from './pen.js';
 import { PresenterPanel } from './presenter.js';
+import { fitProjector, hideIdlePointer, openChannel } from './windows.js';
 
 export { isNewerLecture } from './lecture-file.js';
 
@@ -109,7 +110,7 @@ class LectureWindow {
       const sendSize = () => this.#send({ size: [innerWidth, innerHeight] });
       addEventListener('resize', sendSize, { signal: app.signal });
       sendSize();
-      if (!matchMedia('(pointer: coarse)').matches) this.#hideIdlePointer();
+      hideIdlePointer(app.signal);
     }
   }
 
@@ -199,44 +200,15 @@ class LectureWindow {
     if (!other) this.#app.setFeedback('caption', lectureTexts(this.#language.tag).blocked);
   }
 
-  /** Shows a small copy of the projector's page, with the same proportions. @param {[width: number, height: number]} size */
-  #fit([width, height]) {
-    const { style } = document.documentElement;
-    style.setProperty('--projector-width', `${width}px`);
-    style.setProperty('--projector-height', `${height}px`);
-    style.setProperty(
-      '--projector-scale',
-      String(Math.min((0.61 * innerWidth) / width, (0.96 * innerHeight) / height)),
-    );
-    this.#projectorSize = [width, height];
-  }
-
-  /** The projector shows its buttons only while the pointer moves. A touch screen keeps them. */
-  #hideIdlePointer() {
-    const { dataset } = document.documentElement;
-    let timer = 0;
-    const wake = () => {
-      delete dataset.idle;
-      clearTimeout(timer);
-      timer = Number(setTimeout(() => (dataset.idle = 'true'), 2500));
-    };
-    addEventListener('pointermove', wake, { signal: this.#app.signal });
-    wake();
+  /** @param {[width: number, height: number]} size */
+  #fit(size) {
+    this.#projectorSize = size;
+    fitProjector(size);
   }
 }
 
 /** For a window that can reach no other. @type {import('./shared-steps.js').Channel} */
 const NO_CHANNEL = { postMessage() {}, close() {}, onmessage: null };
-
-/** @param {string} id of a lecture */
-function openChannel(id) {
-  try {
-    return new BroadcastChannel(`raft-playground lecture ${id}`);
-  } catch {
-    // Firefox can forbid it together with the storage.
-    return undefined;
-  }
-}
 
 /** The lecture file of this tab, or the place in it. @param {'lecture' | 'lecture-place'} name @param {string} [text] takes its place */
 function stored(name, text) {

@@ -4,6 +4,7 @@ import { html, nothing, render } from 'lit-html';
 import { lectureTexts } from '../../texts/lecture.js';
 import { keyLabel } from '../../ui/keys.js';
 import { answerText } from './ask-audience.js';
+import { clockTemplate } from './windows.js';
 
 /** @typedef {import('./lecture.js').Lecture} Lecture */
 /** @typedef {import('../../story/player.js').StoryPlayer} StoryPlayer */
@@ -57,8 +58,6 @@ export class PresenterPanel {
     const { lecture, place, isInterrupted, isPage, question } = this.#lecture;
     const { tag, texts, translate } = this.#stage.language;
     const words = lectureTexts(tag);
-    const minutes = this.#start === undefined ? 0 : (Date.now() - this.#start) / 60_000;
-    const clock = `${Math.floor(minutes)}:${String(Math.floor((minutes % 1) * 60)).padStart(2, '0')}`;
     const notes = isPage ? [] : (this.#lecture.scenes.current?.notes ?? []);
     const part = lecture?.parts[place?.part ?? -1];
     render(
@@ -85,10 +84,7 @@ export class PresenterPanel {
         <p class="presenter-place">
           ${part && place && lecture ? words.partOf(place.part + 1, lecture.parts.length, translate(part.title)) : translate(lecture?.title ?? '')}
         </p>
-        <p class="presenter-clock">
-          <button type="button" title=${words.resetClock} @click=${() => this.#resetClock()}>${clock}</button>
-          <span>${new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' })}</span>
-        </p>
+        ${clockTemplate(this.#start, () => this.#resetClock(), tag)}
         <div class="presenter-actions">
           <button type="button" @click=${() => this.#stage.back()}>${texts.back}</button>
           <button type="button" class="primary" @click=${() => this.#stage.next()}>${texts.next}</button>

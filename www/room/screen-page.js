@@ -1,0 +1,66 @@
+// What the audience sees around the figure: the way in, the answers, and a line that says where the room is.
+
+import { html, nothing } from 'lit-html';
+import { lectureTexts } from '../texts/lecture.js';
+import { pageTexts } from '../texts/page.js';
+import { screenTexts } from '../texts/room-screen.js';
+import { isLocal, qrImage } from '../ui/qr-image.js';
+
+/** @typedef {import('./protocol.js').Room} Room */
+/** @typedef {import('./protocol.js').Tally} Tally */
+/** @typedef {import('../texts/languages.js').Language} Language */
+
+/** Pages without a figure. @param {Room} room */
+export const isPage = ({ place, state }) => place === 'title' || place === 'end' || state === 'stopped';
+
+/** The address that leads into a room, and what stands before the code if a student types it. @param {string} site @param {string} code */
+export function joinAddress(site, code) {
+  const url = `${site.replace(/\/$/, '')}/${code}`;
+  // A browser that gets no scheme finds plain http by itself, but not https on another port than its own.
+  const scheme = new URL(url).port ? /^http:\/\// : /^https?:\/\//;
+  return { url, start: url.slice(0, -code.length).replace(scheme, '') };
+}
+
+/** Each answer draws the page again, and a QR code takes milliseconds. */
+let last = { url: '', image: '' };
+
+/** @param {string} site @param {Room} room @param {number} joined @param {Language} language */
+export function joinTemplate(site, room, joined, { tag, translate }) {
+  const words = screenTexts(tag);
+  const { url, start } = joinAddress(site, room.code);
+  if (url !== last.url) last = { url, image: qrImage(url) };
+  const isStopped = room.state === 'stopped';
+  const isOver = isStopped || room.place === 'end';
+  const invitation = isStopped ? words.home : isOver ? words.homeLater : words.scan;
+  return html`<section class="join" aria-label=${pageTexts(tag).qrCode}>
+    <header>
+      <h1>${translate((isOver && room.end) || room.title || room.name)}</h1>
+      ${isOver ? nothing : html`<p>${translate(room.subtitle)}</p>`}
+    </header>
+    <img src=${last.image} alt=${url} />
+    <p class="join-invitation">${invitation}</p>
+    <p class="join-address"><span>${start}</span><wbr /><b>${room.code}</b></p>
+    <p class="join-count"><b>${joined}</b> ${words.joined}</p>
+    ${isLocal(url) ? html`<p role="note">${words.onlyHere}</p>` : nothing}
+    ${room.admits || isStopped ? nothing : html`<p role="note">${words.isClosed}</p>`}
+  </section>`;
+}
+
+/** `Part 2 of 9: Who leads?` @param {Room} room @param {Language} language */
+export function placeText({ place, part, parts, isChanged }, { tag, translate }) {
+  if (place === 'class') return screenTexts(tag).class;
+  if (place !== 'part') return '';
+  if (isChanged) return screenTexts(tag).isChanged;
+  const title = translate(parts[part].title);
+  return parts.length > 1 ? lectureTexts(tag).partOf(part + 1, parts.length, title) : title;
+}
+
+/** What the class does now, or is about to do. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
+export function statusText({ poll, writes, hasQuestion }, tally, tag) {
+  const words = screenTexts(tag);
+  const answered = poll?.answered ?? tally?.answered ?? 0;
+  // Some have answered and left.
+  if (poll) return words.answered(answered, Math.max(answered, tally?.joined ?? 0));
+  if (hasQuestion) return words.hasQuestion;
+  return writes ? words.queued(tally?.queued ?? 0) : '';
+}

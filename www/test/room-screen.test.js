@@ -1,0 +1,109 @@
+// The projector of a room: its keys, its bars and its words.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { forwardAction, keyName, partActions, screenActions } from '../room/screen-actions.js';
+import { nextText } from '../room/screen-notes.js';
+import { joinAddress, placeText, statusText } from '../room/screen-page.js';
+import { barsOf, paintBars } from '../room/screen-poll.js';
+import { animate } from '../stage/animation.js';
+import { layoutScene } from '../stage/layout.js';
+import { drawPicture } from '../stage/picture.js';
+import { ENGLISH } from '../texts/languages.js';
+import { screenTexts } from '../texts/room-screen.js';
+import { isLocal } from '../ui/qr-image.js';
+import { record } from './stage-runs.js';
+
+const room = (special = {}) => ({
+  ...{ state: 'running', place: 'part', part: 0, parts: [{ title: 'One' }, { title: 'Two' }], end: 'Questions?' },
+  ...{ plays: false, writes: false, teams: false, admits: true, isChanged: false, hasQuestion: false },
+  ...special,
+});
+
+test('the forward key alone asks, closes, reveals, goes on, and offers to end the room', () => {
+  const forward = (special, joined = 80) => {
+    const action = forwardAction(room(special), joined, ENGLISH);
+    return action && `${action.command?.do ?? action.local}: ${action.label}`;
+  };
+  assert.equal(forward({ place: 'title' }), 'next: Start');
+  assert.equal(forward({ hasQuestion: true }), 'ask: Ask the room');
+  assert.equal(forward({ hasQuestion: true }, 0), 'next: Next');
+  assert.equal(forward({ hasQuestion: true, poll: { phase: 'open' } }), 'next: Close the question');
+  assert.equal(forward({ hasQuestion: true, poll: { phase: 'closed' } }), 'next: Show the answer');
+  assert.equal(forward({ hasQuestion: true, poll: { phase: 'revealed' } }), 'next: Next');
+  assert.equal(forward({ round: { phase: 'open' } }), 'next: Show what Raft does');
+  assert.equal(forward({ place: 'end' }), 'stop: End the room…');
+  assert.equal(forward({ place: 'end', state: 'stopped' }), undefined);
+});
+
+test('each action has a key of its own, and a screen without the key sends nothing', () => {
+  const actions = (special, maySteer = true) => screenActions(room(special), { maySteer, isPresenter: false }, 'en');
+  const all = actions({ hasQuestion: true, isChanged: true, writes: true });
+  assert.equal(new Set(all.map(({ key }) => key)).size, all.length);
+  const commandOf = (key, hasShift = false) => all.find((action) => action.key === keyName(key, hasShift)).command;
+  assert.deepEqual(commandOf('a', true), { do: 'ask' });
+  assert.deepEqual(commandOf('escape'), { do: 'return' });
+  assert.deepEqual(commandOf('w'), { do: 'set', writes: false });
+  assert.deepEqual(commandOf(' '), { do: 'set', plays: true });
+  assert.deepEqual([keyName('.', false), keyName(';', true), keyName('pagedown', false)], ['B', ';', '→']);
+  const names = (list) => list.map(({ local }) => local).join(' ');
+  assert.equal(names(actions({}, false)), 'qr-code black-screen pen full-screen');
+  assert.equal(names(actions({ state: 'stopped' })), 'qr-code black-screen pen full-screen presenter results home');
+  assert.deepEqual(
+    partActions(room(), ENGLISH).map(({ label, command }) => `${command.part} ${label}`),
+    ['-1 Title page', '0 1. One', '1 2. Two', '2 Last page'],
+  );
+});
+
+test('the address is as short as a browser allows', () => {
+  assert.deepEqual(joinAddress('https://raft.example/class/', 'KQ7M'), {
+    url: 'https://raft.example/class/KQ7M',
+    start: 'raft.example/class/',
+  });
+  assert.equal(joinAddress('http://10.0.0.7:8080', 'KQ7M').start, '10.0.0.7:8080/');
+  assert.equal(joinAddress('https://raft.example:8443/', 'KQ7M').start, 'https://raft.example:8443/');
+  const addresses = ['http://127.0.0.1:80/', 'http://[::1]/', 'http://localhost/', 'http://10.0.0.7/'];
+  assert.deepEqual(addresses.map(isLocal), [true, true, true, false]);
+});
+
+test('the lines below the figure say where the room is, and what the class does', () => {
+  const tally = { joined: 84, answered: 71, queued: 3 };
+  assert.equal(statusText(room({ poll: {} }), tally, 'en'), '71 of 84 answered');
+  assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
+  assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'Next: a question for you');
+  assert.equal(statusText(room({ writes: true }), tally, 'de'), '3 Anfragen warten');
+  assert.equal(placeText(room({ part: 1 }), ENGLISH), 'Part 2 of 2: Two');
+  assert.equal(placeText(room({ isChanged: true }), ENGLISH), 'Outside the script');
+  assert.equal(nextText(room(), undefined, ENGLISH), 'Two');
+  assert.equal(nextText(room({ part: 1 }), undefined, ENGLISH), 'Questions?');
+  assert.deepEqual(Object.keys(screenTexts('de')), Object.keys(screenTexts('en')));
+});
+
+test('bars need counts, and are right only once the answer may be seen', () => {
+  const graded = { choices: [{ is_right: false }, { is_right: true }] };
+  assert.deepEqual(barsOf(['yes', 'no'], undefined), []);
+  const short = (bars) => bars.map(({ share, isRight }) => `${share} ${isRight}`);
+  assert.deepEqual(short(barsOf(['yes', 'no'], [0, 0])), ['0 false', '0 false']);
+  assert.deepEqual(short(barsOf(['yes', 'no'], [40, 10], graded)), ['1 false', '0.25 true']);
+});
+
+test('bars stand above their nodes in proportion, below the question, and a right one has a tick', () => {
+  for (const size of [3, 9]) {
+    const frames = record(`num_nodes = ${size}\nscript = '''\ntimeout n1\nsettle\n'''`).at(-1);
+    const animation = animate(frames, {});
+    const layout = layoutScene(frames, animation, { width: 760, height: 768, top: 180, bottom: 69 });
+    const graded = { choices: [{ is_right: true }, { is_right: false }] };
+    const paintMore = paintBars(barsOf(['n1', 'n3'], [200, 100], graded), 'of you');
+    const { marks } = drawPicture(animation, animation.duration, layout, { epochWord: 'term', paintMore });
+    const mark = (key) => marks.find((each) => each.key === key);
+    const place = (key) =>
+      mark(key)
+        .transform.match(/[\d.]+/g)
+        .map(Number);
+    const height = (id) => mark(`bar ${id}`).draw()[0][1].height;
+    assert.equal(place('bar n3')[0], place('node n3')[0]);
+    assert.ok(Math.abs(height('n1') / height('n3') - 2) < 0.01);
+    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= layout.top);
+    assert.deepEqual([mark('count n1').draw()[0][2], mark('count n3').draw()[0][2]], ['✓ 200', '100']);
+  }
+});
