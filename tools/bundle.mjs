@@ -247,7 +247,7 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  * @param {string} to
  * @param {import('esbuild').BuildOptions} options
  */
-async function bundleRoom(from, to, options) {
+export async function bundleRoom(from, to, options) {
   const stories = 'stories-de';
   await cp(join(from, 'texts', stories), join(to, stories), { recursive: true });
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.

@@ -16,7 +16,7 @@ const BACKOFF = { first: 500, longest: 8000 };
 /** A socket can die without an event. So it gets a ping after a silence, which is shorter while the user waits. */
 const SILENCE = { idle: 15_000, waiting: 2000 };
 /** How long the master has to say anything, after a ping or to a new socket. All times are milliseconds. */
-const PATIENCE = 6000;
+const PATIENCE = 10_000;
 const KEY = 'key';
 
 /** A command has no reply, because the connection is lost. */

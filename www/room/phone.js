@@ -1,3 +1,169 @@
-import './connection.js';
-import './room-stage.js';
-import './take-home.js';
+// The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
+
+import { html, nothing, render } from 'lit-html';
+import { ENGLISH, LANGUAGES } from '../texts/languages.js';
+import { phoneTexts } from '../texts/room-phone.js';
+import { applyTheme } from '../ui/theme.js';
+import { showBanner } from './banner.js';
+import { Connection } from './connection.js';
+import { loadPhoneLanguage } from './phone-language.js';
+import { PhonePoll } from './phone-poll.js';
+import { PhoneWrite } from './phone-write.js';
+import { RoomStage } from './room-stage.js';
+import { takeHome } from './take-home.js';
+
+/** @import { Room } from './protocol.js' */
+
+const parameters = new URLSearchParams(location.search);
+/** @param {unknown} text */
+const codeIn = (text) =>
+  `${text ?? ''}`
+    .replace(/[^\p{L}\p{N}]/gu, '')
+    .toUpperCase()
+    .slice(0, 16);
+const code = codeIn(parameters.get('code'));
+const page = /** @type {HTMLElement} */ (document.querySelector('.phone'));
+/** Lit never renders into it, so the picture goes on moving. */
+const figure = Object.assign(document.createElement('div'), { className: 'phone-figure' });
+
+/** @type {import('./phone-language.js').PhoneLanguage} */
+let language = ENGLISH;
+/** @type {RoomStage | undefined} */
+let stage;
+/** @type {typeof import('./team.js').teamTemplate | 'loading' | 'failed' | undefined} */
+let teamTemplate;
+
+const master = code ? new Connection({ code, as: 'participant', onChange: update }) : undefined;
+const poll = master && new PhonePoll(master, update);
+const write = master && new PhoneWrite(master, update);
+
+/** @param {string} tag */
+async function useLanguage(tag) {
+  language = await loadPhoneLanguage(tag, update).catch(() => language);
+  document.documentElement.lang = language.tag;
+  showBanner(master?.problem);
+  const isSwitch = stage !== undefined;
+  stage?.remove();
+  stage = new RoomStage(figure, { language, handlers: { onSelect: (thing) => poll?.select(thing) } });
+  update();
+  if (isSwitch) stage.finish();
+}
+
+/** @param {string} tag */
+function switchLanguage(tag) {
+  parameters.set('lang', tag);
+  history.replaceState(null, '', `?${parameters}`);
+  return useLanguage(tag);
+}
+
+function codeForm() {
+  const texts = phoneTexts(language);
+  const join = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    parameters.set('code', codeIn(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('code')));
+    location.search = `${parameters}`;
+  };
+  return html`<form class="phone-cover" @submit=${join}>
+    <h2><label for="code">${texts.enterCode}</label></h2>
+    <input
+      id="code"
+      name="code"
+      value=${code}
+      required
+      autofocus
+      autocomplete="off"
+      autocapitalize="characters"
+      autocorrect="off"
+      spellcheck="false"
+      enterkeyhint="go"
+    />
+    <button class="primary">${texts.join}</button>
+  </form>`;
+}
+
+/** @param {string} title @param {unknown} [more] */
+const cover = (title, more) =>
+  html`<div class="phone-cover">
+    <h2>${title}</h2>
+    ${more}
+  </div>`;
+
+const reloadButton = () =>
+  html`<button type="button" class="primary" @click=${() => location.reload()}>${phoneTexts(language).reload}</button>`;
+
+/** What takes the place of the picture, if anything does. */
+function coverTemplate() {
+  const texts = phoneTexts(language);
+  const { translate } = language;
+  const room = master?.room;
+  if (master && room?.state === 'stopped')
+    return cover(
+      texts.stopped,
+      html`<h3>${texts.takeHome}</h3>
+        ${takeHome(master, translate)}`,
+    );
+  if (!master || master.bye?.reason === 'no-room') return codeForm();
+  if (master.hasGivenUp) return cover(texts.room(code), reloadButton());
+  if (!room) return cover(texts.room(code), html`<p role="status">${master.problem ? '' : texts.joining}</p>`);
+  if (room.place === 'title')
+    return cover(
+      translate(room.title),
+      html`<p>${translate(room.subtitle)}</p>
+        <p class="ok">${texts.joined}</p>`,
+    );
+  if (room.place === 'end') return cover(translate(room.end || room.title), html`<p>${texts.stay}</p>`);
+  if (!master.you?.team || room.poll) return undefined;
+  if (teamTemplate === 'failed') return cover(texts.notLoaded, reloadButton());
+  return typeof teamTemplate === 'function' ? teamTemplate(master, language) : cover(language.texts.wait);
+}
+
+/** @param {Room | undefined} room */
+function titleOf(room) {
+  if (room?.state === 'stopped' || !room || ['title', 'end'].includes(room.place)) return 'Raft Playground';
+  return room.place === 'class' ? phoneTexts(language).cluster : language.translate(room.parts[room.part].title);
+}
+
+function update() {
+  if (!stage) return;
+  const texts = phoneTexts(language);
+  const room = master?.room;
+  if (room?.teams && !teamTemplate) {
+    teamTemplate = 'loading';
+    import('./team.js')
+      .then(
+        (team) => (teamTemplate = team.teamTemplate),
+        () => (teamTemplate = 'failed'),
+      )
+      .then(update);
+  }
+  if (room) language.prepare?.(room);
+  poll?.update();
+  const covering = coverTemplate();
+  const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
+  const canWrite = isActive && room.writes && !room.poll && !master?.you?.team?.question;
+  const other = language.tag === 'de' ? 'en' : 'de';
+  figure.hidden = covering !== undefined || !master?.scene;
+  figure.classList.toggle('asks', room?.poll !== undefined && room.poll.phase !== 'revealed');
+  document.title = code ? `${texts.room(code)} · Raft Playground` : 'Raft Playground';
+  render(
+    html`<header>
+        <h1>${titleOf(room)}</h1>
+        <span>${room ? texts.room(code) : nothing}</span>
+        <button type="button" lang=${other} @click=${() => switchLanguage(other)}>
+          ${phoneTexts({ tag: other }).name}
+        </button>
+      </header>
+      <main>
+        ${covering} ${figure}
+        <div aria-live="polite" class="visually-hidden">${room?.poll && language.translate(room.poll.text)}</div>
+        ${isActive ? poll?.template(language) : nothing} ${write?.template(language, canWrite)}
+      </main>`,
+    page,
+  );
+  stage.show(master?.scene, room, { look: write?.look(language) });
+  stage.setTicks(poll?.ticks);
+}
+
+applyTheme(undefined);
+const wanted = [parameters.get('lang') ?? '', ...navigator.languages].map((tag) => tag.split('-')[0].toLowerCase());
+useLanguage(wanted.find((tag) => LANGUAGES.includes(tag)) ?? 'en');

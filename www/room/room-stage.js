@@ -25,6 +25,8 @@ export class RoomStage {
   #look;
   /** @type {Parameters<RoomStage['setTicks']>[0]} */
   #ticks;
+  /** @type {ReturnType<typeof tellScene>} */
+  #words = { sentence: '' };
   /** The sentence on screen, translated. */
   sentence = '';
 
@@ -76,13 +78,14 @@ export class RoomStage {
     const fitted = { ...look, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
     if (!isNew && look !== this.#look) this.#player.setLook(fitted);
     this.#look = look;
-    if (!isNew) return;
+    // A phone may have got the translation meanwhile.
+    if (!isNew) return this.#say(this.#words);
     this.#scene = scene;
     const told = tellScene(scene);
     this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || scene.isFinished || document.hidden, fitted);
     if (!told.cue || !this.isMoving) return this.#say(told);
-    // What has been told stays until the picture reaches the news.
-    if (!this.sentence) this.#say(told.meanwhile ?? told);
+    // An event that has been told stays true until the picture reaches the news, but a state may not.
+    if (!this.#words.event || this.#words.isState) this.#say(told.meanwhile ?? { sentence: '' });
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 
@@ -104,9 +107,12 @@ export class RoomStage {
     this.#figure.remove();
   }
 
-  /** @param {import('../story/autoplay.js').Words} words */
-  #say({ sentence, event }) {
-    this.#sentence.textContent = this.sentence = this.#language.translate(sentence, event);
+  /** @param {ReturnType<typeof tellScene>} words */
+  #say(words) {
+    this.#words = words;
+    const sentence = this.#language.translate(words.sentence, words.event);
+    if (sentence === this.sentence) return;
+    this.#sentence.textContent = this.sentence = sentence;
     fitSentence(this.#sentence);
   }
 }

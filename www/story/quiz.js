@@ -8,7 +8,7 @@ import { plainText } from '../texts/languages.js';
 /** @typedef {import('../stage/shapes.js').Tick} Tick */
 
 /** @type {Record<Tick, string>} */
-const SIGNS = { open: '', chosen: '•', right: '✓', wrong: '✗', missed: '○' };
+export const SIGNS = { open: '', chosen: '•', right: '✓', wrong: '✗', missed: '○' };
 
 /** What a choice is called. @param {string} id @param {{ yes: string, no: string }} words */
 export const choiceLabel = (id, { yes, no }) => ({ yes, no })[id] ?? id;
@@ -64,10 +64,15 @@ export class Quiz {
     return new Map(kind === 'nodes' ? choices.map((choice) => [choice.id, this.tickOf(choice)]) : []);
   }
 
-  /** Whether the answer was right, and the reason for one choice. @param {Language} language */
-  feedback({ texts, translate }) {
+  /** Why one choice is right or wrong. @param {Language} language */
+  reason({ translate }) {
     const at = this.question.choices.findIndex(({ id }) => id === this.#explained);
-    return `${this.isRight ? texts.quiz.right : texts.quiz.wrong} ${reasonFor(this.question, at, translate)}`;
+    return reasonFor(this.question, at, translate);
+  }
+
+  /** Whether the answer was right, and the reason. @param {Language} language */
+  feedback(language) {
+    return `${language.texts.quiz[this.isRight ? 'right' : 'wrong']} ${this.reason(language)}`;
   }
 }
 

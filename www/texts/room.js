@@ -8,13 +8,13 @@ const en = {
   /** For other reasons, the pages show the master's sentence. @type {Record<string, string>} */
   bye: {
     shutdown: 'The server has been shut down. This page goes on when it is back.',
-    full: 'The room is full. This page keeps trying.',
-    closed: 'The room admits nobody new right now. This page keeps trying.',
+    full: 'The server is full. This page keeps trying.',
+    closed: 'The room is full, or closed to newcomers. This page keeps trying.',
     flood: 'That was too much at once. This page goes on in a few seconds.',
     slow: 'The network was too slow. This page catches up in a few seconds.',
     'no-room': 'There is no room with this code: compare it with the one on the projector.',
     version: 'The server has another version now: reload this page.',
-    replaced: 'You have opened this room in another tab.',
+    replaced: 'You have opened this room in too many other tabs.',
   },
   home: {
     loading: 'Fetching the runs…',
@@ -33,13 +33,13 @@ const de = {
   noReply: 'Die Verbindung brach vor der Antwort ab. Prüfe also, ob es geklappt hat.',
   bye: {
     shutdown: 'Der Server wurde beendet. Diese Seite macht weiter, sobald er zurück ist.',
-    full: 'Der Raum ist voll. Diese Seite versucht es weiter.',
-    closed: 'Der Raum lässt gerade niemanden neu herein. Diese Seite versucht es weiter.',
+    full: 'Der Server ist voll. Diese Seite versucht es weiter.',
+    closed: 'Der Raum ist voll oder lässt niemanden mehr herein. Diese Seite versucht es weiter.',
     flood: 'Das war zu viel auf einmal. In ein paar Sekunden geht es weiter.',
     slow: 'Das Netz war zu langsam. In ein paar Sekunden holt diese Seite auf.',
     'no-room': 'Es gibt keinen Raum mit diesem Code: Vergleiche ihn mit dem auf der Leinwand.',
     version: 'Der Server hat jetzt eine andere Version: Lade diese Seite neu.',
-    replaced: 'Du hast diesen Raum in einem anderen Tab geöffnet.',
+    replaced: 'Du hast diesen Raum in zu vielen anderen Tabs geöffnet.',
   },
   home: {
     loading: 'Die Läufe werden geholt …',

@@ -1,0 +1,139 @@
+// The form with which a participant writes a key, and what becomes of that write.
+
+import { html } from 'lit-html';
+import { errorMessage } from '../model/format.js';
+import { smallSize, textAt, textWidth } from '../stage/text.js';
+import { phoneTexts } from '../texts/room-phone.js';
+
+/** @import { Language } from '../texts/languages.js' */
+
+/** The rules of src/room/writes.rs, so that a phone can say in its own language what is wrong. */
+const MAX_BYTES = 64;
+const HIDDEN = /[\p{Cc}\p{Cs}\p{Bidi_Control}]/u;
+
+/** @param {string} word a key or a value */
+export function problemOf(word) {
+  if (word === '') return 'empty';
+  if (/\s/.test(word)) return 'spaces';
+  if (HIDDEN.test(word)) return 'hidden';
+  return new TextEncoder().encode(word).length > MAX_BYTES ? 'long' : undefined;
+}
+
+export class PhoneWrite {
+  #master;
+  #onChange;
+  #isSending = false;
+  /** @type {{ field?: 'key' | 'value', text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
+  #error;
+  /** The last scene in which the write was on its way. @type {number | undefined} */
+  #scene;
+  /** @type {{ name: string, look: import('../stage/animation.js').Look } | undefined} */
+  #marked;
+
+  /** @param {Pick<import('./connection.js').Connection, 'scene' | 'you' | 'send'>} master @param {() => void} onChange */
+  constructor(master, onChange) {
+    this.#master = master;
+    this.#onChange = onChange;
+  }
+
+  get #isWaiting() {
+    const write = this.#master.you?.write;
+    return this.#isSending || (write !== undefined && write.answer === undefined);
+  }
+
+  /** @param {HTMLFormElement} form */
+  async #submit(form) {
+    if (this.#isWaiting) return;
+    const input = (/** @type {string} */ name) => /** @type {HTMLInputElement} */ (form.elements.namedItem(name));
+    // Keyboards add a space after a suggested word.
+    const words = { key: input('key').value.trim(), value: input('value').value.trim() };
+    const field = /** @type {const} */ (['key', 'value']).find((name) => problemOf(words[name]));
+    const problem = field && problemOf(words[field]);
+    this.#error = field && problem && { field, text: (texts) => texts.problems[problem](texts.the[field]) };
+    this.#isSending = !field;
+    this.#onChange();
+    if (field) return input(field).focus();
+    try {
+      await this.#master.send({ do: 'write', ...words });
+      if (input('value').value.trim() === words.value) input('value').value = '';
+      // The keyboard of a phone would hide the picture, in which the write now travels.
+      if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
+    } catch (error) {
+      this.#error = { text: () => errorMessage(error) };
+    }
+    this.#isSending = false;
+    this.#onChange();
+  }
+
+  /** @param {Language} language */
+  status(language) {
+    const texts = phoneTexts(language).write;
+    const write = this.#master.you?.write;
+    if (this.#isSending) return texts.sending;
+    if (!write) return texts.invitation;
+    const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];
+    if (write.answer === undefined) return client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1);
+    if (write.isOk) return texts.done(what);
+    if (!client) return texts.notSent(what);
+    return write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer);
+  }
+
+  /** Names the client in the picture that carries the write, up to the scene with its answer. @param {Language} language */
+  look(language) {
+    const { client, answer } = this.#master.you?.write ?? {};
+    const id = this.#master.scene?.id;
+    if (client && answer === undefined) this.#scene = id;
+    if (!client || (id ?? 0) > (this.#scene ?? -Infinity) + 1) return undefined;
+    const word = phoneTexts(language).write.you;
+    const name = `${client} ${word}`;
+    if (this.#marked?.name !== name)
+      this.#marked = { name, look: { paintMore: (canvas) => paintName(canvas, client, word) } };
+    return this.#marked.look;
+  }
+
+  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {boolean} isOpen */
+  template(language, isOpen) {
+    const texts = phoneTexts(language).write;
+    const error = this.#error;
+    const mood = error ? 'failed' : this.#master.you?.write?.isOk && !this.#isSending ? 'ok' : '';
+    const field = (/** @type {'key' | 'value'} */ name) =>
+      html`<label
+        >${texts[name]}<input
+          name=${name}
+          aria-invalid=${error?.field === name}
+          aria-describedby="write-status"
+          autocomplete="off"
+          autocapitalize="none"
+          autocorrect="off"
+          spellcheck="false"
+      /></label>`;
+    const submit = (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault();
+      this.#submit(/** @type {HTMLFormElement} */ (event.target));
+    };
+    return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
+      ${field('key')} ${field('value')}
+      <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>
+      <p id="write-status" role="status" class=${mood}>${error?.text(texts) ?? this.status(language)}</p>
+    </form>`;
+  }
+}
+
+/** A badge on the figure of a client. @param {import('../stage/canvas.js').Canvas} canvas @param {string} client @param {string} word */
+function paintName(canvas, client, word) {
+  const { transform } = canvas.marks.find(({ key }) => key === `client ${client}`) ?? {};
+  if (!transform) return;
+  const size = 1.15 * smallSize(canvas.pen);
+  const [width, height] = [textWidth(word, size) + 3, size + 2];
+  canvas.add({
+    key: 'mine',
+    layer: 'hints',
+    classes: 'mine',
+    transform,
+    content: word,
+    draw: () => [
+      ['rect', { x: -width / 2, y: -height / 2, width, height, rx: height / 2 }],
+      textAt('mine-text', word, 0, 0.34 * size, size),
+    ],
+  });
+}
