@@ -24,8 +24,8 @@ usage: ./build.sh COMMAND
   fuzz [TARGET...] [seconds]
                    fuzz the parsers of steps, conditions, scripts and links, or only these; each for 600 seconds
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
-                   Stateright), of time travel, of Raft (also compared with TiKV's) and of the page, and how time and
-                   memory grow with the input
+                   Stateright), of time travel, of Raft (also compared with TiKV's), of the page and of a room, and
+                   how time and memory grow with the input
   package [TAG]    make and check what a release publishes, but publish nothing. TAG must fit the version.
   release PART     publish the `crate` or the `npm` package, unless this version is published. With --dry-run, only check it.
   setup            install everything that the tests need
@@ -256,6 +256,8 @@ bench)
   for name in load frame lecture embed seek; do guard 300 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 300 node benches/diagram.mjs
+  say "a room with 500 participants"
+  guard 300 node benches/room.mjs "$TARGET_DIR/release/raft-playground"
   ;;
 package)
   [ $# -le 1 ] || unknown "package takes one argument, the tag"

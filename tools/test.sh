@@ -54,6 +54,14 @@ need_page() {
   touch "$TEST_RUN/page"
 }
 
+# Builds the command line. With an example, the dependencies get the features that they have in tests, so this is the
+# build of the stage native. Once is enough: cargo would wait for the other lane even if it had nothing to do.
+need_program() {
+  [ ! -f "$TEST_RUN/program" ] || return 0
+  cargo build --locked --bins --examples
+  touch "$TEST_RUN/program"
+}
+
 # wasm_tests ARGS...: runs `wasm-pack test`. It prints all results at the end, and has its own time limits.
 wasm_tests() {
   need_wasm_pack
@@ -103,7 +111,10 @@ stage_doc() {
   cargo doc --locked --no-deps --lib --document-private-items
   cargo doc --locked --no-deps --lib --document-private-items --target "$WASM_TARGET"
 }
-stage_native() { cargo test --locked; }
+stage_native() {
+  need_tmux
+  cargo test --locked
+}
 stage_wasm-firefox() {
   need_browsers firefox
   need_geckodriver
@@ -142,6 +153,7 @@ stage_unit() {
 stage_e2e() {
   need_browsers chromium firefox
   need_page
+  [ -n "${RAFT_PLAYGROUND_BIN:-}" ] || need_program
   # tests/playwright.config.js has the time limit of a single test.
   guard 700 playwright test -c tests
 }
@@ -153,8 +165,7 @@ stage_crates() {
   need_browsers chromium firefox
   need_page
   node tools/npm-package.mjs target/npm
-  # With an example, the dependencies get the features that they have in tests. So this is the build of the stage native.
-  cargo build --locked --bins --examples
+  need_program
   # With the lock of cargo, because the other lane may be building there.
   { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
   # The first build of a new crate prints nothing.
