@@ -9,11 +9,11 @@
  */
 const HIDE_AFTER = 1000;
 
-/** @param {(dropped: Dropped) => void} onDrop */
-export function listenToDrops(onDrop) {
+/** @param {(dropped: Dropped) => void} onDrop @param {string} [invitation] */
+export function listenToDrops(onDrop, invitation = 'Drop a scenario file to open it') {
   const overlay = document.createElement('p');
   overlay.className = 'drop-overlay';
-  overlay.textContent = 'Drop a scenario file to open it';
+  overlay.textContent = invitation;
   // A popover is above open dialogs.
   overlay.popover = 'manual';
   overlay.hidden = true;

@@ -1,0 +1,186 @@
+// The detail view of what is selected in the tree: a room, a client or a request. It has the box that injects a step.
+
+import { html, nothing, render } from 'lit-html';
+import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
+import { openDialog } from '../ui/dialog.js';
+import { saveFile } from '../ui/save-file.js';
+import { onSubmit } from './steer-actions.js';
+import { takeHome } from './take-home.js';
+
+/** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
+/** @typedef {import('./steer-tree.js').Row} Row */
+
+/** @param {string} name @param {string[]} heads @param {unknown[][]} rows */
+const table = (name, heads, rows) =>
+  html`<div class="scroll" tabindex="0" role="region" aria-label=${name}>
+    <table class="plain ${name.toLowerCase()}">
+      <thead>
+        <tr>
+          ${heads.map((head) => html`<th>${head}</th>`)}
+        </tr>
+      </thead>
+      <tbody>
+        ${rows.map(
+          (cells) =>
+            html`<tr>
+              ${cells.map((cell) => html`<td>${cell}</td>`)}
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+  </div>`;
+
+const duration = (/** @type {number | undefined} */ micros) => (micros === undefined ? '–' : formatDuration(micros));
+
+export class Detail {
+  #actions;
+  /** The messages of the request `id`, as they were in the given state of its room. */
+  #history = { id: '', state: '', error: '', messages: /** @type {import('./protocol.d.ts').RequestMessage[]} */ ([]) };
+  #isLoading = false;
+
+  /** @param {import('./steer-actions.js').Actions} actions */
+  constructor(actions) {
+    this.#actions = actions;
+  }
+
+  /** @param {Row} row */
+  template(row) {
+    const { room, client, request } = row;
+    const { master } = this.#actions;
+    const inject = (/** @type {HTMLInputElement} */ field) =>
+      this.#actions.run(`step ${room.code}`, async () => {
+        const step = field.value;
+        await master.send({ do: 'step', room: room.code, step });
+        if (field.value === step) field.value = '';
+      });
+    return html`<section class="detail" aria-label="Details">
+      ${client && request ? this.#request(row, client, request) : client ? this.#client(room, client) : this.#room(room)}
+      <form ?hidden=${room.state === 'stopped'} @submit=${onSubmit(inject)}>
+        <p class="row">
+          <label for="step">Step for ${room.code}</label>
+          <input
+            id="step"
+            required
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            placeholder="put c1 x 1, or crash n3"
+          />
+          <button>Inject</button>
+        </p>
+      </form>
+      ${this.#actions.outcome(`step ${room.code}`)}
+      <ol class="steps" aria-label="The latest injected steps">
+        ${room.steps.map(({ number, text }) => html`<li><span class="muted">${number}</span> <code>${text}</code></li>`)}
+      </ol>
+    </section>`;
+  }
+
+  /** @param {RoomSummary} room */
+  #room({ code, name, title, state, definition, joined, place, sentence, now, nodes }) {
+    const { master } = this.#actions;
+    /** @param {string} label @param {() => Promise<unknown>} action */
+    const button = (label, action) => html`<button @click=${() => this.#actions.run(code, action)}>${label}</button>`;
+    const send = (/** @type {'next' | 'back' | 'stop' | 'remove' | 'results' | 'runs'} */ command) =>
+      master.send({ do: command, room: code });
+    const showRuns = async () => {
+      // The overview names no scene, and a new number fetches the runs anew.
+      const source = { send: () => send('runs'), room: { code, state, scene: performance.now() } };
+      render(takeHome(source), openDialog(document.body, `The runs of ${code}`, 'runs'));
+    };
+    const stop = async () => confirm(`Stop ${code} for everybody? A stopped room cannot go on.`) && send('stop');
+    const remove = async () => confirm(`Remove ${code} with its runs and its counts?`) && send('remove');
+    const address = new URL(code, master.hello?.url);
+    const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(address.hostname);
+    return html`<h3>${code}: ${title || name}</h3>
+      <p>${state} · ${joined} joined · ${place}</p>
+      <p class="row">
+        <a class="primary" id="projector" target="_blank" href="screen.html?code=${code}">Open the projector</a>
+        <a target="_blank" href="screen.html?code=${code}&view=notes">Presenter’s window</a>
+        <a target="_blank" href="./?code=${code}">Phone page</a>
+      </p>
+      <p>Students join at <strong>${address.href}</strong></p>
+      <p class="warning" ?hidden=${!isLocal || state === 'stopped'}>
+        Only this computer can open that address. For phones, start the master again with <code>--listen</code>; the
+        room will go on.
+      </p>
+      <p class="row">
+        ${state === 'stopped' ? nothing : [button('Back', () => send('back')), button('Next', () => send('next'))]}
+        ${button('Save the counts', async () => saveFile(`${code}-counts.csv`, String(await send('results'))))}
+        ${button('Saved runs…', showRuns)} ${state === 'stopped' ? button('Remove…', remove) : button('Stop…', stop)}
+      </p>
+      ${this.#actions.outcome(code)}
+      <div ?hidden=${nodes.length === 0}>
+        <h3>The cluster at ${formatMoment(now)}</h3>
+        <p>${sentence}</p>
+        ${table(
+          'Nodes',
+          ['node', 'role', 'term', 'last', 'committed'],
+          nodes.map(({ id, role, epoch, last, committed }) => [id, role, epoch, last, committed]),
+        )}
+      </div>
+      ${
+        definition &&
+        html`<p class="muted">
+          Runs ${definition.name}, ${definition.revision ? `revision ${definition.revision}` : 'as shipped'}:
+          <code>${definition.id}</code>
+        </p>`
+      }`;
+  }
+
+  /** @param {RoomSummary} room @param {import('./protocol.d.ts').ClientSummary} client */
+  #client(room, { id, requests, answered, mean, deviation, latest }) {
+    return html`<h3>Client ${id} of ${room.code}</h3>
+      <p>${formatCount(requests, 'request')}, ${answered} answered</p>
+      <p>Duration in simulated time: mean ${duration(mean)}, standard deviation ${duration(deviation)}</p>
+      ${table(
+        'Requests',
+        ['number', 'request', 'sent at', 'duration', 'answer'],
+        latest.map((each) => [
+          each.number,
+          each.text,
+          formatMoment(each.at),
+          duration(each.duration),
+          each.answer ?? '–',
+        ]),
+      )}`;
+  }
+
+  /** @param {Row} row @param {NonNullable<Row['client']>} client @param {NonNullable<Row['request']>} request */
+  #request(row, client, { number, text, at, answer, duration: micros }) {
+    this.#load(row, client.id, number);
+    const { messages = [], error = '' } = this.#history.id === row.id ? this.#history : {};
+    // Of an old request, only the messages are up to date.
+    const outcome = answer
+      ? `, and answered after ${duration(micros)}: ${answer}`
+      : row.isOld
+        ? '.'
+        : '. No answer yet.';
+    return html`<h3>Request ${number} of ${client.id}: ${text}</h3>
+      <p>Sent at ${formatMoment(at)}${outcome}</p>
+      <p class="error">${error || nothing}</p>
+      ${table(
+        'Messages',
+        ['sent at', 'link', 'message', 'fate'],
+        messages.map(({ at, from, to, text, fate }) =>
+          from ? [formatMoment(at), `${from} → ${to}`, text, fate] : ['', '', text, ''],
+        ),
+      )}`;
+  }
+
+  /** Asks again whenever the room has changed, but only once at a time. @param {Row} row @param {string} client @param {number} request */
+  async #load({ id, room }, client, request) {
+    const { master, draw } = this.#actions;
+    const state = JSON.stringify([room.now, room.place, room.steps, room.nodes]);
+    if (this.#isLoading || !master.isOnline || (this.#history.id === id && this.#history.state === state)) return;
+    this.#isLoading = true;
+    try {
+      const messages = await master.send({ do: 'messages', room: room.code, client, request });
+      this.#history = { id, state, error: '', messages };
+    } catch (error) {
+      this.#history = { id, state: master.isOnline ? state : '', error: errorMessage(error), messages: [] };
+    }
+    this.#isLoading = false;
+    draw();
+  }
+}
