@@ -37,6 +37,8 @@ mod scenarios;
 mod serve;
 mod shrink;
 mod source;
+#[cfg(feature = "room")]
+mod steer;
 mod stop;
 mod summary;
 mod swarm;
@@ -114,6 +116,9 @@ enum Command {
     /// Give scenarios and lectures to a running master
     #[cfg(feature = "room")]
     Apply(apply::Apply),
+    /// Watch and steer the rooms of a running master in the terminal
+    #[cfg(feature = "room")]
+    Steer(steer::Steer),
     /// Print a script that completes commands and options in a shell
     Completions(manual::Completions),
     /// Print the manual page; read it with: raft-playground man | man -l -
@@ -212,6 +217,8 @@ pub fn main() -> ExitCode {
         Command::Master(master) => master.run(),
         #[cfg(feature = "room")]
         Command::Apply(apply) => apply.run(),
+        #[cfg(feature = "room")]
+        Command::Steer(steer) => steer.run(),
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };

@@ -4,3 +4,4 @@
 mod common;
 mod guards;
 mod server;
+mod steer;

@@ -1,0 +1,239 @@
+//! The state of the interface, and how keys and the master change it. It has no input or output of its own.
+
+use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
+use serde_json::{Value, json};
+
+use super::overview::Overview;
+use super::tree::{Item, Tree};
+use crate::room::requests::RequestMessage;
+
+/// In bytes. Text that was pasted by mistake must not become a message for which the master ends the connection.
+const MAX_INPUT: usize = 1_000;
+
+/// What the connection reports.
+pub(super) enum News {
+    Overview(Overview),
+    /// A command, and its result or refusal.
+    Reply(Value, Result<Value, String>),
+    /// The text of the banner.
+    Lost(String),
+}
+
+/// Where the keys go. A code names the room that was selected when the box opened.
+#[derive(Default, PartialEq)]
+pub(super) enum Focus {
+    #[default]
+    Tree,
+    Detail,
+    Search,
+    Inject(String),
+    Start,
+    /// The command, and the question that has to be answered first.
+    Confirm(Value, String),
+}
+
+#[derive(Default)]
+pub(super) struct App {
+    pub overview: Overview,
+    pub tree: Tree,
+    pub focus: Focus,
+    /// The text of the box for a step or a definition.
+    pub input: String,
+    pub banner: Option<String>,
+    /// How the last command has ended.
+    pub notice: Option<Result<String, String>>,
+    /// The first line of the detail view that is shown, and how many lines fit. Drawing corrects both.
+    pub scroll: usize,
+    pub page: usize,
+    /// Commands that wait to be sent.
+    pub outbox: Vec<Value>,
+    pub has_quit: bool,
+    /// The last command `messages` that was answered, with the answer.
+    history: Option<(Value, Result<Vec<RequestMessage>, String>)>,
+    is_history_stale: bool,
+    awaits_history: bool,
+    /// A room that was started here, to be selected once the overview has it.
+    started: Option<String>,
+}
+
+impl App {
+    pub(super) fn selected(&self) -> Option<Item<'_>> {
+        let rows = self.tree.rows(&self.overview);
+        rows.get(self.tree.position(&rows)).map(|row| row.item)
+    }
+
+    fn history_command(&self) -> Option<Value> {
+        let Item::Request(room, client, number, _) = self.selected()? else { return None };
+        Some(json!({ "do": "messages", "room": room.code, "client": client.id, "request": number }))
+    }
+
+    /// The messages of the selected request, if they have come.
+    pub(super) fn history(&self) -> Option<&Result<Vec<RequestMessage>, String>> {
+        self.history
+            .as_ref()
+            .filter(|(command, _)| Some(command) == self.history_command().as_ref())
+            .map(|(_, all)| all)
+    }
+
+    /// Asks for the messages of the selected request if they may have changed, but never twice at a time.
+    pub(super) fn refresh_history(&mut self) {
+        if !self.awaits_history
+            && self.banner.is_none()
+            && (self.is_history_stale || self.history().is_none())
+            && let Some(command) = self.history_command()
+        {
+            (self.awaits_history, self.is_history_stale) = (true, false);
+            self.outbox.push(command);
+        }
+    }
+
+    pub(super) fn hear(&mut self, news: News) {
+        match news {
+            News::Overview(overview) => (self.overview, self.banner, self.is_history_stale) = (overview, None, true),
+            News::Lost(text) => self.banner = Some(text),
+            News::Reply(command, result) if command["do"] == "messages" => {
+                let messages = result.and_then(|all| serde_json::from_value(all).map_err(|why| why.to_string()));
+                (self.history, self.awaits_history) = (Some((command, messages)), false);
+            }
+            News::Reply(command, result) => self.report(&command, result),
+        }
+        if let Some(code) = self.started.take_if(|code| self.overview.rooms.iter().any(|room| room.code == *code)) {
+            (self.tree.selected, self.tree.filter) = (vec![code], String::new());
+        }
+        let rows = self.tree.rows(&self.overview);
+        self.tree.select(&rows, self.tree.position(&rows));
+    }
+
+    fn report(&mut self, command: &Value, result: Result<Value, String>) {
+        let what = command["step"].as_str().or(command["do"].as_str()).unwrap_or_default();
+        if let Some(code) = result.as_ref().ok().and_then(|result| result["code"].as_str()) {
+            self.started = Some(code.to_string());
+        }
+        // A refused step returns to the box, to be corrected.
+        if result.is_err() && command["do"] == "step" && self.input.is_empty() && matches!(self.focus, Focus::Inject(_))
+        {
+            self.input = what.to_string();
+        }
+        self.notice = Some(result.map(|_| format!("Done: {what}")).map_err(|why| format!("{what}: {why}")));
+    }
+
+    /// Nothing waits for a lost master, because the room may be somewhere else by the time it is back.
+    fn send(&mut self, command: Value) {
+        match self.banner {
+            Some(_) => self.report(&command, Err("not sent, because the master is away".to_string())),
+            None => self.outbox.push(command),
+        }
+    }
+
+    pub(super) fn press(&mut self, key: KeyEvent) {
+        let before = self.tree.selected.clone();
+        self.notice = None;
+        match (&self.focus, key.code) {
+            (_, KeyCode::Char('c')) if key.modifiers == KeyModifiers::CONTROL => self.has_quit = true,
+            (Focus::Confirm(command, _), code) => {
+                if code == KeyCode::Char('y') {
+                    self.send(command.clone());
+                }
+                self.focus = Focus::Tree;
+            }
+            (_, KeyCode::PageUp) => self.scroll = self.scroll.saturating_sub(self.page),
+            (_, KeyCode::PageDown) => self.scroll = self.scroll.saturating_add(self.page),
+            (Focus::Detail | Focus::Inject(_), KeyCode::Up) => self.scroll = self.scroll.saturating_sub(1),
+            (Focus::Detail | Focus::Inject(_), KeyCode::Down) => self.scroll = self.scroll.saturating_add(1),
+            (Focus::Detail, KeyCode::Home) => self.scroll = 0,
+            (Focus::Detail, KeyCode::End) => self.scroll = usize::MAX,
+            (Focus::Detail, KeyCode::Tab | KeyCode::Esc | KeyCode::Left) => self.focus = Focus::Tree,
+            (Focus::Tree, KeyCode::Tab | KeyCode::Enter) => self.focus = Focus::Detail,
+            (Focus::Tree | Focus::Search, KeyCode::Esc) => {
+                (self.focus, self.tree.filter) = (Focus::Tree, String::new())
+            }
+            (Focus::Tree | Focus::Detail, KeyCode::Char(letter))
+                if (key.modifiers - KeyModifiers::SHIFT).is_empty() =>
+            {
+                self.run_shortcut(letter);
+            }
+            (Focus::Tree, code) | (Focus::Search, code @ (KeyCode::Up | KeyCode::Down)) => self.walk(code),
+            (Focus::Search | Focus::Inject(_) | Focus::Start, _) => self.edit(key),
+            (Focus::Detail, _) => {}
+        }
+        if self.tree.selected != before {
+            self.scroll = 0;
+        }
+    }
+
+    fn walk(&mut self, code: KeyCode) {
+        let rows = self.tree.rows(&self.overview);
+        let at = self.tree.position(&rows);
+        let Some(row) = rows.get(at) else { return };
+        let to = match (code, row.is_open) {
+            (KeyCode::Up, _) => at.saturating_sub(1),
+            (KeyCode::Down, _) | (KeyCode::Right, Some(true)) => at + 1,
+            (KeyCode::Home, _) => 0,
+            (KeyCode::End, _) => rows.len(),
+            (KeyCode::Right, Some(false)) | (KeyCode::Left, Some(true)) => {
+                self.tree.is_open.insert(row.path.clone(), code == KeyCode::Right);
+                at
+            }
+            (KeyCode::Left, _) => rows[..at].iter().rposition(|above| row.path.starts_with(&above.path)).unwrap_or(at),
+            _ => at,
+        };
+        self.tree.select(&rows, to);
+    }
+
+    fn run_shortcut(&mut self, letter: char) {
+        let room = self.selected().and_then(Item::room).map(|room| (room.code.clone(), room.state == "stopped"));
+        match (letter, room) {
+            ('q', _) => self.has_quit = true,
+            ('/', _) => self.focus = Focus::Search,
+            ('s', _) => {
+                self.input = match self.selected() {
+                    Some(Item::Definition(definition)) => definition.name.clone(),
+                    Some(Item::Shipped(shipped)) => shipped.name.clone(),
+                    _ => String::new(),
+                };
+                self.focus = Focus::Start;
+            }
+            ('i', Some((code, _))) => (self.focus, self.input) = (Focus::Inject(code), String::new()),
+            ('n', Some((code, _))) => self.send(json!({ "do": "next", "room": code })),
+            ('b', Some((code, _))) => self.send(json!({ "do": "back", "room": code })),
+            ('x', Some((code, is_stopped))) => {
+                let (verb, question) = match is_stopped {
+                    true => ("remove", format!("Remove room {code} with its runs and answers?")),
+                    false => ("stop", format!("Stop room {code} for everybody? It cannot go on afterwards.")),
+                };
+                self.focus = Focus::Confirm(json!({ "do": verb, "room": code }), question);
+            }
+            ('i' | 'n' | 'b' | 'x', None) => self.notice = Some(Err("Select a room first.".to_string())),
+            _ => {}
+        }
+    }
+
+    fn edit(&mut self, key: KeyEvent) {
+        let text = if self.focus == Focus::Search { &mut self.tree.filter } else { &mut self.input };
+        match (key.code, key.modifiers == KeyModifiers::CONTROL) {
+            (KeyCode::Char('u'), true) => text.clear(),
+            (KeyCode::Char('h'), true) | (KeyCode::Backspace, _) => drop(text.pop()),
+            (KeyCode::Char(letter), false) if text.len() < MAX_INPUT => text.push(letter),
+            (KeyCode::Enter, _) => return self.submit(),
+            (KeyCode::Esc, _) => return self.focus = Focus::Tree,
+            _ => return,
+        }
+        if self.focus == Focus::Search {
+            let rows = self.tree.rows(&self.overview);
+            self.tree.select(&rows, rows.iter().position(|row| row.is_match).unwrap_or(self.tree.position(&rows)));
+        }
+    }
+
+    fn submit(&mut self) {
+        let text = std::mem::take(&mut self.input);
+        match (&self.focus, text.trim()) {
+            (Focus::Inject(_), "") => return,
+            // The box stays open for the next step.
+            (Focus::Inject(code), step) => return self.send(json!({ "do": "step", "room": code, "step": step })),
+            (Focus::Start, "") => self.send(json!({ "do": "start" })),
+            (Focus::Start, name) => self.send(json!({ "do": "start", "definition": name })),
+            _ => {}
+        }
+        self.focus = Focus::Tree;
+    }
+}

@@ -1,0 +1,95 @@
+//! Talks to the master on a thread of its own, so that the keyboard works whatever the network does.
+
+use std::collections::BTreeMap;
+use std::sync::mpsc::{Receiver, Sender};
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+
+use super::app::News;
+use crate::cli::master_client::{Connection, MasterArgs};
+use crate::sim::Refused;
+
+/// How long a command may wait for its turn to be sent.
+const POLL: Duration = Duration::from_millis(30);
+/// After this much silence the master gets a ping.
+const SILENCE: Duration = Duration::from_secs(2);
+/// Without an answer in this time it counts as lost. A ping waits for the commands before it.
+const PING_TIME: Duration = Duration::from_secs(8);
+
+/// The time before each attempt to connect again.
+fn backoff() -> impl Iterator<Item = Duration> {
+    [250, 500, 1_000, 2_000].into_iter().chain(std::iter::repeat(4_000)).map(Duration::from_millis)
+}
+
+/// Runs until nobody reads the news.
+pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Value>, news: &Sender<News>) {
+    let mut waits = backoff();
+    loop {
+        let (mut unanswered, start) = (BTreeMap::new(), Instant::now());
+        let Err(Refused(mut why)) = exchange(connection, commands, news, &mut unanswered) else { return };
+        // A master that accepts a connection only to end it must not be asked ever faster.
+        if start.elapsed() > SILENCE {
+            waits = backoff();
+        }
+        connection = loop {
+            let wait = waits.next().unwrap_or_default();
+            // The advice in these sentences is for a command that has ended.
+            let reason = why.split(": ").filter(|part| !part.starts_with("try again")).collect::<Vec<_>>().join(": ");
+            if news.send(News::Lost(format!("No master; reconnecting by itself. Reason: {reason}"))).is_err() {
+                return;
+            }
+            std::thread::sleep(wait);
+            for command in std::mem::take(&mut unanswered).into_values().chain(commands.try_iter()) {
+                let why = "the master has not answered, so it may or may not have happened";
+                drop(news.send(News::Reply(command, Err(why.to_string()))));
+            }
+            match master.connect() {
+                Ok(connection) => break connection,
+                Err(Refused(text)) => why = text,
+            }
+        };
+    }
+}
+
+/// Passes commands and news on, until the master is lost or nobody reads the news.
+fn exchange(
+    mut connection: Connection,
+    commands: &Receiver<Value>,
+    news: &Sender<News>,
+    unanswered: &mut BTreeMap<u64, Value>,
+) -> Result<(), Refused> {
+    let (mut heard, mut pinged) = (Instant::now(), None::<Instant>);
+    loop {
+        for command in commands.try_iter() {
+            let sent = connection.send(command.clone());
+            unanswered.insert(*sent.as_ref().unwrap_or(&0), command);
+            sent?;
+        }
+        let Some(mut message) = connection.receive(POLL)? else {
+            if pinged.is_some_and(|pinged| pinged.elapsed() > PING_TIME) {
+                return Err(Refused(format!("the master at {} does not answer", connection.url)));
+            } else if pinged.is_none() && heard.elapsed() > SILENCE {
+                connection.send(json!({ "do": "ping" }))?;
+                pinged = Some(Instant::now());
+            }
+            continue;
+        };
+        (heard, pinged) = (Instant::now(), None);
+        let update = match message["type"].as_str() {
+            Some("overview") => serde_json::from_value(message)
+                .map(News::Overview)
+                .map_err(|why| Refused(format!("the master has sent an overview of another version ({why})")))?,
+            Some("reply") => {
+                let Some(command) = message["id"].as_u64().and_then(|id| unanswered.remove(&id)) else { continue };
+                let error = message["error"].as_str().map(str::to_string);
+                News::Reply(command, error.map_or_else(|| Ok(message["result"].take()), Err))
+            }
+            Some("bye") => return Err(Refused(message["text"].as_str().unwrap_or_default().to_string())),
+            _ => continue,
+        };
+        if news.send(update).is_err() {
+            return Ok(());
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! The command `steer`: a terminal interface to the rooms of a master.
+
+mod app;
+mod connection;
+mod detail;
+mod draw;
+mod overview;
+#[cfg(test)]
+mod tests;
+mod tree;
+
+use std::io::{self, IsTerminal};
+use std::process::ExitCode;
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+
+use clap::Args;
+use ratatui::crossterm::{self, event};
+use ratatui::widgets::ListState;
+use serde_json::{Value, json};
+
+use crate::cli::master;
+use crate::cli::master_client::MasterArgs;
+use crate::sim::Refused;
+use app::{App, News};
+
+/// How long news of the master may wait to be drawn.
+const POLL: Duration = Duration::from_millis(30);
+/// The least time between two requests for a history, each of which makes a room replay its past.
+const HISTORY_EVERY: Duration = Duration::from_millis(300);
+
+#[derive(Args)]
+pub(super) struct Steer {
+    #[command(flatten)]
+    master: MasterArgs,
+    /// Only print an address that lets one browser in as the presenter, once
+    #[arg(long)]
+    link: bool,
+}
+
+impl Steer {
+    pub(super) fn run(self) -> Result<ExitCode, Refused> {
+        let mut connection = self.master.connect()?;
+        if self.link {
+            println!("{}", connection.request(json!({ "do": "link" }))?.as_str().unwrap_or_default());
+            return Ok(ExitCode::SUCCESS);
+        }
+        if !io::stdin().is_terminal()
+            || !io::stdout().is_terminal()
+            || std::env::var("TERM").is_ok_and(|term| term == "dumb")
+        {
+            return Err(Refused(
+                "steer needs a terminal: run it in one, or steer in a browser with `steer --link`".into(),
+            ));
+        }
+        let ((commands, outbox), (inbox, news)) = (mpsc::channel(), mpsc::channel());
+        let thread = std::thread::spawn(move || connection::keep(&self.master, connection, &outbox, &inbox));
+        let result = watch_signals().and_then(|signals| show(&commands, &news, &[thread, signals]));
+        drop(ratatui::try_restore());
+        result.map_err(|why| Refused(format!("the terminal cannot be used: {why}")))
+    }
+}
+
+/// A thread that ends at SIGINT or SIGTERM, which would otherwise leave the terminal unusable.
+fn watch_signals() -> io::Result<JoinHandle<()>> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let signal = runtime.block_on(async { master::signal() })?;
+    Ok(std::thread::spawn(move || runtime.block_on(signal)))
+}
+
+/// Runs until the user quits, or one of the threads ends.
+fn show(commands: &Sender<Value>, news: &Receiver<News>, threads: &[JoinHandle<()>]) -> io::Result<ExitCode> {
+    let has_colors = anstream::AutoStream::choice(&io::stdout()) != anstream::ColorChoice::Never;
+    // crossterm would follow NO_COLOR in spite of `--color always`.
+    crossterm::style::force_color_output(true);
+    // This also restores the terminal at a panic.
+    let mut terminal = ratatui::try_init()?;
+    let (mut app, mut list) = (App::default(), ListState::default());
+    let (mut has_changed, mut refreshed) = (true, Instant::now());
+    while !app.has_quit && !threads.iter().any(JoinHandle::is_finished) {
+        if std::mem::take(&mut has_changed) {
+            terminal.draw(|frame| draw::draw(frame, &mut app, &mut list, has_colors))?;
+        }
+        if event::poll(POLL)? {
+            event::read()?.as_key_press_event().into_iter().for_each(|key| app.press(key));
+            has_changed = true;
+        }
+        for update in news.try_iter() {
+            app.hear(update);
+            has_changed = true;
+        }
+        if refreshed.elapsed() > HISTORY_EVERY {
+            app.refresh_history();
+            refreshed = Instant::now();
+        }
+        app.outbox.drain(..).for_each(|command| drop(commands.send(command)));
+    }
+    Ok(if app.has_quit { ExitCode::SUCCESS } else { ExitCode::from(2) })
+}
