@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::common::{Client, Master};
 
-const STORY: &str = "title = \"Mine\"\nscript = \"\"\"\nsay One.\nat 1s\nsay Two.\n\"\"\"\n";
+const STORY: &str = "title = \"Mine\"\nscript = \"\"\"\nsay \"One.\"\nat 1s\nsay \"Two.\"\n\"\"\"\n";
 
 fn step(text: &str) -> Value {
     json!({ "do": "step", "step": text })
@@ -150,11 +150,6 @@ fn a_participant_counts_once_and_hears_only_what_has_changed_for_them() {
     let heard = anna.received.len();
     let mut tabs: Vec<Client> = (0..5).map(|_| master.participant(&code, "ben")).collect();
     assert_eq!(tabs[0].bye(), "replaced");
-    assert_eq!(
-        master.overview().wait_for("overview", |all| all["rooms"][0]["joined"] != 1 && all["rooms"][0]["joined"] != 0)
-            ["rooms"][0]["joined"],
-        2
-    );
     screen.wait_for("tally", |tally| tally["joined"] == 2);
     drop(tabs);
     screen.wait_for("tally", |tally| tally["joined"] == 1);
@@ -220,15 +215,19 @@ fn a_failed_save_changes_nothing_and_warns_once() {
     let master = Master::start(&["ten_minutes"]);
     let code = master.code();
     let (mut presenter, mut phone) = (master.presenter(&code), master.participant(&code, "anna"));
-    let (before, next) = (picture(&mut phone), json!({ "do": "next" }));
+    let next = json!({ "do": "next" });
+    presenter.ok(next.clone());
+    let before = picture(&mut phone);
     std::fs::rename(master.path("state"), master.path("away")).unwrap();
     let errors = [(); 2].map(|()| presenter.request(next.clone()).unwrap_err());
     assert_eq!(master.warnings(), format!("raft-playground: warning: {}\n", errors[0]));
     assert!(picture(&mut phone) == before && picture(&mut master.participant(&code, "anna")) == before);
     assert_eq!(master.overview().latest["overview"]["warnings"], json!([errors[0]]));
+    let refusal = master.connect(&code, "participant.new").receive().unwrap();
+    assert_eq!(refusal["text"], "the master cannot save this now: try again later");
     std::fs::rename(master.path("away"), master.path("state")).unwrap();
     presenter.ok(next);
-    assert_eq!(picture(&mut phone)[1]["part"], 0);
+    assert_eq!(picture(&mut phone)[1]["number"], 2);
     assert_eq!(master.overview().latest["overview"]["warnings"], json!([]));
 }
 

@@ -187,7 +187,9 @@ fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>
         _ if !is_local => {}
         [] if address.bound.ip().is_loopback() => println!("  Only this computer can; --listen lets others in."),
         [] if address.bound.ip().is_unspecified() => println!("  This computer is in no network yet."),
-        [_, others @ ..] if !others.is_empty() => println!("  If they cannot, try --url with {}", others.join(" or ")),
+        [_, others @ ..] if !others.is_empty() => {
+            println!("  If they cannot, give --listen the address in {}", others.join(" or "))
+        }
         _ => {}
     }
     if !address.bound.ip().is_loopback() {

@@ -143,3 +143,12 @@ fn a_stuck_room_delays_neither_the_others_nor_the_end() {
     assert_eq!([&mut waiting, &mut other].map(|socket| wait_for(socket, "bye")["reason"].clone()), ["shutdown"; 2]);
     running.thread.join().unwrap();
 }
+
+/// This opens no socket.
+#[test]
+fn on_all_interfaces_it_names_an_address_that_can_be_reached() {
+    let address = Address { bound: (Ipv4Addr::UNSPECIFIED, 8090).into(), public: None };
+    assert_eq!(address.local_url(), "http://127.0.0.1:8090/");
+    assert_eq!(address.url(), address.network_urls().first().cloned().unwrap_or(address.local_url()));
+    assert!(address.network_urls().iter().all(|url| !url.contains("//127.") && !url.contains("//0.")));
+}
