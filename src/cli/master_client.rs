@@ -252,3 +252,23 @@ impl Connection {
         Refused(format!("the master at {} has closed the connection: {text}", self.url))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_can_be_typed_in_many_ways() {
+        for (typed, url) in [
+            (" 10.0.0.7:8080", "http://10.0.0.7:8080/"),
+            ("ws://[::1]:80//", "http://[::1]:80/"),
+            ("HTTPS://example.org/raft", "https://example.org/raft/"),
+            ("wss://example.org/raft/room/steer.html#ticket=1", "https://example.org/raft/"),
+        ] {
+            assert_eq!(site_url(typed), Ok(url.to_string()));
+        }
+        for typed in ["", "http://", "ftp://a", "a b", ":80", "a:99999", "a:port", "127.0.0.1:80@example.org", "/tmp"] {
+            assert!(site_url(typed).is_err(), "{typed}");
+        }
+    }
+}

@@ -393,3 +393,7 @@ impl Revision {
         program.id(self.kind)
     }
 }
+
+#[cfg(test)]
+#[path = "definitions_tests.rs"]
+mod tests;

@@ -132,3 +132,23 @@ test('a shipped or a stored lecture gets no warning', async () => {
     assert.deepEqual((await load(read(path))).warnings, [], path);
   }
 });
+
+// src/room/definitions_tests.rs gives the same files to the master.
+test('the page reads a lecture as the master does', async () => {
+  const { story, cases } = JSON.parse(read('../tests/lecture-files.json'));
+  for (const { text, error, ...expected } of cases) {
+    const loading = load(text.replaceAll('STORY', story));
+    if (error) {
+      await assert.rejects(loading, ({ message }) => message.includes(error), text);
+      continue;
+    }
+    const { parts, ...rest } = await loading;
+    const scriptOf = (part) => String(parse(part.text).script ?? '').trim();
+    const shown = parts.map((part) =>
+      part.isChecked
+        ? { story: part.story ?? null }
+        : { title: part.title, script: scriptOf(part).replaceAll('\n', ' | ') },
+    );
+    assert.deepEqual({ ...rest, parts: shown }, { title: '', subtitle: '', end: '', warnings: [], ...expected }, text);
+  }
+});

@@ -45,10 +45,14 @@ pub(super) fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
 
 /// Writes beside the file and renames, so that it is whole at any moment. Only its owner can read it.
 pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<Lock> {
+    replace_with(path, |mut file| file.write_all(bytes))
+}
+
+pub(super) fn replace_with(path: &Path, write: impl FnOnce(&File) -> io::Result<()>) -> io::Result<Lock> {
     let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(path.parent().unwrap_or(path))?;
     #[cfg(unix)]
     flock(partial.as_file(), FlockOperation::NonBlockingLockExclusive)?;
-    partial.as_file().write_all(bytes)?;
+    write(partial.as_file())?;
     partial.as_file().sync_all()?;
     let file = partial.persist(path)?;
     sync_parent(path).map(|()| Lock(file))

@@ -5,6 +5,8 @@
 
 mod announcement;
 mod files;
+#[cfg(test)]
+mod tests;
 
 use std::fs;
 use std::io::{self, ErrorKind};

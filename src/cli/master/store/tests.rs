@@ -1,0 +1,151 @@
+use std::collections::BTreeMap;
+
+use tempfile::TempDir;
+
+use super::*;
+use crate::room::definitions::File;
+
+fn open(folder: &Path) -> Result<(Store, Loaded<String>), String> {
+    Store::open(folder)
+}
+
+/// With a definition and the rooms AAAA and BBBB. Also returns the key.
+fn filled() -> (TempDir, String) {
+    let folder = TempDir::new().unwrap();
+    let (store, loaded) = open(folder.path()).unwrap();
+    assert_eq!(loaded.warnings, [""; 0]);
+    let (definitions, _) = loaded.definitions.apply(&[File { name: "mine".into(), text: "seed = 2".into() }]).unwrap();
+    store.save_definitions(&definitions).unwrap();
+    for (code, room) in [("BBBB", "old"), ("BBBB", "second"), ("AAAA", "first"), ("CCCC", "gone")] {
+        store.save_room(code, &room).unwrap();
+    }
+    store.remove_room("CCCC").unwrap();
+    (folder, loaded.key)
+}
+
+/// Which of the key, the definition and the two rooms of [`filled`] are there.
+fn kept(loaded: &Loaded<String>, key: &str) -> [bool; 4] {
+    let has = |code: &str, room: &str| loaded.rooms.contains(&(code.into(), room.into()));
+    [loaded.key == key, loaded.definitions.text("mine", None).is_ok(), has("AAAA", "first"), has("BBBB", "second")]
+}
+
+fn contents(folder: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let paths = [folder, &folder.join(ROOMS)].map(|folder| files::list(folder).unwrap()).concat();
+    paths.into_iter().filter_map(|path| Some((path.clone(), fs::read(path).ok()?))).collect()
+}
+
+#[test]
+fn what_was_saved_is_there_after_a_restart_and_what_was_half_written_is_gone() {
+    let (folder, key) = filled();
+    fs::write(folder.path().join("notes.txt"), "mine").unwrap();
+    let before = contents(folder.path());
+    for name in [".raft-partial-1", "rooms/.raft-partial-2"] {
+        fs::write(folder.path().join(name), "{").unwrap();
+    }
+    let (store, loaded) = open(folder.path()).unwrap();
+    assert_eq!((kept(&loaded, &key), loaded.rooms.len(), loaded.warnings.len()), ([true; 4], 2, 0));
+    drop(store);
+    assert_eq!(contents(folder.path()), before);
+}
+
+#[test]
+fn two_masters_cannot_share_a_folder() {
+    let folder = TempDir::new().unwrap();
+    let first = open(folder.path()).unwrap();
+    assert!(open(folder.path()).err().unwrap().starts_with("another master uses "));
+    drop(first);
+    assert!(open(folder.path()).is_ok());
+}
+
+#[test]
+fn a_damaged_file_is_kept_aside_and_the_rest_lives_on() {
+    let damages: [fn(&mut Vec<u8>); 5] = [
+        |bytes| bytes.truncate(bytes.len() / 2),
+        |bytes| *bytes.iter_mut().rev().find(|byte| byte.is_ascii_alphanumeric()).unwrap() ^= 1,
+        Vec::clear,
+        |bytes| *bytes = b"\xff\0 not JSON".to_vec(),
+        |bytes| *bytes = b"{}".to_vec(),
+    ];
+    for (at, name) in [KEY_FILE, DEFINITIONS_FILE, "rooms/AAAA.json"].into_iter().enumerate() {
+        let (folder, key) = filled();
+        let path = folder.path().join(name);
+        let whole = fs::read(&path).unwrap();
+        for (damage, number) in damages.iter().zip(1..) {
+            let mut bytes = whole.clone();
+            damage(&mut bytes);
+            fs::write(&path, &bytes).unwrap();
+            let (_, loaded) = open(folder.path()).unwrap();
+            assert_eq!(kept(&loaded, &key), [0, 1, 2, 3].map(|each| each != at), "{name} {number}");
+            let aside = format!("{name}.damaged-{number}");
+            assert!(matches!(&loaded.warnings[..], [only] if only.contains(aside.trim_start_matches("rooms/"))));
+            assert_eq!(fs::read(folder.path().join(aside)).unwrap(), bytes);
+        }
+        assert_eq!(open(folder.path()).unwrap().1.warnings, [""; 0]);
+    }
+}
+
+#[test]
+fn a_room_that_cannot_be_read_or_restored_is_kept_aside() {
+    let (folder, key) = filled();
+    let (store, _) = open(folder.path()).unwrap();
+    store.save_room("AAAA", &1).unwrap();
+    assert!(store.set_aside("BBBB", "its run differs").ends_with("goes on without it: its run differs"));
+    drop(store);
+    let (_, loaded) = open(folder.path()).unwrap();
+    assert_eq!(kept(&loaded, &key), [true, true, false, false]);
+    assert!(matches!(&loaded.warnings[..], [only] if only.contains("it has an unknown form")));
+    assert_eq!(files::list(&folder.path().join(ROOMS)).unwrap().len(), 2);
+}
+
+#[test]
+fn a_newer_format_is_refused_and_nothing_is_touched() {
+    let (folder, _) = filled();
+    for (name, text) in [("rooms/BBBB.json", r#"{"format":2,"other":[]}"#), ("rooms/AAAA.json", ""), (KEY_FILE, "new")]
+    {
+        fs::write(folder.path().join(name), text).unwrap();
+    }
+    let before = contents(folder.path());
+    let why = open(folder.path()).err().unwrap();
+    assert!(why.contains("BBBB.json has format 2, and this version reads formats up to 1"), "{why}");
+    assert_eq!(contents(folder.path()), before);
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_full_disk_is_one_sentence_and_leaves_the_old_file_whole() {
+    use std::io::Write;
+
+    let (folder, _) = filled();
+    let (before, path) = (contents(folder.path()), folder.path().join(DEFINITIONS_FILE));
+    let fill = |mut file: &fs::File| file.write_all(b"{\"form").and_then(|()| fs::write("/dev/full", "at"));
+    let why = cannot_save(&path, &files::replace_with(&path, fill).err().unwrap());
+    assert!(
+        why.ends_with("definitions.json cannot be saved, because the disk is full: free some space, and try again")
+    );
+    assert_eq!(contents(folder.path()), before);
+}
+
+#[test]
+fn a_file_in_place_of_the_folder_is_refused() {
+    let (folder, _) = filled();
+    let why = open(&folder.path().join(KEY_FILE)).err().unwrap();
+    assert!(why.contains("cannot hold the state, because a file is in the place of a folder"), "{why}");
+}
+
+#[test]
+#[cfg(unix)]
+fn the_key_is_random_and_only_its_owner_can_read_the_state() {
+    use std::os::unix::fs::PermissionsExt;
+
+    let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
+    let (used, key) = filled();
+    files::keep_private(&used.path().join(KEY_FILE), 0o644).unwrap();
+    files::keep_private(used.path(), 0o755).unwrap();
+    open(used.path()).unwrap();
+    assert!(contents(used.path()).keys().all(|path| mode(path) == 0o600));
+    assert_eq!(mode(used.path()), 0o755, "it may have other files of the user");
+    let new = used.path().join("a/b");
+    let (_, loaded) = open(&new).unwrap();
+    assert_eq!([&new, &new.join(ROOMS), &new.join(KEY_FILE)].map(|path| mode(path)), [0o700, 0o700, 0o600]);
+    assert!(loaded.key != key && key.len() == 48);
+}

@@ -1,0 +1,316 @@
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use super::*;
+
+const STORY: &str =
+    "title = \"Mine\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\nsay \"Two.\"\nsettle\n'''\n";
+const TALK: &str = "title = \"Talk\"\n[[part]]\nscenario = \"mine\"\nskip = [2]\n";
+
+fn files(files: &[(&str, &str)]) -> Vec<File> {
+    files.iter().map(|(name, text)| File { name: (*name).into(), text: (*text).into() }).collect()
+}
+
+/// Returns how many were created, updated and unchanged.
+fn apply(definitions: &mut Definitions, given: &[(&str, &str)]) -> [usize; 3] {
+    let (next, applied) = definitions.apply(&files(given)).unwrap();
+    *definitions = next;
+    [applied.created, applied.updated, applied.unchanged]
+}
+
+fn refusal(given: &[(&str, &str)]) -> String {
+    Definitions::default().apply(&files(given)).err().expect("a refusal")
+}
+
+/// The program of a file, and the warnings.
+fn read(text: &str) -> Result<(Program, Vec<String>), String> {
+    let (definitions, applied) = Definitions::default().apply(&files(&[("x.toml", text)]))?;
+    Ok((definitions.0["x"][0].program.clone(), applied.warnings))
+}
+
+fn id(text: &str) -> String {
+    let mut definitions = Definitions::default();
+    apply(&mut definitions, &[("x.toml", text)]);
+    definitions.program("x", None).unwrap().source.unwrap().id
+}
+
+fn project_file(path: &str) -> std::path::PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+}
+
+fn table(path: &str) -> Value {
+    serde_json::from_slice(&fs::read(project_file(path)).unwrap()).unwrap()
+}
+
+#[test]
+fn applying_is_idempotent_and_keeps_the_history() {
+    let (mut definitions, changed) = (Definitions::default(), STORY.replace("Two.", "Zwei."));
+    assert_eq!(apply(&mut definitions, &[("mine.toml", STORY), ("other.toml", "seed = 2")]), [2, 0, 0]);
+    assert_eq!(apply(&mut definitions, &[("a/Mine.TOML", &format!("# new\n{STORY}"))]), [0, 0, 1]);
+    assert_eq!(apply(&mut definitions, &[("mine", &changed), ("other", "seed = 2"), ("new", "seed = 2")]), [1, 1, 1]);
+    // Going back is a new revision, with the old ID.
+    assert_eq!(apply(&mut definitions, &[("mine.toml", STORY)]), [0, 1, 0]);
+    let revision = |number: u64, text: &str| json!({ "revision": number, "id": id(text), "title": "Mine" });
+    let revisions = [revision(1, STORY), revision(2, &changed), revision(3, STORY)];
+    let listed = json!({ "name": "mine", "kind": "scenario", "state": "MINE", "revisions": revisions });
+    assert_eq!(definitions.list(str::to_uppercase)[0], listed);
+    assert_eq!([Some(1), Some(2), None].map(|at| definitions.text("mine", at).unwrap()), [STORY, &changed, STORY]);
+    assert_eq!(definitions.program("mine", None).unwrap().source.unwrap().revision, Some(3));
+    assert_eq!(definitions.program("other", None).unwrap().title, "other");
+    for (name, revision, expected) in [
+        ("mine", Some(0), "`mine` has no revision 0: expected 1 to 3"),
+        ("mine", Some(4), "`mine` has no revision 4: expected 1 to 3"),
+        ("election", Some(1), "`election` is shipped, and has no revisions"),
+        ("mien", None, "there is no definition `mien`: apply it first, or name a shipped one. Did you mean `mine`?"),
+    ] {
+        assert_eq!(definitions.program(name, revision), Err(expected.to_string()));
+    }
+}
+
+#[test]
+fn a_name_is_the_stem_of_its_file() {
+    for path in ["week_1.toml", "talks/Week-1.toml", r"C:\my.talks\Week 1.txt", "week.1.toml", "../week_1"] {
+        assert_eq!(name_of(path).as_deref(), Some("week_1"), "{path}");
+    }
+    for path in ["", ".toml", "-", "a/", "übung.toml", "a\u{1b}.toml", "<b>.toml", &"a".repeat(65)] {
+        assert!(refusal(&[(path, STORY)]).contains("cannot name a definition"), "{path}");
+    }
+    let twice = [("a/x.toml", "seed = 2"), ("b/X.toml", "seed=2")];
+    assert_eq!(apply(&mut Definitions::default(), &twice), [1, 0, 0]);
+    let why = refusal(&[twice[0], ("b/X.toml", "seed = 3")]);
+    assert_eq!(why, "a/x.toml and b/X.toml differ, but both define `x`: rename one of them");
+}
+
+#[test]
+fn a_lecture_finds_scenarios_in_the_same_apply_then_applied_then_shipped() {
+    let mut definitions = Definitions::default();
+    let first_part = |definitions: &Definitions, name, at| definitions.program(name, at).unwrap().parts.remove(0);
+    assert_eq!(apply(&mut definitions, &[("talk", TALK), ("mine", STORY)]), [2, 0, 0]);
+    assert!(first_part(&definitions, "talk", None).text.contains("say \"One.\"\ntimeout n1\nsettle\n"));
+
+    let (mut definitions, applied) = definitions.apply(&files(&[("mine", &STORY.replace("One", "Eins"))])).unwrap();
+    assert_eq!(applied.warnings, ["the lecture `talk` has a new revision, too, since it names a changed scenario"]);
+    assert!(first_part(&definitions, "talk", None).text.contains("Eins."));
+    assert!(first_part(&definitions, "talk", Some(1)).text.contains("One."));
+    assert_eq!(apply(&mut definitions, &[("talk", TALK)]), [0, 0, 1]);
+    let why = definitions.apply(&files(&[("mine", "[[part]]\nscenario = \"election\"")])).err().unwrap();
+    assert!(why.starts_with("the lecture `talk`:3:12: there is no scenario `mine`"), "{why}");
+
+    // A lecture can have the name of its scenario.
+    assert_eq!(apply(&mut definitions, &[("one_server", "[[part]]\nscenario = \"one_server\"")]), [1, 0, 0]);
+    assert_eq!(first_part(&definitions, "one_server", None).story.as_deref(), Some("one_server"));
+
+    let shipped_lecture = definitions.program("ten_minutes", None);
+    assert_eq!(
+        apply(&mut definitions, &[("election", STORY), ("own", "[[part]]\nscenario = \"election\"")]),
+        [2, 0, 0]
+    );
+    for name in ["election", "own"] {
+        assert!(matches!(first_part(&definitions, name, None), Part { title, story: None, .. } if title == "Mine"));
+    }
+    assert_eq!(definitions.program("ten_minutes", None), shipped_lecture);
+}
+
+#[test]
+fn a_wrong_file_is_refused_with_its_place() {
+    let long_sentence = format!("[[part]]\nscenario = \"election\"\nsay = {{ 1 = \"{}\" }}", "x".repeat(10_000));
+    let large_parts = format!("story = \"{}\"", "x".repeat(30_000));
+    let half = format!("#{}", "x".repeat(MB - 1));
+    for (given, expected) in [
+        (&[("x.toml", "\n[[part]]\nscenario = \"elektion\"")][..], "x.toml:3:12: there is no scenario `elektion`: "),
+        (&[("x.toml", "[[part]]\nscenario = \"elektion\"")], "Did you mean `election`?"),
+        (&[("x.toml", "[[part]]\nscenario = \"ten_minutes\"")], "there is no scenario `ten_minutes`"),
+        (&[("a.toml", STORY), ("x.toml", "seed = 1\nscript = 'crash n9'")], "x.toml:2:11: there is no n9"),
+        (&[("x.toml", "[[part]]\ntext = 'nodez = 1'")], "x.toml, text of part 1:1:1: `nodez` is not a setting"),
+        (&[("x.toml", "[[part]]\rscenario = “x”\rskip = [\"two\"]")], "x.toml:3:8: `skip` in part 1"),
+        (&[("x.toml", &long_sentence)], "x.toml:2:12: Part 1 is wrong: this line has 10006 bytes"),
+        (
+            &[("x.toml", "script = 'at 100000s crash n1'")],
+            "x.toml is too long for a room: expected at most 200000 steps",
+        ),
+        (&[("x.toml", "length = '100000s'\nhash = '0000000000000001'")], "x.toml is too long for a room"),
+        (&[("x.toml", &format!("{half} "))], "x.toml is too large for a room: expected at most 1 MB"),
+        (&[("a", &half), ("b", &half)], "these files have more than 2 MB together"),
+        (&[("a", &large_parts), ("b", &"[[part]]\nscenario = 'a'\n".repeat(50))], "b has more than 1 MB with its"),
+    ] {
+        let why = refusal(given);
+        assert!(why.contains(expected), "{why}");
+    }
+}
+
+#[test]
+fn a_full_history_refuses_only_changes() {
+    let mut definitions = Definitions::default();
+    apply(&mut definitions, &[("x", &format!("#{}", "x".repeat(MB - 1)))]);
+    let revisions = definitions.0.get_mut("x").unwrap();
+    revisions.resize(64, revisions[0].clone());
+    assert_eq!(apply(&mut definitions, &[("x", "")]), [0, 0, 1]);
+    assert!(definitions.apply(&files(&[("x", STORY)])).err().unwrap().contains("more than 64 MB"));
+}
+
+#[test]
+fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
+    for script in ["expect leader", "when term n1 = 99"] {
+        let (_, warnings) = read(&format!("num_nodes = 1\nscript = '{script}'")).unwrap();
+        assert!(
+            matches!(&warnings[..], [only] if only.starts_with("x.toml fails when it is played: ")),
+            "{warnings:?}"
+        );
+    }
+}
+
+/// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
+#[test]
+fn the_id_is_the_sha_256_of_the_canonical_form() {
+    // printf 'format = 3\nprotocol = "raft"\nseed = 1\nscript = %s\ntimeout n1\n%s\n' "'''" "'''" | sha256sum
+    assert_eq!(id("script = 'timeout n1'"), "44a5e4a0255994d91b635320fc82de79dd570b6f33c05dce5c3e3e5a0042a5f4");
+    assert_eq!(
+        id("title = 'T'\n[[part]]\ntext = \"script = 'timeout n1'\""),
+        "00e0985f4fcea0c4376b2714f3e46b75e9a0385f407078a71371c6504da9dc1d"
+    );
+}
+
+#[test]
+fn a_revision_that_an_older_version_has_printed_is_unchanged_and_keeps_its_id() {
+    let text = "format = 2\nscript = 'timeout n1'";
+    let program =
+        Program { parts: vec![Part { title: String::new(), story: None, text: text.into() }], ..Program::default() };
+    let old = Revision { id: program.id(Kind::Scenario), kind: Kind::Scenario, text: text.into(), program };
+    let old_id = old.id.clone();
+    let mut definitions = Definitions([("x".to_string(), vec![Arc::new(old)])].into());
+    assert_ne!(old_id, id(text));
+    assert_eq!(apply(&mut definitions, &[("x", text)]), [0, 0, 1]);
+    assert_eq!(definitions.program("x", None).unwrap().source.unwrap().id, old_id);
+    // Without a format it runs under the newest rules, which is a change.
+    assert_eq!(apply(&mut definitions, &[("x", "script = 'timeout n1'")]), [0, 1, 0]);
+}
+
+#[test]
+fn spelling_changes_no_id() {
+    let typed = table("tests/typed-files.json");
+    let clean = typed["clean"].as_array().unwrap().iter().filter_map(Value::as_str).collect::<Vec<_>>().join("\n");
+    let is_same = |row: &&Value| row.as_object().unwrap().keys().eq(["replace"]);
+    let rows: Vec<&Value> = typed["files"].as_array().unwrap().iter().filter(is_same).collect();
+    assert!(rows.len() > 10);
+    for row in rows {
+        let pairs = row["replace"].as_array().unwrap().chunks(2);
+        let text =
+            pairs.fold(clean.clone(), |text, pair| text.replace(pair[0].as_str().unwrap(), pair[1].as_str().unwrap()));
+        assert_eq!(id(&text), id(&clean), "{row}");
+    }
+    let lines = [
+        "seed = 2",
+        "pre_vote = true",
+        "heartbeat = '20ms'",
+        "num_clients = 2",
+        "num_nodes = 3",
+        "disk.n2 = '2ms'",
+        "disk.n1 = '1s'",
+        "clocks.n2 = '+1%'",
+        "clocks.n1 = '-1%'",
+        "given.n2.term = 2",
+        "given.n1.term = 1",
+        "script = ''",
+    ];
+    let reversed = lines.iter().rev().copied().collect::<Vec<_>>().join("\n");
+    assert_eq!(id(&lines.join("\n")), id(&reversed.replace("20ms", "0.02s").replace("1s", "1000ms")));
+    let lecture = "title = 'T'\n[[part]]\nscenario = 'election'\nskip = [2, 3]\nsay = { 1 = 'A b.', 4 = 'C.' }";
+    let other = "Title = T\n[[part]]\nskip = '3,2'\nscenario = 'Election.toml'\n[part.say]\n4 = 'C.'\n1 = 'A  b.'";
+    assert_eq!(id(lecture), id(other));
+}
+
+#[test]
+fn each_shipped_file_has_an_id_that_only_its_meaning_changes() {
+    let (mut ids, shipped) = (BTreeSet::new(), Definitions::default());
+    let id_without_playing = |text: &str| shipped_revision("x", text).map(|revision| revision.id);
+    for (name, text) in shipped_files() {
+        let program = shipped.program(name, None).unwrap();
+        let own = program.source.unwrap().id;
+        assert!(ids.insert(own.clone()), "{name}");
+        let untidy =
+            format!("\u{feff}# A comment\n\n{text}\n").replace("\ntitle = ", "\n  title=").replace('\n', "\r\n");
+        let (definitions, applied) = shipped.apply(&files(&[(name, &untidy)])).unwrap();
+        assert_eq!((&definitions.0[name][0].id, applied.warnings), (&own, Vec::new()), "{name}");
+        assert_eq!(definitions.0[name][0].present_id(), own, "{name}");
+        // The last line of a script or of a lecture, and a text.
+        let last =
+            match text.rfind("\n'''").or(text.rfind("\n\"\"\"")).filter(|end| text[..*end].contains("\nscript = ")) {
+                Some(end) => format!("{}\nheal{}", &text[..end], &text[end..]),
+                None if Scenario::is_lecture(text) => format!("{text}\nnote = {{ 1 = \"New.\" }}"),
+                None => format!("script = 'heal'\n{text}"),
+            };
+        for changed in [last, text.replacen("title = \"", "title = \"A", 1)] {
+            assert!(ids.insert(id_without_playing(&changed).unwrap()), "{changed}");
+        }
+    }
+    assert_eq!(Definitions::shipped().as_array().unwrap().len(), shipped_files().count());
+    assert_eq!(
+        Definitions::shipped()[0],
+        json!({ "name": "ten_minutes", "kind": "lecture", "title": "Raft in ten minutes" })
+    );
+    assert_eq!(shipped.program("election", None).unwrap().parts[0].story.as_deref(), Some("election"));
+    let in_folder = fs::read_dir(project_file("www/teach/lectures")).unwrap().count();
+    assert_eq!(lecture::SHIPPED.len(), in_folder);
+}
+
+#[test]
+fn every_change_of_meaning_changes_the_id() {
+    let part = "[[part]]\nscenario = 'election'\n";
+    let scenarios = [
+        "",
+        "seed = 2",
+        "num_nodes = 3",
+        "protocol = 'multi_paxos'",
+        "pre_vote = true",
+        "preset = 'practice'",
+        "bug = 'forget_vote'",
+        "traffic = false",
+        "overwrite = true",
+        "network.loss = '1%'",
+        "disk.n1 = '5ms'",
+        "given.n1.term = 2",
+        "length = '1s'",
+        "opens_at = '1s'",
+        "story = 'x'",
+        "format = 2",
+    ];
+    let heads = ["", "title = 'x'\n", "subtitle = 'x'\n", "end = 'x'\n", part].map(|head| format!("{head}{part}"));
+    let parts =
+        ["title = 'x'", "skip = [2]", "say = { 1 = 'x' }", "note = { 1 = 'x' }"].map(|end| format!("{part}{end}"));
+    let mut ids = BTreeSet::new();
+    for text in scenarios.into_iter().chain(heads.iter().chain(&parts).map(String::as_str)) {
+        assert!(ids.insert(id(text)), "{text}");
+    }
+}
+
+/// `www/test/lecture-file.test.js` gives the same files to the page.
+#[test]
+fn the_master_reads_a_lecture_as_the_page_does() {
+    let table = table("tests/lecture-files.json");
+    for case in table["cases"].as_array().unwrap() {
+        let result = read(&case["text"].as_str().unwrap().replace("STORY", table["story"].as_str().unwrap()));
+        if let Some(error) = case["error"].as_str() {
+            assert!(result.as_ref().is_err_and(|why| why.contains(error)), "{case}\n{result:?}");
+            continue;
+        }
+        let (program, warnings) = result.unwrap_or_else(|why| panic!("{case}\n{why}"));
+        let shown = |(at, part): (usize, &Part)| match case["parts"][at].get("story") {
+            Some(_) => json!({ "story": part.story }),
+            None => {
+                let lines: Vec<String> =
+                    Scenario::parse(&part.text).unwrap().script.iter().map(ToString::to_string).collect();
+                json!({ "title": part.title, "script": lines.join(" | ") })
+            }
+        };
+        let parts: Vec<Value> = program.parts.iter().enumerate().map(shown).collect();
+        let sentences: Vec<&str> =
+            warnings.iter().filter_map(|all| Some(all.lines().next()?.split_once(": ")?.1)).collect();
+        let mut found = json!({
+            "text": case["text"], "title": program.title, "subtitle": program.subtitle, "end": program.end,
+            "parts": parts, "warnings": sentences,
+        });
+        found.as_object_mut().unwrap().retain(|_, value| *value != "" && *value != json!([]));
+        assert_eq!(found, *case);
+    }
+}
