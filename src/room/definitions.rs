@@ -13,6 +13,7 @@ use sha2::{Digest, Sha256};
 use crate::playground::settings::TomlString;
 use crate::room::lecture::{self, Lecture, Remark, Story, fold_name};
 use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
+use crate::sim::{unquote, without_comment};
 use crate::types::{did_you_mean, excerpt};
 
 const MB: usize = 1 << 20;
@@ -156,7 +157,7 @@ impl Definitions {
     fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, String> {
         let (kind, program) = match parsed {
             Parsed::Scenario(scenario) => {
-                let part = Part { title: scenario.title.clone(), story: None, text: scenario.to_string() };
+                let part = Part { title: scenario.title.clone(), story: None, text: canonical(&scenario) };
                 (Kind::Scenario, Program { title: scenario.title, parts: vec![part], ..Program::default() })
             }
             Parsed::Lecture(mut lecture) => {
@@ -186,7 +187,7 @@ impl Definitions {
             // A sentence can be empty, or too long for a line.
             let scenario = Scenario::parse(&scenario.to_string()).map_err(wrong)?;
             let title = if part.title.is_empty() { &scenario.title } else { &part.title };
-            parts.push(Part { title: title.clone(), story, text: scenario.to_string() });
+            parts.push(Part { title: title.clone(), story, text: canonical(&scenario) });
         }
         Ok(parts)
     }
@@ -288,6 +289,18 @@ fn shipped_revision(name: &str, text: &str) -> Result<Revision, String> {
     Ok(revision)
 }
 
+/// The file as it is printed. Only the reason of a refusal would keep its comment and its quotation marks there.
+fn canonical(scenario: &Scenario) -> String {
+    let mut scenario = scenario.clone();
+    for line in &mut scenario.script {
+        if let Some(ScriptAction::ExpectRefused { because: Some(reason), .. }) = &mut line.action {
+            let bare = without_comment(reason);
+            *reason = unquote(bare).filter(|inner| !inner.trim().is_empty()).unwrap_or(bare).to_string();
+        }
+    }
+    scenario.to_string()
+}
+
 fn has_scenes(scenario: &Scenario) -> bool {
     scenario.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Say { .. })))
 }
@@ -387,7 +400,7 @@ impl Revision {
         let mut program = self.program.clone();
         for part in &mut program.parts {
             if let Ok(scenario) = Scenario::parse(&part.text) {
-                part.text = scenario.to_string();
+                part.text = canonical(&scenario);
             }
         }
         program.id(self.kind)

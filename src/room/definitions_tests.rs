@@ -5,7 +5,7 @@ use std::path::Path;
 use super::*;
 
 const STORY: &str =
-    "title = \"Mine\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\nsay \"Two.\"\nsettle\n'''\n";
+    "title = \"Mine\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ncrash n1\nsay \"Two.\"\nsettle\n'''\n";
 const TALK: &str = "title = \"Talk\"\n[[part]]\nscenario = \"mine\"\nskip = [2]\n";
 
 fn files(files: &[(&str, &str)]) -> Vec<File> {
@@ -87,7 +87,7 @@ fn a_lecture_finds_scenarios_in_the_same_apply_then_applied_then_shipped() {
     let mut definitions = Definitions::default();
     let first_part = |definitions: &Definitions, name, at| definitions.program(name, at).unwrap().parts.remove(0);
     assert_eq!(apply(&mut definitions, &[("talk", TALK), ("mine", STORY)]), [2, 0, 0]);
-    assert!(first_part(&definitions, "talk", None).text.contains("say \"One.\"\ntimeout n1\nsettle\n"));
+    assert!(first_part(&definitions, "talk", None).text.contains("say \"One.\"\ncrash n1\nsettle\n"));
 
     let (mut definitions, applied) = definitions.apply(&files(&[("mine", &STORY.replace("One", "Eins"))])).unwrap();
     assert_eq!(applied.warnings, ["the lecture `talk` has a new revision, too, since it names a changed scenario"]);
@@ -163,17 +163,17 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
 /// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
-    // printf 'format = 3\nprotocol = "raft"\nseed = 1\nscript = %s\ntimeout n1\n%s\n' "'''" "'''" | sha256sum
-    assert_eq!(id("script = 'timeout n1'"), "44a5e4a0255994d91b635320fc82de79dd570b6f33c05dce5c3e3e5a0042a5f4");
+    // printf 'format = 3\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
+    assert_eq!(id("script = 'crash n1'"), "ac877b07046953eaa87ffa7f2258dcde2302b9197571e9ec0e60a5757d34fcbd");
     assert_eq!(
-        id("title = 'T'\n[[part]]\ntext = \"script = 'timeout n1'\""),
-        "00e0985f4fcea0c4376b2714f3e46b75e9a0385f407078a71371c6504da9dc1d"
+        id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
+        "ca49fffbeaa888264ae44496fb6f02dc1b07424eeaf22320de31ff7238ad7f7e"
     );
 }
 
 #[test]
 fn a_revision_that_an_older_version_has_printed_is_unchanged_and_keeps_its_id() {
-    let text = "format = 2\nscript = 'timeout n1'";
+    let text = "format = 2\nscript = 'crash n1'";
     let program =
         Program { parts: vec![Part { title: String::new(), story: None, text: text.into() }], ..Program::default() };
     let old = Revision { id: program.id(Kind::Scenario), kind: Kind::Scenario, text: text.into(), program };
@@ -183,7 +183,7 @@ fn a_revision_that_an_older_version_has_printed_is_unchanged_and_keeps_its_id() 
     assert_eq!(apply(&mut definitions, &[("x", text)]), [0, 0, 1]);
     assert_eq!(definitions.program("x", None).unwrap().source.unwrap().id, old_id);
     // Without a format it runs under the newest rules, which is a change.
-    assert_eq!(apply(&mut definitions, &[("x", "script = 'timeout n1'")]), [0, 1, 0]);
+    assert_eq!(apply(&mut definitions, &[("x", "script = 'crash n1'")]), [0, 1, 0]);
 }
 
 #[test]
@@ -193,11 +193,12 @@ fn spelling_changes_no_id() {
     let is_same = |row: &&Value| row.as_object().unwrap().keys().eq(["replace"]);
     let rows: Vec<&Value> = typed["files"].as_array().unwrap().iter().filter(is_same).collect();
     assert!(rows.len() > 10);
+    let clean_id = id(&clean);
     for row in rows {
         let pairs = row["replace"].as_array().unwrap().chunks(2);
         let text =
             pairs.fold(clean.clone(), |text, pair| text.replace(pair[0].as_str().unwrap(), pair[1].as_str().unwrap()));
-        assert_eq!(id(&text), id(&clean), "{row}");
+        assert_eq!(id(&text), clean_id, "{row}");
     }
     let lines = [
         "seed = 2",
