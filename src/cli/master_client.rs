@@ -67,7 +67,8 @@ impl MasterArgs {
                 return Err(Refused(format!("the master at {url} needs the presenter's key: {how}")));
             }
         };
-        let wrong_key = || Refused(format!("{origin} has not the key of the master at {url}: expected its {KEY_FILE}"));
+        let wrong_key =
+            || Refused(format!("the key in {origin} is wrong for the master at {url}: expected its {KEY_FILE}"));
         let key = key.trim();
         if !(1..=256).contains(&key.len()) || !key.chars().all(|c| c.is_ascii_alphanumeric()) {
             return Err(wrong_key());

@@ -215,7 +215,8 @@ fn entries<'v, 'a>(value: &'v Value<'a>) -> Vec<(String, &'v Value<'a>)> {
         DeValue::Array(list) => list.iter().enumerate().map(|(at, value)| (at.to_string(), value)).collect(),
         _ => Vec::new(),
     };
-    entries.sort_by_key(|(key, value)| (key.parse().unwrap_or(u32::MAX), value.span().start));
+    let number = |key: &str| key.parse().ok().filter(|number: &u32| number.to_string() == key);
+    entries.sort_by_key(|(key, value)| (number(key).unwrap_or(u32::MAX), value.span().start));
     entries
 }
 

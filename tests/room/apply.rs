@@ -1,0 +1,182 @@
+//! `raft-playground apply`, and how it finds its master.
+
+use std::io::{BufRead, BufReader, Write};
+use std::net::{TcpListener, TcpStream};
+use std::thread::{self, JoinHandle};
+
+use serde_json::{Value, json};
+use tungstenite::handshake::server::{Request, Response};
+
+use crate::common::{Master, PROGRAM};
+
+const STORY: &str = "title = \"Für drei\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\n'''\n";
+const TALK: &str = "title = \"Talk\"\n[[part]]\nscenario = \"mine\"\n";
+
+fn with_files(master: Master) -> Master {
+    master.write("mine.toml", STORY);
+    master.write("talk.toml", TALK);
+    master
+}
+
+fn apply(master: &Master, arguments: &[&str]) -> String {
+    let (status, printed, said) = master.run(&[&["apply"], arguments].concat());
+    assert_eq!((status, said.as_str()), (0, ""));
+    printed.trim_end().to_string()
+}
+
+#[track_caller]
+fn assert_refused(master: &Master, arguments: &[&str], expected: &str) {
+    let (status, printed, said) = master.run(&[&["apply"], arguments].concat());
+    assert!(status == 2 && printed.is_empty() && said.contains(expected), "{status} {printed} {said}");
+}
+
+fn definitions(master: &Master) -> Value {
+    master.overview().wait_for("overview", |_| true)["definitions"].clone()
+}
+
+/// A server for one connection. Returns its address.
+fn serve_once<T: Send + 'static>(answer: impl FnOnce(TcpStream) -> T + Send + 'static) -> (String, JoinHandle<T>) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}/", listener.local_addr().unwrap());
+    (url, thread::spawn(move || answer(listener.accept().unwrap().0)))
+}
+
+#[test]
+fn apply_counts_revisions_and_a_running_room_keeps_its_own() {
+    let master = with_files(Master::start(&[]));
+    let mut overview = master.overview();
+    assert_eq!(apply(&master, &["talk.toml", "mine.toml"]), "2 created, 0 updated, 0 unchanged");
+    overview.wait_for("overview", |overview| overview["definitions"][1]["name"] == "talk");
+    let code = master.start_room(Some("mine"));
+
+    let typed = format!("\u{feff}# As Windows saves it\n{STORY}").replace('\n', "\r\n");
+    std::fs::write(master.path("Mine.txt"), typed.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
+        .unwrap();
+    assert_eq!(apply(&master, &["Mine.txt", "talk.toml"]), "0 created, 0 updated, 2 unchanged");
+
+    master.write("mine.toml", &STORY.replace("One.", "Changed."));
+    let printed: Value = serde_json::from_str(&apply(&master, &["mine.toml", "talk.toml", "--json"])).unwrap();
+    assert_eq!(printed, json!({ "created": 0, "updated": 2, "unchanged": 0, "warnings": [] }));
+    assert_eq!(overview.ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
+    for (code, sentence) in [(code, "One."), (master.start_room(Some("talk")), "Changed.")] {
+        let mut presenter = master.presenter(&code);
+        presenter.ok(json!({ "do": "open", "part": 0 }));
+        assert_eq!(presenter.latest["scene"]["sentence"], sentence);
+    }
+}
+
+#[test]
+fn one_wrong_file_applies_nothing_and_a_warning_does_not_stop_the_others() {
+    let master = with_files(Master::start(&[]));
+    master.write("talk.toml", &TALK.replace("mine", "mien"));
+    assert_refused(&master, &["mine.toml", "talk.toml"], "talk.toml:3:12: there is no scenario `mien`");
+    assert_eq!(definitions(&master), json!([]));
+
+    master.write("talk.toml", &format!("{TALK}\"\\u001b[2Jnotes\" = 1"));
+    let (status, printed, said) = master.run(&["apply", "mine.toml", "talk.toml"]);
+    assert_eq!((status, printed.as_str()), (0, "2 created, 0 updated, 0 unchanged\n"));
+    assert!(said.starts_with("raft-playground: warning: talk.toml:4:") && !said.contains('\x1b'), "{said}");
+}
+
+#[test]
+fn files_are_checked_before_the_master_is_looked_for() {
+    let master = with_files(Master::prepare());
+    master.write("wrong.toml", "seed = 1\nnum_nodes = 99\n");
+    master.write("large.toml", &"#".repeat(2 << 20));
+    for (file, expected) in [
+        ("wrong.toml", "wrong.toml:2:13: `num_nodes = 99` is out of range"),
+        ("missing.toml", "missing.toml cannot be read, because there is no such file"),
+        ("large.toml", "large.toml is larger than the limit of 1 MB"),
+        ("-", "standard input has no name"),
+        ("talk.toml", "no master is running here: start one with `raft-playground master`"),
+    ] {
+        assert_refused(&master, &["mine.toml", file], expected);
+    }
+}
+
+#[test]
+fn of_several_masters_one_is_chosen_and_a_killed_one_is_forgotten() {
+    let (first, mut second) = (with_files(Master::start(&[])), Master::prepare());
+    second.prelude =
+        format!("export XDG_DATA_HOME='{}' HOME='{}'", first.path("data").display(), first.path("home").display());
+    second.launch(&[]);
+    let state = second.path("state").display().to_string();
+    assert_refused(&first, &["mine.toml"], "2 masters are running here: choose one with --state ");
+    assert_eq!(apply(&first, &["mine.toml", "--state", &state]), "1 created, 0 updated, 0 unchanged");
+    let url = second.address.replace("127.0.0.1", "localhost");
+    assert_eq!(apply(&first, &["mine.toml", "--master", &url]), "0 created, 0 updated, 1 unchanged");
+
+    second.kill();
+    assert_refused(&first, &["mine.toml", "--state", &state], "no master is running in that folder");
+    // Anybody may have its port now.
+    assert_refused(&first, &["mine.toml", "--master", &url], "needs the presenter's key");
+    assert_eq!(apply(&first, &["mine.toml"]), "1 created, 0 updated, 0 unchanged");
+}
+
+#[test]
+fn another_master_needs_its_own_key_and_never_gets_the_local_one() {
+    let (local, other) = (with_files(Master::start(&[])), Master::start(&[]));
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let stranger = listener.local_addr().unwrap().to_string();
+    assert_refused(&local, &["mine.toml", "--master", &stranger], "needs the presenter's key");
+    listener.set_nonblocking(true).unwrap();
+    assert!(listener.accept().is_err(), "nothing was sent");
+
+    let with_key = |file| ["mine.toml", "--master", &other.address, "--key-file", file];
+    for file in ["state/presenter.key", "mine.toml"] {
+        assert_refused(&local, &with_key(file), &format!("the key in {file} is wrong for the master at http://"));
+    }
+    local.write("copy.key", &format!("\u{feff}{}\r\n", other.key));
+    assert_eq!(apply(&local, &with_key("copy.key")), "1 created, 0 updated, 0 unchanged");
+    let mut command = local.command(PROGRAM);
+    command.args(["apply", "mine.toml", "--master", &other.address]).env("RAFT_PLAYGROUND_KEY", &other.key);
+    assert_eq!(command.output().unwrap().stdout, b"0 created, 0 updated, 1 unchanged\n");
+    assert_eq!(definitions(&local), json!([]));
+}
+
+#[test]
+fn a_server_that_is_no_master_is_named() {
+    let user = with_files(Master::prepare());
+    user.write("key", "abc");
+    for (response, expected) in [
+        ("HTTP/1.1 404 Not Found\r\n\r\n", "is not a master, since it answers `404 Not Found`"),
+        ("HTTP/1.1 302 Found\r\nLocation: /login\r\n\r\n", "is not a master, since it answers `302 Found`"),
+        ("HTTP/1.1 502 Bad Gateway\r\n\r\n", "no master answers at http://"),
+        ("HTTP/1.1 403 Forbidden\r\n\r\nUnknown host.", "refuses the connection: Unknown host."),
+        ("SSH-2.0\r\n", "is not a master, since it does not answer as one"),
+    ] {
+        let (url, server) = serve_once(move |mut stream| {
+            let lines = BufReader::new(&stream).lines().map(Result::unwrap);
+            let request: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+            stream.write_all(response.as_bytes()).unwrap();
+            request
+        });
+        assert_refused(&user, &["mine.toml", "--master", &format!("{url}raft"), "--key-file", "key"], expected);
+        assert_eq!(server.join().unwrap()[0], "GET /raft/api/socket HTTP/1.1");
+    }
+}
+
+#[test]
+#[allow(clippy::result_large_err, reason = "tungstenite prescribes the type")]
+fn a_master_of_another_version_or_one_that_leaves_is_named() {
+    let user = with_files(Master::prepare());
+    user.write("key", "abc");
+    let hello = json!({ "type": "hello" });
+    for (protocol, first, expected) in [
+        ("raft-room-2", hello.clone(), "is another version of Raft Playground"),
+        ("raft-room-1", json!({ "type": "bye", "reason": "version" }), "is another version of Raft Playground"),
+        ("raft-room-1", json!({ "type": "bye", "reason": "full", "text": "Full." }), "closed the connection: Full."),
+        ("raft-room-1", hello, "was lost"),
+    ] {
+        let (url, server) = serve_once(move |stream| {
+            let choose = |_: &Request, mut response: Response| {
+                response.headers_mut().insert("Sec-WebSocket-Protocol", protocol.parse().unwrap());
+                Ok(response)
+            };
+            let mut socket = tungstenite::accept_hdr(stream, choose).unwrap();
+            drop(socket.send(first.to_string().into()).and_then(|()| socket.read()));
+        });
+        assert_refused(&user, &["mine.toml", "--master", &url, "--key-file", "key"], expected);
+        server.join().unwrap();
+    }
+}
