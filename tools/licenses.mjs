@@ -16,7 +16,7 @@ function run(command) {
 
 /** The npm packages in the built page, from its source maps. */
 export function listPackages() {
-  const maps = readdirSync('dist').filter((name) => name.endsWith('.map'));
+  const maps = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.map'));
   /** @type {string[]} */
   const sources = maps.flatMap((name) => JSON.parse(readFileSync(join('dist', name), 'utf8')).sources);
   return [...new Set(sources.flatMap((path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []))].sort();

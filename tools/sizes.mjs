@@ -1,18 +1,26 @@
 // Prints the size of each file of the page. Fails if a first visit needs too much until the front door moves, until the
-// recording of a story moves, or until the first action, which needs the simulation; or if a lesson is too large.
+// recording of a story moves, or until the first action, which needs the simulation; or if a lesson or the page of
+// a room's participant is too large.
 //
 //   node tools/sizes.mjs [folder]
 //
 // It starts at index.html and follows each quoted file name. Files in an `import()` and the style sheets of scripts load
 // later, and do not count.
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STORY } from '../www/story/recording.js';
 import { LESSON_LIMIT, lessonSizes } from './lesson-sizes.mjs';
 
 /** In bytes with gzip. */
-const LIMITS = { 'front door moves': 60_000, 'first story moves': 70_000, 'first action': 280_000 };
+const LIMITS = {
+  'front door moves': 60_000,
+  'first story moves': 70_000,
+  'first action': 280_000,
+  'last scene on a phone': 100_000,
+};
+/** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
+const STORIES = 10;
 /** The first paint would wait for these files. The recording needs nothing else. */
 const BLOCKING = /<(?:link rel="stylesheet" href|script src)="\.\/(.*?)"/g;
 const FILE_NAMES = /(\bimport\()?["'`(]((?:\.{0,2}\/)?[\w./-]+\.\w+)["'`)]/g;
@@ -91,6 +99,19 @@ if (!existsSync(join(folder, 'index.html'))) {
   check('first story moves', second + printFiles(story));
   check('first action', second + printFiles(simulation));
   console.log(`later: ${printFiles([...later])} bytes with gzip`);
+  // All that a phone can load: both languages, the teams, and the longest stories.
+  /** @type {Set<string>} */
+  const phone = new Set();
+  queue.splice(0, Infinity, 'room/index.html');
+  for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, phone);
+  const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
+  const stories = readdirSync(join(folder, 'room/stories-de')).map((name) => `room/stories-de/${name}`);
+  check(
+    'last scene on a phone',
+    printFiles([...phone, ...stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES)]),
+  );
+  if (![...phone].some((name) => name.startsWith('room/team-')))
+    fail('no teams were found, so the count is too small.');
   for (const [lesson, size] of lessonSizes(folder)) {
     console.log(`${lesson.padEnd(36)} ${String(size).padStart(9)} gzip with its figures, limit ${LESSON_LIMIT}`);
     if (size > LESSON_LIMIT) fail(`${lesson} loads ${size} bytes with gzip. The limit is ${LESSON_LIMIT}.`);

@@ -2,7 +2,7 @@
 
 import { html } from 'lit-html';
 import { errorMessage } from '../model/format.js';
-import { smallSize, textAt, textWidth } from '../stage/text.js';
+import { textAt } from '../stage/text.js';
 import { phoneTexts } from '../texts/room-phone.js';
 
 /** @import { Language } from '../texts/languages.js' */
@@ -25,7 +25,7 @@ export class PhoneWrite {
   #isSending = false;
   /** @type {{ field?: 'key' | 'value', text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
   #error;
-  /** The last scene in which the write was on its way. @type {number | undefined} */
+  /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
   #scene;
   /** @type {{ name: string, look: import('../stage/animation.js').Look } | undefined} */
   #marked;
@@ -81,9 +81,9 @@ export class PhoneWrite {
   /** Names the client in the picture that carries the write, up to the scene with its answer. @param {Language} language */
   look(language) {
     const { client, answer } = this.#master.you?.write ?? {};
-    const id = this.#master.scene?.id;
-    if (client && answer === undefined) this.#scene = id;
-    if (!client || (id ?? 0) > (this.#scene ?? -Infinity) + 1) return undefined;
+    const { scene } = this.#master;
+    if (answer === undefined) this.#scene = scene?.id;
+    if (!client || scene?.id !== this.#scene || (answer !== undefined && scene?.isFinished)) return undefined;
     const word = phoneTexts(language).write.you;
     const name = `${client} ${word}`;
     if (this.#marked?.name !== name)
@@ -119,21 +119,16 @@ export class PhoneWrite {
   }
 }
 
-/** A badge on the figure of a client. @param {import('../stage/canvas.js').Canvas} canvas @param {string} client @param {string} word */
+/** A disc over the figure of a client. @param {import('../stage/canvas.js').Canvas} canvas @param {string} client @param {string} word */
 function paintName(canvas, client, word) {
   const { transform } = canvas.marks.find(({ key }) => key === `client ${client}`) ?? {};
   if (!transform) return;
-  const size = 1.15 * smallSize(canvas.pen);
-  const [width, height] = [textWidth(word, size) + 3, size + 2];
   canvas.add({
     key: 'mine',
     layer: 'hints',
     classes: 'mine',
     transform,
     content: word,
-    draw: () => [
-      ['rect', { x: -width / 2, y: -height / 2, width, height, rx: height / 2 }],
-      textAt('mine-text', word, 0, 0.34 * size, size),
-    ],
+    draw: () => [['circle', { r: 4.2 }], textAt('mine-text', word, 0, 1.1, 3.6)],
   });
 }

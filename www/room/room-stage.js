@@ -19,6 +19,8 @@ export class RoomStage {
   #sentence;
   #figure;
   #end = new AbortController();
+  /** Which run of the room the scene belongs to. */
+  #run = '';
   /** @type {Scene | undefined} */
   #scene;
   /** @type {Look | undefined} */
@@ -69,10 +71,10 @@ export class RoomStage {
    * A new scene takes the place of the one that moves. The same scene goes on, so each render can call this.
    *
    * @param {Scene | undefined} scene
-   * @param {Room} [_room]
+   * @param {Room} [room]
    * @param {{ isFinished?: boolean, look?: Look }} [options]
    */
-  show(scene, _room, { isFinished, look } = {}) {
+  show(scene, room, { isFinished, look } = {}) {
     if (!scene) return;
     const isNew = scene.id !== this.#scene?.id;
     const fitted = { ...look, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
@@ -82,10 +84,13 @@ export class RoomStage {
     if (!isNew) return this.#say(this.#words);
     this.#scene = scene;
     const told = tellScene(scene);
+    const run = `${room?.place} ${room?.part}`;
+    const staysTrue = run === this.#run && this.#words.event && !this.#words.isState;
+    this.#run = run;
     this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || scene.isFinished || document.hidden, fitted);
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
-    if (!this.#words.event || this.#words.isState) this.#say(told.meanwhile ?? { sentence: '' });
+    if (!staysTrue) this.#say(told.meanwhile ?? { sentence: '' });
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 

@@ -29,7 +29,7 @@ export function takeHome(master, translate = (/** @type {string} */ title) => ti
   const page = `../?lang=${document.documentElement.lang}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
-      <span id="run-${at}">${translate(title)}</span>
+      <span id="run-${at}">${Object.hasOwn(home.titles, title) ? home.titles[title] : translate(title)}</span>
       <button
         type="button"
         aria-describedby="run-${at}"

@@ -21,12 +21,13 @@ const NEWER_IN_SCRIPTS = {
   '.replaceSync': 'the same',
   '.isWellFormed': 'smol-toml calls it only to write TOML, and only if it exists',
   '.toWellFormed': 'the same',
+  '.captureStackTrace': 'fflate calls it only if it exists',
   CompressionStream: 'app/share-link.js says that it is missing',
   DecompressionStream: 'the same',
 };
 
 /** Names of newer features that mean something else in our scripts, as single words such as `.side` mostly do. */
-const OTHER_MEANINGS = /^\.([a-z]+|isVisible)$/;
+const OTHER_MEANINGS = /^\.([a-z]+|isVisible|fullScreen)$/;
 
 const NEWER_IN_STYLES = {
   'color-mix()': 'tools/styles.mjs adds a plain color',
@@ -56,7 +57,7 @@ function isNewer(feature) {
 }
 
 test('built scripts, with their libraries, use no newer interface', () => {
-  const scripts = readdirSync('dist').filter((name) => name.endsWith('.js'));
+  const scripts = readdirSync('dist', { recursive: true }).filter((name) => /^(room.)?[\w-]+\.js$/.test(name));
   const text = scripts.map((name) => readFileSync(`dist/${name}`, 'utf8')).join('\n');
   // Each feature as a script writes it. A word counts as old if any interface has had it for long.
   const [older, newer] = [new Set(), new Set()];
@@ -78,7 +79,16 @@ test('built scripts, with their libraries, use no newer interface', () => {
 });
 
 test('built styles use no newer feature', async () => {
-  const sheets = ['style', 'learn', 'element', 'element-lab', 'picture-file'];
+  const sheets = [
+    'style',
+    'learn',
+    'element',
+    'element-lab',
+    'picture-file',
+    'room-phone',
+    'room-screen',
+    'room-steer',
+  ];
   const text = (await Promise.all(sheets.map((name) => readStyles(`www/styles/${name}.css`)))).join('');
   const types = [css.types, ...Object.values(css.types)];
   // A property with a prefix is there for the browsers that need it.

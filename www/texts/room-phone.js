@@ -73,7 +73,7 @@ const de = {
     none: 'Keiner',
     sending: 'Wird gesendet …',
     waiting: 'Noch nicht gesendet. Deine Antwort geht ab, sobald die Verbindung zurück ist.',
-    arrived: '✓ Deine Antwort ist angekommen. Du kannst sie noch ändern.',
+    arrived: '✓ Angekommen. Du kannst deine Antwort noch ändern.',
     refused: (why) => `Deine Wahl wurde nicht gezählt: ${why}.`,
     closed: 'Die Umfrage ist beendet, und deine Antwort zählt.',
     late: 'Deine Antwort kam nicht rechtzeitig an.',

@@ -21,7 +21,9 @@ const en = {
     none: 'Nothing has run in this room.',
     save: 'Save',
     open: 'Open',
-    hint: 'A saved file opens in any Raft Playground: drop it on the page.',
+    hint: '“Open” works while this server runs. A saved file opens in any Raft Playground: drop it on the page.',
+    /** The master's own titles. @type {Record<string, string>} */
+    titles: {},
   },
 };
 
@@ -46,7 +48,8 @@ const de = {
     none: 'In diesem Raum ist nichts gelaufen.',
     save: 'Speichern',
     open: 'Öffnen',
-    hint: 'Eine gespeicherte Datei öffnet jeder Raft Playground: Ziehe sie auf die Seite.',
+    hint: '„Öffnen“ geht, solange dieser Server läuft. Eine gespeicherte Datei kannst du auf jeden Raft Playground ziehen.',
+    titles: { 'The cluster of the class': 'Unser Cluster' },
   },
 };
 
