@@ -1,7 +1,7 @@
 // The answers of a class as bars: above the nodes for a question about nodes, else beside the figure.
 
 import { html, nothing } from 'lit-html';
-import { fit, label, round, textAt } from '../stage/text.js';
+import { fitSize, round, smallSize, textAt, textWidth } from '../stage/text.js';
 import { choiceLabel } from '../story/quiz.js';
 import { reasonOf, rightNames } from '../teach/lecture/ask-audience.js';
 import { screenTexts } from '../texts/room-screen.js';
@@ -9,6 +9,9 @@ import { screenTexts } from '../texts/room-screen.js';
 /** @typedef {import('./protocol.js').Poll} Poll */
 /** @typedef {import('../texts/languages.js').Language} Language */
 /** `share` is 1 for the most frequent answer. @typedef {{ id: string, count: number, share: number, isRight: boolean }} Bar */
+
+/** The size of the number above a bar, in the units of the stage. */
+const COUNT_SIZE = 5.4;
 
 /**
  * @param {string[]} choices
@@ -27,30 +30,32 @@ export const paintBars = (bars, ofYou) => (canvas) => {
   const { u, radius, headY, top, columnWidth } = canvas.layout;
   // All bars begin above the place of a crown, so that they can be compared, and stay there when a node wins.
   const base = headY - radius - 7.6 * u;
-  const [room, width] = [canvas.units(base - top), canvas.units(columnWidth)];
+  // The question has only the upper half of the room above the sky; see room-screen.css.
+  const room = canvas.units(base - top / 2) - COUNT_SIZE - 2;
+  const width = canvas.units(columnWidth);
   const half = round(Math.min(5.5, width / 3.4));
-  for (const { id, count, share, isRight } of bars) {
-    const head = canvas.heads.get(id);
+  const small = smallSize(canvas.pen);
+  const labelOf = (/** @type {Bar} */ { count, isRight }) => `${isRight ? '✓' : ''}${count}`;
+  const size = Math.min(...bars.map((bar) => fitSize(labelOf(bar), COUNT_SIZE, width)));
+  const wordWidth = textWidth(ofYou, small);
+  const hasWord = bars.every(({ count }) => textWidth(`✓${count}`, size) + wordWidth < width);
+  for (const bar of bars) {
+    const head = canvas.heads.get(bar.id);
     if (!head) continue;
-    const height = round(Math.max(0.3, share * (room - 1)));
-    const word = fit([ofYou, ''], 2.8, width - 1, canvas.pen);
+    const [text, height] = [labelOf(bar), round(Math.max(0.3, bar.share * room))];
     const mark = {
-      classes: isRight ? 'poll-bar right' : 'poll-bar',
+      classes: bar.isRight ? 'poll-bar right' : 'poll-bar',
       transform: canvas.at(head.x, base),
-      content: [count, height, width, isRight].join(),
+      content: [text, height, width, size, hasWord].join(),
     };
     const box = { x: -half, y: -height, width: 2 * half, height, rx: 0.7 };
+    const [x, y] = [(textWidth(text, size) - 0.8 * wordWidth) / 2, -height - 1.3];
+    const words = hasWord
+      ? [textAt('count end', text, x - 0.4, y, size), textAt('label-word start', ofYou, x + 0.4, y, small)]
+      : [textAt('count', text, 0, y, size)];
     // Messages fly in front of a bar, and behind its number.
-    canvas.add({ ...mark, key: `bar ${id}`, layer: 'columns', draw: () => [['rect', box]] });
-    canvas.add({
-      ...mark,
-      key: `count ${id}`,
-      layer: 'hints',
-      draw: () => [
-        ...label('count', [`${isRight ? '✓ ' : ''}${count}`], 0, -height - word.size - 4, 5, width, canvas.pen),
-        textAt('label-word', word.text, 0, -height - 1.2, word.size),
-      ],
-    });
+    canvas.add({ ...mark, key: `bar ${bar.id}`, layer: 'columns', draw: () => [['rect', box]] });
+    canvas.add({ ...mark, key: `count ${bar.id}`, layer: 'hints', draw: () => words });
   }
 };
 
@@ -67,9 +72,17 @@ export const barsTemplate = (bars, kind, { tag, texts }) =>
     )}
   </ul>`;
 
-/** @param {NonNullable<Poll['graded']>} graded @param {Language} language */
-export const answerTemplate = (graded, language) =>
+/** @param {NonNullable<Poll['graded']>} graded @param {Language} language @param {string} [reason] */
+export const answerTemplate = (graded, language, reason = reasonOf(graded, language.translate)) =>
   html`<p class="poll-answer">
     <strong>${screenTexts(language.tag).right} ${rightNames(graded, language)}</strong>
-    ${reasonOf(graded, language.translate)}
+    ${reason}
   </p>`;
+
+/** Makes the letters of a card smaller until a long text or many bars fit. @param {HTMLElement} card */
+export function fitCard(card) {
+  for (let percent = 100; percent >= 50; percent -= 5) {
+    card.style.fontSize = `${percent}%`;
+    if (card.scrollHeight <= card.clientHeight) return;
+  }
+}

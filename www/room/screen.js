@@ -4,6 +4,7 @@
 //   screen.html?code=KQ7M&view=notes    the presenter's window
 
 import { html, nothing, render } from 'lit-html';
+import { errorMessage } from '../model/format.js';
 import { thingLabel } from '../model/labels.js';
 import { stepForGroups } from '../model/partitions.js';
 import { displayName } from '../model/selectors.js';
@@ -11,7 +12,7 @@ import { actionsFor } from '../model/thing-actions.js';
 import { button, fitSentence } from '../story/controls.js';
 import { Pen } from '../teach/lecture/pen.js';
 import { clockTemplate, fitProjector, hideIdlePointer, openChannel } from '../teach/lecture/windows.js';
-import { loadLanguage } from '../texts/languages.js';
+import { loadLanguage, plainText } from '../texts/languages.js';
 import { lectureTexts } from '../texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
 import { screenTexts } from '../texts/room-screen.js';
@@ -30,7 +31,7 @@ import { roundTemplate } from './round.js';
 import { forwardAction, keyName, partActions, screenActions } from './screen-actions.js';
 import { actionButton, notesTemplate, stepForm } from './screen-notes.js';
 import { isPage, joinTemplate, placeText, statusText } from './screen-page.js';
-import { answerTemplate, barsOf, barsTemplate, paintBars } from './screen-poll.js';
+import { answerTemplate, barsOf, barsTemplate, fitCard, paintBars } from './screen-poll.js';
 import { takeHome } from './take-home.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
@@ -70,6 +71,8 @@ class RoomScreen {
   #shown;
   /** @type {Thing | undefined} */
   #selected;
+  /** @type {Promise<unknown>} */
+  #lastForward = Promise.resolve();
 
   /** @param {string} code @param {Language} language @param {boolean} isPresenter */
   constructor(code, language, isPresenter) {
@@ -154,7 +157,7 @@ class RoomScreen {
     if (name === 'Esc' && focus.isControl) /** @type {HTMLElement} */ (event.target).blur();
     else if (name === '→') this.#forward();
     else if (name === '←') this.#send({ do: 'back' });
-    else if (name === '?') this.#openMenu(room.name, this.#actions(room));
+    else if (name === '?') this.#openMenu(room.code, this.#actions(room));
     else if (action) this.#run(action);
     else if (name === 'Shift A' && room.poll) this.#send({ do: 'ask' });
     else if (name === 'Shift A') this.#say(pageTexts(this.#language.tag).noQuestion);
@@ -171,12 +174,15 @@ class RoomScreen {
     if (isInFigure && this.#selected) this.#openThingMenu(this.#selected, { x, y });
   }
 
+  /** A press waits for the effect of the one before it. Else two quick ones would pass a question. */
   #forward() {
-    const { room, tally } = this.#master;
-    if (!room) return;
-    if (this.#stage.isMoving && !isPage(room)) this.#share({ finishes: true });
-    else if (!this.#maySteer) this.#say(screenTexts(this.#language.tag).watches);
-    else this.#run(forwardAction(room, tally?.joined ?? 0, this.#language));
+    this.#lastForward = this.#lastForward.then(() => {
+      const { room, tally } = this.#master;
+      if (!room) return undefined;
+      if (this.#stage.isMoving && !isPage(room)) return this.#share({ finishes: true });
+      if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
+      return this.#run(forwardAction(room, tally?.joined ?? 0, this.#language));
+    });
   }
 
   /** @type {import('./screen-notes.js').Run} */
@@ -213,7 +219,7 @@ class RoomScreen {
       this.#say('');
       return { result };
     } catch (error) {
-      return this.#say(this.#language.translate(/** @type {Error} */ (error).message));
+      return this.#say(plainText(this.#language.translate(errorMessage(error))));
     }
   }
 
@@ -320,10 +326,13 @@ class RoomScreen {
 
     const graded = this.#showScene(room);
     const bars = poll && poll.kind !== 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
+    // A scene that shows the answer also says why.
+    const reason = graded?.is_now ? undefined : this.#stage.sentence || undefined;
     const hasPanel = graded !== undefined || bars.length > 0;
     Object.assign(this.#page.dataset, { code: this.#codeSize, poll: poll?.phase ?? '', kind: poll?.kind ?? '' });
     this.#page.toggleAttribute('data-card', isPage(room) || this.#codeSize === 'large');
     this.#page.toggleAttribute('data-result', hasPanel);
+    this.#page.toggleAttribute('data-failed', Boolean(failure));
     this.#page.toggleAttribute('data-round', Boolean(round) && !poll);
 
     const forward = forwardAction(room, tally?.joined ?? 0, language);
@@ -341,26 +350,28 @@ class RoomScreen {
             poll && hasPanel
               ? html`<section class="poll-result" aria-live="polite">
                   ${bars.length > 0 ? barsTemplate(bars, poll.kind, language) : nothing}
-                  ${graded ? answerTemplate(graded, language) : nothing}
-                  ${graded && !graded.is_now ? html`<p>${this.#stage.sentence}</p>` : nothing}
+                  ${graded ? answerTemplate(graded, language, reason) : nothing}
                 </section>`
               : nothing
           }
         </div>
-        ${failure ? html`<p class="room-failure" role="alert">✗ ${translate(failure)}</p>` : nothing}
+        ${failure ? html`<p class="room-failure" role="alert">✗ ${plainText(translate(failure))}</p>` : nothing}
         <div class="room-footer">
           <p class="room-place">${isPage(room) ? '' : placeText(room, language)}</p>
           <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>
           <div class="stage-controls">
             ${this.#maySteer ? nothing : html`<small>${screenTexts(tag).watches}</small>`}
-            ${button(pageTexts(tag).more, () => this.#openMenu(room.name, this.#actions(room)))}
+            ${button(pageTexts(tag).more, () => this.#openMenu(room.code, this.#actions(room)))}
             ${this.#maySteer ? steps : nothing}
           </div>
         </div>
         ${this.#isPresenter ? nothing : notice}`,
       this.#overlay,
     );
-    for (const text of this.#overlay.querySelectorAll('.poll-question')) fitSentence(/** @type {HTMLElement} */ (text));
+    const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (this.#overlay.querySelector(name));
+    fitCard(find('.join header'));
+    if (poll) fitSentence(find('.poll-question'));
+    if (hasPanel) fitCard(find('.poll-result'));
     if (this.#isPresenter) this.#renderPanel(room, steps, notice);
   }
 
@@ -372,7 +383,8 @@ class RoomScreen {
       this.#render();
     };
     render(
-      html`${this.#maySteer ? notesTemplate(room, this.#master.notes, this.#language) : screenTexts(tag).watches}
+      html`<h1 class="visually-hidden">${document.title}</h1>
+        ${this.#maySteer ? notesTemplate(room, this.#master.notes, this.#language) : screenTexts(tag).watches}
         ${clockTemplate(this.#start, resetClock, tag)}
         <div class="presenter-actions">${this.#maySteer ? steps : nothing}</div>
         <div class="presenter-tools">

@@ -75,6 +75,7 @@ import { trackTimer } from './timers.js';
  * @property {boolean} [hasLabels] whether grey words name the marks
  * @property {string} [callout] an invitation above the leader
  * @property {string} [calloutNode] the node that it points at instead
+ * @property {number} [maxDuration] milliseconds in which the scene must end
  * @property {number} [startsAt] milliseconds of the scene that are skipped
  */
 
@@ -380,7 +381,7 @@ class Director {
 
   /** @returns {Animation} */
   finish() {
-    const { isSteady, showsClient } = this.#look;
+    const { isSteady, showsClient, maxDuration } = this.#look;
     const entries = this.#entries.map((each) => ({ ...each, committedAt: this.#committedAt(each) }));
     const flights = [...this.#flights.values()].map((each) => ({ ...each, from: Math.min(each.from, each.start) }));
     const ends = [
@@ -389,7 +390,7 @@ class Director {
     ];
     const rest = Math.max(this.#restsAt + PAUSE, ...ends.filter(Number.isFinite), isSteady ? this.#nextBeat : 0);
     const total = flights.some(({ isWaiting }) => isWaiting) ? Math.max(rest, FLIGHT) : rest;
-    const duration = isSteady ? total : Math.min(MAX_DURATION, total);
+    const duration = isSteady ? total : Math.min(MAX_DURATION, maxDuration || Infinity, total);
     const isInSight = (/** @type {[string, Track<FrameClient>]} */ [, track], /** @type {number} */ i) =>
       track.some(({ value }) => value.request) || (i === 0 && (isSteady || showsClient));
     let shown = -Infinity;

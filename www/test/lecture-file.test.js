@@ -79,6 +79,9 @@ test('a wrong lecture is refused with a sentence', () => {
     ['[[part]]\nscenario = "x"\nsay = { two = "x" }', /`say in part 1`/],
     ['format = 2\nchapters = []', /^A newer version of this page wrote this lecture/],
     ['format = "new"\n[[part]]\nscenario = "x"', /`format` must be/],
+    ['format = { a = 1 }\n[[part]]\nscenario = "x"', /`format` must be/],
+    ['[[part]]\nscenario = { a = 1 }', /names no scenario/],
+    ['[[part]]\nscenario = "x"\nskip = { 1 = 2 }', /`skip` in part 1/],
     ['[[part]', /cannot be read, in line 1/],
     ['[[part]]\nscenario = "x"\n'.repeat(51), /51 parts, the maximum is 50/],
   ]) {

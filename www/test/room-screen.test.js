@@ -70,7 +70,7 @@ test('the lines below the figure say where the room is, and what the class does'
   const tally = { joined: 84, answered: 71, queued: 3 };
   assert.equal(statusText(room({ poll: {} }), tally, 'en'), '71 of 84 answered');
   assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
-  assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'Next: a question for you');
+  assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'This scene has a question');
   assert.equal(statusText(room({ writes: true }), tally, 'de'), '3 Anfragen warten');
   assert.equal(placeText(room({ part: 1 }), ENGLISH), 'Part 2 of 2: Two');
   assert.equal(placeText(room({ isChanged: true }), ENGLISH), 'Outside the script');
@@ -103,7 +103,7 @@ test('bars stand above their nodes in proportion, below the question, and a righ
     const height = (id) => mark(`bar ${id}`).draw()[0][1].height;
     assert.equal(place('bar n3')[0], place('node n3')[0]);
     assert.ok(Math.abs(height('n1') / height('n3') - 2) < 0.01);
-    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= layout.top);
-    assert.deepEqual([mark('count n1').draw()[0][2], mark('count n3').draw()[0][2]], ['✓ 200', '100']);
+    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= layout.top / 2 + 5 * layout.u);
+    assert.deepEqual([mark('count n1').draw()[0][2], mark('count n3').draw()[0][2]], ['✓200', '100']);
   }
 });

@@ -14,7 +14,7 @@ const en = {
   answered: (/** @type {number} */ count, /** @type {number} */ all) => `${count} of ${all} answered`,
   entry: (/** @type {string} */ index) => `Entry ${index}`,
   right: 'Right answer:',
-  hasQuestion: 'Next: a question for you',
+  hasQuestion: 'This scene has a question',
   queued: (/** @type {number} */ count) =>
     count === 0 ? 'Write a key on your phone' : count === 1 ? '1 write waits' : `${count} writes wait`,
   isChanged: 'Outside the script',
@@ -58,7 +58,7 @@ const de = {
   answered: (count, all) => `${count} von ${all} ${count === 1 ? 'hat' : 'haben'} geantwortet`,
   entry: (index) => `Eintrag ${index}`,
   right: 'Richtige Antwort:',
-  hasQuestion: 'Gleich: eine Frage an euch',
+  hasQuestion: 'Diese Szene hat eine Frage',
   queued: (count) =>
     count === 0 ? 'Schreibe mit dem Handy einen Wert' : count === 1 ? '1 Anfrage wartet' : `${count} Anfragen warten`,
   isChanged: 'Außerhalb des Skripts',
