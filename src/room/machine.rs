@@ -2,33 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::definitions::Program;
 use super::picture::Picture;
-use super::poll::{Phase, Polls};
+use super::poll::Polls;
 use super::requests;
 use super::show::{CLASS_TITLE, SavedShow, Show};
 use super::teams::Teams;
 use super::writes::Writes;
 use crate::scenario::Scenario;
-use crate::sim::Refused;
-use crate::types::ClientId;
 
 /// The most participants that a room knows. Each has at most one answer, and one write that waits.
 pub(super) const MAX_PARTICIPANTS: usize = 2_000;
-/// How many of the injected steps the screens list.
-const SHOWN_STEPS: usize = 10;
-const MAX_STEP_BYTES: usize = 500;
-/// How long a title page, the answer to a question or the outcome of a round stays, if scenes follow by themselves.
-const READING: Duration = Duration::from_secs(8);
-/// A round waits at least so long for members who have left: a phone may only have lost the network for a moment.
-const RECONNECTING: Duration = Duration::from_secs(20);
-
-const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
 
 #[derive(Clone, Copy)]
 pub(crate) enum Sender<'a> {
@@ -74,8 +62,8 @@ pub(super) enum RoomState {
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub(super) struct Shown {
     pub(super) id: u64,
-    from: u64,
-    to: u64,
+    pub(super) from: u64,
+    pub(super) to: u64,
     pub(super) is_finished: bool,
 }
 
@@ -86,7 +74,7 @@ pub(crate) struct SavedRoom {
     pub(super) name: String,
     pub(super) program: Arc<Program>,
     pub(super) state: RoomState,
-    version: u64,
+    pub(super) version: u64,
     /// -1 is the title page, and the number of parts is the end.
     pub(super) part: isize,
     /// Whether the lecture waits, and the cluster of the class is on screen.
@@ -96,7 +84,7 @@ pub(crate) struct SavedRoom {
     lecture: Option<SavedShow>,
     class: Option<SavedShow>,
     /// The saved run of each part, as it was left.
-    left: BTreeMap<usize, String>,
+    pub(super) left: BTreeMap<usize, String>,
     /// The latest injected steps, with their numbers.
     pub(super) steps: Vec<(u64, String)>,
     pub(super) plays: bool,
@@ -112,8 +100,8 @@ pub(crate) struct Room {
     pub(super) saved: SavedRoom,
     /// One for each part.
     pub(super) scenarios: Vec<Scenario>,
-    lecture: Option<Show>,
-    class: Option<Show>,
+    pub(super) lecture: Option<Show>,
+    pub(super) class: Option<Show>,
     pub(super) picture: Option<Picture>,
     /// The graded question after the scene on screen.
     pub(super) question: Option<Value>,
@@ -292,249 +280,8 @@ impl Room {
         Ok(())
     }
 
-    /// How long after the start of the scene on screen [`Room::tick`] is due.
-    pub(crate) fn rest(&self) -> Option<Duration> {
-        let SavedRoom { plays, polls, teams, shown, .. } = &self.saved;
-        let phase = polls.current.as_ref().map(|poll| poll.phase);
-        if phase.is_none() && teams.as_ref().is_some_and(Teams::is_complete) {
-            return Some(RECONNECTING);
-        }
-        if self.is_stopped()
-            || teams.as_ref().is_some_and(Teams::is_open)
-            || phase.is_some_and(|it| it != Phase::Revealed)
-        {
-            return None;
-        }
-        let is_read = phase.is_some() || teams.as_ref().is_some_and(|teams| teams.round().is_some());
-        let (Some(show), Some(picture), false) = (self.show(), &self.picture, is_read) else {
-            return plays.then_some(READING);
-        };
-        let has_writes = self.saved.is_class && self.saved.writes.has_sent();
-        let is_unsettled = show.is_changed() && !show.is_settled() && show.check_room(0).is_ok();
-        let has_consequences = is_unsettled && (has_writes || !shown.is_finished);
-        (*plays || has_consequences || !self.is_whole() || !self.free_clients().is_empty()).then_some(picture.length)
-    }
-
-    /// Plays on by itself.
-    pub(crate) fn tick(&mut self) {
-        if self.rest().is_some() {
-            self.saved.plays &= self.next().is_ok();
-            self.saved.version += 1;
-        }
-    }
-
-    /// The run on screen; none on the title page and at the end.
-    pub(super) fn show(&self) -> Option<&Show> {
-        if self.saved.is_class { self.class.as_ref() } else { self.lecture.as_ref() }
-    }
-
-    fn show_mut(&mut self) -> Option<&mut Show> {
-        if self.saved.is_class { self.class.as_mut() } else { self.lecture.as_mut() }
-    }
-
-    fn on_screen(&self) -> Result<&Picture, String> {
-        self.picture.as_ref().ok_or_else(|| NO_CLUSTER.to_string())
-    }
-
     fn teams(&mut self) -> Result<&mut Teams, String> {
         self.saved.teams.as_mut().ok_or_else(|| "the class does not play in teams now".to_string())
-    }
-
-    /// Whether the screens show the scene up to its end.
-    pub(super) fn is_whole(&self) -> bool {
-        self.show().is_none_or(|show| self.saved.shown.to >= show.scene().to)
-    }
-
-    /// The clients that can take a write from the queue now, each with the number of its next request.
-    fn free_clients(&self) -> Vec<(ClientId, u64)> {
-        let queued = self.saved.writes.queued();
-        let class =
-            self.class.as_ref().filter(|class| self.saved.is_class && queued > 0 && class.check_room(1).is_ok());
-        let clients = class.into_iter().flat_map(Show::clients);
-        let idle = clients.filter(|client| client.running.is_none() && client.queued == 0);
-        idle.map(|client| (client.id, client.answered + 1)).take(queued).collect()
-    }
-
-    fn ask(&mut self) -> Result<(), String> {
-        let phase = self.saved.polls.current.as_ref().map(|poll| poll.phase);
-        match (&self.question, phase) {
-            (Some(question), None | Some(Phase::Revealed)) => {
-                let title = self.part().map(|part| self.saved.program.parts[part].title.clone()).unwrap_or_default();
-                self.saved.polls.open(self.saved.shown.id, &title, question.clone())
-            }
-            (None, None) => Err("this scene has no question".to_string()),
-            _ => self.next(),
-        }
-    }
-
-    fn next(&mut self) -> Result<(), String> {
-        if let Some(poll) = &mut self.saved.polls.current {
-            match poll.phase {
-                Phase::Open => poll.phase = Phase::Closed,
-                Phase::Closed => {
-                    poll.phase = Phase::Revealed;
-                    if !poll.is_now() && self.show().is_some_and(|show| !show.is_over()) {
-                        self.play()?;
-                    }
-                }
-                Phase::Revealed => {
-                    // The scene that has shown the answer can have a question of its own.
-                    if poll.scene == self.saved.shown.id || self.question.is_none() || self.saved.plays {
-                        self.play()?;
-                    }
-                    self.saved.polls.dismiss();
-                }
-            }
-            return Ok(());
-        }
-        self.play()
-    }
-
-    /// Resolves a round, or shows what comes next.
-    fn play(&mut self) -> Result<(), String> {
-        let shown = self.saved.shown.to;
-        if let Some(end) = self.saved.teams.as_mut().filter(|teams| teams.is_open()).and_then(Teams::resolve) {
-            self.show_mut().into_iter().for_each(|show| show.extend(end));
-            return self.present(shown, end, false);
-        }
-        if !self.is_whole() {
-            return self.present_until_decision(shown);
-        }
-        let Some(show) = self.show().filter(|show| !show.is_over()) else {
-            let is_end = self.saved.part >= self.scenarios.len().cast_signed();
-            return if is_end { Err("this is the end".to_string()) } else { self.open(self.saved.part + 1, 1, false) };
-        };
-        if show.is_changed() {
-            show.check_room(0)?;
-        }
-        let requests = self.saved.writes.send(&self.free_clients());
-        let is_batch = self.saved.is_class && self.saved.writes.has_sent();
-        let show = self.show_mut().ok_or(NO_CLUSTER)?;
-        show.next(requests, is_batch);
-        let from = show.scene().from;
-        self.present_until_decision(from)
-    }
-
-    fn resolve_if_complete(&mut self) -> Result<(), String> {
-        if self.saved.teams.as_ref().is_some_and(Teams::is_complete) { self.play() } else { Ok(()) }
-    }
-
-    fn back(&mut self) -> Result<(), String> {
-        if self.saved.polls.dismiss() {
-            return Ok(());
-        }
-        if self.show_mut().is_some_and(Show::take_back) {
-            return self.present_scene(true);
-        }
-        match self.show() {
-            Some(show) if show.is_changed() => self.return_to_lecture(),
-            Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, true),
-            _ => self.open((self.saved.part - 1).max(-1), usize::MAX, true),
-        }
-    }
-
-    fn return_to_lecture(&mut self) -> Result<(), String> {
-        if !self.can_return() {
-            return Ok(());
-        }
-        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), true)
-    }
-
-    pub(super) fn can_return(&self) -> bool {
-        !self.scenarios.is_empty() && self.show().is_some_and(Show::is_changed)
-    }
-
-    /// The index of the part that the lecture is at; none on the title page and at the end.
-    pub(super) fn part(&self) -> Option<usize> {
-        usize::try_from(self.saved.part).ok().filter(|part| *part < self.scenarios.len())
-    }
-
-    fn open(&mut self, part: isize, scene: usize, is_finished: bool) -> Result<(), String> {
-        let end = self.scenarios.len().cast_signed();
-        if !(-1..=end).contains(&part) {
-            return Err(format!("there is no part {part}: expected -1 for the title page, up to {end} for the end"));
-        }
-        let scenario = usize::try_from(part).ok().and_then(|part| self.scenarios.get(part));
-        let show = scenario.map(|scenario| Show::open(scenario, scene)).transpose()?;
-        if let (Some(left), Some(show)) = (self.part(), std::mem::replace(&mut self.lecture, show)) {
-            self.saved.left.insert(left, show.saved_run());
-        }
-        (self.saved.part, self.saved.is_class, self.saved.takes_writes) = (part, false, false);
-        self.saved.plays &= part < end;
-        self.present_scene(is_finished)
-    }
-
-    fn show_class(&mut self) -> Result<(), String> {
-        if self.saved.is_class {
-            return Ok(());
-        }
-        if self.class.is_none() {
-            self.class = Some(Show::class()?);
-        }
-        self.saved.is_class = true;
-        self.present_scene(true)
-    }
-
-    fn inject(&mut self, text: &str) -> Result<(), String> {
-        if text.len() > MAX_STEP_BYTES {
-            return Err(format!("this step has {} bytes: expected at most {MAX_STEP_BYTES}", text.len()));
-        }
-        let shown = self.saved.shown.to;
-        let step = self.show_mut().ok_or(NO_CLUSTER)?.inject(text, shown)?;
-        let steps = &mut self.saved.steps;
-        steps.push((steps.last().map_or(1, |(number, _)| number + 1), step));
-        steps.drain(..steps.len().saturating_sub(SHOWN_STEPS));
-        self.present_scene(false)
-    }
-
-    /// Ends the poll and the round.
-    fn interrupt(&mut self) {
-        self.saved.polls.dismiss();
-        self.saved.teams.iter_mut().for_each(Teams::cancel);
-    }
-
-    /// Shows the scene that the presenter has jumped to.
-    fn present_scene(&mut self, is_finished: bool) -> Result<(), String> {
-        self.interrupt();
-        let (from, to) = self.show().map_or((0, 0), |show| (show.scene().from, show.scene().to));
-        if is_finished { self.present(from, to, true) } else { self.present_until_decision(from) }
-    }
-
-    /// Shows the scene from a step on, up to its end or until a team has to decide.
-    fn present_until_decision(&mut self, from: u64) -> Result<(), String> {
-        let show = if self.saved.is_class { &self.class } else { &self.lecture };
-        let to = show.as_ref().map_or(0, |show| {
-            let (id, to) = (self.saved.shown.id + 1, show.scene().to);
-            let teams = self.saved.teams.as_mut();
-            teams.and_then(|teams| teams.hold(id, show.cluster(), from, to, show.is_changed())).unwrap_or(to)
-        });
-        self.present(from, to, false)
-    }
-
-    fn present(&mut self, from: u64, to: u64, is_finished: bool) -> Result<(), String> {
-        self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished };
-        self.draw()?;
-        let Some(Picture { cluster, .. }) = &self.picture else { return Ok(()) };
-        self.saved.teams.iter_mut().for_each(|teams| teams.follow(cluster));
-        // An answer that a participant has got must stay true.
-        if let Some(class) = self.class.as_mut().filter(|_| self.saved.is_class)
-            && self.saved.writes.collect(cluster)
-        {
-            class.forget_earlier();
-        }
-        Ok(())
-    }
-
-    /// Computes what follows from the saved state.
-    fn draw(&mut self) -> Result<(), String> {
-        let (Shown { from, to, .. }, is_whole) = (self.saved.shown, self.is_whole());
-        let is_piece = !is_whole || self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
-        let picture = self
-            .show()
-            .map(|show| Picture::new(show.cluster(), from, to, show.scene().told.filter(|_| is_whole), is_piece));
-        self.picture = picture.transpose().map_err(|Refused(why)| why)?;
-        self.question = self.show().filter(|_| is_whole).and_then(Show::question);
-        Ok(())
     }
 
     /// A saved run for each part that was shown, and for the cluster of the class.

@@ -5,6 +5,7 @@ mod decisions;
 pub(crate) mod definitions;
 pub(crate) mod lecture;
 mod machine;
+mod moves;
 mod picture;
 mod poll;
 mod pushes;
@@ -14,3 +15,6 @@ mod teams;
 mod writes;
 
 pub(crate) use machine::{Command, Room, SavedRoom, Sender};
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,151 @@
+//! Participants, their writes, and their teams.
+
+use super::*;
+use crate::room::machine::MAX_PARTICIPANTS;
+
+fn open_for_writes() -> Room {
+    let mut room = shipped("election");
+    steer(&mut room, json!({ "do": "set", "writes": true }));
+    room
+}
+
+fn write(room: &mut Room, token: &str, key: &str, value: &str) -> Result<Value, String> {
+    room.join(token)?;
+    send(room, Sender::Participant(token), json!({ "do": "write", "key": key, "value": value }))
+}
+
+fn write_all(room: &mut Room, count: usize) {
+    for at in 0..count {
+        write(room, &format!("p{at}"), &format!("k{at}"), "v").expect("a write");
+    }
+}
+
+fn count_ok(room: &Room, count: usize) -> usize {
+    (0..count).filter(|at| room.you(&format!("p{at}"))["write"]["isOk"] == true).count()
+}
+
+fn store(room: &Room) -> Vec<(String, String)> {
+    let view = room.class.as_ref().expect("the cluster of the class").cluster().view(None);
+    view.nodes.into_iter().find(|card| card.is_leader()).and_then(|card| card.node.store).expect("a leader")
+}
+
+#[test]
+fn writes_share_nine_clients_in_their_order() {
+    let mut room = open_for_writes();
+    write_all(&mut room, 30);
+    assert_eq!(room.you("p29")["write"], json!({ "key": "k29", "value": "v", "place": 30 }));
+    assert!(write(&mut room, "p0", "a", "b").is_err_and(|why| why.contains("no answer yet")));
+    room.tick();
+    assert_eq!(room.you("p8")["write"], json!({ "key": "k8", "value": "v", "client": "c9", "answer": "OK", "isOk": true }));
+    assert_eq!((&room.you("p9")["write"]["place"], &room.tally()["queued"]), (&json!(1), &json!(21)));
+    play_on(&mut room);
+    assert_eq!((count_ok(&room, 30), store(&room).len()), (30, 30));
+    write(&mut room, "p1", "k0", "new").expect("a second write");
+    play_on(&mut room);
+    assert_eq!(store(&room)[0], ("k0".into(), "new".into()));
+    assert_eq!(room.summary()["clients"][0]["answered"], 5);
+    assert_eq!(replayed_runs(&mut room).len(), 1);
+}
+
+#[test]
+fn without_a_majority_writes_wait_and_go_on_when_it_is_back() {
+    let mut room = open_for_writes();
+    for _ in 0..3 {
+        inject(&mut room, "crash follower");
+    }
+    write_all(&mut room, 12);
+    play_on(&mut room);
+    assert_eq!(room.you("p0")["write"], json!({ "key": "k0", "value": "v", "client": "c1" }));
+    assert_eq!((count_ok(&room, 12), &room.tally()["queued"]), (0, &json!(3)));
+    inject(&mut room, "crash leader");
+    inject(&mut room, "resume");
+    play_on(&mut room);
+    assert_eq!((count_ok(&room, 12), store(&room).len()), (12, 12));
+}
+
+#[test]
+fn writes_wait_while_the_lecture_goes_on_and_back_undoes_none() {
+    let mut room = open_for_writes();
+    write_all(&mut room, 12);
+    room.tick();
+    press(&mut room, "back");
+    assert_eq!((&room.public()["place"], room.rest()), (&json!("title"), None));
+    assert!(write(&mut room, "late", "a", "b").is_err_and(|why| why.contains("not opened")));
+    assert_eq!((count_ok(&room, 12), store(&room).len()), (9, 9));
+    press(&mut room, "class");
+    play_on(&mut room);
+    assert_eq!((count_ok(&room, 12), store(&room).len()), (12, 12));
+
+    steer(&mut room, json!({ "do": "set", "writes": true }));
+    write(&mut room, "late", "a", "b").expect("a write");
+    press(&mut room, "stop");
+    assert_eq!(room.you("late")["write"], json!({ "key": "a", "value": "b", "answer": "not sent", "isOk": false }));
+}
+
+#[test]
+fn what_a_participant_types_stays_a_key_and_a_value() {
+    let mut room = open_for_writes();
+    for wrong in ["", "a b", "a\ncrash n1", "a\u{2028}b", "\u{1b}[2J", "\u{202e}a", &"ä".repeat(33)] {
+        assert!(write(&mut room, "a", wrong, "v").is_err() && write(&mut room, "a", "k", wrong).is_err(), "{wrong:?}");
+    }
+    let words = ["leader", "to", "by", "#", "//", "'''", "\"", "\\", "<b>", "because", "“a”", "\u{feff}", "🙂", "n1"];
+    for word in words {
+        write(&mut room, word, word, word).expect("a word");
+    }
+    play_on(&mut room);
+    assert_eq!(store(&room).iter().filter(|(key, value)| key == value && words.contains(&&**key)).count(), words.len());
+    assert_eq!(Scenario::parse(&replayed_runs(&mut room)[0]).expect("a scenario").script.len(), words.len());
+}
+
+#[test]
+fn a_scene_of_nine_writes_stays_small_however_long_the_logs_are() {
+    let mut room = open_for_writes();
+    write_all(&mut room, 135);
+    while room.rest().is_some() {
+        room.tick();
+        let mut zlib = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::default());
+        std::io::Write::write_all(&mut zlib, &room.scene_json()).expect("memory");
+        let bytes = zlib.finish().expect("memory").len();
+        eprintln!("{bytes} {} {}", room.scene_json().len(), scene(&room)["tables"]["views"].as_array().unwrap().len());
+        assert!(bytes < 12_000, "{bytes} bytes");
+    }
+}
+
+#[test]
+fn a_closed_or_full_room_still_admits_those_that_it_knows() {
+    let mut room = open_for_writes();
+    write(&mut room, "0", "a", "b").expect("a write");
+    (1..MAX_PARTICIPANTS).for_each(|at| room.join(&at.to_string()).expect("there is room"));
+    room.leave("0");
+    assert!(room.join("new").is_err_and(|why| why.contains("full")), "the write of 0 still waits");
+    room.leave("1");
+    room.join("new").expect("the place of 1");
+    room.leave("2");
+    steer(&mut room, json!({ "do": "set", "admits": false }));
+    assert!(room.join("newer").is_err());
+    room.join("0").expect("a participant who comes back");
+    room.join("0").expect("a second connection");
+    room.leave("0");
+    assert_eq!(room.tally()["joined"], MAX_PARTICIPANTS - 1);
+}
+
+#[test]
+fn a_scene_waits_for_the_teams_and_tells_its_sentence_after_them() {
+    let mut room = playing("num_nodes = 3\nscript = '''\nsay \"A\"\ntimeout n1\nsay \"n1 wins.\"\nsettle\n'''");
+    ["a", "b", "c"].into_iter().for_each(|token| room.join(token).expect("the room admits"));
+    steer(&mut room, json!({ "do": "set", "teams": true }));
+    press(&mut room, "next");
+    let round = room.public()["round"].clone();
+    assert_eq!((&round["phase"], scene(&room).get("sentence"), room.rest()), (&json!("open"), None, None));
+    assert!(!room.sees_scenes("b"));
+    send(&mut room, Sender::Participant("b"), json!({ "do": "decide", "round": round["id"], "yes": false })).expect("n2");
+    steer(&mut room, json!({ "do": "skip", "node": "n3" }));
+    assert_eq!(room.public()["round"]["decisions"][0]["outcome"]["raft"], true);
+    for _ in 0..10 {
+        if scene(&room)["sentence"] == "n1 wins." {
+            return assert_eq!(room.summary()["nodes"][0]["role"], "leader");
+        }
+        press(&mut room, "next");
+    }
+    panic!("the scene does not end");
+}

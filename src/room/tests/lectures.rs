@@ -1,0 +1,212 @@
+//! Scenes, steps and polls.
+
+use super::*;
+use crate::scenario;
+
+const ASKS: &str = r#"num_nodes = 3
+script = '''
+crash n3
+say "One."
+note "Slowly."
+timeout n1
+ask "Who will vote for n1?" vote ? = n1
+say "Two."
+settle
+ask "+Does n2 lead?" now leader n2
+say "Three."
+'''"#;
+
+fn answer(room: &mut Room, token: &str, choices: &[&str]) -> Result<Value, String> {
+    let poll = room.public()["poll"]["id"].clone();
+    send(room, Sender::Participant(token), json!({ "do": "answer", "poll": poll, "choices": choices }))
+}
+
+#[test]
+fn the_lectures_play_to_their_end_and_can_be_taken_home() {
+    for (name, scenes) in [("ten_minutes", 85), ("in_practice", 79)] {
+        let (mut room, mut count) = (shipped(name), 0);
+        assert_eq!((&room.public()["state"], room.scene_id()), (&json!("pending"), None));
+        steer(&mut room, json!({ "do": "set", "plays": true }));
+        while room.rest().is_some() {
+            room.tick();
+            assert_eq!(room.public().get("failure"), None);
+            count += usize::from(scene(&room)["sentence"].is_string());
+        }
+        assert_eq!((count, &room.public()["place"]), (scenes, &json!("end")));
+        assert!(send(&mut room, Sender::Screen, json!({ "do": "runs" })).is_err());
+        press(&mut room, "stop");
+        assert!(send(&mut room, Sender::Screen, json!({ "do": "runs" })).is_ok());
+        assert_eq!(send(&mut room, Sender::Presenter, json!({ "do": "back" })), Err("this room has ended".into()));
+        assert_eq!(replayed_runs(&mut room).len(), room.scenarios.len());
+    }
+}
+
+#[test]
+fn every_shipped_scenario_ends_without_a_failure() {
+    for (name, text) in scenario::shipped() {
+        let show = crate::room::show::Show::open(&Scenario::parse(text).expect("a scenario"), usize::MAX).expect(name);
+        assert_eq!((name, show.is_over(), &show.scene().failure), (name, true, &None));
+        assert!(show.scripted() < 200, "{name} has {} scenes", show.scripted());
+    }
+}
+
+#[test]
+fn back_retraces_the_scenes_across_parts() {
+    let mut room = shipped("ten_minutes");
+    let mut seen = Vec::new();
+    while room.public()["part"] != 2 {
+        press(&mut room, "next");
+        seen.push((scene(&room)["sentence"].clone(), hash(&room)));
+    }
+    while let Some(expected) = seen.pop() {
+        assert_eq!((scene(&room)["sentence"].clone(), hash(&room)), expected);
+        press(&mut room, "back");
+    }
+    assert_eq!(room.public()["place"], "title");
+}
+
+#[test]
+fn the_consequences_of_a_step_play_one_idea_at_a_time_until_the_cluster_is_calm() {
+    let mut room = Room::new("KQ7M", "", Program::default()).expect("a room");
+    assert_eq!(room.rest(), None);
+    inject(&mut room, "crash leader");
+    assert_eq!(scene(&room)["events"][0]["kind"], "crashed");
+    assert!(room.public()["steps"][0]["text"].as_str().is_some_and(|text| text.starts_with("crash n")));
+    let told = play_on(&mut room);
+    assert_eq!(told.len(), 4, "{told:?}");
+    for (events, kind) in told.iter().zip(["election-started", "elected", "entries-committed"]) {
+        assert!(events.contains(kind), "{told:?}");
+    }
+    inject(&mut room, "crash leader");
+    inject(&mut room, "crash follower");
+    assert!(play_on(&mut room).len() <= 3, "without a majority, each node asks once");
+}
+
+#[test]
+fn back_and_return_undo_steps_and_leave_no_branch() {
+    let mut room = playing(ASKS);
+    press(&mut room, "next");
+    let scripted = hash(&room);
+    inject(&mut room, "restart n3");
+    let restarted = hash(&room);
+    for _ in 0..3 {
+        inject(&mut room, "crash n1");
+        press(&mut room, "back");
+        assert_eq!((hash(&room), room.rest()), (restarted, None));
+    }
+    assert_eq!(room.show().expect("a run").cluster().branches().len(), 1);
+    let run = replayed_runs(&mut room).remove(0);
+    assert!(run.contains("restart n3") && !run.contains("crash n1"), "{run}");
+    press(&mut room, "class");
+    press(&mut room, "return");
+    assert_eq!((hash(&room), &room.public()["isChanged"]), (scripted, &json!(false)));
+    press(&mut room, "next");
+    assert_eq!(scene(&room)["sentence"], "Three.");
+}
+
+#[test]
+fn a_step_can_name_messages_as_a_script_does() {
+    let mut room = playing(ASKS);
+    for wrong in ["say \"A\"", "at 1s crash n1", "crash n9", "crash leader", "drop all n2->n1", "", "crash n1\ncrash n2"] {
+        assert!(send(&mut room, Sender::Presenter, json!({ "do": "step", "step": wrong })).is_err(), "{wrong}");
+    }
+    inject(&mut room, "duplicate n1->n2");
+    inject(&mut room, "settle");
+    assert_eq!(room.summary()["nodes"][0]["role"], "leader");
+}
+
+#[test]
+fn a_task_shows_its_goal_and_not_its_solution() {
+    let mut room = playing("num_nodes = 3\nscript = '''\ncrash n1\ngoal \"Elect n2.\" leader n2\nsolution\ntimeout n2\nsettle\n'''");
+    assert_eq!((&scene(&room)["sentence"], &room.public()["total"]), (&json!("Elect n2."), &json!(1)));
+    inject(&mut room, "timeout n3");
+    play_on(&mut room);
+    assert!(!replayed_runs(&mut room)[0].contains("timeout n2"));
+    press(&mut room, "return");
+    press(&mut room, "next");
+    assert_eq!(room.public()["place"], "end");
+}
+
+#[test]
+fn a_script_that_fails_or_never_ends_says_why_and_the_lecture_goes_on() {
+    for (line, why) in [("expect leader n1", "does not hold"), ("at 100000s", "500000 events")] {
+        let mut room = playing(&format!("num_nodes = 1\ntraffic = true\nscript = '''\nsay \"A\"\n{line}\nsay \"B\"\n'''"));
+        assert!(room.public()["failure"].as_str().is_some_and(|text| text.contains(why)), "{}", room.public());
+        press(&mut room, "next");
+        assert_eq!(room.public()["place"], "end");
+    }
+}
+
+#[test]
+fn a_broken_guarantee_is_reported_and_ends_the_consequences() {
+    let mut room = playing("num_nodes = 3\nscript = '''\nsay \"A\"\ntimeout n1\nsettle\nput c1 a 1\nwhen answered c1 1\n'''");
+    for step in ["crash n1", "crash n2", "crash n3", "wipe n2", "wipe n3", "restart n2", "restart n3"] {
+        inject(&mut room, step);
+    }
+    let told = play_on(&mut room);
+    assert!(told.last().is_some_and(|events| events.contains("violation")), "{told:?}");
+    assert!(room.public()["failure"].as_str().is_some_and(|text| text.contains("is broken")));
+}
+
+#[test]
+fn a_poll_shows_counts_after_closing_and_the_answer_at_the_reveal() {
+    let mut room = playing(ASKS);
+    assert_eq!((&room.notes()["notes"], &room.notes()["next"]), (&json!(["Slowly."]), &json!("Two.")));
+    press(&mut room, "ask");
+    for (token, choices) in [("a", &["n3"][..]), ("a", &["n2", "n1"]), ("b", &["n1"]), ("c", &[])] {
+        room.join(token).expect("the room admits");
+        answer(&mut room, token, choices).expect("an answer");
+    }
+    for wrong in [&["n4"][..], &["n1", "n1"], &["yes"]] {
+        assert!(answer(&mut room, "a", wrong).is_err());
+    }
+    assert_eq!((&room.you("a")["answer"], &room.tally()["answered"]), (&json!(["n1", "n2"]), &json!(3)));
+    assert_eq!(room.notes()["counts"], json!([2, 1, 0]));
+    let open = json!({ "id": 1, "phase": "open", "text": "Who will vote for n1?", "kind": "nodes", "choices": ["n1", "n2", "n3"] });
+    assert_eq!(room.public()["poll"], open);
+
+    press(&mut room, "next");
+    assert_eq!((&room.public()["poll"]["counts"], room.public()["poll"].get("graded")), (&json!([2, 1, 0]), None));
+    assert_eq!(answer(&mut room, "c", &["n1"]), Err("this question is closed".into()));
+    assert_eq!(scene(&room)["sentence"], "One.");
+
+    press(&mut room, "next");
+    let graded = room.public()["poll"]["graded"].clone();
+    assert_eq!([0, 1, 2].map(|at| graded["choices"][at]["is_right"] == true), [true, true, false]);
+    assert_eq!(scene(&room)["sentence"], "Two.");
+    press(&mut room, "next");
+    assert_eq!((room.public().get("poll"), &room.public()["hasQuestion"]), (None, &json!(true)));
+}
+
+#[test]
+fn asking_again_makes_a_new_poll_and_the_results_keep_both() {
+    let mut room = playing(ASKS);
+    room.join("secret").expect("the room admits");
+    press(&mut room, "next");
+    for choice in ["yes", "no"] {
+        press(&mut room, "ask");
+        assert!(answer(&mut room, "secret", &[]).is_err() && answer(&mut room, "secret", &["yes", "no"]).is_err());
+        answer(&mut room, "secret", &[choice]).expect("an answer");
+        press(&mut room, "ask");
+        press(&mut room, "ask");
+        assert_eq!(scene(&room)["sentence"], "Two.", "the question is about this scene");
+    }
+    let texts = r#""'=Part, ""one""","'+Does n2 lead?""#;
+    let rows = ["1,#,yes,false,1,1", "1,#,no,true,0,1", "2,#,yes,false,0,1", "2,#,no,true,1,1"];
+    let rows = rows.map(|row| row.replace('#', texts) + "\r\n").concat();
+    assert_eq!(press(&mut room, "results"), format!("poll,part,question,choice,is_right,count,answered\r\n{rows}"));
+}
+
+#[test]
+fn only_the_presenter_steers() {
+    let mut room = playing(ASKS);
+    room.join("a").expect("the room admits");
+    let version = room.version();
+    for name in ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop"] {
+        let command = json!({ "do": name, "part": 0, "step": "crash n1", "node": "n1", "client": "c1", "request": 1 });
+        for sender in [Sender::Participant("a"), Sender::Screen] {
+            assert!(send(&mut room, sender, command.clone()).is_err_and(|why| why.contains("presenter")), "{name}");
+        }
+    }
+    assert_eq!(room.version(), version);
+}

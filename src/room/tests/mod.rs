@@ -1,0 +1,76 @@
+//! The room, through its commands and its messages.
+
+mod class;
+mod lectures;
+mod restarts;
+
+use serde_json::{Value, json};
+
+use super::definitions::{Definitions, Part, Program};
+use super::{Room, Sender};
+use crate::scenario::{ReplayCheck, Run, Scenario};
+
+fn shipped(name: &str) -> Room {
+    Room::new("KQ7M", "Monday", Definitions::default().program(name, None).expect("it is shipped")).expect("a room")
+}
+
+/// A room at the first scene of a scenario.
+fn playing(text: &str) -> Room {
+    let part = Part { title: "=Part, \"one\"".into(), story: None, text: text.into() };
+    let mut room = Room::new("KQ7M", "", Program { parts: vec![part], ..Program::default() }).expect("a room");
+    press(&mut room, "next");
+    room
+}
+
+fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
+    room.command(sender, serde_json::from_value(command).expect("a command"))
+}
+
+#[track_caller]
+fn steer(room: &mut Room, command: Value) -> Value {
+    send(room, Sender::Presenter, command).expect("the presenter can do this")
+}
+
+#[track_caller]
+fn press(room: &mut Room, command: &str) -> Value {
+    steer(room, json!({ "do": command }))
+}
+
+#[track_caller]
+fn inject(room: &mut Room, step: &str) {
+    steer(room, json!({ "do": "step", "step": step }));
+}
+
+fn scene(room: &Room) -> Value {
+    serde_json::from_slice(&room.scene_json()).unwrap_or_default()
+}
+
+/// The kinds of the events of each scene that follows by itself.
+fn play_on(room: &mut Room) -> Vec<String> {
+    let mut told = Vec::new();
+    while room.rest().is_some() {
+        assert!(told.len() < 100, "the room never rests: {told:?}");
+        room.tick();
+        let scene = scene(room);
+        let kinds = scene["events"].as_array().into_iter().flatten().filter_map(|event| event["kind"].as_str());
+        told.push(kinds.collect::<Vec<_>>().join(" "));
+    }
+    told
+}
+
+fn hash(room: &Room) -> u64 {
+    room.picture.as_ref().expect("a cluster is on screen").cluster.hash()
+}
+
+/// The texts of the runs to take home. Each must replay with its hash.
+fn replayed_runs(room: &mut Room) -> Vec<String> {
+    let runs = press(room, "runs");
+    let texts = runs.as_array().expect("a list").iter().map(|run| run["text"].as_str().expect("a text"));
+    let replay = |text: &str| {
+        let mut run = Run::new(&Scenario::parse(text).expect("a scenario")).expect("valid settings");
+        run.open().expect("the run reaches its moment");
+        assert_eq!(run.replay_check(), Some(ReplayCheck::Same), "{text}");
+        text.to_string()
+    };
+    texts.map(replay).collect()
+}
