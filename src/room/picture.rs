@@ -24,6 +24,8 @@ const MAX_EVENTS: usize = 100;
 const MAX_KEYS: usize = 24;
 /// The facts that `www/stage/frame.js` reads.
 const FACTS: [&str; 3] = ["members", "quorum", "snapshot on its way"];
+/// Fields that no page of a room reads. Most are times, which compress badly.
+const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
 /// The motion of a scene takes at most the first time, the second for each step, and never more than the third; see
 /// `www/stage/animation.js`. In milliseconds.
@@ -70,7 +72,9 @@ impl Picture {
             events.retain(|event| event.line.event.weight != Weight::Detail);
         }
         let events = without_nulls(json!(events[events.len().saturating_sub(MAX_EVENTS)..]));
-        let tables = to_raw_value(&without_nulls(json!(tables))).map_err(|error| Refused(error.to_string()))?;
+        let mut tables = json!(tables);
+        strip(&mut tables, &UNREAD);
+        let tables = to_raw_value(&tables).map_err(|error| Refused(error.to_string()))?;
         let length = Duration::from_millis((MOTION.0 + MOTION.1 * (to - from)).min(MOTION.2) + PAUSE);
         Ok(Picture { cluster, tables, events, length })
     }
@@ -130,16 +134,18 @@ fn place_all<T: PartialEq>(table: &mut Vec<T>, items: Vec<T>) -> Vec<usize> {
 
 /// The protocol leaves out a missing value, as the wasm packages do.
 pub(super) fn without_nulls(mut value: Value) -> Value {
-    fn strip(value: &mut Value) {
-        match value {
-            Value::Object(fields) => fields.retain(|_, field| {
-                strip(field);
-                !field.is_null()
-            }),
-            Value::Array(items) => items.iter_mut().for_each(strip),
-            _ => {}
-        }
-    }
-    strip(&mut value);
+    strip(&mut value, &[]);
     value
+}
+
+/// Removes the fields that are null or have one of these names, at any depth.
+fn strip(value: &mut Value, names: &[&str]) {
+    match value {
+        Value::Object(fields) => fields.retain(|name, field| {
+            strip(field, names);
+            !field.is_null() && !names.contains(&name.as_str())
+        }),
+        Value::Array(items) => items.iter_mut().for_each(|item| strip(item, names)),
+        _ => {}
+    }
 }

@@ -12,7 +12,7 @@ use crate::sim::{Refused, Step};
 use crate::types::{Span, Time};
 
 /// The most steps of a run. This bounds the work of each command, and that of a restart.
-const MAX_STEPS: u64 = 500_000;
+const MAX_STEPS: u64 = 300_000;
 /// The most steps that people add to a run.
 const MAX_INJECTED: usize = 5_000;
 /// The consequences of a step end after this many scenes.

@@ -36,7 +36,10 @@ fn writes_share_nine_clients_in_their_order() {
     assert_eq!(room.you("p29")["write"], json!({ "key": "k29", "value": "v", "place": 30 }));
     assert!(write(&mut room, "p0", "a", "b").is_err_and(|why| why.contains("no answer yet")));
     room.tick();
-    assert_eq!(room.you("p8")["write"], json!({ "key": "k8", "value": "v", "client": "c9", "answer": "OK", "isOk": true }));
+    assert_eq!(
+        room.you("p8")["write"],
+        json!({ "key": "k8", "value": "v", "client": "c9", "answer": "OK", "isOk": true })
+    );
     assert_eq!((&room.you("p9")["write"]["place"], &room.tally()["queued"]), (&json!(1), &json!(21)));
     play_on(&mut room);
     assert_eq!((count_ok(&room, 30), store(&room).len()), (30, 30));
@@ -100,14 +103,13 @@ fn what_a_participant_types_stays_a_key_and_a_value() {
 #[test]
 fn a_scene_of_nine_writes_stays_small_however_long_the_logs_are() {
     let mut room = open_for_writes();
-    write_all(&mut room, 135);
+    write_all(&mut room, 63);
     while room.rest().is_some() {
         room.tick();
         let mut zlib = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::default());
         std::io::Write::write_all(&mut zlib, &room.scene_json()).expect("memory");
         let bytes = zlib.finish().expect("memory").len();
-        eprintln!("{bytes} {} {}", room.scene_json().len(), scene(&room)["tables"]["views"].as_array().unwrap().len());
-        assert!(bytes < 12_000, "{bytes} bytes");
+        assert!(bytes < 8_000, "{bytes} bytes");
     }
 }
 
@@ -138,7 +140,8 @@ fn a_scene_waits_for_the_teams_and_tells_its_sentence_after_them() {
     let round = room.public()["round"].clone();
     assert_eq!((&round["phase"], scene(&room).get("sentence"), room.rest()), (&json!("open"), None, None));
     assert!(!room.sees_scenes("b"));
-    send(&mut room, Sender::Participant("b"), json!({ "do": "decide", "round": round["id"], "yes": false })).expect("n2");
+    send(&mut room, Sender::Participant("b"), json!({ "do": "decide", "round": round["id"], "yes": false }))
+        .expect("n2");
     steer(&mut room, json!({ "do": "skip", "node": "n3" }));
     assert_eq!(room.public()["round"]["decisions"][0]["outcome"]["raft"], true);
     for _ in 0..10 {

@@ -72,7 +72,9 @@ fn the_consequences_of_a_step_play_one_idea_at_a_time_until_the_cluster_is_calm(
     inject(&mut room, "crash leader");
     assert_eq!(scene(&room)["events"][0]["kind"], "crashed");
     assert!(room.public()["steps"][0]["text"].as_str().is_some_and(|text| text.starts_with("crash n")));
-    let told = play_on(&mut room);
+    let mut told = play_on(&mut room);
+    // Two nodes may ask for votes.
+    told.dedup();
     assert_eq!(told.len(), 4, "{told:?}");
     for (events, kind) in told.iter().zip(["election-started", "elected", "entries-committed"]) {
         assert!(events.contains(kind), "{told:?}");
@@ -107,7 +109,9 @@ fn back_and_return_undo_steps_and_leave_no_branch() {
 #[test]
 fn a_step_can_name_messages_as_a_script_does() {
     let mut room = playing(ASKS);
-    for wrong in ["say \"A\"", "at 1s crash n1", "crash n9", "crash leader", "drop all n2->n1", "", "crash n1\ncrash n2"] {
+    for wrong in
+        ["say \"A\"", "at 1s crash n1", "crash n9", "crash leader", "drop all n2->n1", "", "crash n1\ncrash n2"]
+    {
         assert!(send(&mut room, Sender::Presenter, json!({ "do": "step", "step": wrong })).is_err(), "{wrong}");
     }
     inject(&mut room, "duplicate n1->n2");
@@ -117,7 +121,9 @@ fn a_step_can_name_messages_as_a_script_does() {
 
 #[test]
 fn a_task_shows_its_goal_and_not_its_solution() {
-    let mut room = playing("num_nodes = 3\nscript = '''\ncrash n1\ngoal \"Elect n2.\" leader n2\nsolution\ntimeout n2\nsettle\n'''");
+    let mut room = playing(
+        "num_nodes = 3\nscript = '''\ncrash n1\ngoal \"Elect n2.\" leader n2\nsolution\ntimeout n2\nsettle\n'''",
+    );
     assert_eq!((&scene(&room)["sentence"], &room.public()["total"]), (&json!("Elect n2."), &json!(1)));
     inject(&mut room, "timeout n3");
     play_on(&mut room);
@@ -129,8 +135,8 @@ fn a_task_shows_its_goal_and_not_its_solution() {
 
 #[test]
 fn a_script_that_fails_or_never_ends_says_why_and_the_lecture_goes_on() {
-    for (line, why) in [("expect leader n1", "does not hold"), ("at 100000s", "500000 events")] {
-        let mut room = playing(&format!("num_nodes = 1\ntraffic = true\nscript = '''\nsay \"A\"\n{line}\nsay \"B\"\n'''"));
+    for (line, why) in [("expect leader n1", "does not hold"), ("at 100000s", "300000 events")] {
+        let mut room = playing(&format!("num_nodes = 1\nscript = '''\nsay \"A\"\n{line}\nsay \"B\"\n'''"));
         assert!(room.public()["failure"].as_str().is_some_and(|text| text.contains(why)), "{}", room.public());
         press(&mut room, "next");
         assert_eq!(room.public()["place"], "end");
@@ -139,7 +145,8 @@ fn a_script_that_fails_or_never_ends_says_why_and_the_lecture_goes_on() {
 
 #[test]
 fn a_broken_guarantee_is_reported_and_ends_the_consequences() {
-    let mut room = playing("num_nodes = 3\nscript = '''\nsay \"A\"\ntimeout n1\nsettle\nput c1 a 1\nwhen answered c1 1\n'''");
+    let mut room =
+        playing("num_nodes = 3\nscript = '''\nsay \"A\"\ntimeout n1\nsettle\nput c1 a 1\nwhen answered c1 1\n'''");
     for step in ["crash n1", "crash n2", "crash n3", "wipe n2", "wipe n3", "restart n2", "restart n3"] {
         inject(&mut room, step);
     }
@@ -202,7 +209,8 @@ fn only_the_presenter_steers() {
     let mut room = playing(ASKS);
     room.join("a").expect("the room admits");
     let version = room.version();
-    for name in ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop"] {
+    for name in ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop"]
+    {
         let command = json!({ "do": name, "part": 0, "step": "crash n1", "node": "n1", "client": "c1", "request": 1 });
         for sender in [Sender::Participant("a"), Sender::Screen] {
             assert!(send(&mut room, sender, command.clone()).is_err_and(|why| why.contains("presenter")), "{name}");

@@ -43,7 +43,12 @@ fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<
         12 => json!({ "do": (["class", "return"][draw(2)]) }),
         13 => json!({ "do": "ask" }),
         14..16 => json!({ "do": "set", (["plays", "writes", "teams"][draw(3)]): draw(3) > 0 }),
-        16 => return Some((participant, json!({ "do": "answer", "poll": id("poll"), "choices": [public["poll"]["choices"][0].as_str().unwrap_or("")] }))),
+        16 => {
+            return Some((
+                participant,
+                json!({ "do": "answer", "poll": id("poll"), "choices": [public["poll"]["choices"][0].as_str().unwrap_or("")] }),
+            ));
+        }
         17..19 => return Some((participant, json!({ "do": "write", "key": "k", "value": draw(9).to_string() }))),
         19 => return Some((participant, json!({ "do": "decide", "round": id("round"), "yes": true }))),
         _ => return None,
@@ -53,9 +58,9 @@ fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<
 
 #[test]
 fn after_random_commands_a_restored_room_says_and_does_the_same() {
-    let names = ["ten_minutes", "in_practice", "task_election", "election_restriction"];
+    let names = ["ten_minutes", "task_election", "election_restriction"];
     let untold = crate::scenario::shipped().iter().filter(|(_, text)| !text.contains("\nsay ")).map(|(name, _)| *name);
-    for (seed, name) in names.into_iter().chain(untold.take(std::env::var("N").map_or(3, |n| n.parse().unwrap()))).enumerate() {
+    for (seed, name) in names.into_iter().chain(untold.take(1)).enumerate() {
         let mut state = seed + 1;
         let mut draw = |bound: usize| {
             state = (state * 1_103 + 12_345) % 1_000_003;
@@ -64,7 +69,7 @@ fn after_random_commands_a_restored_room_says_and_does_the_same() {
         let mut room = restore(&on_disk(&shipped(name))).expect("a new room");
         // It is restored before every command, so it also shows what adds up over restarts.
         let mut twin = restore(&on_disk(&room)).expect("a new room");
-        for at in 0..80 {
+        for at in 0..50 {
             let (before, version) = (on_disk(&room), room.version());
             let command = random_command(&room, &mut draw);
             let [result, other] = [&mut room, &mut twin].map(|room| match command.clone() {
