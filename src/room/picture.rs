@@ -106,6 +106,7 @@ impl Tables {
         self.views.push(json!({
             "now": view.now,
             "steps": view.steps,
+            "event_count": view.event_count,
             "traffic": view.traffic,
             "committed": view.committed,
             "last_slot": view.last_slot,

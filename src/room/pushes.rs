@@ -32,7 +32,7 @@ impl Room {
         let scene = without_nulls(json!({
             "type": "scene",
             "id": self.saved.shown.id,
-            "epoch": playground::card(&picture.cluster.settings().protocol).map_or("", |card| card.words.epoch),
+            "epoch": self.epoch(),
             "sentence": self.scene().and_then(|scene| scene.sentence.as_ref()),
             "events": picture.events,
             "isFinished": self.saved.shown.is_finished,
@@ -48,6 +48,11 @@ impl Room {
 
     fn view(&self) -> Option<View> {
         self.picture.as_ref().map(|picture| outline(&picture.cluster))
+    }
+
+    /// What the protocol on screen calls an epoch.
+    fn epoch(&self) -> Option<&'static str> {
+        Some(playground::card(&self.show()?.cluster().settings().protocol).ok()?.words.epoch)
     }
 
     fn place(&self) -> &'static str {
@@ -171,6 +176,8 @@ impl Room {
             "joined": self.online.len(),
             "place": place,
             "sentence": self.scene().and_then(|scene| scene.sentence.as_ref()),
+            "epoch": self.epoch(),
+            "failure": self.failure(),
             "now": view.as_ref().map_or(0, |view| view.now.0),
             "nodes": view.iter().flat_map(|view| &view.nodes).map(node).collect::<Value>(),
             "steps": self.steps(),

@@ -87,7 +87,7 @@ export type Scene = {
   type: 'scene';
   /** Grows with every new picture, also across restarts. */
   id: number;
-  /** One before the scene, and one after each of its steps, as the wasm packages give them. */
+  /** One before the scene, and one after each of its steps, as the wasm packages give them, but without what no page reads. */
   views: View[];
   /** What the protocol calls an epoch. */
   epoch: string;
@@ -258,6 +258,9 @@ export type RoomSummary = {
   /** `part 2 of 9, scene 3` */
   place: string;
   sentence?: string;
+  /** What the protocol calls an epoch. */
+  epoch?: string;
+  failure?: Room['failure'];
   now: number;
   nodes: { id: string; role: string; epoch?: number; last: number; committed: number }[];
   steps: Room['steps'];
