@@ -9,6 +9,7 @@ use std::sync::{Arc, LazyLock};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
+use toml::de::DeTable;
 
 use crate::playground::settings::TomlString;
 use crate::room::lecture::{self, Lecture, Remark, Story, fold_name};
@@ -184,8 +185,10 @@ impl Definitions {
             let mut scenario = Scenario::parse(text).map_err(wrong)?;
             let story = shipped_name.filter(|_| has_scenes(&scenario) && !part.has_own_scenes()).map(String::from);
             lecture.warnings.extend(part.edit(&mut scenario, &format!("part {number}")));
-            // A sentence can be empty, or too long for a line.
-            let scenario = Scenario::parse(&scenario.to_string()).map_err(wrong)?;
+            if part.has_own_texts() {
+                // One of them can be too long for a line.
+                scenario = Scenario::parse(&scenario.to_string()).map_err(wrong)?;
+            }
             let title = if part.title.is_empty() { &scenario.title } else { &part.title };
             parts.push(Part { title: title.clone(), story, text: canonical(&scenario) });
         }
@@ -257,12 +260,11 @@ impl Definitions {
     /// `shipped` of the overview.
     pub(crate) fn shipped() -> &'static Value {
         static LIST: LazyLock<Value> = LazyLock::new(|| {
+            // To check all scripts would delay the start of the master.
             let summary = |(name, text): (&str, &str)| {
-                let (kind, title) = match Scenario::is_lecture(text) {
-                    true => (Kind::Lecture, Lecture::parse(text).ok()?.title),
-                    false => (Kind::Scenario, Scenario::parse(text).ok()?.title),
-                };
-                Some(json!({ "name": name, "kind": kind, "title": title }))
+                let table = DeTable::parse(text).ok()?.into_inner();
+                let kind = if table.contains_key("part") { Kind::Lecture } else { Kind::Scenario };
+                Some(json!({ "name": name, "kind": kind, "title": table.get("title")?.get_ref().as_str() }))
             };
             shipped_files().filter_map(summary).collect()
         });

@@ -142,6 +142,10 @@ impl LecturePart {
         !self.skip.is_empty() || !self.say.is_empty()
     }
 
+    pub(super) fn has_own_texts(&self) -> bool {
+        !self.say.is_empty() || !self.note.is_empty()
+    }
+
     /// Gives the scenario the sentences and notes of this part, and removes those of the scenes that it skips. Returns
     /// warnings about scenes that the scenario lacks.
     pub(super) fn edit(&self, scenario: &mut Scenario, place: &str) -> Vec<Remark> {

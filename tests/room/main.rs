@@ -7,3 +7,4 @@ mod crashes;
 mod guards;
 mod server;
 mod steer;
+mod stored;

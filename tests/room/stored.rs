@@ -1,0 +1,134 @@
+//! The state of each format in `tests/released/state-N/` opens whole, and its rooms go on.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use crate::common::{Client, Master};
+
+const STORY: &str =
+    "# The first revision\ntitle = \"Für drei\"\nnum_nodes = 3\nscript = '''\nsay \"One.\"\ntimeout n1\n'''\n";
+const TALK: &str = "title = \"Talk\"\n[[part]]\nscenario = \"mine\"\n[[part]]\nscenario = \"election\"\n";
+
+fn released() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
+}
+
+fn copy_state(from: &Path, to: &Path) {
+    fs::create_dir_all(to.join("rooms")).unwrap();
+    let rooms =
+        fs::read_dir(from.join("rooms")).unwrap().map(|entry| Path::new("rooms").join(entry.unwrap().file_name()));
+    for name in rooms.chain(["presenter.key", "definitions.json"].map(PathBuf::from)) {
+        fs::copy(from.join(&name), to.join(&name)).unwrap();
+    }
+}
+
+/// What must last: the IDs of all revisions, and for each room its code, its place and the hashes of its runs.
+fn summary(master: &Master) -> Value {
+    let overview = master.overview().wait_for("overview", |overview| overview["rooms"].as_array().unwrap().len() == 3);
+    let each =
+        |list: &Value, part: &dyn Fn(&Value) -> Value| list.as_array().unwrap().iter().map(part).collect::<Value>();
+    let room = |summary: &Value| {
+        let mut presenter = master.presenter(summary["code"].as_str().unwrap());
+        let hash =
+            |run: &Value| json!(run["text"].as_str().unwrap().lines().find(|line| line.contains("hash = ")).unwrap());
+        let hashes = each(&presenter.ok(json!({ "do": "runs" })), &hash);
+        let room = &presenter.latest["room"];
+        let place = ["state", "place", "part", "number"].map(|name| &room[name]);
+        json!({ "code": room["code"], "definition": summary["definition"], "place": place, "hashes": hashes })
+    };
+    let rooms = overview["rooms"].as_array().unwrap().iter().map(|each| (each["name"].as_str().unwrap(), room(each)));
+    let ids = each(&overview["definitions"], &|one| each(&one["revisions"], &|revision| revision["id"].clone()));
+    json!({ "ids": ids, "rooms": rooms.collect::<Value>() })
+}
+
+fn next(presenter: &mut Client) -> Value {
+    presenter.ok(json!({ "do": "next" }));
+    presenter.latest["room"].clone()
+}
+
+#[test]
+fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
+    let folders = (1..).map(|format| released().join(format!("state-{format}")));
+    let folders: Vec<PathBuf> = folders.take_while(|folder| folder.exists()).collect();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        let mut master = Master::prepare();
+        copy_state(&folder, &master.path("state"));
+        master.launch(&[]);
+        assert_eq!(master.warnings(), "");
+        assert_eq!(master.key, fs::read_to_string(folder.join("presenter.key")).unwrap().trim());
+        let expected: Value = serde_json::from_slice(&fs::read(folder.join("summary.json")).unwrap()).unwrap();
+        assert_eq!(summary(&master), expected);
+        assert_eq!(master.overview().ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
+        let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
+
+        let mut presenter = master.presenter(code("lecture"));
+        let first_choice = &presenter.latest["room"]["poll"]["choices"][0];
+        assert_eq!(master.participant(code("lecture"), "anna").latest["you"]["answer"][0], *first_choice);
+        assert_eq!(next(&mut presenter)["poll"]["counts"][0], 2);
+        assert_eq!(next(&mut presenter)["poll"]["phase"], "revealed");
+        assert!(next(&mut presenter)["number"].as_u64() > expected["rooms"]["lecture"]["place"][3].as_u64());
+
+        let [anna, ben] = ["anna", "ben"].map(|token| master.participant(code("class"), token));
+        assert_eq!(anna.latest["you"]["write"]["isOk"], true);
+        assert_eq!(
+            (&ben.latest["you"]["write"]["key"], &ben.latest["you"]["write"]["place"]),
+            (&json!("ben"), &json!(1))
+        );
+        assert_eq!(ben.latest["you"]["team"]["yes"], true);
+        assert_eq!(next(&mut master.presenter(code("class")))["round"]["phase"], "resolved");
+
+        assert_eq!(master.participant(code("ended"), "anna").ok(json!({ "do": "runs" }))[0]["title"], "Für drei");
+        master.start_room(Some("talk"));
+    }
+}
+
+#[test]
+#[ignore = "for a new format: cargo test --test room write_the_state -- --ignored"]
+fn write_the_state_of_this_format() {
+    let mut master = Master::start(&[]);
+    let mut overview = master.overview();
+    let mut apply = |story: &str| {
+        overview.ok(
+            json!({ "do": "apply", "files": [{ "name": "mine", "text": story }, { "name": "talk", "text": TALK }] }),
+        );
+    };
+    let start = |name: &str, definition: Option<&str>| {
+        let started = master.overview().ok(json!({ "do": "start", "name": name, "definition": definition }));
+        let code = started["code"].as_str().unwrap();
+        (master.presenter(code), ["anna", "ben"].map(|token| master.participant(code, token)))
+    };
+    apply(STORY);
+    let (mut presenter, participants) = start("lecture", Some("talk"));
+    apply(&STORY.replace("first", "second").replace("One.", "Eins."));
+    while next(&mut presenter)["hasQuestion"] != true {}
+    presenter.ok(json!({ "do": "ask" }));
+    let poll = &presenter.latest["room"]["poll"];
+    for mut participant in participants {
+        participant.ok(json!({ "do": "answer", "poll": poll["id"], "choices": [poll["choices"][0]] }));
+    }
+
+    let (mut presenter, _) = start("ended", Some("mine"));
+    next(&mut presenter);
+    presenter.ok(json!({ "do": "stop" }));
+
+    let (mut presenter, [mut anna, mut ben]) = start("class", None);
+    presenter.ok(json!({ "do": "set", "writes": true }));
+    anna.ok(json!({ "do": "write", "key": "anna", "value": "1" }));
+    anna.wait_for("you", |you| you["write"]["isOk"] == true);
+    presenter.ok(json!({ "do": "set", "teams": true }));
+    presenter.ok(json!({ "do": "step", "step": "timeout n4" }));
+    let round = presenter.wait_for("room", |room| room["round"]["phase"] == "open")["round"]["id"].clone();
+    ben.ok(json!({ "do": "decide", "round": round, "yes": true }));
+    ben.ok(json!({ "do": "write", "key": "ben", "value": "2" }));
+
+    let summary = summary(&master);
+    master.kill();
+    let definitions: Value = serde_json::from_slice(&fs::read(master.path("state/definitions.json")).unwrap()).unwrap();
+    let folder = released().join(format!("state-{}", definitions["format"]));
+    fs::create_dir(&folder).expect("a format gets its folder only once");
+    copy_state(&master.path("state"), &folder);
+    fs::write(folder.join("summary.json"), format!("{summary:#}\n")).unwrap();
+}
