@@ -41,7 +41,7 @@ export function joinTemplate(site, room, joined, { tag, translate }) {
     <p class="join-invitation">${invitation}</p>
     <p class="join-address"><span>${start}</span><wbr /><b>${room.code}</b></p>
     <p class="join-count"><b>${joined}</b> ${words.joined}</p>
-    ${isLocal(url) ? html`<p role="note">${words.onlyHere}</p>` : nothing}
+    ${isLocal(url) ? html`<p role="note">${words.onlyHere} <code>--listen</code>.</p>` : nothing}
     ${room.admits || isStopped ? nothing : html`<p role="note">${words.isClosed}</p>`}
   </section>`;
 }

@@ -83,6 +83,6 @@ export const answerTemplate = (graded, language, reason = reasonOf(graded, langu
 export function fitCard(card) {
   for (let percent = 100; percent >= 50; percent -= 5) {
     card.style.fontSize = `${percent}%`;
-    if (card.scrollHeight <= card.clientHeight) return;
+    if (card.scrollHeight <= card.clientHeight && card.scrollWidth <= card.clientWidth) return;
   }
 }

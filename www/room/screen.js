@@ -45,6 +45,8 @@ import { takeHome } from './take-home.js';
 const NOTICE = 6000;
 /** Who hurries through the last scenes must not end the room by accident: the question ignores the forward key so long. */
 const CONFIRM_DELAY = 1000;
+/** The share of the presenter's window that the projector's page may take, above the tools. */
+const COPY_HEIGHT = 0.62;
 
 class RoomScreen {
   #page = /** @type {HTMLElement} */ (document.querySelector('.stage-page'));
@@ -176,13 +178,15 @@ class RoomScreen {
 
   /** A press waits for the effect of the one before it. Else two quick ones would pass a question. */
   #forward() {
-    this.#lastForward = this.#lastForward.then(() => {
+    /** @returns {unknown} */
+    const press = () => {
       const { room, tally } = this.#master;
       if (!room) return undefined;
       if (this.#stage.isMoving && !isPage(room)) return this.#share({ finishes: true });
       if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
       return this.#run(forwardAction(room, tally?.joined ?? 0, this.#language));
-    });
+    };
+    this.#lastForward = this.#lastForward.then(press, press);
   }
 
   /** @type {import('./screen-notes.js').Run} */
@@ -261,7 +265,7 @@ class RoomScreen {
   }
 
   #resize() {
-    if (this.#isPresenter) fitProjector(this.#projectorSize);
+    if (this.#isPresenter) fitProjector(this.#projectorSize, COPY_HEIGHT);
     else this.#tell({ size: [innerWidth, innerHeight], codeSize: this.#chosenSize, isBlack: this.#isBlack });
     this.#render();
   }
@@ -295,6 +299,8 @@ class RoomScreen {
     const { poll } = room;
     // Whether the scene moves is known only once it is on the stage.
     this.#stage.show(scene, room, { look: this.#bars.look });
+    // The audience must see the moment that the question is about.
+    if (poll && !poll.graded && this.#stage.isMoving) this.#stage.finish();
     const graded = this.#stage.isMoving && !poll?.graded?.is_now ? undefined : poll?.graded;
     const bars = poll?.kind === 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
     const key = JSON.stringify(bars);

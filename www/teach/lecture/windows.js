@@ -13,12 +13,12 @@ export function openChannel(id) {
   }
 }
 
-/** Shows a small copy of the projector's page, with the same proportions. @param {[width: number, height: number]} size */
-export function fitProjector([width, height]) {
+/** Shows a small copy of the projector's page, with the same proportions. @param {[width: number, height: number]} size @param {number} [share] of the height, at most */
+export function fitProjector([width, height], share = 0.96) {
   const { style } = document.documentElement;
   style.setProperty('--projector-width', `${width}px`);
   style.setProperty('--projector-height', `${height}px`);
-  style.setProperty('--projector-scale', String(Math.min((0.61 * innerWidth) / width, (0.96 * innerHeight) / height)));
+  style.setProperty('--projector-scale', String(Math.min((0.61 * innerWidth) / width, (share * innerHeight) / height)));
 }
 
 /** The projector shows its buttons only while the pointer moves. A touch screen keeps them. @param {AbortSignal} [signal] */
