@@ -78,6 +78,16 @@ test('the zip works on a local server, and says so when it is opened from a fold
   await expect(page.locator('.failure')).toContainText('This page needs a web server');
 });
 
+test('the page of a room says that it needs a master, and is not stored for later', async ({ page, pageErrors }) => {
+  pageErrors.allow(/WebSocket/);
+  await page.goto(`${url}room/`);
+  await page.getByLabel('Enter the code').fill(' kq 7m');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('raft-playground master');
+  await expect(page).toHaveURL(`${url}room/?code=KQ7M`);
+  expect(await readFile(join(folder, 'service-worker.js'), 'utf8')).not.toContain('"room/');
+});
+
 test(
   'after the first visit the page works without a network, and a reload or the next visit shows an update',
   { tag: '@firefox' },

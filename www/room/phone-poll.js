@@ -30,7 +30,7 @@ export class PhonePoll {
     return this.#master.room?.poll;
   }
 
-  /** Once the poll is closed, only what has arrived counts. */
+  /** Once the poll is closed, only what has arrived counts. @returns {string[] | undefined} */
   get chosen() {
     return (this.#poll?.phase === 'open' ? this.#wanted : undefined) ?? this.#master.you?.answer;
   }

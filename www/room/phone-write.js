@@ -65,17 +65,25 @@ export class PhoneWrite {
     this.#onChange();
   }
 
-  /** @param {Language} language */
-  status(language) {
+  /**
+   * The master knows the answer before the picture has shown it, so it waits for the end of that motion.
+   *
+   * @param {Language} language
+   * @param {boolean} isMoving
+   * @returns {[string, '' | 'ok' | 'failed']}
+   */
+  status(language, isMoving) {
     const texts = phoneTexts(language).write;
     const write = this.#master.you?.write;
-    if (this.#isSending) return texts.sending;
-    if (!write) return texts.invitation;
+    if (this.#error) return [this.#error.text(texts), 'failed'];
+    if (this.#isSending) return [texts.sending, ''];
+    if (!write) return [texts.invitation, ''];
     const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];
-    if (write.answer === undefined) return client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1);
-    if (write.isOk) return texts.done(what);
-    if (!client) return texts.notSent(what);
-    return write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer);
+    if (write.answer === undefined || (client && isMoving && this.#master.scene?.id === this.#scene))
+      return [client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1), ''];
+    if (write.isOk) return [texts.done(what), 'ok'];
+    if (!client) return [texts.notSent(what), 'failed'];
+    return [write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer), 'failed'];
   }
 
   /** Names the client in the picture that carries the write, up to the scene with its answer. @param {Language} language */
@@ -91,16 +99,15 @@ export class PhoneWrite {
     return this.#marked.look;
   }
 
-  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {boolean} isOpen */
-  template(language, isOpen) {
+  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {boolean} isOpen @param {boolean} isMoving */
+  template(language, isOpen, isMoving) {
     const texts = phoneTexts(language).write;
-    const error = this.#error;
-    const mood = error ? 'failed' : this.#master.you?.write?.isOk && !this.#isSending ? 'ok' : '';
+    const [status, mood] = this.status(language, isMoving);
     const field = (/** @type {'key' | 'value'} */ name) =>
       html`<label
         >${texts[name]}<input
           name=${name}
-          aria-invalid=${error?.field === name}
+          aria-invalid=${this.#error?.field === name}
           aria-describedby="write-status"
           autocomplete="off"
           autocapitalize="none"
@@ -114,7 +121,7 @@ export class PhoneWrite {
     return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
       ${field('key')} ${field('value')}
       <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>
-      <p id="write-status" role="status" class=${mood}>${error?.text(texts) ?? this.status(language)}</p>
+      <p id="write-status" role="status" class=${mood}>${status}</p>
     </form>`;
   }
 }

@@ -44,9 +44,9 @@ async function useLanguage(tag) {
   showBanner(master?.problem);
   const isSwitch = stage !== undefined;
   stage?.remove();
-  stage = new RoomStage(figure, { language, handlers: { onSelect: (thing) => poll?.select(thing) } });
+  stage = new RoomStage(figure, { language, onChange: update, handlers: { onSelect: (thing) => poll?.select(thing) } });
+  if (isSwitch) stage.show(master?.scene, master?.room, { isFinished: true });
   update();
-  if (isSwitch) stage.finish();
 }
 
 /** @param {string} tag */
@@ -144,6 +144,8 @@ function update() {
   const other = language.tag === 'de' ? 'en' : 'de';
   figure.hidden = covering !== undefined || !master?.scene;
   figure.classList.toggle('asks', room?.poll !== undefined && room.poll.phase !== 'revealed');
+  stage.show(master?.scene, room, { look: write?.look(language) });
+  stage.setTicks(poll?.ticks);
   document.title = code ? `${texts.room(code)} · Raft Playground` : 'Raft Playground';
   render(
     html`<header>
@@ -156,12 +158,10 @@ function update() {
       <main>
         ${covering} ${figure}
         <div aria-live="polite" class="visually-hidden">${room?.poll && language.translate(room.poll.text)}</div>
-        ${isActive ? poll?.template(language) : nothing} ${write?.template(language, canWrite)}
+        ${isActive ? poll?.template(language) : nothing} ${write?.template(language, canWrite, stage.isMoving)}
       </main>`,
     page,
   );
-  stage.show(master?.scene, room, { look: write?.look(language) });
-  stage.setTicks(poll?.ticks);
 }
 
 applyTheme(undefined);

@@ -82,6 +82,8 @@ export class RoomStage {
     this.#look = look;
     // A phone may have got the translation meanwhile.
     if (!isNew) return this.#say(this.#words);
+    // A slow phone can be behind. The sentence of its scene must still come.
+    if (this.isMoving) this.finish();
     this.#scene = scene;
     const told = tellScene(scene);
     const run = `${room?.place} ${room?.part}`;
@@ -90,7 +92,7 @@ export class RoomStage {
     this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || scene.isFinished || document.hidden, fitted);
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
-    if (!staysTrue) this.#say(told.meanwhile ?? { sentence: '' });
+    if (!staysTrue) this.#say(told.meanwhile ?? told);
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 

@@ -30,14 +30,16 @@ export function takeHome(master, translate = (/** @type {string} */ title) => ti
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
       <span id="run-${at}">${Object.hasOwn(home.titles, title) ? home.titles[title] : translate(title)}</span>
-      <button
-        type="button"
-        aria-describedby="run-${at}"
-        @click=${() => saveFile(name.replace(/(\.toml)?$/, '.toml'), text)}
-      >
-        ${home.save}
-      </button>
-      ${link ? html`<a href=${page + link} target="_blank" aria-describedby="run-${at}">${home.open}</a>` : nothing}
+      <div>
+        <button
+          type="button"
+          aria-describedby="run-${at}"
+          @click=${() => saveFile(name.replace(/(\.toml)?$/, '.toml'), text)}
+        >
+          ${home.save}
+        </button>
+        ${link ? html`<a href=${page + link} target="_blank" aria-describedby="run-${at}">${home.open}</a>` : nothing}
+      </div>
     </li>`;
   const list = fetched.runs.then(
     (runs) =>

@@ -95,13 +95,14 @@ test('a word is checked by the rules of the master', () => {
 test('a write tells its place, its client and its answer, and marks the client until that goes to somebody else', () => {
   const master = {};
   const write = new PhoneWrite(master, () => {});
-  const show = (id, more) => {
+  const show = (id, more, isMoving = false) => {
     Object.assign(master, { scene: { id }, you: { write: { key: 'x', value: '1', ...more } } });
-    return [write.status(ENGLISH), write.look(ENGLISH) !== undefined];
+    return [write.status(ENGLISH, isMoving)[0], write.look(ENGLISH) !== undefined];
   };
   const done = { client: 'c4', answer: 'OK', isOk: true };
   assert.deepEqual(show(1, { place: 12 }), ['x=1 is number 12 in the queue.', false]);
   assert.deepEqual(show(2, { client: 'c4' }), ['You are client 4, and wait for the answer to x=1.', true]);
+  assert.match(show(2, done, true)[0], /wait for the answer/);
   assert.deepEqual(show(2, done), ['✓ The cluster has answered x=1 with OK.', true]);
   assert.equal(show(3, done)[1], false);
   assert.match(show(3, { client: 'c4', answer: 'no answer', isOk: false })[0], /may be committed or not/);
