@@ -19,7 +19,9 @@ const [PARTICIPANTS = 500, WRITES = 450] = counts.map(Number);
 /** Milliseconds between two steps, in which the participants read the rest of the last one. */
 const PAUSE = 30;
 const TIME_LIMIT = 30_000;
-/** Each participant may send 50 messages at once. */
+/** The master drops a stalled participant after 20 seconds, so a new one comes before that. */
+const STALL = 19_000;
+/** A participant may send 50 messages at once: the answers stay below that, and a flood does not. */
 const [ROUNDS_OF_ANSWERS, FLOOD] = [20, 1000];
 
 /** @typedef {import('ws').WebSocket} WebSocket */
@@ -117,6 +119,7 @@ class Trouble {
   #flooder;
   /** @type {Client | undefined} */
   #stalled;
+  #stalledAt = -Infinity;
 
   /** @param {number} port @param {string} code */
   constructor(port, code) {
@@ -124,8 +127,11 @@ class Trouble {
   }
 
   async flood() {
-    this.#stalled ??= await this.join('stalled');
-    this.#stalled.socket.pause();
+    if (performance.now() - this.#stalledAt > STALL) {
+      this.#stalled?.socket.terminate();
+      [this.#stalled, this.#stalledAt] = [await this.join('stalled'), performance.now()];
+      this.#stalled.socket.pause();
+    }
     if (this.#flooder?.latest.bye?.reason === 'flood') this.dropped += 1;
     this.#flooder?.socket.terminate();
     this.#flooder = await this.join('flooding');

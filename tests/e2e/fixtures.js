@@ -7,7 +7,7 @@ import { slowDown, slowMo } from './slow.js';
 /**
  * Playwright's `test`. An error in the console or an uncaught exception fails the test. So does everything that the
  * Content-Security-Policy refuses, because browsers report it as an error.
- * `pageErrors.allow(pattern)` is for errors that a test causes on purpose.
+ * `pageErrors.allow(pattern)` is for errors that a test causes on purpose, and `pageErrors.watch(context)` for a context of its own.
  */
 export const test = base.extend({
   launchOptions: ({ launchOptions }, use) => use({ ...launchOptions, slowMo }),
@@ -20,11 +20,14 @@ export const test = base.extend({
         if (origin !== 'null') localStorage['raft-playground.view'] ??= 'lab';
       });
       const [errors, allowed] = [[], []];
-      context.on('weberror', (error) => errors.push(`uncaught: ${error.error().stack ?? error.error()}`));
-      context.on('console', (message) => {
-        if (message.type() === 'error') errors.push(`console: ${message.text()} (${message.location().url})`);
-      });
-      await use({ allow: (pattern) => allowed.push(pattern) });
+      const watch = (watched) => {
+        watched.on('weberror', (error) => errors.push(`uncaught: ${error.error().stack ?? error.error()}`));
+        watched.on('console', (message) => {
+          if (message.type() === 'error') errors.push(`console: ${message.text()} (${message.location().url})`);
+        });
+      };
+      watch(context);
+      await use({ allow: (pattern) => allowed.push(pattern), watch });
       const unexpected = errors.filter((text) => !allowed.some((pattern) => pattern.test(text)));
       expect(unexpected, 'errors of the page').toEqual([]);
     },

@@ -17,7 +17,7 @@ export const PROGRAM =
   process.env.RAFT_PLAYGROUND_BIN ??
   join(process.env.CARGO_TARGET_DIR ?? join(ROOT, 'target'), 'debug/raft-playground');
 /** A master that nobody stops ends after this many milliseconds. */
-const TIME_LIMIT = 600_000;
+const TIME_LIMIT = 900_000;
 
 /** It serves dist/ on a free port of loopback, and has a temporary folder. */
 export class Master {

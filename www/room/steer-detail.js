@@ -77,7 +77,7 @@ export class Detail {
   }
 
   /** @param {RoomSummary} room */
-  #room({ code, name, title, state, definition, joined, place, sentence, now, nodes }) {
+  #room({ code, name, title, state, definition, joined, place, sentence, now, nodes, failure, epoch: word = 'epoch' }) {
     const { master } = this.#actions;
     /** @param {string} label @param {() => Promise<unknown>} action */
     const button = (label, action) => html`<button @click=${() => this.#actions.run(code, action)}>${label}</button>`;
@@ -113,9 +113,10 @@ export class Detail {
       <div ?hidden=${nodes.length === 0}>
         <h3>The cluster at ${formatMoment(now)}</h3>
         <p>${sentence}</p>
+        <p class="error">${failure}</p>
         ${table(
           'Nodes',
-          ['node', 'role', 'term', 'last', 'committed'],
+          ['node', 'role', word, 'last', 'committed'],
           nodes.map(({ id, role, epoch, last, committed }) => [id, role, epoch, last, committed]),
         )}
       </div>
