@@ -29,7 +29,7 @@ export function barsOf(choices, counts, graded) {
 export const paintBars = (bars, ofYou) => (canvas) => {
   const { u, radius, headY, top, columnWidth } = canvas.layout;
   // All bars begin above the place of a crown, so that they can be compared, and stay there when a node wins.
-  const base = headY - radius - 7.6 * u;
+  const base = headY - radius - 9 * u;
   // The question has only the upper half of the room above the sky; see room-screen.css.
   const room = canvas.units(base - top / 2) - COUNT_SIZE - 2;
   const width = canvas.units(columnWidth);
