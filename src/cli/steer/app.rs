@@ -89,7 +89,13 @@ impl App {
 
     pub(super) fn hear(&mut self, news: News) {
         match news {
-            News::Overview(overview) => (self.overview, self.banner, self.is_history_stale) = (overview, None, true),
+            News::Overview(overview) => {
+                // Other rooms and people who join are no reason for a replay.
+                let old = self.selected().and_then(Item::room);
+                let is_same = old.is_some_and(|old| overview.rooms.iter().any(|new| new.has_run_of(old)));
+                self.is_history_stale |= self.banner.take().is_some() || !is_same;
+                self.overview = overview;
+            }
             News::Lost(text) => self.banner = Some(text),
             News::Reply(command, result) if command["do"] == "messages" => {
                 let messages = result.and_then(|all| serde_json::from_value(all).map_err(|why| why.to_string()));
@@ -145,7 +151,7 @@ impl App {
             (Focus::Detail, KeyCode::Tab | KeyCode::Esc | KeyCode::Left) => self.focus = Focus::Tree,
             (Focus::Tree, KeyCode::Tab | KeyCode::Enter) => self.focus = Focus::Detail,
             (Focus::Tree | Focus::Search, KeyCode::Esc) => {
-                (self.focus, self.tree.filter) = (Focus::Tree, String::new())
+                (self.focus, self.tree.filter) = (Focus::Tree, String::new());
             }
             (Focus::Tree | Focus::Detail, KeyCode::Char(letter))
                 if (key.modifiers - KeyModifiers::SHIFT).is_empty() =>

@@ -52,6 +52,16 @@ pub(super) struct Room {
     pub clients: Vec<ClientSummary>,
 }
 
+impl Room {
+    /// Whether both are the same room at the same point of its run.
+    pub(super) fn has_run_of(&self, other: &Room) -> bool {
+        let [own, other] = [self, other].map(|Room { code, place, sentence, now, steps, clients, .. }| {
+            (code, place, sentence, now, steps, clients)
+        });
+        own == other
+    }
+}
+
 #[derive(Deserialize)]
 pub(super) struct Source {
     pub name: String,
@@ -68,7 +78,7 @@ pub(super) struct Node {
     pub committed: u64,
 }
 
-#[derive(Deserialize)]
+#[derive(PartialEq, Deserialize)]
 pub(super) struct Step {
     pub number: u64,
     pub text: String,

@@ -143,7 +143,9 @@ fn the_messages_of_a_request_scroll_and_are_refreshed() {
     app.hear(News::Reply(command.clone(), Ok((1..=30).map(message).collect())));
     assert_eq!(app.shows(&["1–17/63", "1ms n1 → n2, on its way", "<1>"]).sent(), json!([]));
     app.keys(&[PageDown]).shows(&["18–34/63"]).keys(&[Tab, End]).shows(&["<30>"]).keys(&[Up]).shows(&["46–62/63"]);
-    app.hear(overview(&[room("KQ7M", 6)], &[]));
+    app.hear(overview(&[room("KQ7M", 6), room("CCCC", 1)], &[]));
+    assert_eq!(app.sent(), json!([]));
+    app.hear(overview(&[room("KQ7M", 7)], &[]));
     assert_eq!(app.shows(&["46–62/63"]).sent(), json!([command]));
     app.keys(&[Tab, Down]).shows(&["Request 5", "Asking the master"]);
 }
