@@ -247,7 +247,7 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  * @param {string} to
  * @param {import('esbuild').BuildOptions} options
  */
-export async function bundleRoom(from, to, options) {
+async function bundleRoom(from, to, options) {
   const stories = 'stories-de';
   await cp(join(from, 'texts', stories), join(to, stories), { recursive: true });
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
@@ -263,7 +263,6 @@ export async function bundleRoom(from, to, options) {
   };
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `room/${name}.js`);
-    if (!(await exists(script))) continue;
     const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
     const entryPoints = [script, join(from, `styles/room-${name}.css`)];
     await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });

@@ -74,6 +74,7 @@ export class PhonePoll {
   /** Chooses something or takes it back; after the poll, asks for its reason. @param {string} [id] without one: nothing */
   choose(id) {
     const { phase, kind, choices = [] } = this.#poll ?? {};
+    /** @type {string[]} */
     const chosen = this.chosen ?? [];
     if (id !== undefined && !choices.includes(id)) return;
     if (phase === 'revealed') this.#explained = id ?? '';
