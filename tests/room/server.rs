@@ -193,9 +193,11 @@ fn rooms_have_unique_names_and_give_their_definition_its_state() {
 #[test]
 fn the_number_of_rooms_has_a_limit() {
     let master = Master::start(&[]);
-    let mut presenter = master.overview();
-    let start = json!({ "do": "start", "definition": "partition" });
-    let (count, error) = (0..=100).find_map(|count| Some((count, presenter.request(start.clone()).err()?))).unwrap();
+    // The socket of the overview would get all rooms after each start.
+    let mut presenter = master.presenter(&master.start_room(None));
+    presenter.ok(json!({ "do": "apply", "files": [{ "name": "mine.toml", "text": STORY }] }));
+    let start = json!({ "do": "start", "definition": "mine" });
+    let (count, error) = (1..=100).find_map(|count| Some((count, presenter.request(start.clone()).err()?))).unwrap();
     assert!(count == 100 && error.contains("remove one"), "{count}: {error}");
 }
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 /// Unit tests wait for the time limits.
-const SECOND: Duration = Duration::from_millis(if cfg!(test) { 30 } else { 1000 });
+const SECOND: Duration = Duration::from_millis(if cfg!(test) { 50 } else { 1000 });
 
 /// For the headers of a request, and between two requests of a connection.
 pub(super) const HEADER_TIME: Duration = SECOND.saturating_mul(15);
@@ -16,7 +16,7 @@ pub(super) const PING_TIME: Duration = SECOND.saturating_mul(20);
 /// For a client that sends nothing, not even a pong.
 pub(super) const SILENT_TIME: Duration = SECOND.saturating_mul(60);
 /// For a room to answer a command.
-pub(super) const COMMAND_TIME: Duration = SECOND.saturating_mul(60);
+pub(super) const COMMAND_TIME: Duration = Duration::from_secs(60);
 pub(super) const TICKET_TIME: Duration = SECOND.saturating_mul(15 * 60);
 /// After a signal, for the commands that have begun.
 pub(super) const FINISH_TIME: Duration = Duration::from_secs(2);

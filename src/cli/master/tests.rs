@@ -119,11 +119,13 @@ fn a_room_that_cannot_be_restored_is_set_aside() {
 #[test]
 fn idle_silent_and_slow_clients_are_dropped() {
     let running = Running::start();
+    let text = format!("title = 'Long'\n{}", "# A comment\n".repeat(20_000));
+    running.master.rooms.apply(&[File { name: "long".to_string(), text }]).unwrap();
     let (mut idle, mut halfway, mut silent) = (running.stream(), running.stream(), running.connect("participant.a"));
     halfway.write_all(b"GET / HTTP/1.1\r\nHo").unwrap();
     // It asks for more than all buffers hold, and reads nothing.
     let mut slow = running.connect(&format!("key.{}", running.master.access.key));
-    (0..500).for_each(|_| slow.send(Message::text(r#"{"do":"definition","name":"ten_minutes"}"#)).unwrap());
+    (0..500).for_each(|_| slow.send(Message::text(r#"{"do":"definition","name":"long"}"#)).unwrap());
     running.await_no_sockets();
     assert!(idle.read_to_end(&mut Vec::new()).is_ok() && halfway.read_to_end(&mut Vec::new()).is_ok());
     let mut rest = Vec::new();
@@ -135,13 +137,15 @@ fn idle_silent_and_slow_clients_are_dropped() {
 fn a_stuck_room_delays_neither_the_others_nor_the_end() {
     let running = Running::start();
     let key = format!("key.{}", running.master.access.key);
-    let ([mut waiting, mut other], _blocked) = ([running.connect(&key), running.connect(&key)], block(running.room()));
+    let ([mut waiting, mut other], blocked) = ([running.connect(&key), running.connect(&key)], block(running.room()));
     waiting.send(Message::text(r#"{"do":"next"}"#)).unwrap();
     other.send(Message::text(r#"{"do":"start"}"#)).unwrap();
     assert!(wait_for(&mut other, "reply")["result"]["code"].is_string());
     drop(running.stop);
     assert_eq!([&mut waiting, &mut other].map(|socket| wait_for(socket, "bye")["reason"].clone()), ["shutdown"; 2]);
     running.thread.join().unwrap();
+    // It would save into a folder that is gone.
+    std::mem::forget(blocked);
 }
 
 /// This opens no socket.
