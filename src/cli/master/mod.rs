@@ -106,6 +106,9 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Master {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        // With the allocator's huge pages, the thread of each room would take 8 MB instead of 1.5.
+        #[cfg(target_os = "linux")]
+        let _ = nix::sys::prctl::set_thp_disable(true);
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
         let result = runtime.block_on(self.start());
         // Waits for no thread. Whatever a client has seen is on disk, and a save that is cut short leaves the last one.
@@ -200,7 +203,8 @@ fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>
     let page = code.map_or("steer.html".to_string(), |code| format!("screen.html?code={code}"));
     println!("Present at {site}room/{page}#ticket={ticket}");
     let place = if is_local { "only on this computer" } else { "for anybody who sees it" };
-    println!("  This link works once, within {} minutes, and {place}.", limits::TICKET_TIME.as_secs() / 60);
+    let minutes = limits::TICKET_TIME.as_secs() / 60;
+    println!("  This link works once, within {minutes} minutes, and {place}. `steer --link` prints another.");
 }
 
 /// Catches SIGINT and SIGTERM from now on, and waits for the first.

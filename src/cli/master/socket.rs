@@ -67,7 +67,10 @@ fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bo
         Some(("key", key)) if master.access.is_key(key) => Role::Presenter,
         Some(("ticket", ticket)) if master.access.redeem(ticket, is_local) => Role::Presenter,
         Some(("ticket", _)) => {
-            return Err(bye("wrong-key", "this link is used up, too old, or only for the master's own computer"));
+            return Err(bye(
+                "wrong-key",
+                "this link is used up, too old, or only for the master's computer: `steer --link` prints another",
+            ));
         }
         Some(("participant", token)) if room.is_some() && (1..=TOKEN_LENGTH).contains(&token.len()) => {
             Role::Participant(token.to_string())

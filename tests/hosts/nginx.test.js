@@ -1,0 +1,77 @@
+// A master behind nginx with TLS and under a path, with the configuration of docs/classroom.md.
+//
+//   ./build.sh test hosts
+import { chromium } from '@playwright/test';
+import assert from 'node:assert/strict';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { browsers } from '../../tools/browsers.js';
+import { Master, PROGRAM } from '../e2e/master.js';
+import { LIMIT } from './host.js';
+
+const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/classroom.md', 'utf8')) ?? [];
+const CERTIFICATE = `req -x509 -newkey rsa:2048 -nodes -days 1 -keyout example.org.key -out example.org.pem -subj /CN=test
+  -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE`;
+
+/** nginx cannot choose one. */
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** @param {string} folder @param {string} server its block of the configuration */
+async function startNginx(folder, server) {
+  execFileSync('openssl', CERTIFICATE.split(/\s+/), { cwd: folder, stdio: 'ignore' });
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${name};`);
+  const http = `http { access_log off; ${paths.join(' ')} ${server} }`;
+  writeFileSync(join(folder, 'nginx.conf'), `daemon off; master_process off; pid nginx.pid; events {} ${http}`);
+  const env = { PATH: `${process.env.PATH}:/usr/sbin` };
+  const args = ['-p', folder, '-c', 'nginx.conf', '-e', 'stderr'];
+  const nginx = spawn('nginx', args, { env, stdio: 'inherit', timeout: LIMIT });
+  // It writes this file once it listens.
+  while (!existsSync(join(folder, 'nginx.pid'))) {
+    assert.equal(nginx.exitCode, null);
+    await setTimeout(20);
+  }
+  return nginx;
+}
+
+for (const [name, recipe] of [
+  ['as the guide has it', RECIPE],
+  ['keeping the path and the host', RECIPE.replace('8090/;', '8090; proxy_set_header Host $host;')],
+]) {
+  test(`nginx ${name}`, { timeout: LIMIT }, async (context) => {
+    const port = await freePort();
+    const url = `https://127.0.0.1:${port}/raft/`;
+    const master = new Master(['--url', url]);
+    context.after(() => master.remove());
+    await master.start();
+    const server = recipe.replace('8090', `${master.port}`).replace('listen 443', `listen 127.0.0.1:${port}`);
+    const nginx = await startNginx(master.folder, server.replaceAll(/\/etc\/ssl\/(private\/)?/g, ''));
+    context.after(() => nginx.kill('SIGKILL'));
+
+    writeFileSync(join(master.folder, 'mine.toml'), `title = 'Through the proxy'\nscript = 'say "It has arrived."'`);
+    const env = { ...master.env, SSL_CERT_FILE: 'example.org.pem', RAFT_PLAYGROUND_KEY: master.key };
+    const applied = execFileSync(PROGRAM, ['apply', 'mine.toml', '--master', url], { cwd: master.folder, env });
+    assert.equal(String(applied), '1 created, 0 updated, 0 unchanged\n');
+
+    const presenter = await master.presenter();
+    const { code } = await presenter.send({ do: 'start', definition: 'mine' });
+    const browser = await chromium.launch(browsers.chromium.launchOptions);
+    context.after(() => browser.close());
+    const phone = await browser.newPage({ ignoreHTTPSErrors: true });
+    await phone.goto(url + code.toLowerCase());
+    await phone.getByText('Through the proxy').first().waitFor();
+    assert.equal(phone.url(), `${url}room/?code=${code}`);
+    await presenter.send({ do: 'next', room: code });
+    await phone.getByText('It has arrived.').first().waitFor();
+  });
+}
