@@ -91,7 +91,7 @@ impl Watcher {
         let view = || outline(cluster);
         let has = |kind: &str| events.iter().any(|event| event.kind == kind);
         let is_served = self.is_batch && has("request-answered") && !has_waiting_client(&view());
-        if events.iter().filter(|event| self.matters(event)).count() > 0 || is_served {
+        if events.iter().filter(|event| self.matters(event, cluster)).count() > 0 || is_served {
             (self.is_done, self.told) = (true, Some(before));
             self.ending = (has("violation") && !has_script).then_some(Ending::Broken);
             return;
@@ -122,30 +122,38 @@ impl Watcher {
     }
 
     /// Whether an event ends the scene. Some do so only the first time.
-    fn matters(&mut self, LoggedEvent { kind, values, line }: &LoggedEvent) -> bool {
+    fn matters(&mut self, LoggedEvent { kind, values, line }: &LoggedEvent, cluster: &Playground) -> bool {
         let is_detailed = !self.is_batch && !self.has_traffic;
-        if line.event.landmark == Some(Landmark::Leader) {
+        if matches!(line.event.landmark, Some(Landmark::Leader | Landmark::Crash | Landmark::Network)) {
             self.known.clear();
         }
-        let mut once = |is_by_node: bool| {
-            let key = line.who.filter(|_| is_by_node).map_or(kind.to_string(), |who| format!("{kind} {who}"));
+        let who = line.who.map(|who| who.to_string()).unwrap_or_default();
+        let mut once = |about: &str| {
+            let key = format!("{kind} {about}");
             let is_new = !self.known.contains(&key);
             self.known.extend(is_new.then_some(key));
             is_new
         };
         match *kind {
-            "election-started" | "pre-vote-started" | "prepare-sent" => once(true),
-            "request-sent" => is_detailed && values.get("attempt") == Some(&Value::Number(1)),
-            "entry-proposed" | "slot-proposed" | "entries-committed" | "slot-chosen" => is_detailed,
-            "request-answered" => !self.is_batch,
-            "request-timed-out" | "request-redirected" | "message-lost" | "snapshot-taken" => {
-                is_detailed && once(false)
+            "election-started" | "pre-vote-started" | "prepare-sent" => {
+                let view = outline(cluster);
+                let can_win =
+                    running(&view).any(|card| line.who == Some(card.id.into()) && reaches_majority(&view, card));
+                once(if can_win { &who } else { "in vain" })
             }
+            "request-sent" => is_detailed && values.get("attempt") == Some(&Value::Number(1)),
+            "entry-proposed" | "slot-proposed" => {
+                is_detailed
+                    && once(&format!("{who} {}", values.get("command").map(Value::to_string).unwrap_or_default()))
+            }
+            "entries-committed" | "slot-chosen" => is_detailed,
+            "request-answered" => !self.is_batch,
+            "request-timed-out" | "request-redirected" | "message-lost" | "snapshot-taken" => is_detailed && once(""),
             "stepped-down" => values.get("led") == Some(&Value::Bool(true)),
             // A node that was behind catches up.
             "entries-stored" => {
                 let is_old = matches!(values.get("first"), Some(Value::Number(first)) if *first <= self.committed);
-                is_detailed && is_old && once(true)
+                is_detailed && is_old && once(&who)
             }
             "entries-removed" | "snapshot-installed" | "joint-change-started" | "members-changed" => true,
             _ if line.event.landmark == Some(Landmark::Commit) => is_detailed,

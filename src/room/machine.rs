@@ -65,6 +65,9 @@ pub(super) struct Shown {
     pub(super) from: u64,
     pub(super) to: u64,
     pub(super) is_finished: bool,
+    /// Whether a round is open after these steps, or shows its outcome with them.
+    #[serde(default)]
+    pub(super) has_round: bool,
 }
 
 /// A room on disk.

@@ -65,9 +65,10 @@ impl Room {
         self.picture.as_ref().ok_or_else(|| NO_CLUSTER.to_string())
     }
 
-    /// Whether the screens show the scene up to its end.
+    /// Whether the screens show the scene up to its end. The outcome of a round covers the sentence of a script.
     pub(super) fn is_whole(&self) -> bool {
-        self.show().is_none_or(|show| self.saved.shown.to >= show.scene().to)
+        let Shown { to, has_round, .. } = self.saved.shown;
+        self.show().map(Show::scene).is_none_or(|scene| to >= scene.to && !(has_round && scene.sentence.is_some()))
     }
 
     /// The clients that can take a write from the queue now, each with the number of its next request.
@@ -237,7 +238,8 @@ impl Room {
     }
 
     fn present(&mut self, from: u64, to: u64, is_finished: bool) -> Result<(), String> {
-        self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished };
+        let has_round = self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
+        self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished, has_round };
         self.draw()?;
         let Some(Picture { cluster, .. }) = &self.picture else { return Ok(()) };
         self.saved.teams.iter_mut().for_each(|teams| teams.follow(cluster));
@@ -252,11 +254,12 @@ impl Room {
 
     /// Computes what follows from the saved state.
     pub(super) fn draw(&mut self) -> Result<(), String> {
-        let (Shown { from, to, .. }, is_whole) = (self.saved.shown, self.is_whole());
-        let is_piece = !is_whole || self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
-        let picture = self
-            .show()
-            .map(|show| Picture::new(show.cluster(), from, to, show.scene().told.filter(|_| is_whole), is_piece));
+        let (Shown { from, to, is_finished, has_round, .. }, is_whole) = (self.saved.shown, self.is_whole());
+        // Only the cluster of the class gets long. Whatever leads to it, or back in it, shows a finished scene.
+        let last = self.picture.take().filter(|_| self.saved.is_class && !is_finished);
+        let picture = self.show().map(|show| {
+            Picture::new(show.cluster(), last, from, to, show.scene().told.filter(|_| is_whole), has_round)
+        });
         self.picture = picture.transpose().map_err(|Refused(why)| why)?;
         self.question = self.show().filter(|_| is_whole).and_then(Show::question);
         Ok(())

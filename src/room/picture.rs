@@ -27,10 +27,11 @@ const FACTS: [&str; 3] = ["members", "quorum", "snapshot on its way"];
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
-/// The motion of a scene takes at most the first time, the second for each step, and never more than the third; see
-/// `www/stage/animation.js`. In milliseconds.
-const MOTION: (u64, u64, u64) = (1_900, 700, 5_000);
-const PAUSE: u64 = 800;
+/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/stage/animation.js` has
+/// the motion, and `tests/e2e/room-scenes.spec.js` checks that it fits.
+const MIN_LENGTH: u64 = 2_400;
+const STEP_LENGTH: u64 = 700;
+const MAX_LENGTH: u64 = 5_600;
 
 pub(super) struct Picture {
     /// The run at the last view.
@@ -43,9 +44,10 @@ pub(super) struct Picture {
 
 impl Picture {
     /// Replays the steps after `from` up to `to` on a copy of a run. It tells the events after `told`, or else those of
-    /// these steps if `tells_all`.
+    /// these steps if `tells_all`. `last` is an earlier picture of the same run, which saves the replay from a checkpoint.
     pub(super) fn new(
         run: &Playground,
+        last: Option<Picture>,
         from: u64,
         to: u64,
         told: Option<u64>,
@@ -56,13 +58,15 @@ impl Picture {
         let has_stores = end.last_slot == 0 || !end.nodes.iter().any(is_large);
         let frames = MAX_FRAMES * MAX_MESSAGES as u64 / end.messages.len().max(MAX_MESSAGES) as u64;
         let from = from.clamp(to.saturating_sub(frames), to);
-        let mut cluster = run.copy_at(from)?;
+        let last = last.map(|last| last.cluster).filter(|last| last.is_live() && last.steps() <= from);
+        let mut cluster = last.map_or_else(|| run.copy_at(from), Ok)?;
+        while cluster.steps() < from && follow(&mut cluster, run)? {}
         let (mut tables, mut told) = (Tables::default(), told);
         loop {
             let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
             told = told.or(tells_all.then_some(view.event_count));
             tables.add(view, &cluster, has_stores);
-            if cluster.steps() >= to || !cluster.step()? {
+            if cluster.steps() >= to || !follow(&mut cluster, run)? {
                 break;
             }
         }
@@ -75,8 +79,16 @@ impl Picture {
         let mut tables = json!(tables);
         strip(&mut tables, &UNREAD);
         let tables = to_raw_value(&tables).map_err(|error| Refused(error.to_string()))?;
-        let length = Duration::from_millis((MOTION.0 + MOTION.1 * (to - from)).min(MOTION.2) + PAUSE);
+        let length = Duration::from_millis((MIN_LENGTH + STEP_LENGTH * (to - from)).min(MAX_LENGTH));
         Ok(Picture { cluster, tables, events, length })
+    }
+}
+
+/// Lets a copy take the step that a run has taken next. Returns false if there is none.
+fn follow(copy: &mut Playground, run: &Playground) -> Result<bool, Refused> {
+    match run.script().get(copy.script().len()).filter(|next| copy.is_live() && next.before == copy.steps()) {
+        Some(next) => copy.advance_to(next.when).and_then(|()| copy.apply_step(next.step.clone())).map(|()| true),
+        None => copy.step(),
     }
 }
 

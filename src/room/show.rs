@@ -1,7 +1,7 @@
 //! One run, played scene by scene: by its script, or as the consequences of a step.
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::consequences::{Ending, Watcher, outline};
 use crate::playground::Playground;
@@ -359,6 +359,10 @@ impl Show {
         let ask: Ask = self.scene().ask.as_ref()?.parse().ok()?;
         let mut later = if ask.is_now || self.is_over() { None } else { Some(Show::restore(&self.saved()).ok()?) };
         later.iter_mut().for_each(|later| later.next(Vec::new(), false));
-        serde_json::to_value(ask.grade_with_claims(later.as_ref().unwrap_or(self).cluster()).ok()?).ok()
+        let mut question = json!(ask.grade_with_claims(later.as_ref().unwrap_or(self).cluster()).ok()?);
+        // A translation needs only kinds and values: the English of the claims is in the reasons.
+        let claims = question["claims"].as_array_mut()?.iter_mut().filter_map(Value::as_array_mut).flatten();
+        claims.for_each(|claim| *claim = json!({ "kind": claim["kind"], "values": claim["values"] }));
+        Some(question)
     }
 }

@@ -81,7 +81,7 @@ fn the_consequences_of_a_step_play_one_idea_at_a_time_until_the_cluster_is_calm(
     }
     inject(&mut room, "crash leader");
     inject(&mut room, "crash follower");
-    assert!(play_on(&mut room).len() <= 3, "without a majority, each node asks once");
+    assert_eq!(play_on(&mut room), ["election-started", ""], "without a majority, one attempt is told");
 }
 
 #[test]
@@ -117,6 +117,26 @@ fn a_step_can_name_messages_as_a_script_does() {
     inject(&mut room, "duplicate n1->n2");
     inject(&mut room, "settle");
     assert_eq!(room.summary()["nodes"][0]["role"], "leader");
+}
+
+#[test]
+fn a_script_without_sentences_is_cut_at_its_news() {
+    let mut room = playing("num_nodes = 3\nscript = '''\nwhen leader\nat 60s crash follower\n'''");
+    assert_eq!((room.public().get("total"), room.rest()), (None, None));
+    steer(&mut room, json!({ "do": "set", "plays": true }));
+    let told = play_on(&mut room);
+    assert_eq!(told[told.len() - 4..], ["entries-committed", "crashed", "", ""], "then it is calm, and then it ends");
+}
+
+#[test]
+fn a_run_takes_a_limited_number_of_steps() {
+    let mut show = crate::room::show::Show::class().expect("a cluster");
+    let mut inject = |step| show.inject(step, u64::MAX);
+    assert!(["pause n1", "resume n1"].into_iter().cycle().take(5_000).all(|step| inject(step).is_ok()));
+    assert_eq!(
+        inject("pause n1"),
+        Err("this run has reached its 5000 steps and writes: go on with another one".into())
+    );
 }
 
 #[test]

@@ -1,0 +1,75 @@
+// The master cuts and packs scenes in Rust, and the page in JavaScript. These tests compare the two, without a browser.
+
+import { expect, test } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { tellScene } from '../../www/room/tell-scene.js';
+import { unpackScene } from '../../www/room/unpack-scene.js';
+import { animate } from '../../www/stage/animation.js';
+import { frameOf } from '../../www/stage/frame.js';
+import { unpackRecording } from '../../www/story/recording.js';
+import { Master } from './master.js';
+
+const master = new Master();
+test.beforeAll(() => master.start());
+test.afterAll(() => master.remove());
+
+/** The presenter of a new room. @param {string} [definition] */
+async function start(definition) {
+  const { code } = await (await master.presenter()).send({ do: 'start', definition });
+  return master.presenter(code);
+}
+
+/** The frames of a scene, which must leave time for its motion. @param {import('../../www/room/protocol.js').Scene} scene */
+function framesOf({ views, rest = Infinity }) {
+  const frames = views.map(frameOf);
+  expect(animate(frames).duration + 300).toBeLessThan(rest);
+  return JSON.parse(JSON.stringify(frames));
+}
+
+for (const lecture of ['ten_minutes', 'in_practice']) {
+  test(`a room shows the frames, sentences and questions of the page in ${lecture}`, async () => {
+    const presenter = await start(lecture);
+    for (const [part, { story }] of presenter.latest.room.parts.entries()) {
+      const file = new URL(`../../www/pkg/recordings/${story}.json`, import.meta.url);
+      const { scenes, epoch } = unpackRecording(JSON.parse(readFileSync(file, 'utf8')));
+      for (const [at, { sentence, frames, question }] of scenes.entries()) {
+        await presenter.send({ do: 'next' });
+        const { room, notes } = presenter.latest;
+        const scene = unpackScene(presenter.latest.scene);
+        expect([room.part, room.number, room.total]).toEqual([part, at + 1, scenes.length]);
+        expect([scene.sentence, scene.epoch, notes.question]).toEqual([sentence, epoch, question]);
+        // `toEqual` is slow, but shows the difference.
+        if (!isDeepStrictEqual(framesOf(scene), frames)) expect(framesOf(scene), sentence).toEqual(frames);
+      }
+    }
+  });
+}
+
+test('the page finds a sentence for each consequence of a step', async () => {
+  const presenter = await start();
+  /** @param {string} step */
+  async function tell(step) {
+    const kinds = new Set();
+    await presenter.send({ do: 'step', step });
+    for (;;) {
+      const scene = unpackScene(presenter.latest.scene);
+      framesOf(scene);
+      kinds.add(tellScene(scene).event?.kind);
+      if (scene.rest === undefined) return [...kinds];
+      await presenter.send({ do: 'next' });
+    }
+  }
+  expect(await tell('put c1 x 7 to leader')).toEqual([
+    'client-asks',
+    'appended',
+    'committed',
+    'answered',
+    'leads-equal',
+  ]);
+  expect(await tell('crash leader')).toEqual(
+    expect.arrayContaining(['leader-crashed', 'election-started', 'won', 'leads-enough']),
+  );
+  expect(await tell('resume')).toEqual(expect.arrayContaining(['restarted', 'caught-up', 'leads-equal']));
+  expect((await tell('partition n1 n2 | n3 n4 | n5')).at(-1)).toBe('no-majority');
+});
