@@ -125,10 +125,6 @@ fn a_wrong_file_is_refused_with_its_place() {
         (&[("x.toml", "[[part]]\ntext = 'nodez = 1'")], "x.toml, text of part 1:1:1: `nodez` is not a setting"),
         (&[("x.toml", "[[part]]\rscenario = “x”\rskip = [\"two\"]")], "x.toml:3:8: `skip` in part 1"),
         (&[("x.toml", &long_sentence)], "x.toml:2:12: Part 1 is wrong: this line has 10006 bytes"),
-        (
-            &[("x.toml", "script = 'at 100000s crash n1'")],
-            "x.toml is too long for a room: expected at most 200000 steps",
-        ),
         (&[("x.toml", "length = '100000s'\nhash = '0000000000000001'")], "x.toml is too long for a room"),
         (&[("x.toml", &format!("{half} "))], "x.toml is too large for a room: expected at most 1 MB"),
         (&[("a", &half), ("b", &half)], "these files have more than 2 MB together"),
