@@ -197,8 +197,7 @@ impl Teams {
     pub(crate) fn round(&self) -> Option<Value> {
         let round = self.round.as_ref()?;
         let public = |it: &Decision| {
-            let Question { kind, from, .. } = &it.question;
-            let mut public = json!({ "node": it.node, "kind": kind, "from": from, "isSkipped": it.is_skipped });
+            let mut public = json!({ "node": it.node, "kind": it.question.kind, "isSkipped": it.is_skipped });
             if !round.is_open {
                 let yes = it.answers.values().filter(|yes| **yes).count();
                 let no = it.answers.len() - yes;

@@ -160,8 +160,6 @@ export type Round = { id: number; phase: 'open' | 'resolved'; decisions: Decisio
 export type Decision = {
   node: string;
   kind: 'vote' | 'append' | 'commit';
-  /** The sender of the message. */
-  from: string;
   isSkipped: boolean;
   /** Once the round is resolved: the votes of the team, what Raft does, and `rules` of that step. */
   outcome?: { yes: number; no: number; raft: boolean; rules: number[] };

@@ -156,10 +156,12 @@ function outcomeTemplate({ yes: chosen }, decision, texts) {
   const { kind, outcome: { yes = 0, no = 0, raft = false } = {} } = decision;
   const verdict = verdictOf(decision, texts);
   const [against, inFavor] = texts.choices[kind];
+  // The rule that decides comes first, because a small phone has room for only one.
+  const checks = verdict ? [verdict.last, ...verdict.checks.slice(0, -1)] : [];
   return html`<div class="team-outcome" role="status">
       ${chosen === undefined || verdict?.deviates ? nothing : html`<b>${texts.agrees[Number(chosen === raft)]}</b>`}
       <div>${verdict?.sentence} ${verdict?.note}</div>
       <div>${texts.yourTeam}: ${yes + no > 0 ? `${yes} × ${inFavor}, ${no} × ${against}` : texts.nobody}</div>
     </div>
-    <div class="team-below">${verdict?.checks.map((check) => ruleTemplate(kind, check, texts))}</div>`;
+    <div class="team-below">${checks.map((check) => ruleTemplate(kind, check, texts))}</div>`;
 }

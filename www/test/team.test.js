@@ -40,7 +40,7 @@ function room({ kind = 'vote', outcome, yes, role = 'participant' }) {
   const log = [{ index: 1, term: 1, text: 'put x 1' }];
   const card = { role: 'follower', currentTerm: 1, votedFor: 'n1', commitIndex: 0, log, voters: [], matchIndex: {} };
   const question = { kind, from: 'n3', term: 2, index: 0, logTerm: 0, entries: [], count: 0, leaderCommit: 0 };
-  const decisions = [{ node: 'n2', from: 'n3', kind, isSkipped: false, outcome }];
+  const decisions = [{ node: 'n2', kind, isSkipped: false, outcome }];
   return {
     hello: { role },
     room: { round: { id: 4, phase: outcome ? 'resolved' : 'open', decisions } },

@@ -16,7 +16,7 @@ const english = {
   },
   /** @type {Record<string, string>} */
   idle: { crashed: 'You have crashed.', paused: 'You are paused.' },
-  waits: 'You have nothing to decide yet.',
+  waits: 'Nothing to decide now.',
   /** @type {Record<string, string>} */
   roles: {},
   term: (/** @type {number} */ term) => `term ${term}`,
@@ -66,7 +66,7 @@ const german = {
     commit: (from) => `${from} antwortet. Kannst du bestätigen?`,
   },
   idle: { crashed: 'Du bist abgestürzt.', paused: 'Du bist angehalten.' },
-  waits: 'Noch ist nichts zu entscheiden.',
+  waits: 'Gerade nichts zu entscheiden.',
   roles: {
     ...{ leader: 'Leader', follower: 'Follower', candidate: 'Kandidat', 'pre-candidate': 'Kandidat vor der Wahl' },
     ...{ learner: 'Learner', outsider: 'kein Mitglied', crashed: 'abgestürzt', paused: 'angehalten' },

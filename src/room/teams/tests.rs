@@ -255,7 +255,7 @@ fn room(story: Option<&str>) -> Room {
 /// Presses "next" until a round is open, and returns it. None if the run has nothing more to ask.
 fn next_round(room: &mut Room) -> Option<Value> {
     for _ in 0..12 {
-        let public = json!(room.public());
+        let public = room.public();
         if public["round"]["phase"] == "open" || public["place"] == "end" {
             return public.get("round").filter(|round| round["phase"] == "open").cloned();
         }
@@ -272,16 +272,16 @@ fn play_rounds(room: &mut Room) -> Vec<String> {
         let saved = serde_json::from_value(json!(room.saved())).expect("what was saved");
         *room = Room::restore(&saved).expect("a room");
         PHONES.iter().for_each(|phone| room.join(phone).expect("a member"));
-        assert_eq!(json!(room.public())["round"], round);
+        assert_eq!(room.public()["round"], round);
         for phone in PHONES {
-            let team = json!(room.you(phone))["team"].take();
+            let team = room.you(phone)["team"].take();
             assert!(!room.sees_scenes(phone));
             if team.get("question").is_some() {
                 let decide = json!({ "do": "decide", "round": round["id"], "yes": by_figure_2(&team) });
                 send(room, Sender::Participant(phone), decide).expect("an open round");
             }
         }
-        let public = json!(room.public());
+        let public = room.public();
         let told = public["round"]["decisions"].as_array().expect("a round").iter().map(|it| {
             assert_eq!(it["outcome"][if it["outcome"]["raft"] == true { "no" } else { "yes" }], 0, "{it}");
             format!("{} {}", it["kind"].as_str().expect("a kind"), it["outcome"]["raft"])
@@ -323,12 +323,12 @@ fn an_injected_step_replaces_the_open_round() {
     let node = old["decisions"][0]["node"].as_str().expect("a node");
     let phone = PHONES[node.parse::<NodeId>().expect("a node").index()];
     assert!(send(&mut room, Sender::Presenter, json!({ "do": "step", "step": "crash n9" })).is_err());
-    assert_eq!(json!(room.public())["round"], old);
+    assert_eq!(room.public()["round"], old);
 
     steer(&mut room, json!({ "do": "step", "step": format!("crash {node}") }));
     let decide = json!({ "do": "decide", "round": old["id"], "yes": true });
     assert_eq!(send(&mut room, Sender::Participant(phone), decide), Err("this round is over".into()));
-    let team = json!(room.you(phone))["team"].take();
+    let team = room.you(phone)["team"].take();
     assert!(team["card"]["role"] == "crashed" && team.get("question").is_none(), "{team}");
     assert_eq!(play_rounds(&mut room)[0], "append true, append true, append true");
 }
@@ -344,5 +344,23 @@ fn a_round_ends_by_itself_when_the_last_undecided_member_has_left() {
     assert_eq!(room.rest(), None);
     room.leave(PHONES[nodes[0].parse::<NodeId>().expect("a node").index()]);
     room.tick();
-    assert_eq!(json!(room.public())["round"]["phase"], "resolved");
+    assert_eq!(room.public()["round"]["phase"], "resolved");
+}
+
+#[test]
+fn no_outcome_covers_a_sentence_of_the_script_for_good() {
+    let sentences = |teams: bool| {
+        let mut room = room(Some("election_restriction"));
+        steer(&mut room, json!({ "do": "set", "teams": teams }));
+        let mut seen = BTreeSet::new();
+        while room.public()["place"] != "end" {
+            let scene: Value = serde_json::from_slice(&room.scene_json()).expect("a scene");
+            if room.public().get("round").is_none() {
+                seen.extend(scene["sentence"].as_str().map(String::from));
+            }
+            steer(&mut room, json!({ "do": "next" }));
+        }
+        seen
+    };
+    assert_eq!(sentences(true), sentences(false));
 }
