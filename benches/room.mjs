@@ -192,7 +192,8 @@ async function longestLog(master, code) {
 /** The peer, in a process of its own. */
 async function servePeer() {
   const [steps] = /** @type {[Step[]]} */ (await once(process, 'message'));
-  const server = new WebSocketServer({ host: '127.0.0.1', port: 0 }, () => process.send?.(server.address() ?? {}));
+  const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
+  server.on('listening', () => process.send?.(server.address() ?? {}));
   /** @type {WebSocket[]} */
   const participants = [];
   server.on('connection', (socket, { headers }) => {

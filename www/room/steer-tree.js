@@ -40,7 +40,7 @@ export class Tree {
   update(rooms) {
     const items = rooms.map((room) => this.#roomItem(room));
     this.rows = this.#flatten(this.#filter(items), 1);
-    this.selected = this.rows.findLast(({ id }) => `${this.#chosen}-`.startsWith(`${id}-`)) ?? this.rows[0];
+    this.selected = this.rows.filter(({ id }) => `${this.#chosen}-`.startsWith(`${id}-`)).at(-1) ?? this.rows[0];
     this.#chosen ||= this.selected?.id ?? '';
   }
 
@@ -55,7 +55,8 @@ export class Tree {
       });
       // Newer requests do not take away the one that the user is reading.
       const read = this.selected;
-      if (read?.id === this.#chosen && read.id.startsWith(`${id}-`) && !children.some(({ id }) => id === read.id)) {
+      const number = read?.request?.number ?? Infinity;
+      if (read && this.#chosen === `${id}-${number}` && number < (client.latest.at(-1)?.number ?? 0)) {
         children.push({ ...read, room, client, hint: 'earlier', isOld: true });
       }
       return { room, client, id, label: client.id, hint: formatCount(client.requests, 'request'), children };
@@ -96,7 +97,8 @@ export class Tree {
       ArrowDown: () => go(rows[at + 1]),
       ArrowUp: () => go(rows[at - 1]),
       ArrowRight: () => (row.isOpen ? go(rows[at + 1]) : toggle()),
-      ArrowLeft: () => (row.isOpen ? toggle() : go(rows.slice(0, at).findLast(({ level }) => level < row.level))),
+      ArrowLeft: () =>
+        row.isOpen ? toggle() : go(rows.find(({ children }) => children.some(({ id }) => id === row.id))),
       Home: () => go(rows[0]),
       End: () => go(rows.at(-1)),
       Enter: toggle,

@@ -58,4 +58,8 @@ test('the selected request stays when newer ones and other rooms arrive, until t
   tree.press('ArrowUp');
   tree.update(later);
   assert.equal(tree.rows.at(-1).id, 'AAAA-c1-6');
+  // In another run, that request does not exist.
+  tree.update([room('AAAA', client('c1', 1))]);
+  assert.equal(ids(tree), 'AAAA AAAA-c1 AAAA-c1-1');
+  assert.equal(tree.selected.id, 'AAAA-c1');
 });
