@@ -15,7 +15,7 @@ import { WebSocketServer } from 'ws';
 import { Client, Master, openSocket, parse } from '../tests/e2e/master.js';
 
 const [PROGRAM = 'target/release/raft-playground', ...counts] = process.argv.slice(2);
-const [PARTICIPANTS = 500, WRITES = 450] = counts.map(Number);
+const [PARTICIPANTS = 500, WRITES = 300] = counts.map(Number);
 /** Milliseconds between two steps, in which the participants read the rest of the last one. */
 const PAUSE = 30;
 const TIME_LIMIT = 30_000;
@@ -155,8 +155,8 @@ async function playRoom(master, lecture, hasTrouble) {
   const steps = [];
   let [answers, bytesOfAnswers] = [/** @type {number[]} */ ([]), 0];
   for (let writes = 0; lecture ? latest.room.place !== 'end' : writes < WRITES;) {
-    // Each of the nine clients gets a write, and then their consequences play.
-    const isWrite = !lecture && (writes % 9 > 0 || !latest.scene.rest);
+    // Five clients get a write, and then the consequences play. More would not end within the scenes that a step gets.
+    const isWrite = !lecture && (writes % 5 > 0 || !latest.scene.rest);
     const write = { do: 'step', step: `put c${1 + (writes % 9)} key${writes} value${writes}` };
     if (isWrite) writes += 1;
     await before();
