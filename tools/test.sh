@@ -179,7 +179,10 @@ stage_git() {
 stage_hosts() {
   need_browsers chromium
   need_documentation_tools
+  PATH=$PATH:/usr/sbin need_command nginx nginx-light
+  need_command openssl openssl
   need_page
+  need_program
   node tools/npm-package.mjs target/npm
   browser_tests 900 tests/hosts/*.test.js
 }
