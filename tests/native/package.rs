@@ -68,9 +68,21 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
 fn the_web_server_reaches_neither_the_wasm_nor_the_library_alone() {
     let has_server = |flags: &str| {
         let tree = cargo(&format!("tree --edges normal --prefix none {flags}"));
-        ["axum ", "tokio ", "tower-http "].iter().any(|name| tree.iter().any(|line| line.starts_with(name)))
+        ["axum ", "tokio ", "tower-http ", "ratatui ", "rustls "]
+            .iter()
+            .any(|name| tree.iter().any(|line| line.starts_with(name)))
     };
     assert!(has_server(""));
     assert!(!has_server("--no-default-features --features all-protocols,bugs"));
     assert!(!has_server("--all-features --target wasm32-unknown-unknown"));
+}
+
+#[test]
+fn a_new_crate_compiles_nothing_of_the_room() {
+    assert!(
+        include_str!("../../templates/Cargo.toml.txt").contains(r#"default-features = false, features = ["serve"]"#)
+    );
+    let tree = cargo("tree --edges normal --prefix none --no-default-features --features serve");
+    let of_room = ["ratatui ", "rustls ", "tungstenite "];
+    assert!(!tree.iter().any(|line| of_room.iter().any(|name| line.starts_with(name))));
 }

@@ -38,9 +38,9 @@ use store::Store;
 
 const EXAMPLES: &str = "\
 Examples:
-  raft-playground master ten_minutes --listen       a shipped lecture, for the phones in the hall
-  raft-playground master story.toml lecture.toml    apply both, and open a room for the last one
-  raft-playground master --url https://a.org/raft/  behind a proxy";
+  raft-playground master ten_minutes --listen        a shipped lecture, for the phones in the hall
+  raft-playground master story.toml lecture.toml     apply both, and open a room for the last one
+  raft-playground master --url https://example.org/  behind a proxy";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
