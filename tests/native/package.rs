@@ -59,7 +59,9 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
             "build.rs",
             "docs/scenarios.md",
             "docs/your-own-protocol.md",
-            "www/site/live-reload.js"
+            "www/site/live-reload.js",
+            "www/teach/lectures/in_practice.toml",
+            "www/teach/lectures/ten_minutes.toml"
         ]
     );
 }

@@ -191,7 +191,7 @@ fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>
         [] if address.bound.ip().is_loopback() => println!("  Only this computer can; --listen lets others in."),
         [] if address.bound.ip().is_unspecified() => println!("  This computer is in no network yet."),
         [_, others @ ..] if !others.is_empty() => {
-            println!("  If they cannot, give --listen the address in {}", others.join(" or "))
+            println!("  If they cannot, give --listen the address in {}", others.join(" or "));
         }
         _ => {}
     }

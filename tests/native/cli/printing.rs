@@ -147,8 +147,9 @@ fn bash_completes_the_options_of_a_command() {
 #[test]
 fn no_command_prints_or_writes_past_the_output_module() {
     let forbidden = "::stdout ::stderr Stdout Stderr std::print std::eprint eprint! dbg! fs::write fs::rename File::create OpenOptions";
-    // These two fill folders that are new, or the cache.
-    let is_exempt = |file: &str| file.contains("output/") || file.ends_with("source.rs") || file.ends_with("page.rs");
+    // These fill folders that are new, the cache, and the master's own folder. `steer` takes over the terminal.
+    let exempt = ["output/", "source.rs", "page.rs", "master/store/", "steer/mod.rs"];
+    let is_exempt = |file: &str| exempt.iter().any(|part| file.contains(part));
     for (file, source) in read_files("src/cli", ".rs").iter().filter(|(file, _)| !is_exempt(file)) {
         let code = without_tests(&without_comments_and_strings(source));
         let found: Vec<&str> = forbidden.split(' ').filter(|name| code.contains(name)).collect();
