@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::thread;
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::common::{Client, Master};
+use crate::common::{Client, Master, eventually};
 
 /// Then a new master follows, so that the state stays small.
 const KILLS_PER_MASTER: u64 = 5;
@@ -22,9 +23,12 @@ fn pause(most_millis: u64) {
 }
 
 /// Sends the commands from `done` on until the master dies. Returns the number of the first without a reply.
-fn until_killed(mut client: Client, done: usize, command: impl Fn(usize) -> Value) -> usize {
+/// `busy` grows by one after the first reply.
+fn until_killed(mut client: Client, done: usize, command: impl Fn(usize) -> Value, busy: &AtomicUsize) -> usize {
+    client.ok(command(done));
+    busy.fetch_add(1, Relaxed);
     let is_answered = |number: &usize| client.try_request(command(*number)).map(Result::unwrap).is_some();
-    done + (done..).take_while(is_answered).count()
+    done + 1 + (done + 1..).take_while(is_answered).count()
 }
 
 /// Returns the tokens whose command got a reply.
@@ -95,13 +99,15 @@ fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
         };
         let (answerers, writers) = (join(&asking), join(&writing));
         let [applier, turner, stepper] = ["", &story, &steering].map(|code| master.presenter(code));
-        let before = [applies, turns, steps];
+        let (before, busy) = ([applies, turns, steps], AtomicUsize::new(0));
         thread::scope(|scope| {
             let presenters = [
-                scope.spawn(|| until_killed(applier, before[0], apply)),
-                scope.spawn(|| until_killed(turner, before[1], turn)),
-                scope.spawn(|| until_killed(stepper, before[2], step)),
+                scope.spawn(|| until_killed(applier, before[0], apply, &busy)),
+                scope.spawn(|| until_killed(turner, before[1], turn, &busy)),
+                scope.spawn(|| until_killed(stepper, before[2], step, &busy)),
             ];
+            // Otherwise a slow machine would have nothing to lose.
+            eventually("the first replies", || (busy.load(Relaxed) == presenters.len()).then_some(()));
             let answer = |_: &str| json!({ "do": "answer", "poll": poll["id"], "choices": choices });
             let answered = scope.spawn(move || each_once(answerers, answer));
             let written = scope.spawn(|| each_once(writers, |key| json!({ "do": "write", "key": key, "value": "v" })));

@@ -92,7 +92,7 @@ fn guests_cannot_steer_and_get_no_secrets() {
         }
         assert_eq!(guest.latest["room"], presenter.latest["room"]);
         let heard = json!(guest.received).to_string();
-        for secret in [&master.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\""] {
+        for secret in [&master.key, "\"notes\"", "\"overview\"", "\"graded\"", "\"counts\"", "\"runs\""] {
             assert!(!heard.contains(secret), "{secret}");
         }
     }
@@ -134,7 +134,7 @@ fn the_presenter_gets_into_a_full_master() {
     let mut master = Master::prepare();
     master.prelude = "ulimit -n 168".to_string();
     master.launch(&["ten_minutes"]);
-    assert!(master.warnings().contains("only 30 participants fit"), "{}", master.warnings());
+    eventually("the warning", || master.warnings().find("only 30 participants fit"));
     let code = master.code();
     let mut guests: Vec<Client> = (0..30).map(|_| master.screen(&code)).collect();
     assert_eq!(master.connect(&code, "participant.late").bye(), "full");
@@ -145,6 +145,16 @@ fn the_presenter_gets_into_a_full_master() {
     eventually("a free place", || {
         master.connect(&code, "participant.late").receive().filter(|first| first["type"] == "hello")
     });
+}
+
+#[test]
+fn screens_cannot_take_the_places_of_participants() {
+    let master = Master::start(&["ten_minutes"]);
+    let code = master.code();
+    let _screens: Vec<Client> = (0..100).map(|_| master.screen(&code)).collect();
+    assert_eq!(master.connect(&code, "").bye(), "full");
+    master.participant(&code, "anna");
+    master.presenter(&code);
 }
 
 #[test]

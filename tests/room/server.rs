@@ -5,7 +5,7 @@ use std::net::TcpListener;
 
 use serde_json::{Value, json};
 
-use crate::common::{Client, Master};
+use crate::common::{Client, Master, eventually};
 
 const STORY: &str = "title = \"Mine\"\nscript = \"\"\"\nsay \"One.\"\nat 1s\nsay \"Two.\"\n\"\"\"\n";
 
@@ -138,8 +138,10 @@ fn two_presenters_both_get_through_and_all_screens_agree_also_a_late_one() {
     let mut late = master.participant(&code, "anna");
     let expected = picture(&mut first);
     assert!([&mut screen, &mut phone, &mut late].into_iter().all(|client| picture(client) == expected));
-    let kinds: Vec<&Value> = late.received.iter().map(|message| &message["type"]).take(4).collect();
-    assert_eq!(kinds, ["hello", "scene", "room", "you"]);
+    let kinds: Vec<&Value> = late.received.iter().map(|message| &message["type"]).take(5).collect();
+    assert_eq!(kinds, ["hello", "runs", "scene", "room", "you"]);
+    let runs = first.ok(json!({ "do": "runs" }));
+    assert!([screen, phone, late].iter().all(|client| client.latest["runs"]["runs"] == runs));
 }
 
 #[test]
@@ -222,7 +224,8 @@ fn a_failed_save_changes_nothing_and_warns_once() {
     let before = picture(&mut phone);
     std::fs::rename(master.path("state"), master.path("away")).unwrap();
     let errors = [(); 2].map(|()| presenter.request(next.clone()).unwrap_err());
-    assert_eq!(master.warnings(), format!("raft-playground: warning: {}\n", errors[0]));
+    let printed = eventually("the warning", || Some(master.warnings()).filter(|text| text.ends_with('\n')));
+    assert_eq!(printed, format!("raft-playground: warning: {}\n", errors[0]));
     assert!(picture(&mut phone) == before && picture(&mut master.participant(&code, "anna")) == before);
     assert_eq!(master.overview().latest["overview"]["warnings"], json!([errors[0]]));
     let refusal = master.connect(&code, "participant.new").receive().unwrap();
@@ -231,6 +234,20 @@ fn a_failed_save_changes_nothing_and_warns_once() {
     presenter.ok(next);
     assert_eq!(picture(&mut phone)[1]["number"], 2);
     assert_eq!(master.overview().latest["overview"]["warnings"], json!([]));
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_warning_that_nobody_reads_stops_neither_the_room_nor_the_end() {
+    let mut master = Master::prepare();
+    master.prelude = "mkfifo full; exec 2<>full; dd if=/dev/zero of=full bs=4096 oflag=nonblock 2>/dev/null".into();
+    master.launch(&["ten_minutes"]);
+    let mut presenter = master.presenter(&master.code());
+    std::fs::rename(master.path("state"), master.path("away")).unwrap();
+    assert!(presenter.request(json!({ "do": "next" })).unwrap_err().contains("cannot be saved"));
+    std::fs::rename(master.path("away"), master.path("state")).unwrap();
+    presenter.ok(json!({ "do": "next" }));
+    assert_eq!(master.stop("TERM").code(), Some(0));
 }
 
 #[test]

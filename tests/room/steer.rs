@@ -94,12 +94,14 @@ fn two_terminals_steer_one_room_through_a_resize_and_a_lost_master() {
 
     tmux.keys("anna", &["i", "crash n9", "Enter"]);
     tmux.wait_for("anna", &["crash n9: ", "│crash n9"]);
-    tmux.keys("anna", &["C-u", "put c1 answer 42", "Enter"]);
-    tmux.wait_for("ben", &["Step 1: put c1 answer 42"]);
-    tmux.keys("ben", &["Down", "Right", "Down"]);
-    tmux.wait_for("ben", &["Request 1 of c1", "request: put answer 42"]);
+    // The consequences of a step play by themselves, so the pause must come before the request that is to meet it.
     tmux.keys("ben", &["i", "pause n3", "Enter"]);
-    tmux.wait_for("anna", &["Step 2: pause n3"]);
+    tmux.wait_for("anna", &["Step 1: pause n3"]);
+    tmux.keys("anna", &["C-u", "put c1 answer 42", "Enter"]);
+    tmux.keys("ben", &["Escape"]);
+    tmux.wait_for("ben", &["Step 2: put c1 answer 42", "n next"]);
+    tmux.keys("ben", &["Down", "Right", "Down", "i"]);
+    tmux.wait_for("ben", &["Request 1 of c1", "request: put answer 42", "Esc close"]);
 
     let resize = |width, height| tmux.run(&["resize-window", "-t", "ben", "-x", width, "-y", height]);
     resize("40", "12");

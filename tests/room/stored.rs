@@ -80,7 +80,7 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
         assert_eq!(ben.latest["you"]["team"]["yes"], true);
         assert_eq!(next(&mut master.presenter(code("class")))["round"]["phase"], "resolved");
 
-        assert_eq!(master.participant(code("ended"), "anna").ok(json!({ "do": "runs" }))[0]["title"], "Für drei");
+        assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
         master.start_room(Some("talk"));
     }
 }

@@ -69,9 +69,9 @@ export type RequestMessage = { at: number; from: string; to: string; text: strin
 
 // ----------------------------------------------------------------------------------------- from the master
 
-export type Push = Hello | Reply | Bye | Scene | Room | You | Tally | Notes | Overview;
+export type Push = Hello | Reply | Bye | Runs | Scene | Room | You | Tally | Notes | Overview;
 
-/** The first message. `url` is the address of the site for participants, and `key` the answer to a ticket. */
+/** The first message. `url` is the address to join at, which participants do not get, and `key` the answer to a ticket. */
 export type Hello = { type: 'hello'; role: 'participant' | 'screen' | 'presenter'; url: string; key?: string };
 /** `error` is one sentence. */
 export type Reply = { type: 'reply'; id: number; result?: unknown; error?: string };
@@ -81,6 +81,9 @@ export type Bye = {
   reason: 'shutdown' | 'full' | 'closed' | 'flood' | 'slow' | 'no-room' | 'wrong-key' | 'version' | 'replaced';
   text: string;
 };
+
+/** It comes before the `Room` that has stopped. */
+export type Runs = { type: 'runs'; runs: SavedRun[] };
 
 /** After `unpackScene`. It comes before the `Room` that names it. Members of teams get none. */
 export type Scene = {

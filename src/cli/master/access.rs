@@ -1,7 +1,7 @@
 //! Who is the presenter: whoever has the key, or a ticket that is exchanged for it. Only tickets appear in addresses.
 
 use std::sync::Mutex;
-use std::time::Instant;
+use std::time::SystemTime;
 
 use sha2::{Digest, Sha256};
 
@@ -18,7 +18,8 @@ pub(super) struct Access {
 
 struct Ticket {
     text: String,
-    made: Instant,
+    /// An `Instant` would stand still while a laptop sleeps.
+    made: SystemTime,
     is_local: bool,
 }
 
@@ -35,7 +36,7 @@ impl Access {
     pub(super) fn new_ticket(&self, is_local: bool) -> String {
         let (mut tickets, text) = (super::lock(&self.tickets), random_hex(16));
         tickets.truncate(TICKETS - 1);
-        tickets.insert(0, Ticket { text: text.clone(), made: Instant::now(), is_local });
+        tickets.insert(0, Ticket { text: text.clone(), made: SystemTime::now(), is_local });
         text
     }
 
@@ -44,7 +45,7 @@ impl Access {
         let mut tickets = super::lock(&self.tickets);
         let found =
             tickets.iter().position(|ticket| is_same_secret(text, &ticket.text) && (is_local || !ticket.is_local));
-        found.is_some_and(|index| tickets.remove(index).made.elapsed() < TICKET_TIME)
+        found.is_some_and(|index| tickets.remove(index).made.elapsed().is_ok_and(|age| age < TICKET_TIME))
     }
 }
 

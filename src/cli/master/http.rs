@@ -58,7 +58,7 @@ pub(super) async fn accept(listener: TcpListener, master: Arc<Context>, limit: u
         if open.len() >= limit {
             open.pop_front().inspect(|oldest| oldest.abort());
         }
-        open.push_back(tokio::spawn(tokio::time::timeout(limits::HTTP_TIME, connection(stream, master.clone()))));
+        open.push_back(tokio::spawn(tokio::time::timeout(master.times.http, connection(stream, master.clone()))));
         // Lets the connection read its request before later ones can end it.
         tokio::task::yield_now().await;
     }
@@ -67,12 +67,12 @@ pub(super) async fn accept(listener: TcpListener, master: Arc<Context>, limit: u
 async fn connection(stream: TcpStream, master: Arc<Context>) -> io::Result<()> {
     stream.set_nodelay(true)?;
     let ends = Ends { own: stream.local_addr()?.ip().to_canonical(), peer: stream.peer_addr()?.ip().to_canonical() };
+    let mut http = http1::Builder::new();
+    http.timer(TokioTimer::new()).header_read_timeout(master.times.header).max_buf_size(limits::HEADER_BYTES);
     let service = hyper::service::service_fn(move |request: Request<Incoming>| {
         let master = master.clone();
         async move { Ok::<_, Infallible>(respond(master, request.into_parts().0, ends).await) }
     });
-    let mut http = http1::Builder::new();
-    http.timer(TokioTimer::new()).header_read_timeout(limits::HEADER_TIME).max_buf_size(limits::HEADER_BYTES);
     http.serve_connection(TokioIo::new(stream), service).with_upgrades().await.map_err(io::Error::other)
 }
 

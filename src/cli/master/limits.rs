@@ -1,23 +1,32 @@
-//! What a client may use. docs/classroom.md states these numbers.
+//! What a client may use. docs/limits.md states these numbers.
 
 use std::time::Duration;
 
-/// Unit tests wait for the time limits.
-const SECOND: Duration = Duration::from_millis(if cfg!(test) { 50 } else { 1000 });
+/// The time limits of a connection. A test shortens them.
+#[derive(Clone, Copy)]
+pub(super) struct Times {
+    /// For the headers of a request, and between two requests.
+    pub header: Duration,
+    /// For a connection that does not become a WebSocket.
+    pub http: Duration,
+    /// For a client to take one message.
+    pub send: Duration,
+    /// Between two pings. They also keep proxies from closing a quiet connection.
+    pub ping: Duration,
+    /// For a client that sends nothing, not even a pong.
+    pub silent: Duration,
+}
 
-/// For the headers of a request, and between two requests of a connection.
-pub(super) const HEADER_TIME: Duration = SECOND.saturating_mul(15);
-/// For a connection that does not become a WebSocket.
-pub(super) const HTTP_TIME: Duration = SECOND.saturating_mul(300);
-/// For a client to take one message.
-pub(super) const SEND_TIME: Duration = SECOND.saturating_mul(20);
-/// Between two pings. They also keep proxies from closing a quiet connection.
-pub(super) const PING_TIME: Duration = SECOND.saturating_mul(20);
-/// For a client that sends nothing, not even a pong.
-pub(super) const SILENT_TIME: Duration = SECOND.saturating_mul(60);
+pub(super) const TIMES: Times = Times {
+    header: Duration::from_secs(15),
+    http: Duration::from_secs(300),
+    send: Duration::from_secs(20),
+    ping: Duration::from_secs(20),
+    silent: Duration::from_secs(60),
+};
 /// For a room to answer a command.
 pub(super) const COMMAND_TIME: Duration = Duration::from_secs(60);
-pub(super) const TICKET_TIME: Duration = SECOND.saturating_mul(15 * 60);
+pub(super) const TICKET_TIME: Duration = Duration::from_secs(15 * 60);
 /// After a signal, for the commands that have begun.
 pub(super) const FINISH_TIME: Duration = Duration::from_secs(2);
 /// For a client to take the last message.
@@ -42,6 +51,8 @@ pub(super) const ROOMS: usize = 100;
 pub(super) const QUEUE: usize = 4096;
 /// Of each kind: guests, and connections for files. There is no limit for each IP address, since a hall shares one.
 pub(super) const CONNECTIONS: usize = 2000;
+/// Guests that only watch. A room that admits nobody else still admits them, so they must not take all places.
+pub(super) const SCREENS: usize = 100;
 /// Connections that wait for the client to confirm their end.
 pub(super) const CLOSING: usize = 32;
 /// Open files for presenters, for the state, and for [`CLOSING`].

@@ -77,15 +77,18 @@ struct Context {
     site: Site,
     /// Places for participants and screens. Presenters need none.
     guests: Semaphore,
+    screens: Semaphore,
     closing: Semaphore,
+    times: limits::Times,
     /// Each WebSocket has a receiver.
     stopping: watch::Sender<bool>,
 }
 
 impl Context {
     fn new(rooms: Rooms, key: String, address: Address, site: Site, guests: usize) -> Context {
-        let (guests, closing) = (Semaphore::new(guests), Semaphore::new(limits::CLOSING));
-        Context { rooms, access: Access::new(key), address, site, guests, closing, stopping: watch::Sender::new(false) }
+        let [guests, screens, closing] = [guests, limits::SCREENS, limits::CLOSING].map(Semaphore::new);
+        let (access, stopping) = (Access::new(key), watch::Sender::new(false));
+        Context { rooms, access, address, site, guests, screens, closing, times: limits::TIMES, stopping }
     }
 
     /// Serves until the signal, and then tells every client.

@@ -1,6 +1,7 @@
 //! What presenters see of the whole master: definitions, rooms and warnings.
 
-use std::sync::Mutex;
+use std::sync::{Mutex, mpsc};
+use std::time::Duration;
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -12,6 +13,8 @@ use crate::room::definitions::Definitions;
 
 /// A further warning replaces the oldest one.
 const WARNINGS: usize = 20;
+/// How long a room waits for standard error, which blocks while a pipe is full or the user holds the terminal.
+const PRINT_TIME: Duration = Duration::from_millis(500);
 
 pub(super) struct Overview {
     content: Mutex<Content>,
@@ -66,7 +69,12 @@ impl Overview {
             is_new
         });
         if is_new {
-            output::report(format!("warning: {warning}"));
+            let (line, (printed, is_printed)) = (format!("warning: {warning}"), mpsc::channel());
+            drop(std::thread::Builder::new().spawn(move || {
+                output::report(line);
+                printed.send(())
+            }));
+            is_printed.recv_timeout(PRINT_TIME).unwrap_or_default();
         }
     }
 

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use axum::extract::ws::Message;
 use flate2::{Compression, read::ZlibEncoder};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::sync::{oneshot, watch};
 
 use super::limits::{COMMAND_TIME, QUEUE, TABS};
@@ -15,7 +15,7 @@ use super::overview::Overview;
 use super::push::{self, Latest, Shared};
 use super::store::Store;
 use crate::panics;
-use crate::room::{Room, SavedRoom};
+use crate::room::{Command, Room, SavedRoom, Sender};
 
 /// Between two tallies, and between two summaries for the overview. They change with each answer.
 const THROTTLE: Duration = Duration::from_millis(100);
@@ -151,6 +151,8 @@ struct RoomThread {
     scene_id: Option<u64>,
     /// From when the room's rest counts.
     rests_since: Instant,
+    /// Once the room has stopped.
+    runs: Shared,
     scene: Shared,
     public: Shared,
     notes: Shared,
@@ -178,6 +180,7 @@ impl RoomThread {
             members: Vec::new(),
             scene_id: None,
             rests_since: Instant::now(),
+            runs: None,
             scene: None,
             public: None,
             notes: None,
@@ -311,6 +314,10 @@ impl RoomThread {
     }
 
     fn publish(&mut self) {
+        if self.runs.is_none() && self.room.is_stopped() && !self.members.is_empty() {
+            let runs = self.room.command(Sender::Presenter, Command::Runs).unwrap_or_default();
+            self.runs = Some(Arc::new(compressed(json!({ "type": "runs", "runs": runs }).to_string().as_bytes())));
+        }
         let room = &self.room;
         if room.scene_id() != self.scene_id {
             self.scene = room.scene_id().map(|_| Arc::new(compressed(&room.scene_json())));
@@ -324,11 +331,11 @@ impl RoomThread {
         }
         for Member { role, latest, you } in &mut self.members {
             let messages = match role {
-                Role::Presenter => [&self.scene, &self.public, &self.tally, &self.notes],
-                Role::Screen => [&self.scene, &self.public, &self.tally, &None],
+                Role::Presenter => [&self.runs, &self.scene, &self.public, &self.tally, &self.notes],
+                Role::Screen => [&self.runs, &self.scene, &self.public, &self.tally, &None],
                 Role::Participant(token) => {
                     push::update(you, &room.you(token));
-                    [if room.sees_scenes(token) { &self.scene } else { &None }, &self.public, you, &None]
+                    [&self.runs, if room.sees_scenes(token) { &self.scene } else { &None }, &self.public, you, &None]
                 }
             };
             latest.send_if_modified(|latest| {

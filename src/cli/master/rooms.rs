@@ -41,7 +41,7 @@ impl Rooms {
         for (code, saved) in loaded.rooms {
             match RoomHandle::spawn(&code, true, move || Room::restore(&saved), store.clone(), overview.clone()) {
                 Ok(handle) => drop(handles.insert(code, handle)),
-                Err(why) => overview.warn(&store.set_aside(&code, &why)),
+                Err(why) => overview.warn(&store.unrestored(&code, &why)),
             }
         }
         Ok((
@@ -89,7 +89,7 @@ impl Rooms {
         let program = definition.map_or_else(|| Ok(Program::default()), |name| definitions.program(name, revision))?;
         let rooms = self.overview.rooms();
         if rooms.len() >= ROOMS {
-            return Err(format!("a master keeps at most {ROOMS} rooms: remove one that has stopped"));
+            return Err(format!("a master keeps at most {ROOMS} rooms: remove one that has stopped, with `steer`"));
         }
         let owner = |name: &str| rooms.iter().find(|room| room["name"] == name).and_then(|room| room["code"].as_str());
         let name = match name.map(str::trim).filter(|name| !name.is_empty()) {
@@ -109,7 +109,9 @@ impl Rooms {
                 names.find(|name| owner(name).is_none()).expect("there are more numbers than rooms")
             }
         };
-        let code = std::iter::repeat_with(random_code).find(|code| self.find(code).is_err()).expect("it never ends");
+        let code = std::iter::repeat_with(random_code)
+            .find(|code| !self.store.has_room(code) && self.find(code).is_err())
+            .expect("it never ends");
         let copy = code.clone();
         let make = move || Room::new(&copy, &name, program);
         let handle = RoomHandle::spawn(&code, false, make, self.store.clone(), self.overview.clone())?;
@@ -117,16 +119,14 @@ impl Rooms {
         Ok(code)
     }
 
-    /// The room must have stopped, so that it is not saved again.
+    /// The file goes last, because the room saves it again if somebody joins.
     pub(super) fn remove(&self, code: &str) -> Result<(), String> {
         let _turn = lock(&self.definitions);
         let (handle, code) = (self.find(code)?, code.to_ascii_uppercase());
-        self.store.remove_room(&code)?;
         lock(&self.handles).remove(&code);
         handle.end();
         self.overview.remove_room(&code);
-        // Somebody may have joined in the meantime.
-        self.store.remove_room(&code).or(Ok(()))
+        self.store.remove_room(&code)
     }
 }
 

@@ -8,8 +8,8 @@ use axum::http::HeaderMap;
 use axum::http::header::SEC_WEBSOCKET_PROTOCOL;
 use axum::response::Response;
 use serde_json::{Value, json};
-use tokio::sync::watch;
-use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, timeout};
+use tokio::sync::{Semaphore, watch};
+use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, timeout, timeout_at};
 
 use super::push::{self, Bye, Latest, bye};
 use super::room_thread::{Role, RoomHandle};
@@ -89,9 +89,13 @@ async fn attend(
     socket: &mut WebSocket,
     mut stopping: watch::Receiver<bool>,
 ) -> Option<Bye> {
-    let _seat = match (client.role != Role::Presenter).then(|| master.guests.try_acquire()) {
-        Some(Err(_)) => return Some(bye("full", "the master has no room for more connections")),
-        seat => seat,
+    let places = match client.role {
+        Role::Presenter => vec![],
+        Role::Participant(_) => vec![&master.guests],
+        Role::Screen => vec![&master.guests, &master.screens],
+    };
+    let Ok(_places) = places.into_iter().map(Semaphore::try_acquire).collect::<Result<Vec<_>, _>>() else {
+        return Some(bye("full", "the master has no room for more connections"));
     };
     let too_late = async {
         drop(stopping.wait_for(|is_stopping| *is_stopping).await);
@@ -119,33 +123,37 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
         Role::Participant(_) => "participant",
         Role::Screen => "screen",
     };
-    let mut hello = json!({ "type": "hello", "role": role, "url": master.address.url() });
+    let mut hello = json!({ "type": "hello", "role": role });
+    // Finding it blocks this thread, and a whole class arrives at once.
+    if !matches!(client.role, Role::Participant(_)) {
+        hello["url"] = master.address.url().into();
+    }
     if client.has_ticket {
         hello["key"] = master.access.key.as_str().into();
     }
-    send(socket, push::text(&hello)).await?;
+    send(master, socket, push::text(&hello)).await?;
 
     let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
     let (mut heard, mut rate) = (Instant::now(), Rate::new(&client.role));
-    let mut pings = interval_at(heard + limits::PING_TIME, limits::PING_TIME);
+    let mut pings = interval_at(heard + master.times.ping, master.times.ping);
     pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        catch_up(socket, &mut latest, &mut sent).await?;
+        catch_up(master, socket, &mut latest, &mut sent).await?;
         if *stopping.borrow_and_update() {
             return Err(Some(shutdown()));
         }
         let message = tokio::select! {
-            message = socket.recv() => message.ok_or(None)?.map_err(too_large)?,
+            message = timeout_at(heard + master.times.silent, socket.recv()) => match message {
+                Ok(message) => message.ok_or(None)?.map_err(too_large)?,
+                Err(_) => return Err(Some(bye("slow", "the master has heard nothing from this client for a minute"))),
+            },
             _ = stopping.changed() => continue,
             changed = latest.changed() => match changed {
                 Ok(()) => continue,
                 Err(_) => return Err(Some(bye("no-room", "this room no longer exists"))),
             },
             _ = pings.tick() => {
-                if heard.elapsed() > limits::SILENT_TIME {
-                    return Err(Some(bye("slow", "the master has heard nothing from this client for a minute")));
-                }
-                send(socket, Message::Ping(Default::default())).await?;
+                send(master, socket, Message::Ping(Default::default())).await?;
                 continue;
             }
         };
@@ -160,8 +168,8 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
                 Err(error) => reply["error"] = error.into(),
             }
             // So a client that has the reply also has the effect.
-            catch_up(socket, &mut latest, &mut sent).await?;
-            send(socket, push::text(&reply)).await?;
+            catch_up(master, socket, &mut latest, &mut sent).await?;
+            send(master, socket, push::text(&reply)).await?;
         }
         heard = Instant::now();
     }
@@ -169,6 +177,7 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
 
 /// Sends the messages that have changed.
 async fn catch_up(
+    master: &Context,
     socket: &mut WebSocket,
     latest: &mut watch::Receiver<Latest>,
     sent: &mut Latest,
@@ -179,14 +188,14 @@ async fn catch_up(
     }
     for (old, new) in old.messages.iter().zip(&sent.messages) {
         if let Some(message) = new.as_deref().filter(|_| !push::is_same(old, new)) {
-            send(socket, message.clone()).await?;
+            send(master, socket, message.clone()).await?;
         }
     }
     Ok(())
 }
 
-async fn send(socket: &mut WebSocket, message: Message) -> Result<(), Option<Bye>> {
-    let sent = timeout(limits::SEND_TIME, socket.send(message)).await;
+async fn send(master: &Context, socket: &mut WebSocket, message: Message) -> Result<(), Option<Bye>> {
+    let sent = timeout(master.times.send, socket.send(message)).await;
     sent.map_err(|_| bye("slow", "this connection is too slow"))?.map_err(|_| None)
 }
 

@@ -1,6 +1,6 @@
-//! What needs a fault inside of the master, or its shortened time limits. tests/room/ has all else.
+//! What needs a fault inside of the master, or shorter time limits. tests/room/ has all else.
 
-use std::io::{Read, Write};
+use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
@@ -9,6 +9,7 @@ use tempfile::TempDir;
 use tokio::sync::oneshot;
 use tungstenite::{ClientRequestBuilder, Message, WebSocket};
 
+use super::limits::{TIMES, Times};
 use super::room_thread::{Outcome, Role, RoomHandle};
 use super::*;
 use crate::room::definitions::Definitions;
@@ -28,13 +29,13 @@ fn runtime() -> tokio::runtime::Runtime {
 }
 
 impl Running {
-    fn start() -> Running {
+    fn start(times: Times) -> Running {
         let (folder, runtime, (stop, stopped)) = (TempDir::new().unwrap(), runtime(), oneshot::channel());
         let (rooms, key) = Rooms::open(folder.path()).unwrap();
         let code = rooms.start(Some("ten_minutes"), None, None).unwrap();
         let listener = runtime.block_on(async { http::listen((Ipv4Addr::LOCALHOST, 0).into()).unwrap() });
         let address = Address { bound: listener.local_addr().unwrap(), public: None };
-        let master = Arc::new(Context::new(rooms, key, address, Site::new(Files::new()), 10));
+        let master = Arc::new(Context { times, ..Context::new(rooms, key, address, Site::new(Files::new()), 10) });
         let copy = master.clone();
         let thread =
             std::thread::spawn(move || runtime.block_on(copy.serve(listener, 10, async { drop(stopped.await) })));
@@ -88,7 +89,7 @@ fn block(room: RoomHandle) -> std::sync::mpsc::Sender<()> {
 
 #[test]
 fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
-    let running = Running::start();
+    let running = Running::start(TIMES);
     let (room, blocked) = (running.room(), block(running.room()));
     let (before, panicked, after, ()) = runtime().block_on(async {
         tokio::join!(
@@ -105,7 +106,7 @@ fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
 }
 
 #[test]
-fn a_room_that_cannot_be_restored_is_set_aside() {
+fn a_room_that_cannot_be_restored_is_left_out_and_keeps_its_file() {
     let folder = TempDir::new().unwrap();
     let mut saved =
         json!(Room::new("KQ7M", "a", Definitions::default().program("partition", None).unwrap()).unwrap().saved());
@@ -113,29 +114,54 @@ fn a_room_that_cannot_be_restored_is_set_aside() {
     Rooms::open(folder.path()).unwrap().0.store.save_room("KQ7M", &saved).unwrap();
     let (rooms, _) = Rooms::open(folder.path()).unwrap();
     let overview = rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
-    assert!(rooms.find("KQ7M").is_err() && overview.to_text().unwrap().contains("KQ7M"), "{overview:?}");
+    assert!(rooms.find("KQ7M").is_err() && overview.to_text().unwrap().contains("KQ7M is left out"), "{overview:?}");
+    assert!(rooms.store.has_room("KQ7M"));
+}
+
+/// Each test of a time limit shortens only that one, so that no other can end a connection on a slow machine.
+const SHORT: Duration = Duration::from_millis(100);
+
+#[test]
+fn a_connection_without_a_whole_request_is_closed() {
+    let long = Duration::from_secs(3600);
+    for times in [Times { header: SHORT, ..TIMES }, Times { header: long, http: SHORT, ..TIMES }] {
+        let running = Running::start(times);
+        let (idle, mut halfway) = (running.stream(), running.stream());
+        drop(halfway.write_all(b"GET / HTTP/1.1\r\nHo"));
+        for mut stream in [idle, halfway] {
+            let end = stream.read_to_end(&mut Vec::new()).map_err(|error| error.kind());
+            assert!(matches!(end, Ok(_) | Err(ErrorKind::ConnectionReset)), "{end:?}");
+        }
+    }
 }
 
 #[test]
-fn idle_silent_and_slow_clients_are_dropped() {
-    let running = Running::start();
+fn a_silent_client_is_dropped() {
+    let running = Running::start(Times { silent: SHORT, ..TIMES });
+    assert_eq!(wait_for(&mut running.connect("participant.a"), "bye")["reason"], "slow");
+}
+
+#[test]
+fn a_quiet_client_gets_pings() {
+    let running = Running::start(Times { ping: SHORT, ..TIMES });
+    let mut quiet = running.connect("participant.a");
+    while !quiet.read().unwrap().is_ping() {}
+}
+
+#[test]
+fn a_client_that_does_not_read_is_dropped() {
+    let running = Running::start(Times { send: SHORT, silent: Duration::from_secs(3600), ..TIMES });
     let text = format!("title = 'Long'\n{}", "# A comment\n".repeat(20_000));
     running.master.rooms.apply(&[File { name: "long".to_string(), text }]).unwrap();
-    let (mut idle, mut halfway, mut silent) = (running.stream(), running.stream(), running.connect("participant.a"));
-    halfway.write_all(b"GET / HTTP/1.1\r\nHo").unwrap();
-    // It asks for more than all buffers hold, and reads nothing.
     let mut slow = running.connect(&format!("key.{}", running.master.access.key));
-    (0..500).for_each(|_| slow.send(Message::text(r#"{"do":"definition","name":"long"}"#)).unwrap());
+    // This is more than all buffers hold.
+    (0..500).for_each(|_| drop(slow.send(Message::text(r#"{"do":"definition","name":"long"}"#))));
     running.await_no_sockets();
-    assert!(idle.read_to_end(&mut Vec::new()).is_ok() && halfway.read_to_end(&mut Vec::new()).is_ok());
-    let mut rest = Vec::new();
-    silent.get_mut().read_to_end(&mut rest).unwrap();
-    assert!(String::from_utf8_lossy(&rest).contains(r#""reason":"slow""#));
 }
 
 #[test]
 fn a_stuck_room_delays_neither_the_others_nor_the_end() {
-    let running = Running::start();
+    let running = Running::start(TIMES);
     let key = format!("key.{}", running.master.access.key);
     let ([mut waiting, mut other], blocked) = ([running.connect(&key), running.connect(&key)], block(running.room()));
     waiting.send(Message::text(r#"{"do":"next"}"#)).unwrap();

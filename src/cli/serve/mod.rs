@@ -93,7 +93,7 @@ impl Serve {
 
 fn read_file(file: &str) -> Result<Part, String> {
     let text = input::read_text(file, input::SCENARIO).map_err(|Refused(why)| why)?;
-    // Only the page reads lectures, and it shows their errors.
+    // The page shows the errors of a lecture. The reader in src/room/ is missing without the feature `room`.
     let (folder, query) = if Scenario::is_lecture(&text) {
         ("lectures", format!("lecture={OWN_FILE}"))
     } else {

@@ -42,10 +42,11 @@ pub(in crate::cli) struct Loaded<Room> {
     pub(in crate::cli) warnings: Vec<String>,
 }
 
+/// All formats keep this form, so that a newer file can be told from a damaged one.
 #[derive(Serialize, Deserialize)]
 struct Stored<'a> {
     format: u64,
-    /// Of `state`, as it is written.
+    /// Of `format`, a space, and `state` as it is written.
     sha256: &'a str,
     #[serde(borrow)]
     state: &'a RawValue,
@@ -76,12 +77,18 @@ impl Store {
         })?;
         let store = Store { folder: std::path::absolute(folder).map_err(unusable)?, _lock: lock };
         let (rooms_folder, key_file) = (store.folder.join(ROOMS), store.folder.join(KEY_FILE));
-        let (mut rooms, mut damaged) = (Vec::new(), Vec::new());
-        let definitions = load(&store.folder.join(DEFINITIONS_FILE), &mut damaged)?.unwrap_or_default();
+        let (mut rooms, mut damaged, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+        // Without them, the next `apply` would overwrite their file.
+        let definitions = load(&store.folder.join(DEFINITIONS_FILE), &mut damaged)
+            .map_err(|why| format!("{why}, or name another folder with --state"))?
+            .unwrap_or_default();
         for path in files::list(&rooms_folder).map_err(unusable)? {
             let code = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".json"));
             if let Some(code) = code.filter(|code| code.chars().all(|c| c.is_ascii_alphanumeric())) {
-                rooms.extend(load(&path, &mut damaged)?.map(|room| (code.to_string(), room)));
+                match load(&path, &mut damaged) {
+                    Ok(room) => rooms.extend(room.map(|room| (code.to_string(), room))),
+                    Err(why) => warnings.push(left_out(code, &why)),
+                }
             }
         }
         let mut key = read(&key_file)?.map(|bytes| String::from_utf8_lossy(&bytes).trim().to_string());
@@ -90,9 +97,11 @@ impl Store {
                 .is_some_and(|(rest, _)| *key == key_of(rest))
         };
         if key.take_if(|key| !is_whole(key)).is_some() {
-            damaged.push((key_file.clone(), "it is damaged, so there is a new key".to_string()));
+            damaged.push(key_file.clone());
         }
-        let warnings = damaged.iter().map(|(path, why)| set_aside(path, why)).collect::<Result<_, _>>()?;
+        for path in damaged {
+            warnings.push(set_aside(&path)? + if path == key_file { ", with a new key" } else { "" });
+        }
         files::create_folder(&rooms_folder).map_err(unusable)?;
         [&store.folder, &rooms_folder].into_iter().for_each(|folder| files::remove_partial(folder));
         let key = match key {
@@ -105,7 +114,7 @@ impl Store {
         Ok((store, Loaded { key, definitions, rooms, warnings }))
     }
 
-    /// When this returns, the definitions are on disk. After an error, the old ones are.
+    /// When this returns, the definitions are on disk. After an error, the old or the new ones are, whole.
     pub(in crate::cli) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
         save(&self.folder.join(DEFINITIONS_FILE), definitions)
     }
@@ -120,9 +129,14 @@ impl Store {
         files::remove(&path).map_err(|error| format!("{} cannot be removed, because {}", path.display(), cause(&error)))
     }
 
-    /// Keeps the file of a room that cannot be restored under a new name. Returns the warning.
-    pub(in crate::cli) fn set_aside(&self, code: &str, why: &str) -> String {
-        set_aside(&self.room_file(code), why).unwrap_or_else(|error| error)
+    /// Also true for a room that does not run.
+    pub(in crate::cli) fn has_room(&self, code: &str) -> bool {
+        self.room_file(code).exists()
+    }
+
+    /// The warning about a room whose file is whole, but cannot be restored.
+    pub(in crate::cli) fn unrestored(&self, code: &str, why: &str) -> String {
+        left_out(code, &other_version(&self.room_file(code), why))
     }
 
     fn room_file(&self, code: &str) -> PathBuf {
@@ -164,36 +178,34 @@ fn read(path: &Path) -> Result<Option<Vec<u8>>, String> {
 }
 
 /// None if the file is missing or damaged. `damaged` gets it in the second case.
-fn load<T: DeserializeOwned>(path: &Path, damaged: &mut Vec<(PathBuf, String)>) -> Result<Option<T>, String> {
-    // All that a newer format must keep.
-    #[derive(Deserialize)]
-    struct Version {
-        format: u64,
-    }
+fn load<T: DeserializeOwned>(path: &Path, damaged: &mut Vec<PathBuf>) -> Result<Option<T>, String> {
     let Some(bytes) = read(path)? else { return Ok(None) };
-    let why = match (serde_json::from_slice(&bytes), serde_json::from_slice::<Stored<'_>>(&bytes)) {
-        (Ok(Version { format }), _) if format > FORMAT => {
-            return Err(format!(
-                "{} has format {format}, and this version reads formats up to {FORMAT}: use a newer version of Raft \
-                 Playground, or name another folder with --state",
-                path.display()
-            ));
+    let is_whole = |Stored { format, sha256, state }: &Stored<'_>| *sha256 == checksum(&format!("{format} {state}"));
+    let state = match serde_json::from_slice(&bytes).ok().filter(is_whole) {
+        Some(Stored { format: ..=FORMAT, state, .. }) => {
+            serde_json::from_str(state.get()).map_err(|why| why.to_string())
         }
-        (_, Ok(Stored { format: 1.., sha256, state })) if sha256 == checksum(state.get()) => {
-            match serde_json::from_str(state.get()) {
-                Ok(state) => return Ok(Some(state)),
-                Err(error) => format!("it has an unknown form ({error})"),
-            }
+        Some(Stored { format, .. }) => Err(format!("it has format {format}, and the newest known one is {FORMAT}")),
+        None => {
+            damaged.push(path.into());
+            return Ok(None);
         }
-        _ => "it is damaged".to_string(),
     };
-    damaged.push((path.into(), why));
-    Ok(None)
+    state.map(Some).map_err(|why| other_version(path, &why))
+}
+
+fn other_version(path: &Path, why: &str) -> String {
+    let advice = "use the version of Raft Playground that wrote it";
+    format!("{} is whole, but this version cannot open it ({why}): {advice}", path.display())
+}
+
+fn left_out(code: &str, why: &str) -> String {
+    format!("room {code} is left out, and its file stays as it is: {why}")
 }
 
 fn save(path: &Path, state: &impl Serialize) -> Result<(), String> {
     let state = &serde_json::value::to_raw_value(state).expect("the state is plain data");
-    let stored = Stored { format: FORMAT, sha256: &checksum(state.get()), state };
+    let stored = Stored { format: FORMAT, sha256: &checksum(&format!("{FORMAT} {state}")), state };
     write(path, &serde_json::to_vec(&stored).expect("the state is plain data"))
 }
 
@@ -208,12 +220,12 @@ fn cannot_save(path: &Path, error: &io::Error) -> String {
 }
 
 /// Returns the warning.
-fn set_aside(path: &Path, why: &str) -> Result<String, String> {
+fn set_aside(path: &Path) -> Result<String, String> {
     let (shown, name) = (path.display(), path.file_name().unwrap_or_default().display());
     let free = (1..).map(|number| format!("{name}.damaged-{number}")).find(|name| !path.with_file_name(name).exists());
     let free = free.expect("a folder has fewer files than there are numbers");
     match fs::rename(path, path.with_file_name(&free)) {
-        Ok(()) => Ok(format!("{shown} was set aside as {free}, and the master goes on without it: {why}")),
-        Err(error) => Err(format!("{shown} is unusable ({why}), and cannot be set aside, because {}", cause(&error))),
+        Ok(()) => Ok(format!("{shown} is damaged: it was set aside as {free}, and the master goes on without it")),
+        Err(error) => Err(format!("{shown} is damaged, and cannot be set aside, because {}", cause(&error))),
     }
 }

@@ -85,29 +85,33 @@ fn a_damaged_file_is_kept_aside_and_the_rest_lives_on() {
 }
 
 #[test]
-fn a_room_that_cannot_be_read_or_restored_is_kept_aside() {
+fn a_damaged_format_number_is_no_newer_format() {
     let (folder, key) = filled();
-    let (store, _) = open(folder.path()).unwrap();
-    store.save_room("AAAA", &1).unwrap();
-    assert!(store.set_aside("BBBB", "its run differs").ends_with("goes on without it: its run differs"));
-    drop(store);
+    let path = folder.path().join(DEFINITIONS_FILE);
+    fs::write(&path, fs::read_to_string(&path).unwrap().replacen(r#""format":1"#, r#""format":9"#, 1)).unwrap();
     let (_, loaded) = open(folder.path()).unwrap();
-    assert_eq!(kept(&loaded, &key), [true, true, false, false]);
-    assert!(matches!(&loaded.warnings[..], [only] if only.contains("it has an unknown form")));
-    assert_eq!(files::list(&folder.path().join(ROOMS)).unwrap().len(), 2);
+    assert_eq!(kept(&loaded, &key), [true, false, true, true]);
+    assert!(matches!(&loaded.warnings[..], [only] if only.contains("is damaged")));
 }
 
 #[test]
-fn a_newer_format_is_refused_and_nothing_is_touched() {
-    let (folder, _) = filled();
-    for (name, text) in [("rooms/BBBB.json", r#"{"format":2,"other":[]}"#), ("rooms/AAAA.json", ""), (KEY_FILE, "new")]
-    {
-        fs::write(folder.path().join(name), text).unwrap();
+fn a_whole_file_of_another_version_stays_where_it_is() {
+    for (format, why) in [(1, "invalid type"), (2, "it has format 2")] {
+        let (folder, key) = filled();
+        let text = format!(r#"{{"format":{format},"sha256":"{}","state":7}}"#, checksum(&format!("{format} 7")));
+        fs::write(folder.path().join("rooms/AAAA.json"), &text).unwrap();
+        let before = contents(folder.path());
+        let (_, loaded) = open(folder.path()).unwrap();
+        assert_eq!((kept(&loaded, &key), contents(folder.path())), ([true, true, false, true], before));
+        assert!(matches!(&loaded.warnings[..], [only] if only.contains("AAAA is left out") && only.contains(why)));
+
+        fs::write(folder.path().join(DEFINITIONS_FILE), &text).unwrap();
+        fs::write(folder.path().join(KEY_FILE), "of another form").unwrap();
+        let before = contents(folder.path());
+        let refusal = open(folder.path()).err().unwrap();
+        assert!(refusal.contains("definitions.json is whole") && refusal.contains(why), "{refusal}");
+        assert_eq!(contents(folder.path()), before);
     }
-    let before = contents(folder.path());
-    let why = open(folder.path()).err().unwrap();
-    assert!(why.contains("BBBB.json has format 2, and this version reads formats up to 1"), "{why}");
-    assert_eq!(contents(folder.path()), before);
 }
 
 #[test]
