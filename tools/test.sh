@@ -159,7 +159,8 @@ stage_e2e() {
 }
 stage_webkit() {
   need_browsers webkit
-  browser_tests 300 tests/webkit/stage.test.js
+  need_program
+  browser_tests 300 --test-concurrency=1 tests/webkit/*.test.js
 }
 stage_crates() {
   need_browsers chromium firefox

@@ -3,12 +3,12 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { tellScene } from '../../www/room/tell-scene.js';
+import { tellScene, tellStart } from '../../www/room/tell-scene.js';
 import { unpackScene } from '../../www/room/unpack-scene.js';
 import { animate } from '../../www/stage/animation.js';
 import { frameOf } from '../../www/stage/frame.js';
 import { unpackRecording } from '../../www/story/recording.js';
-import { Master } from './master.js';
+import { Client, Master } from './master.js';
 
 const master = new Master();
 test.beforeAll(() => master.start());
@@ -72,4 +72,14 @@ test('the page finds a sentence for each consequence of a step', async () => {
   );
   expect(await tell('resume')).toEqual(expect.arrayContaining(['restarted', 'caught-up', 'leads-equal']));
   expect((await tell('partition n1 n2 | n3 n4 | n5')).at(-1)).toBe('no-majority');
+});
+
+test('the scene of a write begins with the request, and not with its answer', async () => {
+  const presenter = await start();
+  await presenter.send({ do: 'set', writes: true });
+  const student = await Client.open(master.port, 'participant.ann', presenter.latest.room.code);
+  await student.send({ do: 'write', key: 'x', value: '1' });
+  await expect.poll(() => student.latest.you.write.answer, { timeout: 60_000 }).toBeDefined();
+  const scene = unpackScene(student.latest.scene);
+  expect([tellStart(scene).event?.kind, tellScene(scene).event?.kind]).toEqual(['client-asks', 'answered']);
 });

@@ -114,6 +114,11 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await button(bob, 'Join').click();
     await forAll([ann, bob], (phone) => expect(phone.getByText('You are in.')).toBeVisible());
     await expect(projector.locator('.join-count b')).toHaveText('2');
+    const closed = projector.getByText('Nobody new can join');
+    await press('j');
+    await expect(closed).toBeVisible();
+    await press('j');
+    await expect(closed).toBeHidden();
     expect(await forAll([projector, ann, bob], (page) => page.evaluate(() => isSecureContext))).not.toContain(true);
     await expectAccessible(projector);
   });
@@ -168,15 +173,18 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
   });
 
   await test.step('a participant cannot steer, and the projector does not show the key', async () => {
-    const token = await eve.evaluate((code) => localStorage[`raft-playground.room.token.${code}`], code);
+    const token = await eve.evaluate((code) => localStorage[`raft-playground.room / token.${code}`], code);
     const participant = await Client.open(master.port, `participant.${token}`, code);
     await expect(participant.send({ do: 'step', step: 'crash n1' })).rejects.toThrow(/presenter/);
     participant.socket.close();
     const tab = await eve.context().newPage();
     await tab.goto(`${site}room/screen.html?code=${code}`);
     await expect(tab.locator('.poll-answer')).toBeVisible();
-    await tab.keyboard.press('PageDown');
-    await expect(tab.locator('.room-notice')).toContainText('only watches');
+    // The notice goes away by itself.
+    await expect(async () => {
+      await tab.keyboard.press('PageDown');
+      expect(await tab.locator('.room-notice').textContent()).toContain('only watches');
+    }).toPass({ timeout: 60_000 });
     await tab.close();
     await expect(screen).toHaveAttribute('data-poll', 'revealed');
     expect(projector.url()).toBe(`${site}room/screen.html?code=${code}`);
@@ -197,13 +205,13 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
   await test.step('teams decide on a vote, and the lecturer skips one that is silent', async () => {
     await press('c');
     await press('t');
-    await forAll(phones, (phone) => expect(phone.locator('.team h1')).toContainText(/You are n[123]\./));
+    await forAll(phones, (phone) => expect(phone.locator('.team h2')).toContainText(/You are n[123]\./));
     await presenter.send({ do: 'step', step: 'timeout n4' });
-    await forAll(phones, (phone) => expect(phone.locator('.team h1')).toContainText('n4 asks for your vote'));
+    await forAll(phones, (phone) => expect(phone.locator('.team h2')).toContainText('n4 asks for your vote'));
     await expectAccessible(ann);
     await button(ann, 'Grant').click();
     await button(bob, 'Refuse').click();
-    const [silent] = /n\d/.exec(await eve.locator('.team h1').textContent());
+    const [silent] = /n\d/.exec(await eve.locator('.team h2').textContent());
     await expect(button(projector, /^Skip/)).toHaveCount(1);
     await button(projector, `Skip: ${silent}`).click();
     await expect(projector.locator('.round-outcomes b')).toHaveText([/n\d grants/, /n\d grants/, /n\d grants/]);
@@ -291,6 +299,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await button(page, 'Start mine, revision 1').click();
     await expect(detail).toContainText('<i>Grüße</i>');
     await expect(detail).toContainText('Runs mine, revision 1');
+    await expect(page.getByRole('link', { name: 'Open the projector' })).toBeFocused();
   });
 
   await button(page, 'Start The cluster of the class').click();

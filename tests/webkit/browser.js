@@ -87,6 +87,14 @@ export class WebKit {
     });
   }
 
+  /** Clicks as a user does, once the element is there. @param {string} selector */
+  async click(selector) {
+    await retry(async () => {
+      const element = await this.#send('element', { using: 'css selector', value: selector });
+      await this.#send(`element/${Object.values(element)[0]}/click`, {});
+    });
+  }
+
   /** @param {string} key */
   async press(key) {
     const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value: key }));

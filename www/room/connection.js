@@ -3,10 +3,9 @@
 import { unzlibSync } from 'fflate';
 import { roomTexts } from '../texts/room.js';
 import { randomId } from '../ui/random-id.js';
-import { showBanner } from './banner.js';
 import { unpackScene } from './unpack-scene.js';
 
-/** @import { Bye, Hello, Notes, Overview, Push, Room, Scene, Tally, You } from './protocol.js' */
+/** @import { Bye, Hello, Notes, Overview, Push, Room, SavedRun, Scene, Tally, You } from './protocol.js' */
 
 const PROTOCOL = 'raft-room-1';
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
@@ -22,9 +21,12 @@ const KEY = 'key';
 /** A command has no reply, because the connection is lost. */
 export class Disconnected extends Error {}
 
-/** Reads or writes a secret. A browser that forbids `localStorage` may still let a tab remember it. */
+/**
+ * Reads or writes a secret. Its name has the path of the site, because several masters can share an origin. A browser that forbids
+ * `localStorage` may still let a tab remember it.
+ */
 function stored(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
-  const item = `raft-playground.room.${name}`;
+  const item = `raft-playground.room ${location.pathname.replace(/room\/[^/]*$/, '')} ${name}`;
   for (const kind of /** @type {const} */ (['localStorage', 'sessionStorage'])) {
     try {
       if (value === null) globalThis[kind].removeItem(item);
@@ -35,6 +37,19 @@ function stored(/** @type {string} */ name, /** @type {string | null | undefined
     }
   }
   return undefined;
+}
+
+/** @type {HTMLElement | undefined} */
+let banner;
+
+/** Says why there is no connection. Screen readers announce only changes, so the element stays when it is empty. */
+export function showBanner(text = '') {
+  if (!banner) {
+    banner = Object.assign(document.createElement('p'), { className: 'room-banner' });
+    banner.setAttribute('role', 'alert');
+    document.body.prepend(banner);
+  }
+  if (banner.textContent !== text) banner.textContent = text;
 }
 
 /** @param {string} text an address */
@@ -48,6 +63,7 @@ export class Connection {
   /** @type {Tally | undefined} */ tally;
   /** @type {Notes | undefined} */ notes;
   /** @type {Overview | undefined} */ overview;
+  /** Once the room has stopped. @type {{ runs: SavedRun[] } | undefined} */ runs;
   /** Why the master has ended the connection, until it accepts a new one. @type {Bye | undefined} */ bye;
   isOnline = false;
 
@@ -123,13 +139,6 @@ export class Connection {
     this.#failures = 0;
     this.#connect();
     this.#update();
-  }
-
-  /** Ends the connection for good. */
-  close() {
-    this.#disconnect();
-    this.#wake = () => {};
-    showBanner();
   }
 
   /** The ticket must leave the address at once, because the projector may show it. */
@@ -215,12 +224,13 @@ export class Connection {
   }
 
   /** After sleep or a change of the network, neither a pause nor an open socket means anything. */
-  #wake = () => {
+  #wake() {
     if (this.isOnline) return this.#isPinged || this.#watch(0);
-    if (this.hasGivenUp) return undefined;
+    // The socket that is opening may have used up the ticket.
+    if (this.hasGivenUp || (this.#ticket && this.#socket)) return undefined;
     this.#disconnect();
     return this.#connect();
-  };
+  }
 
   /** @param {Bye} [bye] */
   #lose(bye) {

@@ -4,6 +4,7 @@ import { html } from 'lit-html';
 import { errorMessage } from '../model/format.js';
 import { textAt } from '../stage/text.js';
 import { phoneTexts } from '../texts/room-phone.js';
+import { onSubmit } from './on-submit.js';
 
 /** @import { Language } from '../texts/languages.js' */
 
@@ -25,6 +26,8 @@ export class PhoneWrite {
   #isSending = false;
   /** @type {{ field?: 'key' | 'value', text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
   #error;
+  /** An error gives way to news of the write: without a reply, it may have arrived all the same. */
+  #lastWrite = '';
   /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
   #scene;
   /** @type {{ name: string, look: import('../stage/animation.js').Look } | undefined} */
@@ -42,7 +45,7 @@ export class PhoneWrite {
   }
 
   /** @param {HTMLFormElement} form */
-  async #submit(form) {
+  async submit(form) {
     if (this.#isWaiting) return;
     const input = (/** @type {string} */ name) => /** @type {HTMLInputElement} */ (form.elements.namedItem(name));
     // Keyboards add a space after a suggested word.
@@ -51,6 +54,7 @@ export class PhoneWrite {
     const problem = field && problemOf(words[field]);
     this.#error = field && problem && { field, text: (texts) => texts.problems[problem](texts.the[field]) };
     this.#isSending = !field;
+    this.#lastWrite = JSON.stringify(this.#master.you?.write);
     this.#onChange();
     if (field) return input(field).focus();
     try {
@@ -75,7 +79,7 @@ export class PhoneWrite {
   status(language, isMoving) {
     const texts = phoneTexts(language).write;
     const write = this.#master.you?.write;
-    if (this.#error) return [this.#error.text(texts), 'failed'];
+    if (this.#error && this.#lastWrite === JSON.stringify(write)) return [this.#error.text(texts), 'failed'];
     if (this.#isSending) return [texts.sending, ''];
     if (!write) return [texts.invitation, ''];
     const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];
@@ -114,10 +118,7 @@ export class PhoneWrite {
           autocorrect="off"
           spellcheck="false"
       /></label>`;
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
-      this.#submit(/** @type {HTMLFormElement} */ (event.target));
-    };
+    const submit = onSubmit((_, form) => this.submit(form));
     return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
       ${field('key')} ${field('value')}
       <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>

@@ -3,9 +3,10 @@
 import { html, nothing, render } from 'lit-html';
 import { ENGLISH, LANGUAGES } from '../texts/languages.js';
 import { phoneTexts } from '../texts/room-phone.js';
+import { roomTexts } from '../texts/room.js';
 import { applyTheme } from '../ui/theme.js';
-import { showBanner } from './banner.js';
-import { Connection } from './connection.js';
+import { Connection, showBanner } from './connection.js';
+import { onSubmit } from './on-submit.js';
 import { loadPhoneLanguage } from './phone-language.js';
 import { PhonePoll } from './phone-poll.js';
 import { PhoneWrite } from './phone-write.js';
@@ -58,11 +59,10 @@ function switchLanguage(tag) {
 
 function codeForm() {
   const texts = phoneTexts(language);
-  const join = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    parameters.set('code', codeIn(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('code')));
+  const join = onSubmit((field) => {
+    parameters.set('code', codeIn(field.value));
     location.search = `${parameters}`;
-  };
+  });
   return html`<form class="phone-cover" @submit=${join}>
     <h2><label for="code">${texts.enterCode}</label></h2>
     <input
@@ -120,7 +120,7 @@ function coverTemplate() {
 /** @param {Room | undefined} room */
 function titleOf(room) {
   if (room?.state === 'stopped' || !room || ['title', 'end'].includes(room.place)) return 'Raft Playground';
-  return room.place === 'class' ? phoneTexts(language).cluster : language.translate(room.parts[room.part].title);
+  return room.place === 'class' ? roomTexts().class : language.translate(room.parts[room.part].title);
 }
 
 function update() {

@@ -151,8 +151,9 @@ export type Poll = {
   text: string;
   kind: GradedQuestion['kind'];
   choices: string[];
-  /** Once it is closed: for each choice how many chose it, and how many answered. */
+  /** Once it is closed: for each choice how many chose it, how many chose nothing, and how many answered. */
   counts?: number[];
+  none?: number;
   answered?: number;
   /** Once it is revealed, with the claims for translations. */
   graded?: GradedQuestion;

@@ -4,7 +4,7 @@ import { frameOf } from '../stage/frame.js';
 import { ScenePlayer } from '../stage/scene-player.js';
 import { fitSentence } from '../story/controls.js';
 import { watchSize } from '../ui/resize.js';
-import { tellScene } from './tell-scene.js';
+import { tellScene, tellStart } from './tell-scene.js';
 
 /** @import { Room, Scene } from './protocol.js' */
 /** @import { Look } from '../stage/animation.js' */
@@ -80,19 +80,25 @@ export class RoomStage {
     const fitted = { ...look, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
     if (!isNew && look !== this.#look) this.#player.setLook(fitted);
     this.#look = look;
+    if (isNew) this.#begin(scene, `${room?.place} ${room?.part}`, isFinished || scene.isFinished, fitted);
     // A phone may have got the translation meanwhile.
-    if (!isNew) return this.#say(this.#words);
+    else this.#say(this.#words);
+    // The class must see the moment that a question is about.
+    if (room?.poll && !room.poll.graded && this.isMoving) this.finish();
+  }
+
+  /** @param {Scene} scene @param {string} run @param {boolean} isFinished @param {Look} look */
+  #begin(scene, run, isFinished, look) {
     // A slow phone can be behind. The sentence of its scene must still come.
     if (this.isMoving) this.finish();
     this.#scene = scene;
     const told = tellScene(scene);
-    const run = `${room?.place} ${room?.part}`;
     const staysTrue = run === this.#run && this.#words.event && !this.#words.isState;
     this.#run = run;
-    this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || scene.isFinished || document.hidden, fitted);
+    this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || document.hidden, look);
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
-    if (!staysTrue) this.#say(told.meanwhile ?? told);
+    if (!staysTrue) this.#say(told.meanwhile ?? tellStart(scene));
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 

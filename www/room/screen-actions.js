@@ -2,6 +2,7 @@
 
 import { lectureTexts } from '../texts/lecture.js';
 import { screenTexts } from '../texts/room-screen.js';
+import { roomTexts } from '../texts/room.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
 /** @typedef {import('./protocol.js').RoomCommand} RoomCommand */
@@ -34,7 +35,7 @@ export function forwardAction({ state, place, poll, round, hasQuestion }, joined
   if (place === 'title') return next(lecture.start);
   if (poll?.phase === 'open') return next(words.close);
   if (poll?.phase === 'closed') return next(lecture.audience.reveal);
-  if (round?.phase === 'open') return next(words.resolve);
+  if (round?.phase === 'open' && !poll) return next(words.resolve);
   return hasQuestion && !poll && joined > 0 ? { label: words.ask, command: { do: 'ask' } } : next(texts.next);
 }
 
@@ -66,7 +67,7 @@ export function screenActions(room, { maySteer, isPresenter }, tag) {
       runs && asks && { label: words.pass, key: 'N', command: { do: 'next' } },
       runs && isAway && { label: lecture.backToLecture, key: 'Esc', command: { do: 'return' } },
       runs && hasParts && { label: words.goTo, key: 'G', local: 'parts' },
-      runs && room.place !== 'class' && { label: words.class, key: 'C', command: { do: 'class' } },
+      runs && room.place !== 'class' && { label: roomTexts(tag).class, key: 'C', command: { do: 'class' } },
     ],
     runs ? [toggle('writes', 'W'), toggle('teams', 'T'), toggle('plays', 'Space'), toggle('admits', 'J')] : [],
     [
@@ -86,18 +87,21 @@ export function screenActions(room, { maySteer, isPresenter }, tag) {
       runs && { label: words.stop, key: 'X', local: 'stop' },
     ],
   ];
-  return groups
-    .flatMap((group) =>
-      group.flatMap((action) => action || []).map((action, at) => ({ ...action, startsGroup: at === 0 })),
-    )
-    .map((action, at) => (at === 0 ? { ...action, startsGroup: false } : action));
+  const filled = groups.map((group) => group.flatMap((action) => action || [])).filter((group) => group.length > 0);
+  return filled.flatMap((group, place) =>
+    group.map((action, at) => ({ ...action, startsGroup: place > 0 && at === 0 })),
+  );
 }
 
 /** The pages and parts of a lecture. @param {Room} room @param {Language} language @returns {ScreenAction[]} */
 export function partActions({ parts }, { tag, translate }) {
   const { titlePage, lastPage } = screenTexts(tag);
-  const labels = [titlePage, ...parts.map(({ title }, at) => `${at + 1}. ${translate(title)}`), lastPage];
-  return labels.map((label, at) => ({ label, command: { do: 'open', part: at - 1 } }));
+  const named = parts.map(({ title }, at) => ({
+    label: `${at + 1}. ${translate(title)}`,
+    key: at < 9 ? `${at + 1}` : undefined,
+  }));
+  const pages = [{ label: titlePage }, ...named, { label: lastPage }];
+  return pages.map((page, at) => ({ ...page, command: { do: 'open', part: at - 1 } }));
 }
 
 /** A key as the actions name it. @param {string} key in lower case @param {boolean} hasShift */

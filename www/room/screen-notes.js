@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { lectureTexts } from '../texts/lecture.js';
 import { screenTexts } from '../texts/room-screen.js';
+import { onSubmit } from './on-submit.js';
 import { answerTemplate, barsOf, barsTemplate } from './screen-poll.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
@@ -54,12 +55,9 @@ export const actionButton = (action, run, className) =>
 /** The box for a step. It keeps a step that was refused. @param {Run} run @param {string} tag */
 export function stepForm(run, tag) {
   const words = screenTexts(tag);
-  const submit = async (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (event.target);
-    const step = String(new FormData(form).get('step'));
+  const submit = onSubmit(async ({ value: step }, form) => {
     if (await run({ label: step, command: { do: 'step', step } })) form.reset();
-  };
+  });
   return html`<form class="presenter-step" @submit=${submit}>
     <input
       name="step"

@@ -1,17 +1,24 @@
 // What the audience sees around the figure: the way in, the answers, and a line that says where the room is.
 
 import { html, nothing } from 'lit-html';
+import { plainText } from '../texts/languages.js';
 import { lectureTexts } from '../texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
 import { screenTexts } from '../texts/room-screen.js';
+import { roomTexts } from '../texts/room.js';
 import { isLocal, qrImage } from '../ui/qr-image.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
 /** @typedef {import('./protocol.js').Tally} Tally */
+/** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../texts/languages.js').Language} Language */
 
 /** Pages without a figure. @param {Room} room */
 export const isPage = ({ place, state }) => place === 'title' || place === 'end' || state === 'stopped';
+
+/** @param {Room} room @param {Language} language */
+export const titleOf = ({ title, name, parts }, { tag, translate }) =>
+  parts.length > 0 ? translate(title || name) : roomTexts(tag).class;
 
 /** The address that leads into a room, and what stands before the code if a student types it. @param {string} site @param {string} code */
 export function joinAddress(site, code) {
@@ -25,7 +32,8 @@ export function joinAddress(site, code) {
 let last = { url: '', image: '' };
 
 /** @param {string} site @param {Room} room @param {number} joined @param {Language} language */
-export function joinTemplate(site, room, joined, { tag, translate }) {
+export function joinTemplate(site, room, joined, language) {
+  const { tag, translate } = language;
   const words = screenTexts(tag);
   const { url, start } = joinAddress(site, room.code);
   if (url !== last.url) last = { url, image: qrImage(url) };
@@ -34,7 +42,7 @@ export function joinTemplate(site, room, joined, { tag, translate }) {
   const invitation = isStopped ? words.home : isOver ? words.homeLater : words.scan;
   return html`<section class="join" aria-label=${pageTexts(tag).qrCode}>
     <header>
-      <h1>${translate((isOver && room.end) || room.title || room.name)}</h1>
+      <h1>${isOver && room.end ? translate(room.end) : titleOf(room, language)}</h1>
       ${isOver ? nothing : html`<p>${translate(room.subtitle)}</p>`}
     </header>
     <img src=${last.image} alt=${url} />
@@ -48,7 +56,7 @@ export function joinTemplate(site, room, joined, { tag, translate }) {
 
 /** `Part 2 of 9: Who leads?` @param {Room} room @param {Language} language */
 export function placeText({ place, part, parts, isChanged }, { tag, translate }) {
-  if (place === 'class') return screenTexts(tag).class;
+  if (place === 'class') return roomTexts(tag).class;
   if (place !== 'part') return '';
   if (isChanged) return screenTexts(tag).isChanged;
   const title = translate(parts[part].title);
@@ -56,11 +64,25 @@ export function placeText({ place, part, parts, isChanged }, { tag, translate })
 }
 
 /** What the class does now, or is about to do. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
-export function statusText({ poll, writes, hasQuestion }, tally, tag) {
+export function statusText({ poll, round, writes, plays, hasQuestion }, tally, tag) {
   const words = screenTexts(tag);
   const answered = poll?.answered ?? tally?.answered ?? 0;
   // Some have answered and left.
-  if (poll) return words.answered(answered, Math.max(answered, tally?.joined ?? 0));
-  if (hasQuestion) return words.hasQuestion;
-  return writes ? words.queued(tally?.queued ?? 0) : '';
+  const all = Math.max(answered, tally?.joined ?? 0);
+  const queued = tally?.queued ?? 0;
+  const parts = poll
+    ? [words.answered(answered, all), poll.none && words.choseNone(poll.none)]
+    : // A team that decides has no form for a write.
+      [
+        plays ? words.plays : hasQuestion && words.hasQuestion,
+        writes && (!round || queued > 0) && words.queued(queued),
+      ];
+  return parts.filter(Boolean).join(' · ');
+}
+
+/** The master names a broken guarantee in English. @param {string} failure @param {View | undefined} view @param {Language} language */
+export function failureText(failure, view, { translate }) {
+  const invariant = view?.violation?.invariant;
+  const isBroken = invariant && failure.startsWith(invariant);
+  return plainText(translate(failure, isBroken ? { kind: 'broken', values: { invariant } } : undefined));
 }

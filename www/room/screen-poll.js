@@ -21,7 +21,7 @@ const COUNT_SIZE = 5.4;
  */
 export function barsOf(choices, counts, graded) {
   const most = Math.max(1, ...(counts ?? []));
-  const isRight = (/** @type {number} */ at) => graded?.choices[at].is_right ?? false;
+  const isRight = (/** @type {number} */ at) => graded?.choices[at]?.is_right ?? false;
   return counts?.map((count, at) => ({ id: choices[at], count, share: count / most, isRight: isRight(at) })) ?? [];
 }
 

@@ -30,7 +30,7 @@ import { RoomStage } from './room-stage.js';
 import { roundTemplate } from './round.js';
 import { forwardAction, keyName, partActions, screenActions } from './screen-actions.js';
 import { actionButton, notesTemplate, stepForm } from './screen-notes.js';
-import { isPage, joinTemplate, placeText, statusText } from './screen-page.js';
+import { failureText, isPage, joinTemplate, placeText, statusText, titleOf } from './screen-page.js';
 import { answerTemplate, barsOf, barsTemplate, fitCard, paintBars } from './screen-poll.js';
 import { takeHome } from './take-home.js';
 
@@ -287,7 +287,8 @@ class RoomScreen {
     if (finishes) this.#stage.finish();
     if (isBlack !== this.#isBlack && !this.#isPresenter) toggleBlackScreen(() => this.#share({ isBlack: false }));
     this.#isBlack = isBlack;
-    this.#chosenSize = codeSize ?? this.#chosenSize;
+    // A projector that was loaded again has forgotten the choice.
+    if (codeSize || size) this.#chosenSize = codeSize;
     this.#projectorSize = size ?? this.#projectorSize;
     if (this.#isPresenter ? size : asksForSize) this.#resize();
     else this.#render();
@@ -299,8 +300,6 @@ class RoomScreen {
     const { poll } = room;
     // Whether the scene moves is known only once it is on the stage.
     this.#stage.show(scene, room, { look: this.#bars.look });
-    // The audience must see the moment that the question is about.
-    if (poll && !poll.graded && this.#stage.isMoving) this.#stage.finish();
     const graded = this.#stage.isMoving && !poll?.graded?.is_now ? undefined : poll?.graded;
     const bars = poll?.kind === 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
     const key = JSON.stringify(bars);
@@ -328,7 +327,7 @@ class RoomScreen {
     if (room.scene !== this.#shown?.scene) this.#pen.clear();
     if (!isPage(room)) this.#start ??= Date.now();
     this.#shown = room;
-    document.title = `${translate(room.title || room.name)} – ${room.code}`;
+    document.title = `${titleOf(room, language)} – ${room.code}`;
 
     const graded = this.#showScene(room);
     const bars = poll && poll.kind !== 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
@@ -361,7 +360,7 @@ class RoomScreen {
               : nothing
           }
         </div>
-        ${failure ? html`<p class="room-failure" role="alert">✗ ${plainText(translate(failure))}</p>` : nothing}
+        ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, this.#stage.view, language)}</p>` : nothing}
         <div class="room-footer">
           <p class="room-place">${isPage(room) ? '' : placeText(room, language)}</p>
           <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>

@@ -37,9 +37,3 @@ export class Actions {
     return html`<p role="status" class=${classes} .textContent=${text}></p>`;
   }
 }
-
-/** A listener for a form with one field. @param {(field: HTMLInputElement) => void} listener */
-export const onSubmit = (listener) => (/** @type {SubmitEvent} */ event) => {
-  event.preventDefault();
-  listener(/** @type {HTMLInputElement} */ (/** @type {Element} */ (event.target).querySelector('input')));
-};

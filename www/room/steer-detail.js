@@ -3,8 +3,9 @@
 import { html, nothing, render } from 'lit-html';
 import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
 import { openDialog } from '../ui/dialog.js';
+import { isLocal } from '../ui/qr-image.js';
 import { saveFile } from '../ui/save-file.js';
-import { onSubmit } from './steer-actions.js';
+import { onSubmit } from './on-submit.js';
 import { takeHome } from './take-home.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
@@ -83,15 +84,14 @@ export class Detail {
     const button = (label, action) => html`<button @click=${() => this.#actions.run(code, action)}>${label}</button>`;
     const send = (/** @type {'next' | 'back' | 'stop' | 'remove' | 'results' | 'runs'} */ command) =>
       master.send({ do: command, room: code });
-    const showRuns = async () => {
+    const showRuns = () => {
       // The overview names no scene, and a new number fetches the runs anew.
       const source = { send: () => send('runs'), room: { code, state, scene: performance.now() } };
       render(takeHome(source), openDialog(document.body, `The runs of ${code}`, 'runs'));
     };
     const stop = async () => confirm(`Stop ${code} for everybody? A stopped room cannot go on.`) && send('stop');
     const remove = async () => confirm(`Remove ${code} with its runs and its counts?`) && send('remove');
-    const address = new URL(code, master.hello?.url);
-    const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(address.hostname);
+    const address = new URL(code, master.hello?.url).href;
     return html`<h3>${code}: ${title || name}</h3>
       <p>${state} · ${joined} joined · ${place}</p>
       <p class="row">
@@ -99,15 +99,16 @@ export class Detail {
         <a target="_blank" href="screen.html?code=${code}&view=notes">Presenter’s window</a>
         <a target="_blank" href="./?code=${code}">Phone page</a>
       </p>
-      <p>Students join at <strong>${address.href}</strong></p>
-      <p class="warning" ?hidden=${!isLocal || state === 'stopped'}>
+      <p>Students join at <strong>${address}</strong></p>
+      <p class="warning" ?hidden=${!isLocal(address) || state === 'stopped'}>
         Only this computer can open that address. For phones, start the master again with <code>--listen</code>; the
         room will go on.
       </p>
       <p class="row">
         ${state === 'stopped' ? nothing : [button('Back', () => send('back')), button('Next', () => send('next'))]}
-        ${button('Save the counts', async () => saveFile(`${code}-counts.csv`, String(await send('results'))))}
-        ${button('Saved runs…', showRuns)} ${state === 'stopped' ? button('Remove…', remove) : button('Stop…', stop)}
+        ${button('Save the counts', async () => saveFile(`answers-${code}.csv`, String(await send('results'))))}
+        <button @click=${showRuns}>Saved runs…</button>
+        ${state === 'stopped' ? button('Remove…', remove) : button('Stop…', stop)}
       </p>
       ${this.#actions.outcome(code)}
       <div ?hidden=${nodes.length === 0}>

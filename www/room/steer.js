@@ -3,7 +3,8 @@
 import { html, nothing, render } from 'lit-html';
 import { listenToDrops } from '../ui/drop.js';
 import { Connection } from './connection.js';
-import { Actions, onSubmit } from './steer-actions.js';
+import { onSubmit } from './on-submit.js';
+import { Actions } from './steer-actions.js';
 import { Detail } from './steer-detail.js';
 import { applyFiles, programsTemplate } from './steer-programs.js';
 import { Tree } from './steer-tree.js';

@@ -8,7 +8,7 @@ import { roomTexts } from '../texts/room.js';
 import { saveFile } from '../ui/save-file.js';
 
 /** @import { Room, SavedRun } from './protocol.js' */
-/** @typedef {{ send(command: { do: 'runs' }): Promise<any>, room?: Pick<Room, 'code' | 'state' | 'scene'> }} Master */
+/** @typedef {{ send(command: { do: 'runs' }): Promise<any>, runs?: { runs: SavedRun[] }, room?: Pick<Room, 'code' | 'state' | 'scene'> }} Master */
 
 /** The runs stay here after the master has gone. @type {{ key: string, runs: Promise<(SavedRun & { link?: string })[]> } | undefined} */
 let fetched;
@@ -16,7 +16,7 @@ let fetched;
 /** @param {Master} master */
 async function fetchRuns(master) {
   /** @type {SavedRun[]} */
-  const runs = await master.send({ do: 'runs' });
+  const runs = master.runs?.runs ?? (await master.send({ do: 'runs' }));
   // A long run fits no link, and an old browser can make none.
   return Promise.all(runs.map(async (run) => ({ ...run, link: await encodeLink(run.text).catch(() => undefined) })));
 }
@@ -29,7 +29,7 @@ export function takeHome(master, translate = (/** @type {string} */ title) => ti
   const page = `../?lang=${document.documentElement.lang}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
-      <span id="run-${at}">${Object.hasOwn(home.titles, title) ? home.titles[title] : translate(title)}</span>
+      <span id="run-${at}">${name === 'class' ? roomTexts().class : translate(title)}</span>
       <div>
         <button
           type="button"

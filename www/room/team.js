@@ -39,12 +39,12 @@ export function teamTemplate(master, language) {
         hasGap ? html`<div class="team-gap">⋯</div>` : nothing,
       ]);
   return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
-    <h1 aria-live="polite" aria-atomic="true">
+    <h2 aria-live="polite" aria-atomic="true">
       <span>${node === team.node ? texts.youAre(node) : texts.standsIn(team.node, node)}</span>
       <span>
         ${question ? texts.arrives[question.kind](question.from, question.count) : (texts.idle[card.role] ?? texts.waits)}
       </span>
-    </h1>
+    </h2>
     <div class="team-sky">
       ${question && messageTemplate(question, texts)}
       <div class="team-column is-${card.role}">
@@ -143,7 +143,7 @@ function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, deci
   return html`<div class="team-choices ${chosen === undefined ? '' : 'has-choice'}">
       ${[true, false].map(button)}
       <div role="status">${status}</div>
-      ${keyed(round, html`<div role="alert"></div>`)}
+      ${keyed(`${round} ${chosen}`, html`<div role="alert"></div>`)}
     </div>
     <details class="team-below">
       <summary>${texts.showRule}</summary>
@@ -158,7 +158,7 @@ function outcomeTemplate({ yes: chosen }, decision, texts) {
   const [against, inFavor] = texts.choices[kind];
   // The rule that decides comes first, because a small phone has room for only one.
   const checks = verdict ? [verdict.last, ...verdict.checks.slice(0, -1)] : [];
-  return html`<div class="team-outcome" role="status">
+  return html`<div class="team-outcome" role="alert">
       ${chosen === undefined || verdict?.deviates ? nothing : html`<b>${texts.agrees[Number(chosen === raft)]}</b>`}
       <div>${verdict?.sentence} ${verdict?.note}</div>
       <div>${texts.yourTeam}: ${yes + no > 0 ? `${yes} × ${inFavor}, ${no} × ${against}` : texts.nobody}</div>

@@ -18,3 +18,12 @@ export function tellScene({ sentence, events, views }) {
   const step = views.find(({ event_count: count }) => count >= highlight.event.number)?.steps;
   return { ...inWords(sayingOf(highlight, before, after), after), ...cueOf({ step }, views) };
 }
+
+/** What has happened in the first step, which stays true while the picture is on its way to the news. @param {Parameters<typeof tellScene>[0]} scene */
+export function tellStart({ events, views }) {
+  const told = tellScene({
+    events: events.filter(({ number }) => number <= views[1].event_count),
+    views: views.slice(0, 2),
+  });
+  return told.isState ? { sentence: '' } : told;
+}

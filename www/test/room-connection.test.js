@@ -147,6 +147,26 @@ test('a ticket leaves the address at once and becomes the key, which outlasts th
   assert.match(page.socket.protocols[1], /^participant\./, 'a phone page never offers the key');
 });
 
+test('a master under another path of the host neither gets the key nor makes the browser forget it', (t) => {
+  const page = fakePage(t, 'https://a.org/one/room/steer.html#ticket=abc');
+  page.connect({ as: 'presenter' });
+  page.socket.greet({ role: 'presenter', key: 'secret' });
+  page.location.pathname = '/two/room/steer.html';
+  page.connect({ as: 'presenter' });
+  assert.deepEqual(page.socket.protocols, ['raft-room-1']);
+  page.socket.push({ type: 'bye', reason: 'wrong-key' });
+  page.location.pathname = '/one/room/screen.html';
+  page.connect({ as: 'presenter' });
+  assert.equal(page.socket.protocols[1], 'key.secret');
+});
+
+test('a page that becomes visible waits for the answer to its ticket, which works only once', (t) => {
+  const page = fakePage(t, `${SCREEN}#ticket=abc`);
+  page.connect({ as: 'presenter' });
+  page.document.dispatchEvent(new Event('visibilitychange'));
+  assert.deepEqual([page.sockets.length, page.socket.isClosed], [1, false]);
+});
+
 test('a key is kept only while the master accepts it', (t) => {
   const page = fakePage(t, SCREEN);
   const master = page.connect({ as: 'presenter' });

@@ -108,6 +108,20 @@ test('a write tells its place, its client and its answer, and marks the client u
   assert.match(show(3, { client: 'c4', answer: 'no answer', isOk: false })[0], /may be committed or not/);
 });
 
+test('a write whose reply was lost is followed once the master tells of it', async (t) => {
+  const page = fakePage(t);
+  const write = new PhoneWrite(page.connect(), () => {});
+  page.socket.greet();
+  const submitted = write.submit({ elements: { namedItem: () => ({ value: 'x' }) } });
+  page.socket.onclose();
+  await submitted;
+  assert.match(write.status(ENGLISH, false)[0], /before the reply/);
+  page.wait(500);
+  page.socket.greet();
+  page.socket.push({ type: 'you', write: { key: 'x', value: 'x', place: 3 } });
+  assert.equal(write.status(ENGLISH, false)[0], 'x=x is number 3 in the queue.');
+});
+
 test('a scene without a sentence tells its event, or else how things stand', async () => {
   const session = new Session(new Wasm(fullPackage, () => Promise.reject(new Error('all is loaded'))), {});
   const before = session.view;

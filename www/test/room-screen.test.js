@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { forwardAction, keyName, partActions, screenActions } from '../room/screen-actions.js';
 import { nextText } from '../room/screen-notes.js';
-import { joinAddress, placeText, statusText } from '../room/screen-page.js';
+import { failureText, joinAddress, placeText, statusText, titleOf } from '../room/screen-page.js';
 import { barsOf, paintBars } from '../room/screen-poll.js';
 import { animate } from '../stage/animation.js';
 import { layoutScene } from '../stage/layout.js';
 import { drawPicture } from '../stage/picture.js';
-import { ENGLISH } from '../texts/languages.js';
+import { ENGLISH, loadLanguage } from '../texts/languages.js';
 import { screenTexts } from '../texts/room-screen.js';
 import { isLocal } from '../ui/qr-image.js';
 import { record } from './stage-runs.js';
@@ -32,6 +32,7 @@ test('the forward key alone asks, closes, reveals, goes on, and offers to end th
   assert.equal(forward({ hasQuestion: true, poll: { phase: 'closed' } }), 'next: Show the answer');
   assert.equal(forward({ hasQuestion: true, poll: { phase: 'revealed' } }), 'next: Next');
   assert.equal(forward({ round: { phase: 'open' } }), 'next: Show what Raft does');
+  assert.equal(forward({ round: { phase: 'open' }, poll: { phase: 'revealed' } }), 'next: Next');
   assert.equal(forward({ place: 'end' }), 'stop: End the room…');
   assert.equal(forward({ place: 'end', state: 'stopped' }), undefined);
 });
@@ -50,8 +51,8 @@ test('each action has a key of its own, and a screen without the key sends nothi
   assert.equal(names(actions({}, false)), 'qr-code black-screen pen full-screen');
   assert.equal(names(actions({ state: 'stopped' })), 'qr-code black-screen pen full-screen presenter results home');
   assert.deepEqual(
-    partActions(room(), ENGLISH).map(({ label, command }) => `${command.part} ${label}`),
-    ['-1 Title page', '0 1. One', '1 2. Two', '2 Last page'],
+    partActions(room(), ENGLISH).map(({ label, command, key = '-' }) => `${key} ${command.part} ${label}`),
+    ['- -1 Title page', '1 0 1. One', '2 1 2. Two', '- 2 Last page'],
   );
 });
 
@@ -72,11 +73,21 @@ test('the lines below the figure say where the room is, and what the class does'
   assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
   assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'This scene has a question');
   assert.equal(statusText(room({ writes: true }), tally, 'de'), '3 Anfragen warten');
+  assert.equal(statusText(room({ poll: { answered: 9, none: 2 } }), tally, 'en'), '9 of 84 answered · 2 chose none');
+  assert.equal(statusText(room({ plays: true }), tally, 'en'), 'Scenes play by themselves');
+  assert.equal(statusText(room({ writes: true, round: {} }), { queued: 0 }, 'en'), '');
+  assert.equal(titleOf(room({ parts: [], name: 'class' }), ENGLISH), 'The cluster of the class');
   assert.equal(placeText(room({ part: 1 }), ENGLISH), 'Part 2 of 2: Two');
   assert.equal(placeText(room({ isChanged: true }), ENGLISH), 'Outside the script');
   assert.equal(nextText(room(), undefined, ENGLISH), 'Two');
   assert.equal(nextText(room({ part: 1 }), undefined, ENGLISH), 'Questions?');
   assert.deepEqual(Object.keys(screenTexts('de')), Object.keys(screenTexts('en')));
+});
+
+test('a broken guarantee is told in the language of the page', async () => {
+  const [failure, view] = ['election-safety is broken: two lead.', { violation: { invariant: 'election-safety' } }];
+  assert.equal(failureText(failure, view, ENGLISH), failure);
+  assert.equal(failureText(failure, view, await loadLanguage('de')), 'Die Garantie „election safety“ ist verletzt.');
 });
 
 test('bars need counts, and are right only once the answer may be seen', () => {
@@ -85,6 +96,7 @@ test('bars need counts, and are right only once the answer may be seen', () => {
   const short = (bars) => bars.map(({ share, isRight }) => `${share} ${isRight}`);
   assert.deepEqual(short(barsOf(['yes', 'no'], [0, 0])), ['0 false', '0 false']);
   assert.deepEqual(short(barsOf(['yes', 'no'], [40, 10], graded)), ['1 false', '0.25 true']);
+  assert.equal(barsOf(['yes', 'no'], [1, 2, 3], graded).length, 3, 'the notes may still be those of another poll');
 });
 
 test('bars stand above their nodes in proportion, below the question, and a right one has a tick', () => {

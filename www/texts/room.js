@@ -1,6 +1,7 @@
 // What all pages of a room say, in English and German. Each page has its own words in a file room-PAGE.js.
 
 const en = {
+  class: 'The cluster of the class',
   lost: 'The connection is lost. Trying again…',
   noMaster: 'No room answers at this address: check your network. Rooms need the command “raft-playground master”.',
   notSent: 'Nothing was sent, because there is no connection.',
@@ -22,13 +23,12 @@ const en = {
     save: 'Save',
     open: 'Open',
     hint: '“Open” works while this server runs. A saved file opens in any Raft Playground: drop it on the page.',
-    /** The master's own titles. @type {Record<string, string>} */
-    titles: {},
   },
 };
 
 /** @type {typeof en} */
 const de = {
+  class: 'Der Cluster des Kurses',
   lost: 'Die Verbindung ist weg. Neuer Versuch …',
   noMaster: 'Hier antwortet kein Raum: Prüfe dein Netz. Räume brauchen den Befehl „raft-playground master“.',
   notSent: 'Es wurde nichts gesendet, denn es gibt keine Verbindung.',
@@ -49,7 +49,6 @@ const de = {
     save: 'Speichern',
     open: 'Öffnen',
     hint: '„Öffnen“ geht, solange dieser Server läuft. Eine gespeicherte Datei kannst du auf jeden Raft Playground ziehen.',
-    titles: { 'The cluster of the class': 'Unser Cluster' },
   },
 };
 
