@@ -216,6 +216,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await button(projector, `Skip: ${silent}`).click();
     await expect(projector.locator('.round-outcomes b')).toHaveText([/n\d grants/, /n\d grants/, /n\d grants/]);
     await expect(projector.locator('.round-why')).toContainText('§');
+    await expect(projector.locator('.round-why')).toContainText('votedFor is null again');
     await expect(ann.locator('.team-outcome')).toContainText('1 × Grant, 0 × Refuse');
     await expect(bob.locator('.team-outcome')).toContainText('0 × Grant, 1 × Refuse');
     await expectAccessible(projector);
@@ -246,6 +247,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
   await test.step('the room ends, and the run that a phone takes home replays', async () => {
     await press('x');
     await projector.locator('.stop-dialog .primary').click();
+    await expect(projector.getByText('This room has ended.')).toBeVisible();
     await forAll(phones, (phone) => expect(phone.locator('.take-home li')).toHaveCount(2));
     const { path, text } = await saved(ann, master.folder, () => button(ann, 'Save').last().click());
     expect(text).toContain('timeout n4');

@@ -107,8 +107,9 @@ export class Connection {
 
   /** Why there is no connection, in one sentence. */
   get problem() {
-    const { bye, lost, noMaster } = roomTexts();
+    const { bye, lost, noMaster, saveNow } = roomTexts();
     if (this.isOnline || (this.#failures === 0 && !this.hello)) return undefined;
+    if (this.#token && this.runs) return saveNow;
     return this.bye ? (bye[this.bye.reason] ?? this.bye.text) : this.hello ? lost : noMaster;
   }
 

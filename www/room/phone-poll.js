@@ -114,9 +114,10 @@ export class PhonePoll {
     if (!poll || !quiz) return nothing;
     const [texts, words] = [phoneTexts(language).poll, language.texts.quiz];
     const [status, mood] = this.status(language);
+    const share = (/** @type {number | undefined} */ count) =>
+      count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, poll.answered)}</small>`;
     const button = (/** @type {{ id: string, is_right: boolean }} */ choice, /** @type {number} */ at) => {
       const tick = quiz.tickOf(choice);
-      const count = poll.counts?.[at];
       return html`<button
         type="button"
         class=${tick}
@@ -128,7 +129,7 @@ export class PhonePoll {
         <b
           >${choiceLabel(choice.id, words)}${poll.graded ? html`<span aria-hidden="true"> ${SIGNS[tick]}</span>` : nothing}</b
         >
-        ${count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, poll.answered)}</small>`}
+        ${share(poll.counts?.[at])}
       </button>`;
     };
     const isNone = chosen?.length === 0;
@@ -139,13 +140,12 @@ export class PhonePoll {
       aria-disabled=${poll.phase !== 'open'}
       @click=${() => this.choose()}
     >
-      <b>${texts.none}</b>
+      <b>${texts.none}</b> ${share(poll.none)}
     </button>`;
     return html`<section class="phone-panel phone-poll">
       <h2 id="question">${language.translate(poll.text)}</h2>
       <div class="phone-choices" role="group" aria-labelledby="question">
-        ${quiz.question.choices.map(button)}
-        ${poll.kind !== 'yes-no' && (poll.phase === 'open' || isNone) ? none : nothing}
+        ${quiz.question.choices.map(button)} ${poll.kind === 'yes-no' ? nothing : none}
       </div>
       <p role="status"><b class=${mood}>${status}</b> ${poll.graded ? quiz.reason(language) : nothing}</p>
     </section>`;

@@ -24,16 +24,14 @@ export class PhoneWrite {
   #master;
   #onChange;
   #isSending = false;
-  /** @type {{ field?: 'key' | 'value', text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
+  /** @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
   #error;
-  /** An error gives way to news of the write: without a reply, it may have arrived all the same. */
-  #lastWrite = '';
   /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
   #scene;
   /** @type {{ name: string, look: import('../stage/animation.js').Look } | undefined} */
   #marked;
 
-  /** @param {Pick<import('./connection.js').Connection, 'scene' | 'you' | 'send'>} master @param {() => void} onChange */
+  /** @param {Pick<import('./connection.js').Connection, 'scene' | 'you' | 'isOnline' | 'send'>} master @param {() => void} onChange */
   constructor(master, onChange) {
     this.#master = master;
     this.#onChange = onChange;
@@ -54,7 +52,6 @@ export class PhoneWrite {
     const problem = field && problemOf(words[field]);
     this.#error = field && problem && { field, text: (texts) => texts.problems[problem](texts.the[field]) };
     this.#isSending = !field;
-    this.#lastWrite = JSON.stringify(this.#master.you?.write);
     this.#onChange();
     if (field) return input(field).focus();
     try {
@@ -63,7 +60,7 @@ export class PhoneWrite {
       // The keyboard of a phone would hide the picture, in which the write now travels.
       if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
     } catch (error) {
-      this.#error = { text: () => errorMessage(error) };
+      this.#error = { text: () => errorMessage(error), isOffline: !this.#master.isOnline };
     }
     this.#isSending = false;
     this.#onChange();
@@ -79,7 +76,9 @@ export class PhoneWrite {
   status(language, isMoving) {
     const texts = phoneTexts(language).write;
     const write = this.#master.you?.write;
-    if (this.#error && this.#lastWrite === JSON.stringify(write)) return [this.#error.text(texts), 'failed'];
+    // The master then tells whether the write has arrived.
+    if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
+    if (this.#error) return [this.#error.text(texts), 'failed'];
     if (this.#isSending) return [texts.sending, ''];
     if (!write) return [texts.invitation, ''];
     const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];

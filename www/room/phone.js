@@ -98,7 +98,7 @@ function coverTemplate() {
   const room = master?.room;
   if (master && room?.state === 'stopped')
     return cover(
-      texts.stopped,
+      roomTexts().stopped,
       html`<h3>${texts.takeHome}</h3>
         ${takeHome(master, translate)}`,
     );

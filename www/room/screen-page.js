@@ -43,7 +43,7 @@ export function joinTemplate(site, room, joined, language) {
   return html`<section class="join" aria-label=${pageTexts(tag).qrCode}>
     <header>
       <h1>${isOver && room.end ? translate(room.end) : titleOf(room, language)}</h1>
-      ${isOver ? nothing : html`<p>${translate(room.subtitle)}</p>`}
+      <p>${isStopped ? html`<b>${roomTexts(tag).stopped}</b>` : isOver ? '' : translate(room.subtitle)}</p>
     </header>
     <img src=${last.image} alt=${url} />
     <p class="join-invitation">${invitation}</p>
@@ -63,21 +63,17 @@ export function placeText({ place, part, parts, isChanged }, { tag, translate })
   return parts.length > 1 ? lectureTexts(tag).partOf(part + 1, parts.length, title) : title;
 }
 
-/** What the class does now, or is about to do. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
-export function statusText({ poll, round, writes, plays, hasQuestion }, tally, tag) {
+/** What the class does now, or is about to do, in two lines at most. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
+export function statusText({ poll, round, writes, teams, plays, hasQuestion }, tally, tag) {
   const words = screenTexts(tag);
-  const answered = poll?.answered ?? tally?.answered ?? 0;
-  // Some have answered and left.
-  const all = Math.max(answered, tally?.joined ?? 0);
-  const queued = tally?.queued ?? 0;
-  const parts = poll
-    ? [words.answered(answered, all), poll.none && words.choseNone(poll.none)]
-    : // A team that decides has no form for a write.
-      [
-        plays ? words.plays : hasQuestion && words.hasQuestion,
-        writes && (!round || queued > 0) && words.queued(queued),
-      ];
-  return parts.filter(Boolean).join(' · ');
+  const { joined = 0, queued = 0, answered: soFar = 0 } = tally ?? {};
+  const answered = poll?.answered ?? soFar;
+  const pace = plays ? words.plays : round?.phase === 'resolved' ? words.waits : hasQuestion && words.hasQuestion;
+  // Some have answered and left. And a team that decides has no form for a write.
+  const lines = poll
+    ? [words.answered(answered, Math.max(answered, joined)), poll.none && words.choseNone(poll.none)]
+    : [pace, teams && words.teams, writes && (!round || queued > 0) && words.queued(queued)];
+  return lines.filter(Boolean).slice(0, 2).join('\n');
 }
 
 /** The master names a broken guarantee in English. @param {string} failure @param {View | undefined} view @param {Language} language */

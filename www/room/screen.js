@@ -156,8 +156,11 @@ class RoomScreen {
     const name = keyName(isRemote ? event.key.toLowerCase() : (key ?? ''), event.shiftKey);
     if (!room || !name || event.repeat || event.defaultPrevented) return;
     const action = this.#actions(room).find((each) => each.key === name);
-    if (name === 'Esc' && focus.isControl) /** @type {HTMLElement} */ (event.target).blur();
-    else if (name === '→') this.#forward();
+    const field = /** @type {HTMLInputElement} */ (event.target);
+    if (name === 'Esc') field.blur();
+    // From a step that is half typed, Esc only takes the focus.
+    if (name === 'Esc' && field.value) return;
+    if (name === '→') this.#forward();
     else if (name === '←') this.#send({ do: 'back' });
     else if (name === '?') this.#openMenu(room.code, this.#actions(room));
     else if (action) this.#run(action);

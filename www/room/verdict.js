@@ -22,7 +22,7 @@ export const CHECKS = {
  * @param {Decision} decision
  * @param {TeamTexts} texts
  */
-export function verdictOf({ kind, outcome }, { rules: texts }) {
+export function verdictOf({ kind, outcome }, { rules: texts, newTerm }) {
   const report = readReport(outcome?.rules);
   if (!report) return undefined;
   const { outcomes } = light(report, texts);
@@ -31,7 +31,9 @@ export function verdictOf({ kind, outcome }, { rules: texts }) {
   );
   const last = checks[checks.length - 1];
   const deviates = checks.some((check) => check.deviates);
-  const notes = [deviates && texts.deviates, report.hasBug && !deviates && texts.notes.bug];
+  // The phone still shows the vote of the old term.
+  const hasForgotten = last.rule === 'vote' && outcomes.has('newerTerm');
+  const notes = [hasForgotten && newTerm, deviates && texts.deviates, report.hasBug && !deviates && texts.notes.bug];
   const beyond = (last.notes ?? []).map((note) => note && texts.notes[note]);
   return { checks, last, deviates, sentence: last.sentence, note: [...notes, ...beyond].filter(Boolean).join(' ') };
 }

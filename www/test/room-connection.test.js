@@ -167,6 +167,14 @@ test('a page that becomes visible waits for the answer to its ticket, which work
   assert.deepEqual([page.sockets.length, page.socket.isClosed], [1, false]);
 });
 
+test('a phone that has the runs of an ended room asks to save them when the master goes', (t) => {
+  const page = fakePage(t);
+  page.connect();
+  page.socket.greet();
+  page.socket.push({ type: 'runs', runs: [] }, { type: 'bye', reason: 'shutdown' });
+  assert.match(page.banner.textContent, /Save the runs now/);
+});
+
 test('a key is kept only while the master accepts it', (t) => {
   const page = fakePage(t, SCREEN);
   const master = page.connect({ as: 'presenter' });

@@ -73,8 +73,12 @@ test('the lines below the figure say where the room is, and what the class does'
   assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
   assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'This scene has a question');
   assert.equal(statusText(room({ writes: true }), tally, 'de'), '3 Anfragen warten');
-  assert.equal(statusText(room({ poll: { answered: 9, none: 2 } }), tally, 'en'), '9 of 84 answered · 2 chose none');
+  assert.equal(statusText(room({ poll: { answered: 9, none: 2 } }), tally, 'en'), '9 of 84 answered\n2 chose none');
   assert.equal(statusText(room({ plays: true }), tally, 'en'), 'Scenes play by themselves');
+  assert.equal(
+    statusText(room({ teams: true, writes: true, round: { phase: 'resolved' } }), tally, 'en'),
+    'Waiting for the forward key\nStudents play the nodes',
+  );
   assert.equal(statusText(room({ writes: true, round: {} }), { queued: 0 }, 'en'), '');
   assert.equal(titleOf(room({ parts: [], name: 'class' }), ENGLISH), 'The cluster of the class');
   assert.equal(placeText(room({ part: 1 }), ENGLISH), 'Part 2 of 2: Two');

@@ -12,7 +12,6 @@ const en = {
   reload: 'Reload',
   notLoaded: 'A part of this page could not be loaded.',
   stay: 'Keep this page open: when the room ends, you can take its runs home.',
-  stopped: 'This room has ended.',
   takeHome: 'Take the runs home',
   poll: {
     chooseOne: 'Tap your answer.',
@@ -63,7 +62,6 @@ const de = {
   reload: 'Neu laden',
   notLoaded: 'Ein Teil dieser Seite konnte nicht geladen werden.',
   stay: 'Lass diese Seite offen: Wenn der Raum endet, kannst du seine Läufe mitnehmen.',
-  stopped: 'Dieser Raum ist beendet.',
   takeHome: 'Nimm die Läufe mit',
   poll: {
     chooseOne: 'Tippe auf deine Antwort.',

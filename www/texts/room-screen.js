@@ -18,6 +18,7 @@ const en = {
   hasQuestion: 'This scene has a question',
   queued: (/** @type {number} */ count) =>
     count === 0 ? 'Write a key on your phone' : count === 1 ? '1 write waits' : `${count} writes wait`,
+  waits: 'Waiting for the forward key',
   isChanged: 'Outside the script',
   ask: 'Ask the room',
   close: 'Close the question',
@@ -62,6 +63,7 @@ const de = {
   hasQuestion: 'Diese Szene hat eine Frage',
   queued: (count) =>
     count === 0 ? 'Schreibe mit dem Handy einen Wert' : count === 1 ? '1 Anfrage wartet' : `${count} Anfragen warten`,
+  waits: 'Wartet auf die Taste „vor“',
   isChanged: 'Außerhalb des Skripts',
   ask: 'Den Raum fragen',
   close: 'Die Frage schließen',

@@ -2,6 +2,8 @@
 
 const en = {
   class: 'The cluster of the class',
+  stopped: 'This room has ended.',
+  saveNow: 'The connection is lost. Save the runs now, and do not reload.',
   lost: 'The connection is lost. Trying again…',
   noMaster: 'No room answers at this address: check your network. Rooms need the command “raft-playground master”.',
   notSent: 'Nothing was sent, because there is no connection.',
@@ -29,6 +31,8 @@ const en = {
 /** @type {typeof en} */
 const de = {
   class: 'Der Cluster des Kurses',
+  stopped: 'Dieser Raum ist beendet.',
+  saveNow: 'Die Verbindung ist weg. Speichere die Läufe jetzt, und lade nicht neu.',
   lost: 'Die Verbindung ist weg. Neuer Versuch …',
   noMaster: 'Hier antwortet kein Raum: Prüfe dein Netz. Räume brauchen den Befehl „raft-playground master“.',
   notSent: 'Es wurde nichts gesendet, denn es gibt keine Verbindung.',
