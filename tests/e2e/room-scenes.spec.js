@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { tellScene, tellStart } from '../../www/room/tell-scene.js';
+import { tellScene } from '../../www/room/tell-scene.js';
 import { unpackScene } from '../../www/room/unpack-scene.js';
 import { animate } from '../../www/stage/animation.js';
 import { frameOf } from '../../www/stage/frame.js';
@@ -80,6 +80,9 @@ test('the scene of a write begins with the request, and not with its answer', as
   const student = await Client.open(master.port, 'participant.ann', presenter.latest.room.code);
   await student.send({ do: 'write', key: 'x', value: '1' });
   await expect.poll(() => student.latest.you.write.answer, { timeout: 60_000 }).toBeDefined();
-  const scene = unpackScene(student.latest.scene);
-  expect([tellStart(scene).event?.kind, tellScene(scene).event?.kind]).toEqual(['client-asks', 'answered']);
+  const { meanwhile, sentence } = tellScene(unpackScene(student.latest.scene));
+  expect([meanwhile.sentence, sentence]).toEqual([
+    'Client 1 asks n1 to store x=1.',
+    'Client 1 hears that x=1 is stored.',
+  ]);
 });

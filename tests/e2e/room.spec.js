@@ -146,7 +146,12 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
       await expect(button(phone, choice)).toHaveAttribute('aria-pressed', 'true');
       await expect(phone.getByText('Your answer has arrived')).toBeVisible();
     };
-    await press('PageDown');
+    // A double press only asks.
+    await projector.evaluate(() => {
+      for (const key of ['PageDown', 'PageDown']) {
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+      }
+    });
     await forAll(all, (page) => expect(page.getByRole('heading', { name: 'Does n1 lead now?' })).toBeVisible());
     await forAll(phones, (phone) => answer(phone, phone === bob ? 'No' : 'Yes'));
     await answer(ann, 'No');

@@ -4,7 +4,7 @@ import { frameOf } from '../stage/frame.js';
 import { ScenePlayer } from '../stage/scene-player.js';
 import { fitSentence } from '../story/controls.js';
 import { watchSize } from '../ui/resize.js';
-import { tellScene, tellStart } from './tell-scene.js';
+import { tellScene } from './tell-scene.js';
 
 /** @import { Room, Scene } from './protocol.js' */
 /** @import { Look } from '../stage/animation.js' */
@@ -98,7 +98,7 @@ export class RoomStage {
     this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || document.hidden, look);
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
-    if (!staysTrue) this.#say(told.meanwhile ?? tellStart(scene));
+    if (!staysTrue) this.#say(told.meanwhile ?? told);
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 

@@ -43,7 +43,7 @@ import { takeHome } from './take-home.js';
 
 /** How long a refusal stays, in milliseconds. */
 const NOTICE = 6000;
-/** Who hurries through the last scenes must not end the room by accident: the question ignores the forward key so long. */
+/** A hasty press must neither end the room nor close a poll without answers. So both ignore the forward key this long. */
 const CONFIRM_DELAY = 1000;
 /** The share of the presenter's window that the projector's page may take, above the tools. */
 const COPY_HEIGHT = 0.62;
@@ -75,6 +75,7 @@ class RoomScreen {
   #selected;
   /** @type {Promise<unknown>} */
   #lastForward = Promise.resolve();
+  #askedAt = -Infinity;
 
   /** @param {string} code @param {Language} language @param {boolean} isPresenter */
   constructor(code, language, isPresenter) {
@@ -181,13 +182,17 @@ class RoomScreen {
 
   /** A press waits for the effect of the one before it. Else two quick ones would pass a question. */
   #forward() {
+    const now = performance.now();
     /** @returns {unknown} */
     const press = () => {
       const { room, tally } = this.#master;
       if (!room) return undefined;
       if (this.#stage.isMoving && !isPage(room)) return this.#share({ finishes: true });
       if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
-      return this.#run(forwardAction(room, tally?.joined ?? 0, this.#language));
+      if (room.poll?.phase === 'open' && !tally?.answered && now - this.#askedAt < CONFIRM_DELAY) return undefined;
+      const action = forwardAction(room, tally?.joined ?? 0, this.#language);
+      if (action?.command?.do === 'ask') this.#askedAt = now;
+      return this.#run(action);
     };
     this.#lastForward = this.#lastForward.then(press, press);
   }

@@ -16,14 +16,11 @@ export function tellScene({ sentence, events, views }) {
   const highlight = findHighlight(events, after, freshMemory(before), false);
   if (!highlight) return { ...inWords(situation(after), after), ...cueOf({}, views), isState: true };
   const step = views.find(({ event_count: count }) => count >= highlight.event.number)?.steps;
-  return { ...inWords(sayingOf(highlight, before, after), after), ...cueOf({ step }, views) };
-}
-
-/** What has happened in the first step, which stays true while the picture is on its way to the news. @param {Parameters<typeof tellScene>[0]} scene */
-export function tellStart({ events, views }) {
-  const told = tellScene({
-    events: events.filter(({ number }) => number <= views[1].event_count),
-    views: views.slice(0, 2),
-  });
-  return told.isState ? { sentence: '' } : told;
+  const saying = sayingOf(highlight, before, after);
+  const { cue, meanwhile } = cueOf({ step }, views);
+  // The scene of a write shows its whole way, but has only the event of its answer.
+  const isAsking = (/** @type {(typeof after.clients)[0]} */ { id, running }) => id === saying.who && running;
+  const to = saying.kind === 'answered' && views.flatMap(({ clients }) => clients).find(isAsking)?.running?.to;
+  const start = to ? inWords({ ...saying, kind: 'client-asks', values: { ...saying.values, to } }, after) : undefined;
+  return { ...inWords(saying, after), cue, meanwhile: meanwhile ?? start };
 }
