@@ -111,13 +111,15 @@ impl Question {
         let fact = |names: &[&str]| message.facts.iter().find(|fact| names.contains(&fact.name));
         let number = |names| fact(names).and_then(|fact| fact.value.parse().ok()).unwrap_or(0);
         let index = number(&["lastLogIndex", "prevLogIndex", "matchIndex"]);
-        // `put x 1 (term 2), noop (term 3)`
-        let texts = fact(&["entries"]).into_iter().flat_map(|fact| fact.value.split("), "));
-        let entry = |(text, index): (&str, u64)| {
-            let (text, term) = text.rsplit_once(" (term ")?;
-            Some(Entry { index, term: term.trim_end_matches(')').parse().ok()?, text: text.into() })
-        };
-        let mut entries: Vec<Entry> = texts.zip(index + 1..).filter_map(entry).collect();
+        // `put x 1 (term 2), noop (term 3)`, where a key or a value may end in `),`, too.
+        let (mut entries, mut rest) = (Vec::new(), String::new());
+        for piece in fact(&["entries"]).into_iter().flat_map(|fact| fact.value.split_inclusive("), ")) {
+            rest += piece;
+            let Some((text, term)) = rest.rsplit_once(" (term ") else { continue };
+            let Ok(term) = term.trim_end_matches([')', ',', ' ']).parse() else { continue };
+            entries.push(Entry { index: index + 1 + entries.len() as u64, term, text: text.into() });
+            rest.clear();
+        }
         let count = entries.len();
         entries.truncate(SHOWN_ENTRIES);
         let (term, leader_commit) = (number(&["term"]), number(&["leaderCommit"]));

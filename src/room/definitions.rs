@@ -127,11 +127,15 @@ impl Definitions {
         }
         for (name, revisions) in self.0.iter().filter(|(name, _)| !given.contains_key(*name)) {
             let lecture = revisions.last().filter(|last| last.kind == Kind::Lecture);
-            let lecture = lecture.and_then(|last| Some((Lecture::parse(&last.text).ok()?, last.text.clone())));
-            let Some((lecture, text)) = lecture else { continue };
-            if lecture.parts.iter().any(|part| changed.contains(&part.story)) {
-                let file = File { name: format!("the lecture `{name}`"), text };
-                let revision = next.revision_of(&file, Parsed::Lecture(lecture), &mut applied.warnings)?;
+            let is_affected = |lecture: Lecture| lecture.parts.iter().any(|part| changed.contains(&part.story));
+            if let Some(last) = lecture.filter(|last| Lecture::parse(&last.text).is_ok_and(is_affected)) {
+                let file = File { name: format!("the lecture `{name}`"), text: last.text.clone() };
+                let mut parsed = file.parse(&mut Vec::new())?;
+                // Only the warnings about its scenes can be news.
+                if let Parsed::Lecture(lecture) = &mut parsed {
+                    lecture.warnings.clear();
+                }
+                let revision = next.revision_of(&file, parsed, &mut applied.warnings)?;
                 if next.add(name, revision) {
                     applied
                         .warnings
@@ -311,7 +315,7 @@ fn has_scenes(scenario: &Scenario) -> bool {
 fn name_of(path: &str) -> Option<String> {
     let file = path.rsplit(['/', '\\']).next()?;
     let name = fold_name(&file.rsplit_once('.').map_or(file, |(stem, _)| stem).replace('.', "_"))?;
-    (name.len() <= MAX_NAME && name.contains(|c: char| c != '_')).then_some(name)
+    (name.chars().count() <= MAX_NAME && name.contains(char::is_alphanumeric)).then_some(name)
 }
 
 fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(String, &'a File, Parsed)>, String> {
@@ -322,7 +326,7 @@ fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(S
     }
     let parse = |file: &'a File| {
         let name = name_of(&file.name).ok_or_else(|| {
-            let expected = format!("up to {MAX_NAME} letters from a to z, digits, `_`, `-` or spaces before `.toml`");
+            let expected = format!("up to {MAX_NAME} letters, digits, `_`, `-` or spaces before `.toml`");
             format!("`{}` cannot name a definition: expected a file with {expected}", excerpt(&file.name))
         })?;
         Ok((name, file, file.parse(warnings)?))
@@ -332,7 +336,8 @@ fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(S
 
 impl File {
     fn parse(&self, warnings: &mut Vec<String>) -> Result<Parsed, String> {
-        if !Scenario::is_lecture(&self.text) {
+        // The error of a lecture without a part tells how to spell it.
+        if !Scenario::is_lecture(&self.text) && !self.text.lines().any(|line| line.trim() == "[[parts]]") {
             return Ok(Parsed::Scenario(read_scenario(&self.name, &self.text, warnings)?.into()));
         }
         let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error))?;

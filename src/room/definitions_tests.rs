@@ -73,9 +73,12 @@ fn a_name_is_the_stem_of_its_file() {
     for path in ["week_1.toml", "talks/Week-1.toml", r"C:\my.talks\Week 1.txt", "week.1.toml", "../week_1"] {
         assert_eq!(name_of(path).as_deref(), Some("week_1"), "{path}");
     }
-    for path in ["", ".toml", "-", "a/", "übung.toml", "a\u{1b}.toml", "<b>.toml", &"a".repeat(65)] {
+    for path in ["", ".toml", "-", "a/", "a\u{202e}.toml", "a\u{1b}.toml", "<b>.toml", &"a".repeat(65)] {
         assert!(refusal(&[(path, STORY)]).contains("cannot name a definition"), "{path}");
     }
+    let talk = "[[part]]\nscenario = 'Übung 1'";
+    let german = [("Übung 1.toml", STORY), ("U\u{308}bung 2.toml", talk)];
+    assert_eq!(apply(&mut Definitions::default(), &german), [2, 0, 0]);
     let twice = [("a/x.toml", "seed = 2"), ("b/X.toml", "seed=2")];
     assert_eq!(apply(&mut Definitions::default(), &twice), [1, 0, 0]);
     let why = refusal(&[twice[0], ("b/X.toml", "seed = 3")]);
@@ -86,7 +89,7 @@ fn a_name_is_the_stem_of_its_file() {
 fn a_lecture_finds_scenarios_in_the_same_apply_then_applied_then_shipped() {
     let mut definitions = Definitions::default();
     let first_part = |definitions: &Definitions, name, at| definitions.program(name, at).unwrap().parts.remove(0);
-    assert_eq!(apply(&mut definitions, &[("talk", TALK), ("mine", STORY)]), [2, 0, 0]);
+    assert_eq!(apply(&mut definitions, &[("talk", &format!("{TALK}typo = 1")), ("mine", STORY)]), [2, 0, 0]);
     assert!(first_part(&definitions, "talk", None).text.contains("say \"One.\"\ncrash n1\nsettle\n"));
 
     let (mut definitions, applied) = definitions.apply(&files(&[("mine", &STORY.replace("One", "Eins"))])).unwrap();
@@ -121,6 +124,7 @@ fn a_wrong_file_is_refused_with_its_place() {
         (&[("x.toml", "\n[[part]]\nscenario = \"elektion\"")][..], "x.toml:3:12: there is no scenario `elektion`: "),
         (&[("x.toml", "[[part]]\nscenario = \"elektion\"")], "Did you mean `election`?"),
         (&[("x.toml", "[[part]]\nscenario = \"ten_minutes\"")], "there is no scenario `ten_minutes`"),
+        (&[("x.toml", "[[parts]]\nscenario = 'election'")], "has no part. Write [[part]]"),
         (&[("a.toml", STORY), ("x.toml", "seed = 1\nscript = 'crash n9'")], "x.toml:2:11: there is no n9"),
         (&[("x.toml", "[[part]]\ntext = 'nodez = 1'")], "x.toml, text of part 1:1:1: `nodez` is not a setting"),
         (&[("x.toml", "[[part]]\rscenario = “x”\rskip = [\"two\"]")], "x.toml:3:8: `skip` in part 1"),

@@ -208,8 +208,10 @@ fn plain_name(typed: &str) -> String {
 
 /// `Leader-Crash` as `leader_crash`. None if it has other characters than a name may have.
 pub(super) fn fold_name(typed: &str) -> Option<String> {
-    let name = typed.to_ascii_lowercase().replace([' ', '-'], "_");
-    (!name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')).then_some(name)
+    let name = typed.to_lowercase().replace([' ', '-'], "_");
+    // On macOS, the name of a file can have an accent as a character of its own.
+    let is_allowed = |c: char| c.is_alphanumeric() || matches!(c, '_' | '\u{300}'..='\u{36f}');
+    (!name.is_empty() && name.chars().all(is_allowed)).then_some(name)
 }
 
 /// The keys and values of a table or a list, in the order of JavaScript: numbers first, then as in the file.

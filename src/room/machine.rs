@@ -1,6 +1,6 @@
 //! The state of a room, and the commands that change it. `www/room/protocol.d.ts` describes the commands.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -33,7 +33,6 @@ pub(crate) enum Command {
     Write { key: String, value: String },
     Decide { round: u64, yes: bool },
     Runs,
-    Ping,
     Next,
     Back,
     Open { part: isize },
@@ -93,7 +92,8 @@ pub(crate) struct SavedRoom {
     pub(super) plays: bool,
     pub(super) takes_writes: bool,
     pub(super) admits: bool,
-    participants: BTreeSet<String>,
+    /// In the order in which they came.
+    participants: Vec<String>,
     pub(super) polls: Polls,
     pub(super) writes: Writes,
     pub(super) teams: Option<Teams>,
@@ -156,14 +156,14 @@ impl Room {
 
     /// Adds a connection of a participant.
     pub(crate) fn join(&mut self, token: &str) -> Result<(), String> {
-        let is_new = !self.saved.participants.contains(token);
+        let is_new = !self.saved.participants.iter().any(|known| known == token);
         if is_new && !self.saved.admits {
             return Err("this room admits nobody else: ask the presenter".to_string());
         }
         if is_new && self.saved.participants.len() >= MAX_PARTICIPANTS {
             self.forget_one()?;
         }
-        self.saved.participants.insert(token.to_string());
+        self.saved.participants.extend(is_new.then(|| token.to_string()));
         let connections = self.online.entry(token.to_string()).or_default();
         *connections += 1;
         let is_seated = *connections == 1 && self.saved.teams.as_mut().is_some_and(|teams| teams.join(token));
@@ -171,15 +171,15 @@ impl Room {
         Ok(())
     }
 
-    /// Forgets a participant who has left, and has neither an answer in the poll nor a write that waits.
+    /// Forgets a participant who has left, and has neither an answer in the poll nor a write that waits. It is the newest
+    /// one, so that somebody who joins again and again does not push out the class.
     fn forget_one(&mut self) -> Result<(), String> {
         let SavedRoom { participants, polls, writes, .. } = &mut self.saved;
         let has_answer = |token: &str| polls.current.as_ref().is_some_and(|poll| poll.answer_of(token).is_some());
         let is_gone =
-            |token: &&String| !self.online.contains_key(*token) && !has_answer(token) && !writes.is_waiting(token);
-        let token = participants.iter().find(is_gone).cloned();
-        let token = token.ok_or_else(|| format!("this room is full: it has {MAX_PARTICIPANTS} participants"))?;
-        participants.remove(&token);
+            |token: &String| !self.online.contains_key(token) && !has_answer(token) && !writes.is_waiting(token);
+        let full = || format!("this room is full: it has {MAX_PARTICIPANTS} participants");
+        let token = participants.remove(participants.iter().rposition(is_gone).ok_or_else(full)?);
         writes.forget(&token);
         self.saved.teams.iter_mut().for_each(|teams| teams.forget(&token));
         Ok(())
@@ -198,10 +198,7 @@ impl Room {
     /// Carries out a command, if its sender may give it. After an error the room is as before.
     pub(crate) fn command(&mut self, sender: Sender<'_>, command: Command) -> Result<Value, String> {
         match (sender, command) {
-            (_, Command::Ping) => return Ok(Value::Null),
             (Sender::Presenter, Command::Runs) => return Ok(self.runs()),
-            (_, Command::Runs) if self.is_stopped() => return Ok(self.runs()),
-            (_, Command::Runs) => return Err("the runs can be taken home once the room has ended".to_string()),
             (Sender::Presenter, Command::Results) => return Ok(self.saved.polls.results().into()),
             (Sender::Presenter, Command::Messages { client, request }) => {
                 return Ok(json!(requests::messages(&self.on_screen()?.cluster, &client, request)?));
@@ -216,7 +213,7 @@ impl Room {
     }
 
     fn take_part(&mut self, token: &str, command: Command) -> Result<(), String> {
-        if !self.saved.participants.contains(token) {
+        if !self.saved.participants.iter().any(|known| known == token) {
             return Err("you have not joined this room".to_string());
         }
         match command {
@@ -290,11 +287,13 @@ impl Room {
     /// A saved run for each part that was shown, and for the cluster of the class.
     fn runs(&self) -> Value {
         let mut texts = self.saved.left.clone();
-        texts.extend(self.part().zip(self.lecture.as_ref().map(Show::saved_run)));
+        texts.extend(self.part().zip(self.lecture.as_ref().map(Show::run_to_take_home)));
         let run = |name: String, title: &str, text: String| json!({ "name": name, "title": title, "text": text });
         let parts = self.saved.program.parts.iter().enumerate();
         let parts =
             parts.filter_map(|(at, part)| Some(run(format!("part-{}", at + 1), &part.title, texts.remove(&at)?)));
-        parts.chain(self.class.iter().map(|class| run("class".to_string(), CLASS_TITLE, class.saved_run()))).collect()
+        parts
+            .chain(self.class.iter().map(|class| run("class".to_string(), CLASS_TITLE, class.run_to_take_home())))
+            .collect()
     }
 }

@@ -24,17 +24,13 @@ impl Room {
     /// How long after the start of the scene on screen [`Room::tick`] is due.
     pub(crate) fn rest(&self) -> Option<Duration> {
         let SavedRoom { plays, polls, teams, shown, .. } = &self.saved;
-        let phase = polls.current.as_ref().map(|poll| poll.phase);
-        if phase.is_none() && teams.as_ref().is_some_and(Teams::is_complete) {
-            return Some(RECONNECTING);
+        if let Some(teams) = teams.as_ref().filter(|teams| teams.is_open()) {
+            return teams.is_complete().then_some(RECONNECTING);
         }
-        if self.is_stopped()
-            || teams.as_ref().is_some_and(Teams::is_open)
-            || phase.is_some_and(|it| it != Phase::Revealed)
-        {
+        if self.is_stopped() || matches!(polls.phase(), Some(Phase::Open | Phase::Closed)) {
             return None;
         }
-        let is_read = phase.is_some() || teams.as_ref().is_some_and(|teams| teams.round().is_some());
+        let is_read = polls.current.is_some() || teams.as_ref().is_some_and(|teams| teams.round().is_some());
         let (Some(show), Some(picture), false) = (self.show(), &self.picture, is_read) else {
             return plays.then_some(READING);
         };
@@ -82,8 +78,7 @@ impl Room {
     }
 
     pub(super) fn ask(&mut self) -> Result<(), String> {
-        let phase = self.saved.polls.current.as_ref().map(|poll| poll.phase);
-        match (&self.question, phase) {
+        match (&self.question, self.saved.polls.phase()) {
             (Some(question), None | Some(Phase::Revealed)) => {
                 let title = self.part().map(|part| self.saved.program.parts[part].title.clone()).unwrap_or_default();
                 self.saved.polls.open(self.saved.shown.id, &title, question.clone())
@@ -94,32 +89,30 @@ impl Room {
     }
 
     pub(super) fn next(&mut self) -> Result<(), String> {
-        if let Some(poll) = &mut self.saved.polls.current {
-            match poll.phase {
-                Phase::Open => poll.phase = Phase::Closed,
-                Phase::Closed => {
-                    poll.phase = Phase::Revealed;
-                    if !poll.is_now() && self.show().is_some_and(|show| !show.is_over()) {
-                        self.play()?;
-                    }
-                }
-                Phase::Revealed => {
-                    // The scene that has shown the answer can have a question of its own.
-                    if poll.scene == self.saved.shown.id || self.question.is_none() || self.saved.plays {
-                        self.play()?;
-                    }
-                    self.saved.polls.dismiss();
-                }
+        let Some(poll) = &mut self.saved.polls.current else { return self.play() };
+        let goes_on = match poll.phase {
+            Phase::Open => {
+                poll.phase = Phase::Closed;
+                false
             }
-            return Ok(());
-        }
-        self.play()
+            Phase::Closed => {
+                poll.phase = Phase::Revealed;
+                !poll.is_now() && self.show().is_some_and(|show| !show.is_over())
+            }
+            Phase::Revealed => {
+                // The scene that has shown the answer can have a question of its own.
+                let has_next_question = poll.scene != self.saved.shown.id && self.question.is_some();
+                self.saved.polls.dismiss();
+                !has_next_question || self.saved.plays
+            }
+        };
+        if goes_on { self.play() } else { Ok(()) }
     }
 
     /// Resolves a round, or shows what comes next.
     fn play(&mut self) -> Result<(), String> {
         let shown = self.saved.shown.to;
-        if let Some(end) = self.saved.teams.as_mut().filter(|teams| teams.is_open()).and_then(Teams::resolve) {
+        if let Some(end) = self.saved.teams.as_mut().and_then(Teams::resolve) {
             self.show_mut().into_iter().for_each(|show| show.extend(end));
             return self.present(shown, end, false);
         }
@@ -146,13 +139,14 @@ impl Room {
     }
 
     pub(super) fn back(&mut self) -> Result<(), String> {
-        if self.saved.polls.dismiss() {
+        if self.saved.polls.take_back() {
             return Ok(());
         }
         if self.show_mut().is_some_and(Show::take_back) {
             return self.present_scene(true);
         }
         match self.show() {
+            _ if self.saved.is_class => Err("the cluster of the class has nothing more to undo".to_string()),
             Some(show) if show.is_changed() => self.return_to_lecture(),
             Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, true),
             _ => self.open((self.saved.part - 1).max(-1), usize::MAX, true),
@@ -183,8 +177,9 @@ impl Room {
         let scenario = usize::try_from(part).ok().and_then(|part| self.scenarios.get(part));
         let show = scenario.map(|scenario| Show::open(scenario, scene)).transpose()?;
         if let (Some(left), Some(show)) = (self.part(), std::mem::replace(&mut self.lecture, show)) {
-            self.saved.left.insert(left, show.saved_run());
+            self.saved.left.insert(left, show.run_to_take_home());
         }
+        self.saved.teams.take_if(|_| self.saved.is_class);
         (self.saved.part, self.saved.is_class, self.saved.takes_writes) = (part, false, false);
         self.saved.plays &= part < end;
         self.present_scene(is_finished)
@@ -226,12 +221,14 @@ impl Room {
         if is_finished { self.present(from, to, true) } else { self.present_until_decision(from) }
     }
 
-    /// Shows the scene from a step on, up to its end or until a team has to decide.
+    /// Shows the scene from a step on, up to its end or until a team has to decide. Nobody has to in the scene that
+    /// answers a poll, whose reasons are on all screens.
     fn present_until_decision(&mut self, from: u64) -> Result<(), String> {
+        self.saved.teams.iter_mut().for_each(Teams::cancel);
         let show = if self.saved.is_class { &self.class } else { &self.lecture };
         let to = show.as_ref().map_or(0, |show| {
             let (id, to) = (self.saved.shown.id + 1, show.scene().to);
-            let teams = self.saved.teams.as_mut();
+            let teams = self.saved.teams.as_mut().filter(|_| self.saved.polls.current.is_none());
             teams.and_then(|teams| teams.hold(id, show.cluster(), from, to, show.is_changed())).unwrap_or(to)
         });
         self.present(from, to, false)

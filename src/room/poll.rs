@@ -61,6 +61,11 @@ impl Poll {
         self.choices().map(|(id, _)| self.answers.values().flatten().filter(|chosen| *chosen == id).count()).collect()
     }
 
+    /// How many have answered that no choice is right.
+    fn count_none(&self) -> usize {
+        self.answers.values().filter(|chosen| chosen.is_empty()).count()
+    }
+
     /// What everybody may know.
     pub(super) fn public(&self) -> Value {
         let is_counted = self.phase != Phase::Open;
@@ -71,6 +76,7 @@ impl Poll {
             "kind": self.graded["kind"],
             "choices": self.choices().map(|(id, _)| id).collect::<Vec<_>>(),
             "counts": is_counted.then(|| self.counts()),
+            "none": is_counted.then(|| self.count_none()),
             "answered": is_counted.then(|| self.answered()),
             "graded": (self.phase == Phase::Revealed).then_some(&self.graded),
         })
@@ -81,7 +87,8 @@ impl Poll {
         let row = |((id, is_right), count)| {
             format!("{number},{part},{question},{id},{is_right},{count},{}\r\n", self.answered())
         };
-        self.choices().zip(self.counts()).map(row).collect()
+        let none = (("none", self.choices().all(|(_, is_right)| !is_right)), self.count_none());
+        self.choices().zip(self.counts()).chain((self.graded["kind"] != "yes-no").then_some(none)).map(row).collect()
     }
 }
 
@@ -103,9 +110,23 @@ impl Polls {
         Ok(())
     }
 
-    /// Takes the poll off the screens, and keeps its counts. Returns whether there was one.
-    pub(super) fn dismiss(&mut self) -> bool {
-        self.current.take().map(|poll| self.results += &poll.rows(self.count)).is_some()
+    pub(super) fn phase(&self) -> Option<Phase> {
+        self.current.as_ref().map(|poll| poll.phase)
+    }
+
+    /// Takes the poll off the screens, and keeps its counts.
+    pub(super) fn dismiss(&mut self) {
+        self.results.extend(self.current.take().map(|poll| poll.rows(self.count)));
+    }
+
+    /// Opens a closed poll again, and dismisses any other. Returns whether there was one.
+    pub(super) fn take_back(&mut self) -> bool {
+        match &mut self.current {
+            None => return false,
+            Some(poll) if poll.phase == Phase::Closed => poll.phase = Phase::Open,
+            Some(_) => self.dismiss(),
+        }
+        true
     }
 
     pub(super) fn answer(&mut self, token: &str, id: u64, choices: &[String]) -> Result<(), String> {

@@ -5,6 +5,7 @@ use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use super::consequences::outline;
+use super::definitions::Program;
 use super::machine::{Room, SavedRoom};
 use super::picture::without_nulls;
 use super::poll::{Phase, Poll};
@@ -76,20 +77,22 @@ impl Room {
             .or(self.scene()?.failure.clone())
     }
 
+    /// The message `Program`, which never changes.
+    pub(crate) fn program(&self) -> Value {
+        let Program { title, subtitle, end, parts, .. } = &*self.saved.program;
+        let parts: Value = parts.iter().map(|part| json!({ "title": part.title, "story": part.story })).collect();
+        without_nulls(json!({ "type": "program", "title": title, "subtitle": subtitle, "end": end, "parts": parts }))
+    }
+
     /// The message `Room`.
     pub(crate) fn public(&self) -> Value {
-        let SavedRoom { code, name, program, state, part, plays, takes_writes, admits, polls, teams, .. } = &self.saved;
-        let parts = program.parts.iter().map(|part| json!({ "title": part.title, "story": part.story }));
+        let SavedRoom { code, name, state, part, plays, takes_writes, admits, polls, teams, .. } = &self.saved;
         let number = |show: &Show| if self.saved.is_class { show.scene().number } else { show.scripted() };
         without_nulls(json!({
             "type": "room",
             "code": code,
             "name": name,
             "state": state,
-            "title": program.title,
-            "subtitle": program.subtitle,
-            "end": program.end,
-            "parts": parts.collect::<Value>(),
             "place": self.place(),
             "part": part,
             "number": self.show().map_or(0, number),

@@ -123,11 +123,18 @@ impl Show {
     }
 
     pub(super) fn saved(&self) -> SavedShow {
-        SavedShow { run: self.saved_run(), lines_left: self.lines_left(), progress: self.progress.clone() }
+        SavedShow { run: self.run.saved().to_string(), lines_left: self.lines_left(), progress: self.progress.clone() }
     }
 
-    pub(super) fn saved_run(&self) -> String {
-        self.run.saved().to_string()
+    /// A saved run that ends here. It lacks the notes, which are for the presenter alone.
+    pub(super) fn run_to_take_home(&self) -> String {
+        let (length, hash) = (Some(self.cluster().moment()), Some(self.cluster().hash()));
+        let mut saved = Scenario { length, hash, ..self.run.saved() };
+        saved.script.truncate(saved.script.len() - self.lines_left());
+        saved.script.retain_mut(|line| {
+            line.action.take_if(|action| matches!(action, ScriptAction::Note(_))).is_none() || line.wait.is_some()
+        });
+        saved.to_string()
     }
 
     pub(super) fn restore(saved: &SavedShow) -> Result<Show, String> {

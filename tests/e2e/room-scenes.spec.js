@@ -30,7 +30,7 @@ function framesOf({ views, rest = Infinity }) {
 for (const lecture of ['ten_minutes', 'in_practice']) {
   test(`a room shows the frames, sentences and questions of the page in ${lecture}`, async () => {
     const presenter = await start(lecture);
-    for (const [part, { story }] of presenter.latest.room.parts.entries()) {
+    for (const [part, { story }] of presenter.latest.program.parts.entries()) {
       const file = new URL(`../../www/pkg/recordings/${story}.json`, import.meta.url);
       const { scenes, epoch } = unpackRecording(JSON.parse(readFileSync(file, 'utf8')));
       for (const [at, { sentence, frames, question }] of scenes.entries()) {

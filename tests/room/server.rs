@@ -138,8 +138,8 @@ fn two_presenters_both_get_through_and_all_screens_agree_also_a_late_one() {
     let mut late = master.participant(&code, "anna");
     let expected = picture(&mut first);
     assert!([&mut screen, &mut phone, &mut late].into_iter().all(|client| picture(client) == expected));
-    let kinds: Vec<&Value> = late.received.iter().map(|message| &message["type"]).take(5).collect();
-    assert_eq!(kinds, ["hello", "runs", "scene", "room", "you"]);
+    let kinds: Vec<&Value> = late.received.iter().map(|message| &message["type"]).take(6).collect();
+    assert_eq!(kinds, ["hello", "program", "runs", "scene", "room", "you"]);
     let runs = first.ok(json!({ "do": "runs" }));
     assert!([screen, phone, late].iter().all(|client| client.latest["runs"]["runs"] == runs));
 }

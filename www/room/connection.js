@@ -5,7 +5,7 @@ import { roomTexts } from '../texts/room.js';
 import { randomId } from '../ui/random-id.js';
 import { unpackScene } from './unpack-scene.js';
 
-/** @import { Bye, Hello, Notes, Overview, Push, Room, SavedRun, Scene, Tally, You } from './protocol.js' */
+/** @import { Bye, Hello, Notes, Overview, Program, Push, Room, SavedRun, Scene, Tally, You } from './protocol.js' */
 
 const PROTOCOL = 'raft-room-1';
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
@@ -58,6 +58,7 @@ const ticketIn = (text) => /#ticket=([\w-]+)/.exec(text)?.[1];
 export class Connection {
   /** @type {Hello | undefined} */ hello;
   /** The one that `room` names. @type {Scene | undefined} */ scene;
+  /** @type {Program | undefined} */ program;
   /** @type {Room | undefined} */ room;
   /** @type {You | undefined} */ you;
   /** @type {Tally | undefined} */ tally;
@@ -188,8 +189,11 @@ export class Connection {
         this.#newestScene = this.#isCatchingUp ? { ...scene, isFinished: true } : scene;
         break;
       }
+      case 'room':
+        this.#isCatchingUp = false;
+        this.room = { ...this.program, ...message };
+        break;
       default:
-        if (message.type === 'room') this.#isCatchingUp = false;
         Object.assign(this, { [message.type]: message });
     }
     const id = this.room?.scene;

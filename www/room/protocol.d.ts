@@ -20,8 +20,6 @@ export type ParticipantCommand =
   | { do: 'answer'; poll: number; choices: string[] }
   | { do: 'write'; key: string; value: string }
   | { do: 'decide'; round: number; yes: boolean }
-  /** Once the room has stopped; with the key at any time. Returns `SavedRun[]`. */
-  | { do: 'runs' }
   /** Everybody may send this, to notice a dead connection. */
   | { do: 'ping' };
 
@@ -29,6 +27,7 @@ export type ParticipantCommand =
 export type RoomCommand = { room?: string } & (
   | /** The one key of a remote control: closes an open poll, reveals a closed one, resolves a round, or plays the next scene. */
     { do: 'next' }
+    /** Also opens a closed poll again, with its answers. */
   | { do: 'back' }
   /** Part -1 is the title page, and the one after the last is the end. */
   | { do: 'open'; part: number }
@@ -46,6 +45,8 @@ export type RoomCommand = { room?: string } & (
   | { do: 'results' }
   /** Returns `RequestMessage[]`. */
   | { do: 'messages'; client: string; request: number }
+  /** Returns `SavedRun[]`. */
+  | { do: 'runs' }
   | { do: 'stop' }
 );
 
@@ -69,7 +70,7 @@ export type RequestMessage = { at: number; from: string; to: string; text: strin
 
 // ----------------------------------------------------------------------------------------- from the master
 
-export type Push = Hello | Reply | Bye | Runs | Scene | Room | You | Tally | Notes | Overview;
+export type Push = Hello | Reply | Bye | Program | Runs | Scene | Room | You | Tally | Notes | Overview;
 
 /** The first message. `url` is the address to join at, which participants do not get, and `key` the answer to a ticket. */
 export type Hello = { type: 'hello'; role: 'participant' | 'screen' | 'presenter'; url: string; key?: string };
@@ -116,17 +117,22 @@ export type Switches = {
 
 export type RoomState = 'pending' | 'running' | 'stopped';
 
-/** For everybody. It has nothing that changes with each answer. */
-export type Room = Switches & {
-  type: 'room';
-  code: string;
-  name: string;
-  state: RoomState;
+/** What never changes. It comes once, before the first `Room`. */
+export type Program = {
+  type: 'program';
   title: string;
   subtitle: string;
   end: string;
   /** `story` names a shipped one, for its translations. */
   parts: { title: string; story?: string }[];
+};
+
+/** For everybody. It has nothing that changes with each answer. `Connection` adds the fields of the `Program`. */
+export type Room = (Switches & Omit<Program, 'type'>) & {
+  type: 'room';
+  code: string;
+  name: string;
+  state: RoomState;
   place: 'title' | 'part' | 'class' | 'end';
   part: number;
   /** The number of the scene in its part, and how many the script has. */

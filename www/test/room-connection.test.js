@@ -42,6 +42,14 @@ test('a scene shows together with its room, and without a motion if it began whi
   assert.equal(master.scene, undefined, 'a member of a team gets no scenes');
 });
 
+test('each room has the program that came once', (t) => {
+  const page = fakePage(t);
+  const master = page.connect();
+  page.socket.greet();
+  page.socket.push({ type: 'program', title: 'Raft' }, { type: 'room', part: 1 }, { type: 'room', part: 2 });
+  assert.deepEqual(master.room, { type: 'room', title: 'Raft', part: 2 });
+});
+
 test('the pause between attempts doubles up to a limit, has a random part, and starts again after a success', (t) => {
   const page = fakePage(t);
   page.connect();

@@ -11,7 +11,7 @@ pub(super) type Shared = Option<Arc<Message>>;
 #[derive(Clone, Default)]
 pub(super) struct Latest {
     /// In the order of sending.
-    pub messages: [Shared; 5],
+    pub messages: [Shared; 6],
     /// Whether newer connections of the same participant have taken the place of this one.
     pub is_replaced: bool,
 }

@@ -153,6 +153,7 @@ struct RoomThread {
     rests_since: Instant,
     /// Once the room has stopped.
     runs: Shared,
+    program: Shared,
     scene: Shared,
     public: Shared,
     notes: Shared,
@@ -173,6 +174,7 @@ impl RoomThread {
             code,
             saved: room.saved(),
             saved_version: room.version(),
+            program: Some(Arc::new(push::text(&room.program()))),
             room,
             store,
             overview,
@@ -330,14 +332,15 @@ impl RoomThread {
             push::update(&mut self.tally, &room.tally());
         }
         for Member { role, latest, you } in &mut self.members {
-            let messages = match role {
-                Role::Presenter => [&self.runs, &self.scene, &self.public, &self.tally, &self.notes],
-                Role::Screen => [&self.runs, &self.scene, &self.public, &self.tally, &None],
+            let (scene, own, notes) = match role {
+                Role::Presenter => (&self.scene, &self.tally, &self.notes),
+                Role::Screen => (&self.scene, &self.tally, &None),
                 Role::Participant(token) => {
                     push::update(you, &room.you(token));
-                    [&self.runs, if room.sees_scenes(token) { &self.scene } else { &None }, &self.public, you, &None]
+                    (if room.sees_scenes(token) { &self.scene } else { &None }, &*you, &None)
                 }
             };
+            let messages = [&self.program, &self.runs, scene, &self.public, own, notes];
             latest.send_if_modified(|latest| {
                 let is_new = !latest.messages.iter().zip(messages).all(|(old, new)| push::is_same(old, new));
                 latest.messages = messages.map(Clone::clone);

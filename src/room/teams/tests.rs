@@ -1,5 +1,6 @@
 use super::*;
 use crate::room::definitions::Definitions;
+use crate::room::tests::{send, steer};
 use crate::room::{Room, Sender};
 use crate::scenario::{Run, Scenario, shipped};
 use crate::types::Span;
@@ -232,14 +233,6 @@ fn only_raft_has_teams() {
 
 const PHONES: [&str; 5] = ["a", "b", "c", "d", "e"];
 
-fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
-    room.command(sender, serde_json::from_value(command).expect("a command"))
-}
-
-fn steer(room: &mut Room, command: Value) {
-    send(room, Sender::Presenter, command).expect("the presenter may");
-}
-
 /// With a phone for each node. Without a story it has the cluster of the class.
 fn room(story: Option<&str>) -> Room {
     let program = story.map(|name| Definitions::default().program(name, None).expect("a shipped story"));
@@ -340,7 +333,7 @@ fn a_round_ends_by_itself_when_the_last_undecided_member_has_left() {
     let round = next_round(&mut room).expect("a round");
     let nodes = round["decisions"].as_array().expect("decisions").iter().map(|it| it["node"].as_str().expect("a node"));
     let nodes: Vec<&str> = nodes.collect();
-    nodes[1..].iter().for_each(|node| steer(&mut room, json!({ "do": "skip", "node": node })));
+    nodes[1..].iter().for_each(|node| drop(steer(&mut room, json!({ "do": "skip", "node": node }))));
     assert_eq!(room.rest(), None);
     room.leave(PHONES[nodes[0].parse::<NodeId>().expect("a node").index()]);
     room.tick();

@@ -71,8 +71,10 @@ fn writes_wait_while_the_lecture_goes_on_and_back_undoes_none() {
     let mut room = open_for_writes();
     write_all(&mut room, 12);
     room.tick();
-    press(&mut room, "back");
-    assert_eq!((&room.public()["place"], room.rest()), (&json!("title"), None));
+    assert!(send(&mut room, Sender::Presenter, json!({ "do": "back" })).is_err_and(|why| why.contains("to undo")));
+    steer(&mut room, json!({ "do": "set", "teams": true }));
+    press(&mut room, "return");
+    assert_eq!((&room.public()["place"], &room.public()["teams"], room.rest()), (&json!("title"), &json!(false), None));
     assert!(write(&mut room, "late", "a", "b").is_err_and(|why| why.contains("not opened")));
     assert_eq!((count_ok(&room, 12), store(&room).len()), (9, 9));
     press(&mut room, "class");
@@ -101,6 +103,17 @@ fn what_a_participant_types_stays_a_key_and_a_value() {
 }
 
 #[test]
+fn a_team_sees_the_entry_whatever_its_words_are() {
+    let mut room = open_for_writes();
+    write(&mut room, "a", "k),", "v),").expect("a write");
+    room.join("b").expect("the room admits");
+    steer(&mut room, json!({ "do": "set", "teams": true }));
+    room.tick();
+    let questions = ["a", "b"].map(|token| room.you(token)["team"]["question"].take());
+    assert!(questions.iter().any(|it| it["count"] == 1 && it["entries"][0]["text"] == "put k), v),"), "{questions:?}");
+}
+
+#[test]
 fn a_scene_of_nine_writes_stays_small_however_long_the_logs_are() {
     let mut room = open_for_writes();
     write_all(&mut room, 63);
@@ -122,13 +135,15 @@ fn a_closed_or_full_room_still_admits_those_that_it_knows() {
     assert!(room.join("new").is_err_and(|why| why.contains("full")), "the write of 0 still waits");
     room.leave("1");
     room.join("new").expect("the place of 1");
-    room.leave("2");
+    ["2", "new"].into_iter().for_each(|token| room.leave(token));
+    room.join("next").expect("the place of the newest");
     steer(&mut room, json!({ "do": "set", "admits": false }));
-    assert!(room.join("newer").is_err());
+    assert!(room.join("new").is_err());
+    room.join("2").expect("an early participant is remembered");
     room.join("0").expect("a participant who comes back");
     room.join("0").expect("a second connection");
     room.leave("0");
-    assert_eq!(room.tally()["joined"], MAX_PARTICIPANTS - 1);
+    assert_eq!(room.tally()["joined"], MAX_PARTICIPANTS);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::*;
 use crate::scenario;
 
-const ASKS: &str = r#"num_nodes = 3
+pub(super) const ASKS: &str = r#"num_nodes = 3
 script = '''
 crash n3
 say "One."
@@ -33,9 +33,7 @@ fn the_lectures_play_to_their_end_and_can_be_taken_home() {
             count += usize::from(scene(&room)["sentence"].is_string());
         }
         assert_eq!((count, &room.public()["place"]), (scenes, &json!("end")));
-        assert!(send(&mut room, Sender::Screen, json!({ "do": "runs" })).is_err());
         press(&mut room, "stop");
-        assert!(send(&mut room, Sender::Screen, json!({ "do": "runs" })).is_ok());
         assert_eq!(send(&mut room, Sender::Presenter, json!({ "do": "back" })), Err("this room has ended".into()));
         assert_eq!(replayed_runs(&mut room).len(), room.scenarios.len());
     }
@@ -194,8 +192,13 @@ fn a_poll_shows_counts_after_closing_and_the_answer_at_the_reveal() {
 
     press(&mut room, "next");
     assert_eq!((&room.public()["poll"]["counts"], room.public()["poll"].get("graded")), (&json!([2, 1, 0]), None));
+    assert_eq!(room.public()["poll"]["none"], 1);
+    assert!(press(&mut room, "results").as_str().is_some_and(|csv| csv.ends_with(",none,false,1,3\r\n")));
     assert_eq!(answer(&mut room, "c", &["n1"]), Err("this question is closed".into()));
     assert_eq!(scene(&room)["sentence"], "One.");
+    press(&mut room, "back");
+    assert_eq!((&room.public()["poll"], &room.tally()["answered"]), (&open, &json!(3)), "it was closed too early");
+    press(&mut room, "next");
 
     press(&mut room, "next");
     let graded = room.public()["poll"]["graded"].clone();
@@ -203,6 +206,19 @@ fn a_poll_shows_counts_after_closing_and_the_answer_at_the_reveal() {
     assert_eq!(scene(&room)["sentence"], "Two.");
     press(&mut room, "next");
     assert_eq!((room.public().get("poll"), &room.public()["hasQuestion"]), (None, &json!(true)));
+}
+
+#[test]
+fn teams_do_not_decide_what_a_poll_has_revealed() {
+    let mut room = playing(ASKS);
+    ["a", "b"].into_iter().for_each(|token| room.join(token).expect("the room admits"));
+    steer(&mut room, json!({ "do": "set", "teams": true }));
+    (0..3).for_each(|_| drop(press(&mut room, "ask")));
+    assert_eq!((room.public().get("round"), &scene(&room)["sentence"]), (None, &json!("Two.")));
+    for command in ["back", "back", "next"] {
+        press(&mut room, command);
+    }
+    assert_eq!(room.public()["round"]["phase"], "open", "without the poll they decide");
 }
 
 #[test]
@@ -229,7 +245,8 @@ fn only_the_presenter_steers() {
     let mut room = playing(ASKS);
     room.join("a").expect("the room admits");
     let version = room.version();
-    for name in ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop"]
+    for name in
+        ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop", "runs"]
     {
         let command = json!({ "do": name, "part": 0, "step": "crash n1", "node": "n1", "client": "c1", "request": 1 });
         for sender in [Sender::Participant("a"), Sender::Screen] {

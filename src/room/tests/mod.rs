@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::definitions::{Definitions, Part, Program};
 use super::{Room, Sender};
-use crate::scenario::{ReplayCheck, Run, Scenario};
+use crate::scenario::{Failure, ReplayCheck, Run, Scenario};
 
 fn shipped(name: &str) -> Room {
     Room::new("KQ7M", "Monday", Definitions::default().program(name, None).expect("it is shipped")).expect("a room")
@@ -22,12 +22,12 @@ fn playing(text: &str) -> Room {
     room
 }
 
-fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
+pub(super) fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
     room.command(sender, serde_json::from_value(command).expect("a command"))
 }
 
 #[track_caller]
-fn steer(room: &mut Room, command: Value) -> Value {
+pub(super) fn steer(room: &mut Room, command: Value) -> Value {
     send(room, Sender::Presenter, command).expect("the presenter can do this")
 }
 
@@ -62,14 +62,18 @@ fn hash(room: &Room) -> u64 {
     room.picture.as_ref().expect("a cluster is on screen").cluster.hash()
 }
 
-/// The texts of the runs to take home. Each must replay with its hash.
+/// The texts of the runs to take home. Each must replay with its hash, in the page and with `replay`.
 fn replayed_runs(room: &mut Room) -> Vec<String> {
     let runs = press(room, "runs");
     let texts = runs.as_array().expect("a list").iter().map(|run| run["text"].as_str().expect("a text"));
     let replay = |text: &str| {
-        let mut run = Run::new(&Scenario::parse(text).expect("a scenario")).expect("valid settings");
+        let scenario = Scenario::parse(text).expect("a scenario");
+        let [mut run, mut whole] = [(); 2].map(|()| Run::new(&scenario).expect("valid settings"));
+        assert!(matches!(whole.play(&mut |_| ()), Ok(()) | Err(Failure::Broken { .. })), "{text}");
+        assert_eq!(Some(whole.cluster().hash()), scenario.hash, "{text}");
         run.open().expect("the run reaches its moment");
         assert_eq!(run.replay_check(), Some(ReplayCheck::Same), "{text}");
+        assert!(!text.contains("note \""), "the notes are secret: {text}");
         text.to_string()
     };
     texts.map(replay).collect()

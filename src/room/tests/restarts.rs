@@ -2,19 +2,16 @@
 
 use super::*;
 use crate::room::SavedRoom;
+use crate::room::definitions::File;
 
 const TOKENS: [&str; 4] = ["a", "b", "c", "d"];
-const STEPS: [&str; 10] = [
-    "crash leader",
-    "crash follower",
-    "resume",
-    "isolate n1",
-    "heal",
-    "timeout n2",
-    "pause n3",
-    "put c1 x 1",
-    "settle",
-    "drop n1->n2",
+const STEPS: &str = "crash leader, crash follower, resume, isolate n1, heal, timeout n2, pause n3, put c1 x 1, get c2 k, \
+    settle, drop n1->n2, deliver all, cut c1->n1, traffic on, traffic off, add n6, remove n2, transfer n3, wipe n1, align";
+/// A script without sentences, a saved run, and a recorded story that fails.
+const SCRIPTS: [&str; 3] = [
+    "timeout n1\nask \"Who?\" leader ?\nsettle\nat 1s note \"Now.\"\nput c1 a 1\nask \"A?\" now leader n1",
+    "at 500ms crash n1\nat 900ms put c1 a 1\nat 2s restart n1",
+    "say \"A\"\nat 1s crash leader\nask \"Who?\" leader ?\nsay \"B\"\nat 2s\nexpect term n1 = 99\nsay \"C\"",
 ];
 
 fn on_disk(room: &Room) -> String {
@@ -36,9 +33,10 @@ fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<
     let (public, participant) = (room.public(), Sender::Participant(TOKENS[draw(TOKENS.len())]));
     let id = |name: &str| public[name]["id"].as_u64().unwrap_or(0);
     let command = match draw(24) {
+        0..4 if public["hasQuestion"] == true => json!({ "do": "ask" }),
         0..6 => json!({ "do": "next" }),
         6..8 => json!({ "do": "back" }),
-        8..11 => json!({ "do": "step", "step": STEPS[draw(STEPS.len())] }),
+        8..11 => json!({ "do": "step", "step": STEPS.split(", ").nth(draw(STEPS.split(", ").count())) }),
         11 => json!({ "do": "open", "part": draw(room.scenarios.len() + 1) }),
         12 => json!({ "do": (["class", "return"][draw(2)]) }),
         13 => json!({ "do": "ask" }),
@@ -51,22 +49,45 @@ fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<
         }
         17..19 => return Some((participant, json!({ "do": "write", "key": "k", "value": draw(9).to_string() }))),
         19 => return Some((participant, json!({ "do": "decide", "round": id("round"), "yes": true }))),
+        20 => json!({ "do": "skip", "node": public["round"]["decisions"][0]["node"].as_str().unwrap_or("") }),
         _ => return None,
     };
     Some((Sender::Presenter, command))
 }
 
+/// A lecture with texts of its own.
+fn own_lecture() -> Program {
+    let scripts = SCRIPTS.map(|script| format!("num_nodes = 3\nscript = '''\n{script}\n'''"));
+    let parts = scripts.iter().map(String::as_str).chain([lectures::ASKS]);
+    let text = parts.map(|text| format!("[[part]]\ntext = {text:?}\n")).collect();
+    let (definitions, _) = Definitions::default().apply(&[File { name: "own".into(), text }]).expect("a lecture");
+    definitions.program("own", None).expect("it is applied")
+}
+
+/// What must hold after every command.
+fn check(room: &Room, context: &str) {
+    let public = room.public();
+    assert!(public.get("poll").is_none() || public["round"]["phase"] != "open", "{context}");
+    assert_eq!(public["poll"].get("graded").is_some(), public["poll"]["phase"] == "revealed", "{context}");
+    for write in TOKENS.map(|token| room.you(token)["write"].take()).iter().filter(|write| write["isOk"] == true) {
+        let put = format!("put k {}", write["value"].as_str().expect("a value"));
+        let rows = room.class.as_ref().expect("the cluster of the class").cluster().requests();
+        let mut own = rows.iter().filter(|row| write["client"] == row.client.to_string() && row.answer.is_some());
+        assert!(own.any(|row| row.command.to_string() == put), "{context}: {write}");
+    }
+}
+
 #[test]
 fn after_random_commands_a_restored_room_says_and_does_the_same() {
     let names = ["ten_minutes", "task_election", "election_restriction"];
-    let untold = crate::scenario::shipped().iter().filter(|(_, text)| !text.contains("\nsay ")).map(|(name, _)| *name);
-    for (seed, name) in names.into_iter().chain(untold.take(1)).enumerate() {
+    let shipped = names.map(|name| Definitions::default().program(name, None).expect("it is shipped"));
+    for (seed, program) in shipped.into_iter().chain([own_lecture(), Program::default()]).enumerate() {
         let mut state = seed + 1;
         let mut draw = |bound: usize| {
             state = (state * 1_103 + 12_345) % 1_000_003;
             state % bound
         };
-        let mut room = restore(&on_disk(&shipped(name))).expect("a new room");
+        let mut room = restore(&on_disk(&Room::new("KQ7M", "", program).expect("a room"))).expect("a new room");
         // It is restored before every command, so it also shows what adds up over restarts.
         let mut twin = restore(&on_disk(&room)).expect("a new room");
         for at in 0..50 {
@@ -76,7 +97,8 @@ fn after_random_commands_a_restored_room_says_and_does_the_same() {
                 Some((sender, command)) => send(room, sender, command).err(),
                 None => (room.tick(), None).1,
             });
-            let context = format!("{name}, command {at}: {:?}", command.map(|(_, command)| command.to_string()));
+            let context = format!("seed {seed}, command {at}: {:?}", command.map(|(_, command)| command.to_string()));
+            check(&room, &context);
             assert_eq!(result, other, "{context}");
             assert!(if result.is_some() { room.version() == version } else { room.version() >= version }, "{context}");
             assert!(room.version() > version || on_disk(&room) == before, "{context}");
@@ -86,6 +108,8 @@ fn after_random_commands_a_restored_room_says_and_does_the_same() {
             assert!(messages(&twin) == expected, "{context}, restored");
         }
         assert_eq!(replayed_runs(&mut room).len(), replayed_runs(&mut twin).len());
+        steer(&mut room, json!({ "do": "set", "plays": false }));
+        play_on(&mut room);
     }
 }
 
