@@ -1,6 +1,6 @@
 //! `raft-playground apply`: gives a master scenarios and lectures, all or none of them.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
@@ -37,8 +37,7 @@ impl Apply {
         if self.files.iter().any(input::is_standard_input) {
             return Err(Refused("standard input has no name for its definition: expected a file".to_string()));
         }
-        let read = |path| Ok(File { name: input::name(path), text: input::read_text(path, input::DEFINITION)? });
-        let files = self.files.iter().map(read).collect::<Result<Vec<File>, Refused>>()?;
+        let files = self.files.iter().map(read).collect::<Result<Vec<_>, _>>()?;
         Definitions::check(&files).map_err(Refused)?;
         let result = self.master.connect()?.request(json!({ "do": "apply", "files": files }))?;
         let applied: Applied = serde_json::from_value(result)
@@ -46,9 +45,17 @@ impl Apply {
         if self.json {
             println!("{}", json!(applied));
         } else {
-            applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
-            println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
+            print(&applied);
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+pub(super) fn read(path: impl AsRef<Path>) -> Result<File, Refused> {
+    Ok(File { name: input::name(&path), text: input::read_text(&path, input::DEFINITION)? })
+}
+
+pub(super) fn print(applied: &Applied) {
+    applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
+    println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
 }

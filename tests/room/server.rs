@@ -100,6 +100,7 @@ fn under_a_path_it_works_with_any_kind_of_proxy() {
     for base in ["", "/raft"] {
         assert_eq!(master.get(&format!("{base}/"), &[]).1, b"<h1>The site</h1>");
         assert_eq!(location(&format!("{base}/kq7m")), "./room/?code=KQ7M");
+        assert_eq!(location(&format!("{base}/kq0")), "./room/?code=KQ0");
         assert_eq!(location(&format!("{base}/KQ7M/?lang=de")), "../room/?code=KQ7M&lang=de");
         assert_eq!(location(&format!("{base}/room?code=KQ7M")), "./room/?code=KQ7M");
         for host in ["class.test", &master.address] {
@@ -141,6 +142,7 @@ fn two_presenters_both_get_through_and_all_screens_agree_also_a_late_one() {
     let kinds: Vec<&Value> = late.received.iter().map(|message| &message["type"]).take(6).collect();
     assert_eq!(kinds, ["hello", "program", "runs", "scene", "room", "you"]);
     let runs = first.ok(json!({ "do": "runs" }));
+    assert!(phone.request(json!({ "do": "runs" })).is_err(), "that would be a copy for each request");
     assert!([screen, phone, late].iter().all(|client| client.latest["runs"]["runs"] == runs));
 }
 

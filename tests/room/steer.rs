@@ -81,7 +81,7 @@ fn two_terminals_steer_one_room_through_a_resize_and_a_lost_master() {
     tmux.open("ben", "NO_COLOR=1");
     tmux.wait_for("anna", &["Definitions (0)"]);
     tmux.keys("anna", &["s", "Enter"]);
-    tmux.wait_for("anna", &["Inject a step into", "c9"]);
+    tmux.wait_for("anna", &["Inject a step into", "c9", "To present it"]);
     let mut overview = master.overview();
     let code = overview.wait_for("overview", |all| all["rooms"][0].is_object())["rooms"][0]["code"].clone();
     let code = code.as_str().unwrap();

@@ -18,7 +18,6 @@ use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::task::JoinHandle;
 
 use super::address::Ends;
-use super::rooms::parse_code;
 use super::{Context, limits, socket};
 use crate::cli::serve::routes::{file_name, not_found, redirect};
 
@@ -76,6 +75,12 @@ async fn connection(stream: TcpStream, master: Arc<Context>) -> io::Result<()> {
     http.serve_connection(TokioIo::new(stream), service).with_upgrades().await.map_err(io::Error::other)
 }
 
+/// Also a mistyped one, for which the page asks again.
+fn typed_code(path: &str) -> Option<String> {
+    let code = path.trim_matches('/').to_ascii_uppercase();
+    ((3..=5).contains(&code.len()) && code.chars().all(|c| c.is_ascii_alphanumeric())).then_some(code)
+}
+
 async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Response {
     if !master.address.knows_host(&request.headers, ends) {
         return (StatusCode::FORBIDDEN, "This master does not know this name: start it with --url.\n").into_response();
@@ -103,7 +108,7 @@ async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Respon
         file
     } else if path.is_empty() || master.site.has_folder(&name) {
         redirect(&format!("./{}/", uri.path().rsplit('/').next().unwrap_or_default()), uri.query())
-    } else if let Some(code) = parse_code(path.trim_matches('/')) {
+    } else if let Some(code) = typed_code(path) {
         let more = uri.query().map(|query| format!("&{query}")).unwrap_or_default();
         redirect(if path.ends_with('/') { "../room/" } else { "./room/" }, Some(&format!("code={code}{more}")))
     } else {

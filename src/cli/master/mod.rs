@@ -27,8 +27,7 @@ use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
 use crate::cli::serve::{Files, page};
-use crate::cli::{input, output};
-use crate::room::definitions::File;
+use crate::cli::{apply, output};
 use crate::sim::Refused;
 use access::Access;
 use address::{Address, PublicUrl};
@@ -155,19 +154,18 @@ impl Master {
     /// Applies the files. Returns the code of the room for the last one.
     fn open_room(&self, rooms: &Rooms) -> Result<Option<String>, Refused> {
         let is_file = |name: &&String| name.contains(['.', '/', '\\']) || Path::new(name).is_file();
-        let read = |name: &String| Ok(File { name: name.clone(), text: input::read_text(name, input::DEFINITION)? });
-        let files = self.files.iter().filter(is_file).map(read).collect::<Result<Vec<_>, Refused>>()?;
+        let files = self.files.iter().filter(is_file).map(apply::read).collect::<Result<Vec<_>, _>>()?;
         for name in self.files.iter().filter(|name| !is_file(name)) {
             rooms.text(name, None).map_err(Refused)?;
         }
         if !files.is_empty() {
-            let applied = rooms.apply(&files).map_err(Refused)?;
-            applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
-            println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
+            apply::print(&rooms.apply(&files).map_err(Refused)?);
         }
         let Some(last) = self.files.last() else { return Ok(None) };
         if let Some(code) = rooms.running(last).map_err(Refused)? {
-            println!("Room {code} goes on where it was. To begin anew, stop it and run this again.");
+            println!(
+                "Room {code} goes on where it was. For a new one, end it with X on the projector, and run this again."
+            );
             return Ok(Some(code));
         }
         rooms.start(Some(last), None, None).map(Some).map_err(Refused)

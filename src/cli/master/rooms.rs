@@ -17,12 +17,6 @@ const CODE_CHARACTERS: &[u8] = b"CDFHJKMNPQRTVWX3479";
 const CODE_LENGTH: usize = 4;
 const NAME_LENGTH: usize = 80;
 
-/// The code that a user means, in any letter case.
-pub(super) fn parse_code(text: &str) -> Option<String> {
-    let code = text.to_ascii_uppercase();
-    (code.len() == CODE_LENGTH && code.bytes().all(|byte| CODE_CHARACTERS.contains(&byte))).then_some(code)
-}
-
 pub(super) struct Rooms {
     pub store: Arc<Store>,
     pub overview: Arc<Overview>,
@@ -51,7 +45,7 @@ impl Rooms {
     }
 
     pub(super) fn find(&self, code: &str) -> Result<RoomHandle, String> {
-        let handle = parse_code(code).and_then(|code| lock(&self.handles).get(&code).cloned());
+        let handle = lock(&self.handles).get(&code.to_ascii_uppercase()).cloned();
         handle.ok_or_else(|| format!("there is no room with the code `{code:.20}`"))
     }
 

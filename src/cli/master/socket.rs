@@ -17,8 +17,6 @@ use super::{Context, commands, limits};
 
 const PROTOCOL: &str = "raft-room-1";
 const TOKEN_LENGTH: usize = 64;
-/// How many messages a request for the saved runs counts as. It is the only one of a guest with a large answer.
-const RUNS_COST: u32 = 10;
 
 struct Client {
     role: Role,
@@ -134,7 +132,7 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
     send(master, socket, push::text(&hello)).await?;
 
     let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
-    let (mut heard, mut rate) = (Instant::now(), Rate::new(&client.role));
+    let (mut heard, mut used) = (Instant::now(), Instant::now());
     let mut pings = interval_at(heard + master.times.ping, master.times.ping);
     pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
@@ -157,10 +155,11 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
                 continue;
             }
         };
-        rate.spend(1)?;
+        if client.role != Role::Presenter {
+            count_message(&mut used)?;
+        }
         if let Message::Text(_) | Message::Binary(_) = message {
             let request: Value = serde_json::from_slice(&message.into_data()).unwrap_or_default();
-            rate.spend(if request["do"] == "runs" { RUNS_COST - 1 } else { 0 })?;
             let mut reply = json!({ "type": "reply", "id": request["id"].as_u64().unwrap_or(0) });
             match commands::carry_out(master, &client.role, client.room.as_ref(), request).await {
                 Ok(Value::Null) => {}
@@ -220,22 +219,12 @@ async fn close(master: &Context, mut socket: WebSocket, last: Option<Bye>) -> Re
     Ok(())
 }
 
-/// A leaky bucket: the time until which the messages so far have used up the allowance. Presenters have no limit.
-struct Rate(Option<Instant>);
-
-impl Rate {
-    fn new(role: &Role) -> Rate {
-        Rate((*role != Role::Presenter).then(Instant::now))
+/// A leaky bucket. `used` is the time until which the messages so far have used up the allowance.
+fn count_message(used: &mut Instant) -> Result<(), Bye> {
+    let now = Instant::now();
+    *used = now.max(*used) + limits::MESSAGE_TIME;
+    if *used > now + limits::MESSAGE_TIME * limits::BURST {
+        return Err(bye("flood", "this client has sent too many messages"));
     }
-
-    fn spend(&mut self, messages: u32) -> Result<(), Bye> {
-        let now = Instant::now();
-        self.0 = self.0.map(|until| until.max(now) + limits::MESSAGE_TIME * messages);
-        match self.0 {
-            Some(until) if until > now + limits::MESSAGE_TIME * limits::BURST => {
-                Err(bye("flood", "this client has sent too many messages"))
-            }
-            _ => Ok(()),
-        }
-    }
+    Ok(())
 }

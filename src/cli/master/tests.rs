@@ -12,7 +12,7 @@ use tungstenite::{ClientRequestBuilder, Message, WebSocket};
 use super::limits::{TIMES, Times};
 use super::room_thread::{Outcome, Role, RoomHandle};
 use super::*;
-use crate::room::definitions::Definitions;
+use crate::room::definitions::{Definitions, File};
 use crate::room::{Room, Sender};
 
 /// A master on a thread of its own, with one room.

@@ -120,7 +120,8 @@ impl App {
         {
             self.input = what.to_string();
         }
-        self.notice = Some(result.map(|_| format!("Done: {what}")).map_err(|why| format!("{what}: {why}")));
+        let hint = if command["do"] == "start" { ". To present it, open the address from `steer --link`." } else { "" };
+        self.notice = Some(result.map(|_| format!("Done: {what}{hint}")).map_err(|why| format!("{what}: {why}")));
     }
 
     /// Nothing waits for a lost master, because the room may be somewhere else by the time it is back.

@@ -30,7 +30,8 @@ pub(super) fn detail(app: &App) -> (String, Vec<Paragraph>) {
             (format!("Request {number} of {} in {}", client.id, room.code), text)
         }
         Item::Definition(definition) => {
-            let mut text = vec![format!("Applied {}, {}", definition.kind, definition.state).into()];
+            let meaning = if definition.state == "pending" { ": no room has begun to play it" } else { "" };
+            let mut text = vec![format!("Applied {}, {}{meaning}", definition.kind, definition.state).into()];
             for one in definition.revisions.iter().rev() {
                 let heading = format!("Revision {}: {}", one.revision, one.title);
                 text.extend(["".into(), heading.bold(), format!("ID {}", one.id).dim()]);
