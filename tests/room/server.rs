@@ -37,7 +37,7 @@ fn one_command_opens_a_room_which_goes_on_until_it_stops_or_its_file_changes() {
     let first = launch(STORY, "1 created, 0 updated, 0 unchanged");
     assert_eq!(launch(&format!("# A comment\n{STORY}"), "0 created, 0 updated, 1 unchanged"), first);
     let second = launch(&STORY.replace("Two", "Three"), "0 created, 1 updated, 0 unchanged");
-    assert_ne!(second, first);
+    assert!(second != first && master.printed.contains(&format!("Room {first} still runs an older revision")));
     master.presenter(&second).ok(json!({ "do": "stop" }));
     master.kill();
     master.launch(&["my_story"]);

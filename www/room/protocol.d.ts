@@ -43,6 +43,8 @@ export type RoomCommand = { room?: string } & (
   | ({ do: 'set' } & Partial<Switches>)
   /** Returns the counts of all polls as a CSV text. */
   | { do: 'results' }
+  /** Returns `SavedRun[]`. Without the key they come as `Runs`, once the room has stopped. */
+  | { do: 'runs' }
   /** Returns `RequestMessage[]`. */
   | { do: 'messages'; client: string; request: number }
   /** Returns `SavedRun[]`. */

@@ -162,7 +162,11 @@ impl Master {
             apply::print(&rooms.apply(&files).map_err(Refused)?);
         }
         let Some(last) = self.files.last() else { return Ok(None) };
-        if let Some(code) = rooms.running(last).map_err(Refused)? {
+        let running = rooms.running(last).map_err(Refused)?;
+        for (code, _) in running.iter().filter(|(_, is_newest)| !is_newest) {
+            println!("Room {code} still runs an older revision, and its phones stay there. `steer` can stop it.");
+        }
+        if let Some((code, _)) = running.into_iter().rfind(|(_, is_newest)| *is_newest) {
             println!(
                 "Room {code} goes on where it was. For a new one, end it with X on the projector, and run this again."
             );

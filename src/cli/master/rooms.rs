@@ -64,12 +64,12 @@ impl Rooms {
         lock(&self.definitions).text(name, revision)
     }
 
-    /// The code of a room that runs the newest revision of this definition and has not stopped.
-    pub(super) fn running(&self, definition: &str) -> Result<Option<String>, String> {
+    /// The codes of the rooms of this definition that have not stopped, and for each whether it has the newest revision.
+    pub(super) fn running(&self, definition: &str) -> Result<Vec<(String, bool)>, String> {
         let source = serde_json::json!(lock(&self.definitions).program(definition, None)?.source);
-        let mut rooms = self.overview.rooms().into_iter();
-        let room = rooms.rfind(|room| room["definition"] == source && room["state"] != "stopped");
-        Ok(room.and_then(|room| room["code"].as_str().map(str::to_string)))
+        let rooms = self.overview.rooms().into_iter();
+        let rooms = rooms.filter(|room| room["definition"]["name"] == source["name"] && room["state"] != "stopped");
+        Ok(rooms.filter_map(|room| Some((room["code"].as_str()?.to_string(), room["definition"] == source))).collect())
     }
 
     /// Returns the code.
