@@ -10,8 +10,6 @@ use super::room_thread::{Outcome, Role, RoomHandle};
 use crate::room::definitions::File;
 use crate::room::{Command, Sender};
 
-const ONLY_PRESENTER: &str = "only the presenter may do that";
-
 #[derive(Deserialize)]
 #[serde(tag = "do", rename_all = "lowercase")]
 enum MasterCommand {
@@ -31,14 +29,12 @@ pub(super) async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&R
     match request["do"].as_str() {
         None => return Err("the command cannot be read: expected a JSON object with `id` and `do`".to_string()),
         Some("ping") => return Ok(Value::Null),
-        // Guests get them pushed, from one copy.
-        Some("runs") if *role != Role::Presenter => return Err(ONLY_PRESENTER.to_string()),
         Some("apply" | "start" | "remove" | "definition" | "link") => {
             return match role {
                 Role::Presenter => {
                     for_master(master.clone(), serde_json::from_value(request).map_err(unreadable)?).await
                 }
-                _ => Err(ONLY_PRESENTER.to_string()),
+                _ => Err("only the presenter may do that".to_string()),
             };
         }
         Some(_) => {}
