@@ -47,8 +47,6 @@ export type RoomCommand = { room?: string } & (
   | { do: 'runs' }
   /** Returns `RequestMessage[]`. */
   | { do: 'messages'; client: string; request: number }
-  /** Returns `SavedRun[]`. */
-  | { do: 'runs' }
   | { do: 'stop' }
 );
 
