@@ -30,7 +30,7 @@ const MAX_MESSAGE_BYTES: u64 = 64 << 20;
 // No doc comment: clap would use it as the description of each command that has these arguments.
 #[derive(Args, Clone)]
 pub(super) struct MasterArgs {
-    /// The address of a master on another computer, such as https://example.org/raft/
+    /// The address of a master on another computer
     #[arg(long, value_name = "URL")]
     master: Option<String>,
     /// A copy of that master's presenter.key; or put the key into RAFT_PLAYGROUND_KEY

@@ -3,7 +3,7 @@
 
 import { loadLanguage } from '../texts/languages.js';
 
-/** @typedef {import('../texts/languages.js').Language & { prepare?: (room: import('./protocol.js').Room) => void }} PhoneLanguage */
+/** @typedef {import('../texts/languages.js').Language & { loadStories?: (room: import('./protocol.js').Room) => void }} PhoneLanguage */
 
 /** @param {string} tag @param {() => void} onChange when more sentences have arrived @returns {Promise<PhoneLanguage>} */
 export async function loadPhoneLanguage(tag, onChange) {
@@ -27,7 +27,7 @@ export async function loadPhoneLanguage(tag, onChange) {
     ...language,
     translate: (text, source) => sentences.get(text) ?? language.translate(text, source),
     // The next story loads before it begins, and at the end the saved runs need the titles of all.
-    prepare({ parts, part, state }) {
+    loadStories({ parts, part, state }) {
       const needed = state === 'stopped' ? parts : parts.slice(Math.max(0, part), part + 2);
       for (const { story } of needed) if (story && !asked.has(story)) load(story);
     },

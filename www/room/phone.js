@@ -136,7 +136,7 @@ function update() {
       )
       .then(update);
   }
-  if (room) language.prepare?.(room);
+  if (room) language.loadStories?.(room);
   poll?.update();
   const covering = coverTemplate();
   const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;

@@ -140,9 +140,9 @@ test('a phone fetches the German of this story and the next, and again after a f
   fetch.mock.mockImplementationOnce(() => Promise.reject(new TypeError('offline')));
   const parts = ['one_server', 'election', 'replication', 'partition'].map((story) => ({ story }));
   const language = await loadPhoneLanguage('de', () => {});
-  language.prepare({ parts, part: 1 });
+  language.loadStories({ parts, part: 1 });
   await settle();
-  language.prepare({ parts, part: 1 });
+  language.loadStories({ parts, part: 1 });
   assert.deepEqual(
     fetch.mock.calls.map(({ arguments: [path] }) => path),
     ['election', 'replication', 'election'].map((name) => `./stories-de/${name}.json`),
