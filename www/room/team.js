@@ -29,15 +29,20 @@ export function teamTemplate(master, language) {
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
   const { log, commitIndex } = card;
   /** The newest entry is on top, and a gap stands for those that the card leaves out. @param {boolean} isCommitted */
-  const rows = (isCommitted) =>
-    log
-      .map((entry, at) => ({ entry, hasGap: entry.text !== 'snapshot' && entry.index > (log[at - 1]?.index ?? 0) + 1 }))
-      .filter(({ entry }) => entry.index <= commitIndex === isCommitted)
-      .reverse()
-      .map(({ entry, hasGap }) => [
-        html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`,
-        hasGap ? html`<div class="team-gap">⋯</div>` : nothing,
-      ]);
+  const rows = (isCommitted) => {
+    const isHere = (/** @type {number} */ index) => index <= commitIndex === isCommitted;
+    return log
+      .flatMap((entry, at) => {
+        const hasGap = entry.text !== 'snapshot' && entry.index > (log[at - 1]?.index ?? 0) + 1;
+        return [
+          hasGap && isHere(entry.index - 1) ? html`<div class="team-gap">⋯</div>` : nothing,
+          isHere(entry.index)
+            ? html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`
+            : nothing,
+        ];
+      })
+      .reverse();
+  };
   return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
     <h2 aria-live="polite" aria-atomic="true">
       <span>${node === team.node ? texts.youAre(node) : texts.standsIn(team.node, node)}</span>
