@@ -214,6 +214,15 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await presenter.send({ do: 'step', step: 'timeout n4' });
     await forAll(phones, (phone) => expect(phone.locator('.team h2')).toContainText('n4 asks for your vote'));
     await expectAccessible(ann);
+    // After the writes of a whole class, the index that decides the vote must still be readable.
+    const isCut = await ann.locator('.team-message .team-entry b').evaluate((label) => {
+      const copy = label.parentElement.appendChild(document.createElement('b'));
+      copy.textContent = 'lastLogIndex 1234';
+      const overflows = copy.scrollWidth > copy.clientWidth;
+      copy.remove();
+      return overflows;
+    });
+    expect(isCut).toBe(false);
     await button(ann, 'Grant').click();
     await button(bob, 'Refuse').click();
     const [silent] = /n\d/.exec(await eve.locator('.team h2').textContent());
