@@ -1,14 +1,14 @@
 //! `raft-playground apply`: gives a master scenarios and lectures, all or none of them.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::json;
 
 use crate::cli::master_client::MasterArgs;
-use crate::cli::{input, output};
-use crate::room::definitions::{Applied, Definitions, File};
+use crate::cli::{input, master};
+use crate::room::definitions::{Applied, Definitions};
 use crate::sim::Refused;
 
 const EXAMPLES: &str = "\
@@ -37,7 +37,7 @@ impl Apply {
         if self.files.iter().any(input::is_standard_input) {
             return Err(Refused("standard input has no name for its definition: expected a file".to_string()));
         }
-        let files = self.files.iter().map(read).collect::<Result<Vec<_>, _>>()?;
+        let files = self.files.iter().map(master::read_definition).collect::<Result<Vec<_>, _>>()?;
         Definitions::check(&files).map_err(Refused)?;
         let result = self.master.connect()?.request(json!({ "do": "apply", "files": files }))?;
         let applied: Applied = serde_json::from_value(result)
@@ -45,17 +45,8 @@ impl Apply {
         if self.json {
             println!("{}", json!(applied));
         } else {
-            print(&applied);
+            master::print_applied(&applied);
         }
         Ok(ExitCode::SUCCESS)
     }
-}
-
-pub(super) fn read(path: impl AsRef<Path>) -> Result<File, Refused> {
-    Ok(File { name: input::name(&path), text: input::read_text(&path, input::DEFINITION)? })
-}
-
-pub(super) fn print(applied: &Applied) {
-    applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
-    println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
 }

@@ -27,7 +27,8 @@ use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
 use crate::cli::serve::{Files, page};
-use crate::cli::{apply, output};
+use crate::cli::{input, output};
+use crate::room::definitions::{Applied, File};
 use crate::sim::Refused;
 use access::Access;
 use address::{Address, PublicUrl};
@@ -154,12 +155,12 @@ impl Master {
     /// Applies the files. Returns the code of the room for the last one.
     fn open_room(&self, rooms: &Rooms) -> Result<Option<String>, Refused> {
         let is_file = |name: &&String| name.contains(['.', '/', '\\']) || Path::new(name).is_file();
-        let files = self.files.iter().filter(is_file).map(apply::read).collect::<Result<Vec<_>, _>>()?;
+        let files = self.files.iter().filter(is_file).map(read_definition).collect::<Result<Vec<_>, _>>()?;
         for name in self.files.iter().filter(|name| !is_file(name)) {
             rooms.text(name, None).map_err(Refused)?;
         }
         if !files.is_empty() {
-            apply::print(&rooms.apply(&files).map_err(Refused)?);
+            print_applied(&rooms.apply(&files).map_err(Refused)?);
         }
         let Some(last) = self.files.last() else { return Ok(None) };
         let running = rooms.running(last).map_err(Refused)?;
@@ -174,6 +175,15 @@ impl Master {
         }
         rooms.start(Some(last), None, None).map(Some).map_err(Refused)
     }
+}
+
+pub(super) fn read_definition(path: impl AsRef<Path>) -> Result<File, Refused> {
+    Ok(File { name: input::name(&path), text: input::read_text(&path, input::DEFINITION)? })
+}
+
+pub(super) fn print_applied(applied: &Applied) {
+    applied.warnings.iter().for_each(|warning| output::report(format!("warning: {warning}")));
+    println!("{} created, {} updated, {} unchanged", applied.created, applied.updated, applied.unchanged);
 }
 
 fn failed(error: std::io::Error) -> Refused {
