@@ -222,7 +222,7 @@ impl Room {
                 let class = self.class.as_ref().filter(|_| self.saved.takes_writes);
                 class
                     .ok_or("the presenter has not opened the cluster for writes")?
-                    .check_room(self.saved.writes.queued() + 1)?;
+                    .check_limits(self.saved.writes.queued() + 1)?;
                 self.saved.writes.add(token, key, value)
             }
             Command::Decide { round, yes } => {

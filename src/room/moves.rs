@@ -35,7 +35,7 @@ impl Room {
             return plays.then_some(READING);
         };
         let has_writes = self.saved.is_class && self.saved.writes.has_sent();
-        let is_unsettled = show.is_changed() && !show.is_settled() && show.check_room(0).is_ok();
+        let is_unsettled = show.is_changed() && !show.is_settled() && show.check_limits(0).is_ok();
         let has_consequences = is_unsettled && (has_writes || !shown.is_finished);
         (*plays || has_consequences || !self.is_whole() || !self.free_clients().is_empty()).then_some(picture.length)
     }
@@ -71,7 +71,7 @@ impl Room {
     fn free_clients(&self) -> Vec<(ClientId, u64)> {
         let queued = self.saved.writes.queued();
         let class =
-            self.class.as_ref().filter(|class| self.saved.is_class && queued > 0 && class.check_room(1).is_ok());
+            self.class.as_ref().filter(|class| self.saved.is_class && queued > 0 && class.check_limits(1).is_ok());
         let clients = class.into_iter().flat_map(Show::clients);
         let idle = clients.filter(|client| client.running.is_none() && client.queued == 0);
         idle.map(|client| (client.id, client.answered + 1)).take(queued).collect()
@@ -124,7 +124,7 @@ impl Room {
             return if is_end { Err("this is the end".to_string()) } else { self.open(self.saved.part + 1, 1, false) };
         };
         if show.is_changed() {
-            show.check_room(0)?;
+            show.check_limits(0)?;
         }
         let requests = self.saved.writes.send(&self.free_clients());
         let is_batch = self.saved.is_class && self.saved.writes.has_sent();

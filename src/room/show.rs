@@ -196,8 +196,8 @@ impl Show {
         !self.is_changed() && self.run.scenario().script.iter().any(expects)
     }
 
-    /// Fails if the run is too long, or has no room for so many more steps of people.
-    pub(super) fn check_room(&self, steps: usize) -> Result<(), String> {
+    /// Fails if the run is too long, or if so many more injected steps would pass their limit.
+    pub(super) fn check_limits(&self, steps: usize) -> Result<(), String> {
         if self.cluster().steps() >= MAX_STEPS {
             Err(format!("this run has reached the {MAX_STEPS} events that a room allows: go on with another one"))
         } else if steps > 0 && self.progress.injected + steps > MAX_INJECTED {
@@ -255,7 +255,7 @@ impl Show {
 
     /// Plays one event or line. Returns false if nothing will ever happen.
     fn step(&mut self) -> Result<bool, String> {
-        self.check_room(0)?;
+        self.check_limits(0)?;
         let outcome = self.run.step_until(Time::END, &mut |_| ()).map_err(|why| why.to_string())?;
         Ok(outcome != StepOutcome::Nothing)
     }
@@ -309,7 +309,7 @@ impl Show {
 
     /// Applies a step as a scene of its own. It follows the steps on screen, which can end within the scene.
     pub(super) fn inject(&mut self, text: &str, shown: u64) -> Result<String, String> {
-        self.check_room(1)?;
+        self.check_limits(1)?;
         if shown < self.scene().to {
             // On a copy, so that a refusal leaves the rest of the scene.
             let mut copy = Show::restore(&self.saved())?;
