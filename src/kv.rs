@@ -29,6 +29,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 use crate::rng::StableHasher;
 use crate::types::{ClientId, Gather, KeyMap, Text, unknown_name};
 
@@ -67,7 +69,7 @@ pub fn parse_word(what: &str, text: &str) -> Result<Text, String> {
 }
 
 /// A command for the store.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Command {
     /// Insert `value` under `key`, which must be absent unless the request [overwrites](Request::overwrites).
     Put {
@@ -202,7 +204,7 @@ pub fn schedule_text(command: &Command, outcome: &Outcome) -> String {
 }
 
 /// How a `get` is answered. Except for [`Read::Local`], every way is linearizable.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Read {
     /// Through an entry in the log, like any other command.
     Log,
@@ -324,6 +326,25 @@ impl fmt::Debug for Request {
             fields.field("overwrites", &true);
         }
         fields.finish()
+    }
+}
+
+/// The digest is left out, since it follows from the rest.
+impl Serialize for Request {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        (self.origin.map(|(client, seq)| (client.0, seq)), &self.command, self.read, self.overwrites).serialize(to)
+    }
+}
+
+impl<'de> Deserialize<'de> for Request {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let (origin, command, read, overwrites) = <(Option<(u8, u64)>, _, Option<Read>, _)>::deserialize(from)?;
+        let origin = origin.map(|(client, seq)| (ClientId(client), seq));
+        let digest = match read {
+            Some(read) => StableHasher::of(&(origin, &command, read)),
+            None => StableHasher::of(&(origin, &command)),
+        };
+        Ok(Request { origin, command, read, digest, overwrites })
     }
 }
 

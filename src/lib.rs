@@ -92,6 +92,8 @@ pub mod scenario;
 #[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 #[doc(hidden)]
 pub mod search;
+#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
+mod server;
 pub mod sim;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
 pub mod test_cluster;

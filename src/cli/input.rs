@@ -24,6 +24,8 @@ pub(super) const HISTORY: Kind = Kind { expected: "a history with one JSON objec
 pub(super) const DEFINITION: Kind = Kind { expected: "a scenario or a lecture file", max_megabytes: 1 };
 #[cfg(feature = "room")]
 pub(super) const KEY: Kind = Kind { expected: "the presenter's key of a master", max_megabytes: 1 };
+#[cfg(feature = "cluster")]
+pub(super) const SECRET: Kind = Kind { expected: "one line with the secret of the cluster", max_megabytes: 1 };
 
 const MEGABYTE: u64 = 1 << 20;
 

@@ -14,6 +14,8 @@ mod output;
 mod apply;
 mod bugs;
 mod check;
+#[cfg(feature = "cluster")]
+mod cluster;
 mod event_printer;
 mod exercise;
 mod explore;
@@ -28,14 +30,22 @@ mod master;
 mod master_client;
 mod memory;
 mod metrics;
+#[cfg(feature = "room")]
+mod net;
 mod new_crate;
 mod new_lab;
 mod new_protocol;
+#[cfg(feature = "cluster")]
+mod node;
+#[cfg(feature = "room")]
+mod private_files;
 mod run;
 mod scenario_file;
 mod scenarios;
 mod serve;
 mod shrink;
+#[cfg(feature = "room")]
+mod site;
 mod source;
 #[cfg(feature = "room")]
 mod steer;
@@ -119,6 +129,12 @@ enum Command {
     /// Watch and steer the rooms of a running master in the terminal
     #[cfg(feature = "room")]
     Steer(steer::Steer),
+    /// Start a real cluster on this computer, and watch it in the page
+    #[cfg(feature = "cluster")]
+    Cluster(cluster::Cluster),
+    /// Run one real server, with sockets and a disk
+    #[cfg(feature = "cluster")]
+    Node(node::NodeCommand),
     /// Print a script that completes commands and options in a shell
     Completions(manual::Completions),
     /// Print the manual page; read it with: raft-playground man | man -l -
@@ -193,6 +209,8 @@ pub fn main() -> ExitCode {
         Command::Serve(_) | Command::NewProtocol(_) | Command::NewLab(_) => {}
         #[cfg(feature = "room")]
         Command::Master(_) => {}
+        #[cfg(feature = "cluster")]
+        Command::Cluster(_) | Command::Node(_) => {}
         _ => output::end_when_unread(),
     }
     // What these print only accompanies their verdict.
@@ -219,6 +237,10 @@ pub fn main() -> ExitCode {
         Command::Apply(apply) => apply.run(),
         #[cfg(feature = "room")]
         Command::Steer(steer) => steer.run(),
+        #[cfg(feature = "cluster")]
+        Command::Cluster(cluster) => cluster.run(),
+        #[cfg(feature = "cluster")]
+        Command::Node(node) => node.run(),
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };

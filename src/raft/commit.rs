@@ -72,6 +72,7 @@ impl Raft {
             Content::Members(members) => {
                 out.note(Note::MembersCommitted { index: self.applied, members: *members });
             }
+            Content::Command { .. } if self.is_hosted => {}
             Content::Command { request, session } => {
                 let request = request.clone();
                 let applied = match session {

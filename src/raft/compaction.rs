@@ -59,11 +59,16 @@ impl Raft {
         fired!(out, Snapshot);
         let members = self.membership.at(self.applied).1;
         let snapshot = Arc::new(Snapshot::new(end, members, self.state_machine.encode()));
-        let base = LogIndex(self.applied.0.saturating_sub(config.snapshot_keep)).max(self.log.base().index);
+        self.compact_to(snapshot, config.snapshot_keep, out);
+    }
+
+    /// Removes the entries of a new snapshot from the log, except the last `keep`.
+    pub(super) fn compact_to(&mut self, snapshot: Arc<Snapshot>, keep: u64, out: Out<'_>) {
+        let base = LogIndex(snapshot.index.0.saturating_sub(keep)).max(self.log.base().index);
         self.log.compact(base);
         self.membership.compact(base);
         self.snapshot = Some(snapshot.clone());
-        out.note(Note::Compacted { index: self.applied, base, bytes: snapshot.data.len() as u64 });
+        out.note(Note::Compacted { index: snapshot.index, base, bytes: snapshot.data.len() as u64 });
         self.persist(Write::Compact { snapshot, base }, out);
     }
 
@@ -179,7 +184,8 @@ impl Raft {
     ) {
         let (index, round) = (message.base.index, message.round);
         let data: Arc<[u8]> = self.incoming_snapshot.take().map(|incoming| incoming.data.into()).unwrap_or_default();
-        let Some(state_machine) = StateMachine::decode(&data) else {
+        let decoded = if self.is_hosted { Some(StateMachine::default()) } else { StateMachine::decode(&data) };
+        let Some(state_machine) = decoded else {
             if new_term {
                 self.persist_term_and_vote(config, out);
             }

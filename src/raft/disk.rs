@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::kv::Request;
 use crate::protocol::{Durable, FullBuild, InitialDisk};
 use crate::raft::{Config, Entry, Log, Members, Snapshot};
@@ -52,7 +54,7 @@ impl TornWrite {
 }
 
 /// One write to disk. A crash never separates its parts, except that only the first of several entries may arrive.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Write {
     /// Term and vote. If they were separate writes, a crash in between could allow a second vote in the term.
     TermAndVote {

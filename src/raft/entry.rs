@@ -3,13 +3,15 @@
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::kv::Request;
 use crate::raft::Members;
 use crate::rng::StableHasher;
 use crate::types::{Span, Term};
 
 /// One entry of a log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Entry {
     /// The term of the leader that created the entry.
     pub term: Term,
@@ -21,7 +23,7 @@ pub struct Entry {
 }
 
 /// What an entry contains.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Content {
     /// A command for the state machine.
     Command {

@@ -13,12 +13,14 @@
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::raft::Entry;
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, PersistentVec, Span, Term};
 
 /// The last entry before the beginning of a log, which is only in a snapshot. All zero if nothing was compacted.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Base {
     /// `lastIncludedIndex`.
     pub index: LogIndex,

@@ -9,12 +9,14 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use crate::protocol::impl_part;
 use crate::quorum::{VoteResult, joint_result, reached_by_majority, vote_result};
 use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet};
 
 /// The members of a cluster, as one entry of the log defines them.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Members {
     /// The voters; in a joint configuration, the new ones.
     pub voters: NodeSet,

@@ -4,13 +4,15 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::kv::Request;
 use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
 use crate::raft::{Base, Entry, Members};
 use crate::types::{ClientId, Gather, LogIndex, Term};
 
 /// A message between two nodes. Each one contains a term, see [`Message::term`].
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Message {
     /// A candidate asks for a vote (§5.2), or for a pre-vote (dissertation, §9.6).
     RequestVote(RequestVote),
@@ -81,7 +83,7 @@ pub enum Message {
 }
 
 /// The RequestVote RPC (Figure 2).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct RequestVote {
     /// The candidate's term. In a pre-vote, the term of the election to come.
     pub term: Term,
@@ -97,7 +99,7 @@ pub struct RequestVote {
 }
 
 /// The AppendEntries RPC (Figure 2).
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
@@ -115,7 +117,7 @@ pub struct AppendEntries {
 }
 
 /// The result of an AppendEntries.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum AppendResult {
     /// The follower's log matches the leader's up to this entry, and is on disk.
     Matched(LogIndex),
@@ -130,7 +132,7 @@ pub enum AppendResult {
 }
 
 /// The InstallSnapshot RPC (Figure 13): one part of a snapshot.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,

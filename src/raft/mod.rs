@@ -71,6 +71,7 @@
 //! | `admin`, `transfer`, `recovery` | admin commands; leadership transfer; repairs after the loss of a majority | dissertation, §3.10; etcd |
 //! | `message`, `validate` | the messages, and which ones are rejected as invalid | Figures 2 and 13 |
 //! | `config`, `note`, `fired` | the options; the events that a node reports, and the rules that it has applied | |
+//! | `hosted` | a node in a real server, which has its own state machine | dissertation, §5.1.1 |
 //!
 //! These files are the rules. Three folders are about them: `show/` has what users see, `verify/` has the invariants
 //! (Figure 3) and what the model checker needs, and `bugs/` describes the bugs that can be injected.
@@ -90,6 +91,8 @@ mod fired;
 mod follower;
 mod given;
 mod heartbeat;
+#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
+mod hosted;
 mod log;
 mod membership;
 mod message;
@@ -115,6 +118,8 @@ pub use disk::{Disk, Write};
 pub use entry::{Content, Entry};
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) use fired::Rule;
+#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
+pub(crate) use hosted::Hosted;
 pub use log::Log;
 pub use membership::Members;
 pub use message::{AppendEntries, AppendResult, InstallSnapshot, Message, RequestVote};

@@ -7,6 +7,8 @@
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 use crate::kv::{Command, KvError, Outcome};
 use crate::raft::log::Base;
 use crate::raft::state_machine::Session;
@@ -60,6 +62,18 @@ impl PartialEq for Snapshot {
 }
 
 impl Eq for Snapshot {}
+
+impl Serialize for Snapshot {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        (self.base(), self.members, &self.data).serialize(to)
+    }
+}
+
+impl<'de> Deserialize<'de> for Snapshot {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        Deserialize::deserialize(from).map(|(base, members, data)| Snapshot::new(base, members, data))
+    }
+}
 
 impl Hash for Snapshot {
     fn hash<H: Hasher>(&self, state: &mut H) {

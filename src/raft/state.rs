@@ -42,6 +42,8 @@ pub struct Raft {
     pub(super) applied: LogIndex,
     /// The result of the first `applied` entries.
     pub(super) state_machine: StateMachine,
+    /// Whether a server applies the committed commands to a state machine of its own, see `hosted`.
+    pub(super) is_hosted: bool,
     /// Whether this node heard from a leader within the minimum election timeout (dissertation, §4.2.3).
     pub(super) heard_leader_recently: bool,
     /// How many elections this node has started since it last heard from a leader or led itself.
@@ -287,6 +289,7 @@ impl Raft {
             commit: applied,
             applied,
             state_machine,
+            is_hosted: false,
             heard_leader_recently: false,
             election_attempts: 0,
             priority_refusals: 0,

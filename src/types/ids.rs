@@ -3,7 +3,9 @@
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Serialize, Serializer};
+use serde::de::Error;
+use serde::ser::SerializeSeq;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The maximum number of nodes in a cluster.
 pub const MAX_NODES: u8 = 16;
@@ -229,7 +231,30 @@ impl FromIterator<NodeId> for NodeSet {
 
 impl Serialize for NodeSet {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.collect_seq(self.iter())
+        // Binary formats need the length first.
+        let mut list = to.serialize_seq(Some(self.len() as usize))?;
+        self.iter().try_for_each(|id| list.serialize_element(&id))?;
+        list.end()
+    }
+}
+
+impl<'de> Deserialize<'de> for NodeSet {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        Vec::<NodeId>::deserialize(from).map(NodeSet::from_iter)
+    }
+}
+
+impl<'de> Deserialize<'de> for NodeId {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        String::deserialize(from)?.parse().map_err(D::Error::custom)
+    }
+}
+
+/// Only the simulation is limited to [`MAX_CLIENTS`].
+impl<'de> Deserialize<'de> for ClientId {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let number = String::deserialize(from)?.strip_prefix('c').and_then(|number| number.parse().ok());
+        number.map(ClientId).ok_or_else(|| D::Error::custom("expected a client such as c1"))
     }
 }
 

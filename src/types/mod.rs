@@ -15,7 +15,7 @@ mod time;
 
 use std::fmt;
 
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub(crate) use gather::{Gather, PushAll};
 pub use ids::{ClientId, MAX_NODES, NodeId, NodeSet, Process};
@@ -103,6 +103,12 @@ macro_rules! serialize_as_number {
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
                 to.serialize_u64(self.0)
+            }
+        }
+
+        impl<'de> Deserialize<'de> for $name {
+            fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                u64::deserialize(from).map(Self)
             }
         }
     )*};

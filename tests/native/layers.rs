@@ -24,7 +24,7 @@ const LAYERS: [&[&str]; 19] = [
     &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
-    &["search", "exercise", "room"],
+    &["search", "exercise", "room", "server"],
     &["test_cluster"],
     &["bench", "compat::json"],
     &["wasm", "cli"],
@@ -34,8 +34,8 @@ const LAYERS: [&[&str]; 19] = [
 const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "protocols::single_server"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
-const PROTOCOL_USERS: [&str; 5] =
-    ["playground::registry", "playground::tla_trace", "exercise::raft_node", "room::decisions", "bench"];
+const PROTOCOL_USERS: [&str; 6] =
+    ["playground::registry", "playground::tla_trace", "exercise::raft_node", "room::decisions", "server", "bench"];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.
 const CORE_LAYERS: usize = 7;

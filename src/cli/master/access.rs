@@ -3,10 +3,8 @@
 use std::sync::Mutex;
 use std::time::SystemTime;
 
-use sha2::{Digest, Sha256};
-
 use super::limits::TICKET_TIME;
-use super::store::random_hex;
+use crate::cli::net::{is_same_secret, random_hex};
 
 /// A further ticket replaces the oldest one.
 const TICKETS: usize = 32;
@@ -47,11 +45,6 @@ impl Access {
             tickets.iter().position(|ticket| is_same_secret(text, &ticket.text) && (is_local || !ticket.is_local));
         found.is_some_and(|index| tickets.remove(index).made.elapsed().is_ok_and(|age| age < TICKET_TIME))
     }
-}
-
-/// Its time does not depend on how much of the secret is right.
-fn is_same_secret(guess: &str, secret: &str) -> bool {
-    Sha256::digest(guess).iter().zip(Sha256::digest(secret)).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }
 
 #[cfg(test)]

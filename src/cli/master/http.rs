@@ -1,11 +1,9 @@
 //! Accepts connections, and answers their requests. All redirects are relative, because a proxy may add a path.
 
-use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::extract::{FromRequestParts, WebSocketUpgrade};
 use axum::http::request::Parts;
@@ -14,28 +12,17 @@ use axum::response::{IntoResponse, Response};
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use tokio::net::{TcpListener, TcpSocket, TcpStream};
-use tokio::task::JoinHandle;
+use tokio::net::{TcpListener, TcpStream};
 
 use super::address::Ends;
 use super::{Context, limits, socket};
+use crate::cli::net;
 use crate::cli::serve::routes::{file_name, not_found, redirect};
-
-/// A class scans the code at the same moment.
-const BACKLOG: u32 = 4096;
 
 /// It never takes another port, because phones must find the same address after a restart.
 pub(super) fn listen(address: SocketAddr) -> Result<TcpListener, String> {
-    let listen = || {
-        let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-        // For a restart without a pause. On Windows it would let two programs share the port.
-        socket.set_reuseaddr(cfg!(unix))?;
-        socket.set_send_buffer_size(limits::SEND_BUFFER_BYTES)?;
-        socket.bind(address)?;
-        socket.listen(BACKLOG)
-    };
     let (ip, port) = (address.ip(), address.port());
-    listen().map_err(|error: io::Error| match error.kind() {
+    net::listen(address, Some(limits::SEND_BUFFER_BYTES)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("port {port} is taken: stop the program that uses it, or choose another --port")
         }
@@ -44,23 +31,9 @@ pub(super) fn listen(address: SocketAddr) -> Result<TcpListener, String> {
     })
 }
 
-/// Beyond `limit` connections that are no WebSockets, a new one ends the oldest. So idle ones cannot lock anybody out.
 pub(super) async fn accept(listener: TcpListener, master: Arc<Context>, limit: usize) -> Infallible {
-    let mut open: VecDeque<JoinHandle<_>> = VecDeque::new();
-    loop {
-        let Ok((stream, _)) = listener.accept().await else {
-            // Most likely there are too many open files.
-            tokio::time::sleep(Duration::from_millis(50)).await;
-            continue;
-        };
-        open.retain(|task| !task.is_finished());
-        if open.len() >= limit {
-            open.pop_front().inspect(|oldest| oldest.abort());
-        }
-        open.push_back(tokio::spawn(tokio::time::timeout(master.times.http, connection(stream, master.clone()))));
-        // Lets the connection read its request before later ones can end it.
-        tokio::task::yield_now().await;
-    }
+    net::accept(listener, limit, |stream| tokio::time::timeout(master.times.http, connection(stream, master.clone())))
+        .await
 }
 
 async fn connection(stream: TcpStream, master: Arc<Context>) -> io::Result<()> {

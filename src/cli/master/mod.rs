@@ -11,7 +11,6 @@ mod overview;
 mod push;
 mod room_thread;
 mod rooms;
-mod site;
 mod socket;
 pub(super) mod store;
 #[cfg(test)]
@@ -20,20 +19,21 @@ mod tests;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use clap::Args;
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
-use crate::cli::serve::{Files, page};
+use crate::cli::net::{lock, signal};
+use crate::cli::serve::page;
+use crate::cli::site::{Site, read_site};
 use crate::cli::{input, output};
 use crate::room::definitions::{Applied, File};
 use crate::sim::Refused;
 use access::Access;
 use address::{Address, PublicUrl};
 use rooms::Rooms;
-use site::Site;
 use store::Store;
 
 const EXAMPLES: &str = "\
@@ -100,11 +100,6 @@ impl Context {
         self.stopping.send_replace(true);
         drop(tokio::time::timeout(limits::FINISH_TIME + 2 * limits::BYE_TIME, self.stopping.closed()).await);
     }
-}
-
-/// What these locks guard is replaced whole, so it is intact after a panic.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Master {
@@ -190,13 +185,6 @@ fn failed(error: std::io::Error) -> Refused {
     Refused(format!("the master cannot start: {error}"))
 }
 
-fn read_site(folder: &Path) -> Result<Files, Refused> {
-    if !folder.join("index.html").is_file() {
-        return Err(Refused(format!("{} has no index.html: expected a built site, such as dist", folder.display())));
-    }
-    page::read(folder)
-}
-
 fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>) {
     let (url, is_local) = (address.url(), address.public.is_none());
     println!("The master listens at {}", address.local_url());
@@ -220,21 +208,4 @@ fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>
     let place = if is_local { "only on this computer" } else { "for anybody who sees it" };
     let minutes = limits::TICKET_TIME.as_secs() / 60;
     println!("  This link works once, within {minutes} minutes, and {place}. `steer --link` prints another.");
-}
-
-/// Catches SIGINT and SIGTERM from now on, and waits for the first.
-pub(super) fn signal() -> std::io::Result<impl Future<Output = ()>> {
-    #[cfg(unix)]
-    let (mut interrupt, mut terminate) = {
-        use tokio::signal::unix::{SignalKind, signal};
-        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?)
-    };
-    #[cfg(windows)]
-    let (mut interrupt, mut terminate) = (tokio::signal::windows::ctrl_c()?, tokio::signal::windows::ctrl_close()?);
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-    })
 }

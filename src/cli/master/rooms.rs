@@ -8,7 +8,8 @@ use super::limits::ROOMS;
 use super::lock;
 use super::overview::Overview;
 use super::room_thread::RoomHandle;
-use super::store::{Store, random_hex};
+use super::store::Store;
+use crate::cli::net::random_hex;
 use crate::room::Room;
 use crate::room::definitions::{Applied, Definitions, File, Program};
 

@@ -20,8 +20,8 @@ use ratatui::crossterm::{self, event};
 use ratatui::widgets::ListState;
 use serde_json::{Value, json};
 
-use crate::cli::master;
 use crate::cli::master_client::MasterArgs;
+use crate::cli::net;
 use crate::sim::Refused;
 use app::{App, News};
 
@@ -65,7 +65,7 @@ impl Steer {
 /// A thread that ends at SIGINT or SIGTERM, which would otherwise leave the terminal unusable.
 fn watch_signals() -> io::Result<JoinHandle<()>> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let signal = runtime.block_on(async { master::signal() })?;
+    let signal = runtime.block_on(async { net::signal() })?;
     Ok(std::thread::spawn(move || runtime.block_on(signal)))
 }
 

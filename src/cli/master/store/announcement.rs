@@ -8,9 +8,10 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::files::{self, Lock};
-use super::{Store, cannot_save, random_hex};
+use super::{Store, cannot_save};
+use crate::cli::net::random_hex;
 use crate::cli::output;
+use crate::cli::private_files::{self as files, Lock};
 
 const ADDRESS_FILE: &str = "master.address";
 

@@ -4,7 +4,6 @@
 //! a whole, so damage to one of them costs nothing else.
 
 mod announcement;
-mod files;
 #[cfg(test)]
 mod tests;
 
@@ -17,9 +16,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
 
+use crate::cli::net::random_hex;
+use crate::cli::private_files::{self as files, Lock};
 use crate::room::definitions::Definitions;
 pub(in crate::cli) use announcement::{Address, Announcement};
-use files::Lock;
 
 /// Raise it when an older master would misunderstand a file, and keep reading all earlier ones.
 const FORMAT: u64 = 1;
@@ -142,13 +142,6 @@ impl Store {
     fn room_file(&self, code: &str) -> PathBuf {
         self.folder.join(ROOMS).join(format!("{code}.json"))
     }
-}
-
-/// Twice as many digits as `bytes`, which nobody can guess.
-pub(in crate::cli) fn random_hex(bytes: usize) -> String {
-    let mut random = vec![0_u8; bytes];
-    getrandom::fill(&mut random).expect("the system has random numbers");
-    random.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn checksum(text: &str) -> String {

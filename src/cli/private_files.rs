@@ -79,7 +79,7 @@ pub(super) fn is_partial(path: &Path) -> bool {
 }
 
 /// Makes a new name last. Windows cannot open a folder, and some network file systems cannot sync one.
-fn sync_parent(path: &Path) -> io::Result<()> {
+pub(super) fn sync_parent(path: &Path) -> io::Result<()> {
     let Some(folder) = path.parent().filter(|_| cfg!(unix)) else { return Ok(()) };
     match File::open(folder)?.sync_all() {
         Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),

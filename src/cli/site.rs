@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hasher};
 use std::io::Read;
+use std::path::Path;
 
 use axum::body::Bytes;
 use axum::http::header::{ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, ETAG, IF_NONE_MATCH, VARY};
@@ -11,8 +12,9 @@ use axum::response::{IntoResponse, Response};
 use flate2::{Compression, read::GzEncoder};
 use tokio::sync::OnceCell;
 
-use crate::cli::serve::Files;
 use crate::cli::serve::routes::shipped_content;
+use crate::cli::serve::{Files, page};
+use crate::sim::Refused;
 
 pub(super) struct Site(BTreeMap<String, (Bytes, OnceCell<Packed>)>);
 
@@ -47,6 +49,13 @@ impl Site {
         let cache = if has_hash(name) { "max-age=31536000, immutable" } else { "no-cache" };
         Some(([(CACHE_CONTROL, cache), (ETAG, &packed.etag), (VARY, "accept-encoding")], response).into_response())
     }
+}
+
+pub(super) fn read_site(folder: &Path) -> Result<Files, Refused> {
+    if !folder.join("index.html").is_file() {
+        return Err(Refused(format!("{} has no index.html: expected a built site, such as dist", folder.display())));
+    }
+    page::read(folder)
 }
 
 fn pack(bytes: &[u8]) -> Packed {

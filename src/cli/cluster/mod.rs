@@ -1,0 +1,124 @@
+//! `raft-playground cluster`: starts real nodes on loopback, and serves the page that watches them.
+
+mod processes;
+mod relay;
+
+use std::net::{Ipv4Addr, SocketAddr};
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Args;
+use tokio::net::TcpSocket;
+
+use crate::cli::node::access::{self, Addresses, SecretArgs};
+use crate::cli::node::{self, Tuning, failed};
+use crate::cli::serve::page;
+use crate::cli::site::{Site, read_site};
+use crate::cli::{net, output};
+use crate::sim::Refused;
+use crate::types::{MAX_NODES, NodeId};
+use processes::Processes;
+
+const EXAMPLES: &str = "\
+Examples:
+  raft-playground cluster --nodes 5                 five processes, whose data ends with them
+  raft-playground cluster --data demo               three, whose data stays in a folder
+  raft-playground cluster --watch n1=127.0.0.1:8101 only the page, for nodes that run already";
+
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Cluster {
+    /// How many nodes to start
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=i64::from(MAX_NODES)))]
+    nodes: u8,
+    /// Keep the folders of the nodes here [default: remove them at the end]
+    #[arg(long, value_name = "DIR")]
+    data: Option<PathBuf>,
+    /// The port of the page; the nodes take the next ones. 0 for any free ports
+    #[arg(long, value_name = "N", default_value_t = 8100, value_parser = clap::value_parser!(u16).range(..65520))]
+    port: u16,
+    /// Start no nodes, and watch these; one is enough to find the others
+    #[arg(long, value_name = "n1=HOST:PORT,…", value_parser = access::parse_addresses)]
+    #[arg(conflicts_with_all = ["nodes", "data", "election_timeout", "snapshot_every"])]
+    watch: Option<Addresses>,
+    #[command(flatten)]
+    secret: SecretArgs,
+    #[command(flatten)]
+    tuning: Tuning,
+    /// Serve this built site in place of the program's own
+    #[arg(long, value_name = "DIR")]
+    site: Option<PathBuf>,
+}
+
+fn loopback(port: u16) -> SocketAddr {
+    (Ipv4Addr::LOCALHOST, port).into()
+}
+
+impl Cluster {
+    pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        node::block_on(self.serve())
+    }
+
+    async fn serve(&self) -> Result<(), Refused> {
+        let (secret, listener) = (self.secret.read()?, node::listen(loopback(self.port), "--port")?);
+        let page = listener.local_addr().map_err(failed)?;
+        let (addresses, _reserved) =
+            self.watch.clone().map_or_else(|| self.reserve_ports(), |given| Ok((given, Vec::new())))?;
+        let site = Site::new(self.site.as_deref().map_or_else(page::load, read_site)?);
+        let signal = net::signal().map_err(failed)?;
+        // In this order, the processes end before their folder is removed.
+        let (_temporary, mut processes);
+        processes = Processes::default();
+        if self.watch.is_none() {
+            let folder = match &self.data {
+                Some(folder) => folder.clone(),
+                None => {
+                    _temporary = tempfile::Builder::new().prefix("raft-").tempdir().map_err(failed)?;
+                    _temporary.path().into()
+                }
+            };
+            for id in addresses.keys() {
+                processes.start(*id, &folder.join(id.to_string()), &self.shared_arguments(&addresses))?;
+            }
+            let first = &addresses[&NodeId(1)];
+            println!("Write with: curl -X PUT {first}/v1/keys/x -d '{{\"value\":\"7\"}}'");
+            println!("Read with:  curl {first}/v1/keys/x");
+        }
+        println!("Watch at http://{page}/cluster/");
+        println!("Ctrl-C ends {}.", if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" });
+        // Nobody has learned the addresses. `main` turns the lost line into the status.
+        if !output::is_stdout_lost() {
+            tokio::select! {
+                () = signal => {}
+                never = processes.report() => match never {},
+                ended = relay::serve(listener, site, addresses, secret) => ended.map_err(failed)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Linux lets a node listen at a port that is still bound here, so no other program gets it by chance.
+    fn reserve_ports(&self) -> Result<(Addresses, Vec<TcpSocket>), Refused> {
+        let (mut addresses, mut sockets) = (Addresses::new(), Vec::new());
+        for id in NodeId::all(self.nodes) {
+            let address = loopback(if self.port == 0 { 0 } else { self.port + u16::from(id.0) });
+            let taken = |error| Refused(format!("{address} cannot be used for {id} ({error}): change --port"));
+            let socket = net::bind(address).map_err(taken)?;
+            addresses.insert(id, socket.local_addr().map_err(failed)?.to_string());
+            sockets.push(socket);
+        }
+        sockets.retain(|_| cfg!(target_os = "linux"));
+        Ok((addresses, sockets))
+    }
+
+    fn shared_arguments(&self, addresses: &Addresses) -> Vec<std::ffi::OsString> {
+        let peers: Vec<_> = addresses.iter().map(|(id, address)| format!("{id}={address}")).collect();
+        let options = [
+            ("--peers", Some(peers.join(",").into())),
+            ("--secret-file", self.secret.secret_file.clone().map(Into::into)),
+            ("--election-timeout", self.tuning.election_timeout.map(|time| time.to_string().into())),
+            ("--snapshot-every", self.tuning.snapshot_every.map(|count| count.to_string().into())),
+        ];
+        options.into_iter().filter_map(|(name, value)| Some([name.into(), value?])).flatten().collect()
+    }
+}

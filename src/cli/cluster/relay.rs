@@ -1,0 +1,91 @@
+//! Serves the site, and passes the page's questions on to the nodes. So the page outlives any node, and never has the secret.
+
+use std::io::ErrorKind;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use axum::extract::State;
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::http::{HeaderMap, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use serde_json::{Value, json};
+use tokio::io::AsyncReadExt;
+use tokio::net::TcpListener;
+use tokio::task::JoinSet;
+
+use crate::cli::net::lock;
+use crate::cli::node::access::{Addresses, Secret, Unreachable, is_address, names_loopback};
+use crate::cli::serve::routes::{file_name, not_found, redirect};
+use crate::cli::site::Site;
+use crate::types::NodeId;
+
+/// A node that takes longer counts as silent.
+const ANSWER_TIME: Duration = Duration::from_millis(500);
+const REPORT_BYTES: u64 = 8 << 20;
+
+struct Relay {
+    site: Site,
+    given: Addresses,
+    /// With those that the nodes have named.
+    known: Mutex<Addresses>,
+    secret: Secret,
+}
+
+pub(super) async fn serve(listener: TcpListener, site: Site, given: Addresses, secret: Secret) -> std::io::Result<()> {
+    let relay = Arc::new(Relay { site, known: Mutex::new(given.clone()), given, secret });
+    axum::serve(listener, axum::Router::new().fallback(axum::routing::get(respond)).with_state(relay)).await
+}
+
+async fn respond(State(relay): State<Arc<Relay>>, uri: Uri, headers: HeaderMap) -> Response {
+    let name = file_name(uri.path());
+    if !names_loopback(&headers) {
+        (StatusCode::FORBIDDEN, "This server answers only to the names 127.0.0.1 and localhost.\n").into_response()
+    } else if name == "cluster/nodes.json" {
+        let reports = json!({ "nodes": reports(&relay, uri.query().unwrap_or_default()).await }).to_string();
+        ([(CONTENT_TYPE, "application/json"), (CACHE_CONTROL, "no-store")], reports).into_response()
+    } else if let Some(file) = relay.site.file(&name, &headers).await {
+        file
+    } else if relay.site.has_folder(&name) {
+        redirect(&format!("/{name}/"), uri.query())
+    } else {
+        not_found()
+    }
+}
+
+/// The query has the time of the last report for each node: `n1=17…&n2=17…`.
+async fn reports(relay: &Arc<Relay>, query: &str) -> Vec<Value> {
+    let mut asked = JoinSet::new();
+    for (id, address) in lock(&relay.known).clone() {
+        let after = query.split('&').find_map(|pair| pair.strip_prefix(&format!("{id}="))?.parse().ok());
+        let relay = relay.clone();
+        asked.spawn(async move {
+            let (state, detail) = match tokio::time::timeout(ANSWER_TIME, relay.ask(&address, after.unwrap_or(0))).await
+            {
+                Ok(Ok(report)) => ("up", report),
+                Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
+                Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => {
+                    ("down", Value::Null)
+                }
+                _ => ("silent", Value::Null),
+            };
+            (id, json!({ "id": id, "address": address, "state": state, "detail": detail }))
+        });
+    }
+    let mut reports: Vec<(NodeId, Value)> = asked.join_all().await;
+    reports.sort_by_key(|(id, _)| *id);
+    reports.into_iter().map(|(_, report)| report).collect()
+}
+
+impl Relay {
+    async fn ask(&self, address: &str, after: u64) -> Result<Value, Unreachable> {
+        let (path, mut body) = (format!("/v1/watch?after={after}"), Vec::new());
+        let response = self.secret.request(address, &path, "connection: close\r\n").await?;
+        response.take(REPORT_BYTES).read_to_end(&mut body).await?;
+        let report: Value = serde_json::from_slice(&body).map_err(std::io::Error::from)?;
+        let named = serde_json::from_value::<Addresses>(report["addresses"].clone());
+        let named = named.map_err(|_| Unreachable::Refused("it is not a node".to_string()))?;
+        lock(&self.known)
+            .extend(named.into_iter().filter(|(id, address)| !self.given.contains_key(id) && is_address(address)));
+        Ok(report)
+    }
+}

@@ -1,0 +1,83 @@
+//! What the master and real nodes share as servers.
+
+use std::collections::VecDeque;
+use std::convert::Infallible;
+use std::net::SocketAddr;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use sha2::{Digest, Sha256};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use tokio::task::JoinHandle;
+
+/// A class scans the code at the same moment.
+const BACKLOG: u32 = 4096;
+
+pub(super) fn bind(address: SocketAddr) -> std::io::Result<TcpSocket> {
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    // For a restart without a pause. On Windows it would let two programs share the port.
+    socket.set_reuseaddr(cfg!(unix))?;
+    socket.bind(address).map(|()| socket)
+}
+
+pub(super) fn listen(address: SocketAddr, send_buffer_bytes: Option<u32>) -> std::io::Result<TcpListener> {
+    let socket = bind(address)?;
+    send_buffer_bytes.map_or(Ok(()), |bytes| socket.set_send_buffer_size(bytes))?;
+    socket.listen(BACKLOG)
+}
+
+/// Beyond `limit` connections that are not upgraded, a new one ends the oldest. So idle ones cannot lock anybody out.
+pub(super) async fn accept<F>(listener: TcpListener, limit: usize, serve: impl Fn(TcpStream) -> F) -> Infallible
+where
+    F: Future<Output: Send> + Send + 'static,
+{
+    let mut open: VecDeque<JoinHandle<_>> = VecDeque::new();
+    loop {
+        let Ok((stream, _)) = listener.accept().await else {
+            // Most likely there are too many open files.
+            tokio::time::sleep(Duration::from_millis(50)).await;
+            continue;
+        };
+        open.retain(|task| !task.is_finished());
+        if open.len() >= limit {
+            open.pop_front().inspect(|oldest| oldest.abort());
+        }
+        open.push_back(tokio::spawn(serve(stream)));
+        // Lets the connection read its request before later ones can end it.
+        tokio::task::yield_now().await;
+    }
+}
+
+/// Catches SIGINT and SIGTERM from now on, and waits for the first.
+pub(super) fn signal() -> std::io::Result<impl Future<Output = ()>> {
+    #[cfg(unix)]
+    let (mut interrupt, mut terminate) = {
+        use tokio::signal::unix::{SignalKind, signal};
+        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?)
+    };
+    #[cfg(windows)]
+    let (mut interrupt, mut terminate) = (tokio::signal::windows::ctrl_c()?, tokio::signal::windows::ctrl_close()?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
+}
+
+/// What these locks guard is replaced whole, so it is intact after a panic.
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Twice as many digits as `bytes`, which nobody can guess.
+pub(super) fn random_hex(bytes: usize) -> String {
+    let mut random = vec![0_u8; bytes];
+    getrandom::fill(&mut random).expect("the system has random numbers");
+    random.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Its time does not depend on how much of the secret is right.
+pub(super) fn is_same_secret(guess: &str, secret: &str) -> bool {
+    Sha256::digest(guess).iter().zip(Sha256::digest(secret)).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
+}

@@ -1,0 +1,64 @@
+//! The folder of a node in the file system.
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use crate::cli::private_files::{self, Lock};
+use crate::server::{File, Folder};
+
+pub(super) struct LockedFolder {
+    path: PathBuf,
+    _lock: Lock,
+}
+
+impl LockedFolder {
+    pub(super) fn open(path: &Path) -> Result<LockedFolder, String> {
+        let lock = private_files::create_folder(path).and_then(|()| Lock::exclusive(&path.join("lock")));
+        lock.map(|_lock| LockedFolder { path: path.into(), _lock }).map_err(|error| match error.kind() {
+            ErrorKind::WouldBlock => {
+                format!("another node runs in {}: stop it, or choose another --data", path.display())
+            }
+            _ => format!("{} cannot be used ({error}): choose another folder with --data", path.display()),
+        })
+    }
+}
+
+impl Folder for LockedFolder {
+    fn path(&self, name: &str) -> String {
+        self.path.join(name).display().to_string()
+    }
+
+    fn names(&self) -> io::Result<Vec<String>> {
+        fs::read_dir(&self.path)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+    }
+
+    fn read(&self, name: &str) -> io::Result<Vec<u8>> {
+        fs::read(self.path.join(name))
+    }
+
+    fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
+        let file = fs::File::create(self.path.join(name))?;
+        // Some file systems have no permissions.
+        drop(private_files::keep_private(&self.path.join(name), 0o600));
+        Ok(Box::new(file))
+    }
+
+    fn rename(&self, from: &str, to: &str) -> io::Result<()> {
+        fs::rename(self.path.join(from), self.path.join(to))
+    }
+
+    fn remove(&self, name: &str) -> io::Result<()> {
+        fs::remove_file(self.path.join(name))
+    }
+
+    fn sync(&self) -> io::Result<()> {
+        private_files::sync_parent(&self.path.join("lock"))
+    }
+}
+
+impl File for fs::File {
+    fn sync(&mut self) -> io::Result<()> {
+        self.sync_data()
+    }
+}

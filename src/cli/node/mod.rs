@@ -1,0 +1,176 @@
+//! `raft-playground node`: one real server. This folder has its sockets, threads and files, and `server/` the rest.
+
+pub(super) mod access;
+mod folder;
+mod http;
+mod peers;
+mod running;
+
+use std::io::ErrorKind;
+use std::net::{SocketAddr, ToSocketAddrs};
+use std::num::NonZeroU64;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::time::Instant;
+
+use clap::Args;
+use tokio::net::TcpListener;
+
+use crate::cli::{net, output};
+use crate::server::{Identity, Replica, Storage};
+use crate::sim::Refused;
+use crate::types::{NodeId, Span};
+use access::{Addresses, NEEDS_SECRET, SecretArgs};
+use folder::LockedFolder;
+use peers::Peers;
+use running::Node;
+
+const CONNECTIONS: u64 = 4096;
+/// Open files for peers and for the disk.
+const RESERVED_FILES: u64 = 96;
+
+const EXAMPLES: &str = "\
+Examples:
+  raft-playground node --id n1 --data d1 --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
+  raft-playground node --id n4 --data d4 --peers n1=127.0.0.1:8101,n4=127.0.0.1:8104 --join
+  curl -X PUT 127.0.0.1:8101/v1/members/n4
+  curl -X PUT 127.0.0.1:8101/v1/keys/x -d '{\"value\":\"7\"}'";
+
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct NodeCommand {
+    /// The name of this node, from n1 to n16
+    #[arg(long, value_name = "NODE")]
+    id: NodeId,
+    /// The folder for its log and its snapshot
+    #[arg(long, value_name = "DIR")]
+    data: PathBuf,
+    /// The address of each node, with this one
+    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = "n1=127.0.0.1:8101", value_parser = access::parse_addresses)]
+    peers: Addresses,
+    /// Wait to be added to a running cluster, instead of founding one with the peers
+    #[arg(long)]
+    join: bool,
+    /// Listen here [default: at its address in --peers]
+    #[arg(long, value_name = "IP:PORT")]
+    listen: Option<SocketAddr>,
+    /// The name of the cluster; nodes of other clusters are refused
+    #[arg(long, value_name = "NAME", default_value = "default", value_parser = parse_name)]
+    cluster: String,
+    #[command(flatten)]
+    secret: SecretArgs,
+    #[command(flatten)]
+    tuning: Tuning,
+    /// For `cluster`, whose nodes must end even if it is killed.
+    #[arg(long, hide = true)]
+    end_with_stdin: bool,
+}
+
+#[derive(Args)]
+pub(super) struct Tuning {
+    /// Elections begin after this time to twice this time without a leader [default: 300ms]
+    #[arg(long, value_name = "TIME", value_parser = parse_timeout)]
+    pub election_timeout: Option<Span>,
+    /// Take a snapshot after so many entries [default: by the size of the log]
+    #[arg(long, value_name = "N")]
+    pub snapshot_every: Option<NonZeroU64>,
+}
+
+fn parse_name(text: &str) -> Result<String, &'static str> {
+    let is_name =
+        (1..=64).contains(&text.len()) && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    is_name.then(|| text.into()).ok_or("expected up to 64 letters, digits, dots, hyphens or underscores")
+}
+
+fn parse_timeout(text: &str) -> Result<Span, &'static str> {
+    let time = text.parse().ok().filter(|time| (Span::millis(30)..=Span::secs(60)).contains(time));
+    time.ok_or("expected a time from 30ms to 60s")
+}
+
+pub(super) fn failed(error: impl std::fmt::Display) -> Refused {
+    Refused(format!("the server cannot start: {error}"))
+}
+
+/// Runs a server on this thread, and then waits for no other.
+pub(super) fn block_on(server: impl Future<Output = Result<(), Refused>>) -> Result<ExitCode, Refused> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
+    let result = runtime.block_on(server);
+    runtime.shutdown_background();
+    result.map(|()| ExitCode::SUCCESS)
+}
+
+/// `option` is the one that chooses another address.
+pub(super) fn listen(address: SocketAddr, option: &str) -> Result<TcpListener, Refused> {
+    net::listen(address, None).map_err(|error| {
+        Refused(match error.kind() {
+            ErrorKind::AddrInUse => format!("{address} is taken: stop the program that uses it, or change {option}"),
+            _ => format!("{address} cannot be used ({error}): change {option}"),
+        })
+    })
+}
+
+impl NodeCommand {
+    pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        if self.end_with_stdin {
+            std::thread::spawn(|| {
+                drop(std::io::copy(&mut std::io::stdin(), &mut std::io::sink()));
+                std::process::exit(0)
+            });
+        }
+        block_on(self.serve())
+    }
+
+    /// Who this node is, if its folder is new.
+    fn identity(&self) -> Identity {
+        let founders = if self.join { 0 } else { self.peers.keys().last().map_or(0, |last| last.0) };
+        Identity { node: self.id, cluster: self.cluster.clone(), founders }
+    }
+
+    async fn serve(&self) -> Result<(), Refused> {
+        let (id, secret, identity) = (self.id, self.secret.read()?, self.identity());
+        let own = self.peers.get(&id).ok_or_else(|| Refused(format!("--peers lacks this node: add {id}=HOST:PORT")))?;
+        let is_new = !self.data.join("wal").exists();
+        if let Some(missing) = NodeId::all(identity.founders).find(|id| is_new && !self.peers.contains_key(id)) {
+            return Err(Refused(format!(
+                "--peers lacks {missing}: a new cluster has no gaps, and a later node needs --join"
+            )));
+        }
+        let address = self.listen.or_else(|| own.to_socket_addrs().ok()?.next());
+        let address = address.ok_or_else(|| Refused(format!("the host of {own} is unknown: check --peers")))?;
+        let mut addresses = self.peers.values().filter_map(|address| address.parse().ok()).chain([address]);
+        if let Some(remote) = addresses.find(|address: &SocketAddr| !secret.allows(address.ip())) {
+            return Err(Refused(format!("{remote} {NEEDS_SECRET}")));
+        }
+        let signal = net::signal().map_err(failed)?;
+        // Otherwise a limit on the size of files (SIGXFSZ) would end the node without a word.
+        #[cfg(unix)]
+        drop(tokio::signal::unix::signal(tokio::signal::unix::SignalKind::from_raw(25)));
+        let folder = LockedFolder::open(&self.data).map_err(Refused)?;
+        let listener = listen(address, if self.listen.is_some() { "--listen" } else { "--peers" })?;
+        let address = listener.local_addr().map_err(failed)?;
+        let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
+        warning.into_iter().for_each(|warning| output::report(format!("warning: {warning}")));
+        let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
+        let (every, seed) = (self.tuning.snapshot_every.map(u64::from), getrandom::u64().map_err(failed)?);
+        let replica = Replica::new(&storage, election, every, seed, Instant::now());
+        let replica =
+            replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;
+        let own = if own.ends_with(":0") { address.to_string() } else { own.clone() };
+        let node = Arc::new(Node::new(replica, Peers::start(storage.files.identity.clone(), own, &self.peers, secret)));
+        println!("{id} listens at http://{address}/ as process {}", std::process::id());
+        if !address.ip().is_loopback() {
+            println!("Nothing is encrypted: whoever can read the network gets the data and the secret.");
+        }
+        let files = rlimit::increase_nofile_limit(CONNECTIONS + RESERVED_FILES).unwrap_or(u64::MAX);
+        let connections =
+            usize::try_from(files.saturating_sub(RESERVED_FILES).clamp(16, CONNECTIONS)).map_err(failed)?;
+        let server = node.clone();
+        tokio::spawn(net::accept(listener, connections, move |stream| http::connection(stream, server.clone())));
+        // All that was acknowledged is on the disk, so a signal needs no more than a crash does.
+        tokio::select! {
+            () = signal => Ok(()),
+            why = tokio::spawn(async move { node.run(storage).await }) => Err(Refused(why.unwrap_or_else(|panic| panic.to_string()))),
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! A node in a real server. It follows the same rules, but the server has the state machine: the server applies the
+//! committed entries, and it encodes snapshots while the node goes on (dissertation, §5.1.1).
+
+use std::sync::Arc;
+
+use crate::protocol::{Effect, Effects, Input, Protocol};
+use crate::raft::state::Role;
+use crate::raft::{Base, Config, Disk, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
+use crate::types::{LogIndex, NodeId, Term};
+
+/// A node with its configuration and its effects.
+pub(crate) struct Hosted {
+    pub node: Raft,
+    pub config: Config,
+    out: Effects<Raft>,
+}
+
+impl Hosted {
+    pub(crate) fn start(id: NodeId, config: Config, disk: &Disk) -> Hosted {
+        let mut out = Effects::without_notes();
+        Hosted { node: Raft { is_hosted: true, ..Raft::start(id, &config, disk, &mut out) }, config, out }
+    }
+
+    pub(crate) fn handle(&mut self, input: Input<Raft>) {
+        self.node.handle(&self.config, input, &mut self.out);
+    }
+
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect<Raft>> {
+        self.out.drain().collect()
+    }
+
+    pub(crate) fn term(&self) -> Term {
+        self.node.term
+    }
+
+    pub(crate) fn leader(&self) -> Option<NodeId> {
+        self.node.leader()
+    }
+
+    pub(crate) fn log(&self) -> &Log {
+        &self.node.log
+    }
+
+    pub(crate) fn commit(&self) -> LogIndex {
+        self.node.commit
+    }
+
+    pub(crate) fn members(&self) -> Members {
+        *self.node.members()
+    }
+
+    pub(crate) fn committed_members(&self) -> Members {
+        self.node.membership.at(self.node.commit).1
+    }
+
+    pub(crate) fn snapshot(&self) -> Option<&Snapshot> {
+        self.node.snapshot.as_deref()
+    }
+
+    /// A follower's `matchIndex`. Zero unless this node leads.
+    pub(crate) fn matched(&self, id: NodeId) -> LogIndex {
+        if let Role::Leader(leader) = &self.node.role { leader.matched(id) } else { LogIndex::ZERO }
+    }
+
+    pub(crate) fn is_transferring(&self) -> bool {
+        matches!(&self.node.role, Role::Leader(leader) if leader.transfer.is_some())
+    }
+
+    /// Whether a follower's answer to a new round says that its log is empty, although it has acknowledged entries.
+    pub(crate) fn has_lost_its_log(&self, id: NodeId, round: u64, last: LogIndex) -> bool {
+        let Role::Leader(leader) = &self.node.role else { return false };
+        let is_new = leader.progress.get(id.index()).is_some_and(|peer| round > peer.round);
+        is_new && last == LogIndex::ZERO && leader.matched(id) > last && self.members().all().contains(id)
+    }
+
+    /// Tells a follower what is committed, without waiting for the next heartbeat.
+    pub(crate) fn announce_commit(&mut self, to: NodeId) {
+        self.node.send_heartbeat(&self.config, to, &mut self.out);
+    }
+
+    /// Replaces the log with a snapshot of the server's, except the last `keep` entries. Returns false if the leader's
+    /// snapshot has overtaken it.
+    pub(crate) fn compact(&mut self, snapshot: Arc<Snapshot>, keep: u64) -> bool {
+        let is_newer = snapshot.index > self.node.snapshot_index();
+        if is_newer {
+            self.node.compact_to(snapshot, keep, &mut self.out);
+        }
+        is_newer
+    }
+
+    /// The data of the snapshot that this part would complete. The server must check it, since the node cannot.
+    pub(crate) fn completed_by(&self, part: &InstallSnapshot) -> Option<Vec<u8>> {
+        let incoming = self.node.incoming_snapshot.as_ref();
+        let same = incoming.filter(|incoming| (incoming.base, incoming.total) == (part.base, part.total));
+        let before = same.map_or(&[][..], |incoming| &incoming.data);
+        let is_last = before.len() as u64 == part.offset && part.offset + part.part.len() as u64 == part.total;
+        is_last.then(|| [before, &part.part].concat())
+    }
+}
+
+/// What a storage layer needs besides [`Durable::write`](crate::protocol::Durable::write).
+impl Disk {
+    /// An empty log that continues after `base`.
+    pub(crate) fn starting_after(base: Base) -> Disk {
+        let mut disk = Disk::default();
+        disk.log.install(base);
+        disk
+    }
+
+    pub(crate) fn term_and_vote(&self) -> Write {
+        Write::TermAndVote { term: self.term, vote: self.vote }
+    }
+
+    pub(crate) fn log(&self) -> &Log {
+        &self.log
+    }
+
+    pub(crate) fn snapshot(&self) -> Option<&Snapshot> {
+        self.snapshot.as_deref()
+    }
+}

@@ -1,0 +1,129 @@
+//! The state machine of a server: the store, and the outcomes of the latest writes with a request ID.
+//!
+//! Both are cut into shards that copies share until one changes. So a copy for a snapshot costs the same with a million
+//! keys as with none.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Answer, Failure, NAMED};
+use crate::kv::{Command, KvError, Request, Store};
+use crate::rng::StableHasher;
+use crate::types::Text;
+
+/// All nodes must agree on these two, so a change needs a new version of the wire format.
+const SHARDS: u16 = 1 << 14;
+const REMEMBERED_IDS: u64 = 1_000_000;
+
+#[derive(Clone)]
+pub(super) struct Machine {
+    stores: Vec<Arc<Store>>,
+    /// In each shard, the oldest first.
+    outcomes: Vec<Arc<VecDeque<Remembered>>>,
+    /// How many writes with a request ID were executed.
+    named_writes: u64,
+    pub keys: usize,
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Remembered {
+    id: u64,
+    /// The value of `named_writes` before it.
+    number: u64,
+    outcome: Executed,
+}
+
+/// The request that was executed under an ID.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Executed {
+    digest: u64,
+    is_ok: bool,
+}
+
+impl Executed {
+    /// The answer to a write with the same ID.
+    pub(super) fn answer(self, request: &Request) -> Answer {
+        match &request.command {
+            _ if request.digest() != self.digest => Err(Failure::IdReused),
+            Command::Put { key, .. } if !self.is_ok => Err(Failure::Store(KvError::KeyExists(key.clone()))),
+            Command::Delete { key } if !self.is_ok => Err(Failure::Store(KvError::KeyNotFound(key.clone()))),
+            _ => Ok(None),
+        }
+    }
+}
+
+fn shard(hash: u64) -> usize {
+    usize::try_from(hash % u64::from(SHARDS)).unwrap_or_default()
+}
+
+impl Default for Machine {
+    fn default() -> Self {
+        let (stores, outcomes) = Default::default();
+        Machine {
+            stores: vec![stores; SHARDS.into()],
+            outcomes: vec![outcomes; SHARDS.into()],
+            named_writes: 0,
+            keys: 0,
+        }
+    }
+}
+
+impl Machine {
+    pub(super) fn get(&self, key: &Text) -> Answer {
+        self.stores[shard(StableHasher::of(key))].get(key).map_err(Failure::Store)
+    }
+
+    pub(super) fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {
+        self.stores.iter().flat_map(|store| store.iter())
+    }
+
+    /// Executes a request, unless its ID is remembered.
+    pub(super) fn apply(&mut self, request: &Request) -> Executed {
+        let id = request.origin.and_then(|(kind, id)| (kind == NAMED).then_some(id));
+        if let Some(earlier) = id.and_then(|id| self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)) {
+            return earlier.outcome;
+        }
+        let outcome =
+            Executed { digest: request.digest(), is_ok: self.execute(&request.command, request.overwrites()) };
+        if let Some(id) = id {
+            let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.named_writes);
+            while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {
+                outcomes.pop_front();
+            }
+            outcomes.push_back(Remembered { id, number, outcome });
+            self.named_writes = number.saturating_add(1);
+        }
+        outcome
+    }
+
+    fn execute(&mut self, command: &Command, overwrites: bool) -> bool {
+        let Some(key) = command.key() else { return true };
+        let store = Arc::make_mut(&mut self.stores[shard(StableHasher::of(key))]);
+        let others = self.keys - store.iter().len();
+        let is_ok = store.apply_with(command, overwrites).is_ok();
+        self.keys = others + store.iter().len();
+        is_ok
+    }
+
+    /// Equal logs give equal bytes, which a new leader needs to continue the transfer of a snapshot.
+    pub(super) fn encode(&self) -> Arc<[u8]> {
+        let pairs: Vec<_> = self.pairs().collect();
+        let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
+        postcard::to_allocvec(&(self.named_writes, pairs, outcomes)).expect("all lengths are known").into()
+    }
+
+    pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {
+        let (named_writes, pairs, outcomes): (_, Vec<(&str, &str)>, Vec<Remembered>) =
+            postcard::from_bytes(bytes).ok()?;
+        let mut machine = Machine { named_writes, ..Machine::default() };
+        for (key, value) in pairs {
+            machine.execute(&Command::Put { key: key.into(), value: value.into() }, true);
+        }
+        for outcome in outcomes {
+            Arc::make_mut(&mut machine.outcomes[shard(outcome.id)]).push_back(outcome);
+        }
+        Some(machine)
+    }
+}

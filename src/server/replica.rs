@@ -1,0 +1,404 @@
+//! Drives the Raft core: gives it its inputs, and carries out its effects.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use sha2::{Digest, Sha256};
+
+use super::goals::{GOAL_TIME, Goal};
+use super::machine::Machine;
+use super::reads::{self, Query, Reads};
+use super::snapshots::{SnapshotJob, Snapshots, TakenSnapshot};
+use super::status::Status;
+use super::storage::Storage;
+use super::watch::Watch;
+use super::writes::Writes;
+use super::{Frame, KEY_BYTES, NAMED, READS, Reply, UNNAMED, VALUE_BYTES};
+use crate::kv::{Command, Request};
+use crate::protocol::{After, Answer, Effect, Input, Protocol, TimerName};
+use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
+use crate::rng::{Purpose, Rng};
+use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Span, Spread, Term, Text};
+
+/// How often a node looks for requests to send again, or to give up.
+const REVIEW_TIME: Duration = Duration::from_millis(50);
+
+/// The options of `preset = "practice"`, with sizes for a real network.
+fn config(founders: u8, election: Span) -> Config {
+    Config {
+        election: Spread { min: election, max: Span(2 * election.0) },
+        heartbeat: Span(election.0 / 6),
+        batch: 4096,
+        batch_bytes: 1 << 20,
+        window: 64,
+        window_bytes: 8 << 20,
+        uncommitted_bytes: 512 << 20,
+        chunk: 1 << 20,
+        // The server does these itself.
+        snapshot_every: 0,
+        sessions: false,
+        ..Config::in_practice(founders)
+    }
+}
+
+/// What the server must do next.
+#[derive(Default)]
+pub(crate) struct Output {
+    pub frames: Vec<(NodeId, Frame)>,
+    /// For the storage, in this order.
+    pub writes: DiskWrites,
+    pub snapshot: Option<SnapshotJob>,
+    /// For the operator.
+    pub notices: Vec<String>,
+    /// Why the node must stop.
+    pub stop: Option<String>,
+}
+
+pub(crate) type DiskWrites = Vec<Write>;
+
+/// What [`Storage::write`] has returned, and how long it took.
+pub(crate) struct Flushed(pub Vec<Receipt>, pub Duration);
+
+#[derive(Clone, Copy, Default)]
+struct Peer {
+    heard: Option<Instant>,
+    /// A client of this follower waits until the follower knows this entry to be committed.
+    awaits: LogIndex,
+    /// The commit index that it was last sent.
+    told: LogIndex,
+}
+
+pub(crate) struct Replica {
+    id: NodeId,
+    core: Hosted,
+    machine: Machine,
+    /// The last entry that `machine` has applied.
+    applied: LogIndex,
+    applied_term: Term,
+    /// The leader's snapshot, between its check and its installation.
+    incoming: Option<Machine>,
+    now: Instant,
+    timers: Vec<Option<Instant>>,
+    next_review: Instant,
+    /// Begins at a random number, so that no two nodes and no two starts use the same one.
+    counter: u64,
+    writes_begun: u64,
+    writes_flushed: u64,
+    /// Messages with the number of the write that they wait for.
+    held: Vec<(u64, NodeId, Message)>,
+    peers: [Peer; MAX_NODES as usize],
+    /// Writes from followers, with the term in which they were sent.
+    forwarded: Vec<(NodeId, Term, Arc<Request>)>,
+    writes: Writes,
+    reads: Reads,
+    goals: Vec<(Goal, Reply, Instant)>,
+    snapshots: Snapshots,
+    watch: Option<Watch>,
+    status: Status,
+    output: Output,
+}
+
+impl Replica {
+    /// `election` is the shortest election timeout, and `seed` a random number. None if the snapshot is unreadable.
+    pub(crate) fn new(
+        storage: &Storage,
+        election: Span,
+        snapshot_every: Option<u64>,
+        seed: u64,
+        now: Instant,
+    ) -> Option<Replica> {
+        let identity = &storage.files.identity;
+        let core = Hosted::start(identity.node, config(identity.founders, election), &storage.disk);
+        let mut replica = Replica {
+            id: identity.node,
+            machine: core.snapshot().map_or(Some(Machine::default()), |snapshot| Machine::decode(&snapshot.data))?,
+            applied: core.commit(),
+            applied_term: Term::default(),
+            incoming: None,
+            now,
+            timers: vec![None; Timer::ALL.len()],
+            next_review: now,
+            counter: seed,
+            writes_begun: 0,
+            writes_flushed: 0,
+            held: Vec::new(),
+            peers: Default::default(),
+            forwarded: Vec::new(),
+            writes: Writes::default(),
+            reads: Reads::default(),
+            goals: Vec::new(),
+            snapshots: Snapshots::new(&core, storage.files.clone(), snapshot_every),
+            watch: None,
+            status: Status::new(identity.clone()),
+            output: Output::default(),
+            core,
+        };
+        replica.carry_out(None);
+        Some(replica)
+    }
+
+    /// A put or a delete, with its request ID if it has one.
+    pub(crate) fn write(&mut self, command: Command, overwrites: bool, id: Option<&str>, reply: Reply, now: Instant) {
+        let number = self.unused_number();
+        let hash = |id| u64::from_le_bytes(*Sha256::digest(id).first_chunk().expect("it has 32 bytes"));
+        let (kind, seq) = id.map_or((UNNAMED, number), |id| (NAMED, hash(id)));
+        self.writes.add(Request::new(kind, seq, command).for_store(overwrites), number, reply, now);
+    }
+
+    pub(crate) fn get(&mut self, key: Text, reply: Reply, now: Instant) {
+        self.reads.next.push(reads::Waiting { query: Query::Get(key), reply, arrived: now });
+    }
+
+    pub(crate) fn pursue(&mut self, goal: Goal, reply: Reply, now: Instant) {
+        self.reads.next.push(reads::Waiting { query: Query::Goal(goal), reply, arrived: now });
+    }
+
+    pub(crate) fn take_snapshot(&mut self, reply: Reply) {
+        self.snapshots.wanted.push((self.applied, reply));
+    }
+
+    pub(crate) fn deliver(&mut self, from: NodeId, frame: Frame, now: Instant) {
+        (self.now, self.peers[from.index()].heard) = (now, Some(now));
+        let message = match frame {
+            Frame::Raft(message) => message,
+            Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
+            Frame::LogLost if self.core.log().last_index() == LogIndex::ZERO => {
+                let remedy = "start it with its old folder, or remove it from the cluster and add it again with --join";
+                self.output.stop =
+                    Some(format!("{} has acknowledged entries that its folder lacks: {remedy}", self.id));
+                return;
+            }
+            Frame::Goal(..) | Frame::LogLost => return,
+        };
+        let received = self.watch.as_ref().map(|_| Watch::message_id(from, self.id, &message));
+        match &message {
+            Message::Forward { term, request } => {
+                self.forwarded.extend(is_valid_write(request).then(|| (from, *term, request.clone())));
+                return self.carry_out(received);
+            }
+            Message::InstallSnapshot(part) => match self.core.completed_by(part).map(|data| Machine::decode(&data)) {
+                Some(None) => return,
+                machine => self.incoming = machine.flatten(),
+            },
+            Message::AppendEntriesReply { term, round, last, .. }
+                if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
+            {
+                return self.output.frames.push((from, Frame::LogLost));
+            }
+            _ => {}
+        }
+        self.core.handle(Input::Deliver { from, message });
+        self.carry_out(received);
+        self.incoming = None;
+    }
+
+    pub(crate) fn flushed(&mut self, Flushed(receipts, took): Flushed, now: Instant) {
+        self.now = now;
+        self.writes_flushed += receipts.len() as u64;
+        self.status.count_sync(took);
+        for receipt in receipts {
+            if let Receipt::Snapshot(index) = receipt {
+                self.snapshots.stored = index;
+            }
+            self.core.handle(Input::Flushed(receipt));
+        }
+        self.carry_out(None);
+    }
+
+    pub(crate) fn snapshot_taken(&mut self, snapshot: TakenSnapshot, now: Instant) {
+        self.now = now;
+        self.snapshots.finish(&mut self.core, snapshot);
+        self.carry_out(None);
+    }
+
+    /// Does what is due, with all requests that have arrived as one batch. Call it after any other input, and at the time
+    /// that it returns.
+    pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
+        self.now = now;
+        for timer in Timer::ALL {
+            if self.timers[timer.index()].take_if(|due| *due <= now).is_some() {
+                self.handle(Input::Timeout(*timer));
+            }
+        }
+        if now >= self.next_review {
+            self.review();
+        }
+        self.submit_requests();
+        for id in NodeId::all(MAX_NODES) {
+            let Peer { awaits, told, .. } = self.peers[id.index()];
+            if told < awaits && told < self.core.commit().min(self.core.matched(id)) {
+                self.core.announce_commit(id);
+                self.carry_out(None);
+            }
+        }
+        self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
+        self.output.notices.extend(self.status.news(&self.core));
+        (std::mem::take(&mut self.output), self.timers.iter().flatten().copied().fold(self.next_review, Instant::min))
+    }
+
+    pub(crate) fn status(&self) -> serde_json::Value {
+        self.status.json(&self.core, &self.machine)
+    }
+
+    pub(crate) fn metrics(&self) -> String {
+        self.status.metrics(&self.core, &self.machine)
+    }
+
+    /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.
+    pub(crate) fn watch(&mut self, after: u64, now: Instant) -> serde_json::Value {
+        self.watch.get_or_insert_with(|| Watch::new(self.id, now)).report(&self.core, &self.machine, after, now)
+    }
+
+    fn unused_number(&mut self) -> u64 {
+        self.counter = self.counter.wrapping_add(1);
+        self.counter
+    }
+
+    fn election_time(&self) -> Duration {
+        Duration::from_micros(self.core.config.election.min.0)
+    }
+
+    fn review(&mut self) {
+        let now = self.now;
+        self.next_review = now + REVIEW_TIME;
+        self.writes.review(self.applied_term, now);
+        self.reads.review(now);
+        self.watch.take_if(|watch| watch.is_abandoned(now));
+        for (goal, reply, arrived) in std::mem::take(&mut self.goals) {
+            let is_late = now >= arrived + GOAL_TIME;
+            if let Some(answer) = goal.answer(&self.core).or_else(|| is_late.then(|| Err(goal.unfinished()))) {
+                drop(reply.send(answer));
+            } else if !reply.is_closed() {
+                match self.core.leader().filter(|leader| *leader != self.id) {
+                    Some(leader) => self.output.frames.push((leader, Frame::Goal(self.core.term(), goal))),
+                    None => self.step_towards(goal),
+                }
+                self.goals.push((goal, reply, arrived));
+            }
+        }
+    }
+
+    /// The core ignores a command that it cannot carry out now, such as a second change of members.
+    fn step_towards(&mut self, goal: Goal) {
+        let was_heard =
+            |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| self.now < at + self.election_time());
+        let responsive = NodeId::all(MAX_NODES).filter(was_heard).collect::<NodeSet>().with(self.id);
+        if let Some(command) = goal.step(&self.core, responsive) {
+            self.handle(Input::AdminCommand(command));
+        }
+    }
+
+    fn submit_requests(&mut self) {
+        let (term, leads) = (self.core.term(), self.core.node.is_leader());
+        self.forwarded.retain(|(_, sent, _)| leads && *sent == term);
+        if self.core.leader().is_none() {
+            return;
+        }
+        let mut requests = self.writes.take_due(term, self.now);
+        for (from, _, request) in self.forwarded.drain(..) {
+            requests.push(request);
+            self.peers[from.index()].awaits = LogIndex(self.core.log().last_index().0 + requests.len() as u64);
+        }
+        if !requests.is_empty() {
+            self.handle(Input::Requests(requests));
+        }
+        // The only voter of a cluster answers at once.
+        loop {
+            let (number, patience) = (self.unused_number(), self.election_time());
+            let Some(read) = self.reads.take_due(number, term, self.now, patience) else { break };
+            self.handle(Input::Request(read));
+        }
+    }
+
+    fn handle(&mut self, input: Input<Raft>) {
+        self.core.handle(input);
+        self.carry_out(None);
+    }
+
+    /// `received` names the message that has caused the effects, for those who watch.
+    fn carry_out(&mut self, received: Option<String>) {
+        let (first_frame, mut confirmed) = (self.output.frames.len(), Vec::new());
+        for (_, to, message) in
+            self.held.extract_if(.., |(write, ..)| *write <= self.writes_flushed).collect::<Vec<_>>()
+        {
+            self.send(to, message);
+        }
+        for effect in self.core.take_effects() {
+            match effect {
+                Effect::Persist(write) => {
+                    if let Write::Install { snapshot, .. } = &write {
+                        self.machine = self.incoming.take().expect("the last part was checked");
+                        self.applied = snapshot.index;
+                        self.writes.lose_track();
+                    }
+                    self.writes_begun += 1;
+                    self.output.writes.push(write);
+                }
+                Effect::Send { to, message, after } => {
+                    let write = if let After::Write(write) = after { write } else { self.writes_begun };
+                    if write > self.writes_flushed {
+                        self.held.push((write, to, message));
+                    } else {
+                        self.send(to, message);
+                    }
+                }
+                Effect::Arm { timer, within } => {
+                    let time = Rng::new(self.unused_number()).within(Purpose::Timer, [0, 0], within);
+                    self.timers[timer.index()] = Some(self.now + Duration::from_micros(time.0));
+                }
+                Effect::Disarm(timer) => self.timers[timer.index()] = None,
+                Effect::Reply { client: READS, seq, answer: Answer::Done(_), .. } => {
+                    confirmed.append(&mut self.reads.confirm(seq));
+                }
+                // A request that the core has turned away is sent again, or runs out of time.
+                Effect::Reply { .. } | Effect::Note(_) => {}
+            }
+        }
+        self.apply_committed();
+        for reads::Waiting { query, reply, arrived } in confirmed {
+            match query {
+                Query::Get(key) => drop(reply.send(self.machine.get(&key))),
+                Query::Goal(goal) => self.goals.push((goal, reply, arrived)),
+            }
+        }
+        if let Some(watch) = &mut self.watch {
+            watch.record(&self.core, received, &self.output.frames[first_frame..], self.now);
+        }
+    }
+
+    fn send(&mut self, to: NodeId, message: Message) {
+        let peer = &mut self.peers[to.index()];
+        match &message {
+            Message::AppendEntries(append) => {
+                peer.told = append.commit.min(LogIndex(append.prev_index.0 + append.entries.len() as u64));
+            }
+            Message::ReadIndexReply { index, .. } => peer.awaits = peer.awaits.max(*index),
+            _ => {}
+        }
+        self.output.frames.push((to, Frame::Raft(message)));
+    }
+
+    fn apply_committed(&mut self) {
+        while self.applied < self.core.commit() {
+            self.applied = self.applied.next();
+            let entry = self.core.log().get(self.applied).expect("a snapshot has only applied entries");
+            if let Some(request) = entry.request() {
+                self.writes.answer(request, self.machine.apply(request));
+            }
+            self.snapshots.count(entry);
+            if entry.term > self.applied_term {
+                (self.applied_term, self.next_review) = (entry.term, self.now);
+            }
+        }
+    }
+}
+
+/// Whether a node could have taken this request from a client.
+fn is_valid_write(request: &Request) -> bool {
+    let fits = match &request.command {
+        Command::Put { key, value } => key.len() <= KEY_BYTES && value.len() <= VALUE_BYTES,
+        Command::Delete { key } => key.len() <= KEY_BYTES,
+        Command::Get { .. } | Command::Noop => false,
+    };
+    fits && request.read.is_none() && request.origin.is_some_and(|(kind, _)| kind != READS)
+}
