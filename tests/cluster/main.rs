@@ -1,1 +1,4 @@
 //! Real nodes, as processes on loopback.
+#![cfg(unix)]
+
+mod common;

@@ -1,0 +1,295 @@
+//! Processes, nodes, clients and clusters for the tests. Everything blocks, and ends when it is dropped.
+
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::ops::{Deref, DerefMut};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_raft-playground");
+pub(crate) const SECRET_VARIABLE: &str = "RAFT_PLAYGROUND_SECRET";
+/// Only a failing test waits so long.
+pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+
+/// The exit status, unless a signal has ended the process, and its standard error.
+pub(crate) type Ended = (Option<i32>, String);
+
+#[track_caller]
+pub(crate) fn wait_for<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T {
+    let began = Instant::now();
+    loop {
+        if let Some(found) = find() {
+            return found;
+        }
+        assert!(began.elapsed() < PATIENCE, "waited in vain for {what}");
+        std::thread::sleep(Duration::from_millis(10));
+    }
+}
+
+pub(crate) fn temporary_folder() -> tempfile::TempDir {
+    tempfile::Builder::new().prefix("cluster-").tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap()
+}
+
+/// A port that refuses connections until a node listens there, and that no other test gets meanwhile.
+pub(crate) struct Reserved {
+    pub address: SocketAddr,
+    _socket: Option<tokio::net::TcpSocket>,
+}
+
+pub(crate) fn reserve_port() -> Reserved {
+    let socket = tokio::net::TcpSocket::new_v4().unwrap();
+    socket.set_reuseaddr(true).unwrap();
+    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    // Only Linux lets a second socket listen at the port.
+    Reserved { address: socket.local_addr().unwrap(), _socket: cfg!(target_os = "linux").then_some(socket) }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Signal {
+    Int,
+    Term,
+    Kill,
+    Stop,
+    Cont,
+}
+
+pub(crate) fn send_signal(pid: u32, signal: Signal) {
+    let command = format!("kill -{} {pid}", format!("{signal:?}").to_uppercase());
+    assert!(Command::new("sh").args(["-c", &command]).status().unwrap().success());
+}
+
+/// This command without the secret of whoever runs the tests.
+pub(crate) fn command(program: &str) -> Command {
+    let mut command = Command::new(program);
+    command.env_remove(SECRET_VARIABLE);
+    command
+}
+
+pub(crate) struct Process {
+    child: Child,
+    /// Standard output and standard error so far. A reader holds the other reference until its pipe ends.
+    printed: [Arc<Mutex<String>>; 2],
+}
+
+impl Process {
+    pub(crate) fn spawn(command: &mut Command) -> Process {
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let pipes: [Box<dyn Read + Send>; 2] =
+            [Box::new(child.stdout.take().unwrap()), Box::new(child.stderr.take().unwrap())];
+        let printed = pipes.map(|pipe| {
+            let (text, lines) = (Arc::<Mutex<String>>::default(), BufReader::new(pipe).lines().map_while(Result::ok));
+            let shared = text.clone();
+            std::thread::spawn(move || lines.for_each(|line| shared.lock().unwrap().push_str(&(line + "\n"))));
+            text
+        });
+        Process { child, printed }
+    }
+
+    pub(crate) fn pid(&self) -> u32 {
+        self.child.id()
+    }
+
+    pub(crate) fn signal(&self, signal: Signal) {
+        send_signal(self.pid(), signal);
+    }
+
+    pub(crate) fn kill(&mut self) {
+        drop((self.child.kill(), self.child.wait()));
+    }
+
+    pub(crate) fn stdout(&self) -> String {
+        self.printed[0].lock().unwrap().clone()
+    }
+
+    pub(crate) fn stderr(&self) -> String {
+        self.printed[1].lock().unwrap().clone()
+    }
+
+    /// None while it runs, or while a child of it has its output open.
+    pub(crate) fn ended(&mut self) -> Option<Ended> {
+        let status = self.child.try_wait().unwrap()?;
+        self.printed.iter().all(|text| Arc::strong_count(text) == 1).then(|| (status.code(), self.stderr()))
+    }
+
+    #[track_caller]
+    pub(crate) fn wait_for_end(&mut self) -> Ended {
+        wait_for("the end of a process", || self.ended())
+    }
+
+    /// Waits until it prints `text`, and returns the rest of that line.
+    #[track_caller]
+    pub(crate) fn line_after(&mut self, text: &str) -> Result<String, Ended> {
+        wait_for(text, || {
+            let (ended, printed) = (self.ended(), self.stdout());
+            printed.lines().find_map(|line| Some(Ok(line.split_once(text)?.1.into()))).or(ended.map(Err))
+        })
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.kill();
+        if std::thread::panicking() {
+            eprint!("--- process {}\n{}{}", self.pid(), self.stdout(), self.stderr());
+        }
+    }
+}
+
+/// Also has the methods of its [`Process`].
+pub(crate) struct Node {
+    pub id: String,
+    pub address: SocketAddr,
+    pub data: PathBuf,
+    /// Those after `--id` and `--data`.
+    pub arguments: Vec<String>,
+    process: Process,
+}
+
+impl Node {
+    /// Returns when the node has printed its address.
+    pub(crate) fn start(id: &str, data: &Path, arguments: &[&str]) -> Result<Node, Ended> {
+        Node::start_with(command(PROGRAM), id, data, arguments)
+    }
+
+    /// `program` gets the node's arguments. It may have variables, or be a shell that sets limits.
+    pub(crate) fn start_with(mut program: Command, id: &str, data: &Path, arguments: &[&str]) -> Result<Node, Ended> {
+        program.args(["node", "--end-with-stdin", "--id", id, "--data"]).arg(data).args(arguments);
+        let mut process = Process::spawn(&mut program);
+        let address = process.line_after(" listens at http://")?.split('/').next().unwrap().parse().unwrap();
+        let arguments = arguments.iter().map(ToString::to_string).collect();
+        Ok(Node { id: id.into(), address, data: data.into(), arguments, process })
+    }
+
+    /// Kills the node if it runs, and starts it with its `arguments`.
+    pub(crate) fn try_restart(&mut self) -> Result<(), Ended> {
+        self.kill();
+        let arguments: Vec<_> = self.arguments.iter().map(String::as_str).collect();
+        Node::start(&self.id, &self.data, &arguments).map(|node| *self = node)
+    }
+
+    #[track_caller]
+    pub(crate) fn restart(&mut self) {
+        self.try_restart().unwrap();
+    }
+
+    pub(crate) fn client(&self) -> Client {
+        Client::new(self.address)
+    }
+
+    #[track_caller]
+    pub(crate) fn status(&self) -> Value {
+        self.client().call("GET", "/v1/status", None).unwrap().1
+    }
+}
+
+impl Deref for Node {
+    type Target = Process;
+    fn deref(&self) -> &Process {
+        &self.process
+    }
+}
+
+impl DerefMut for Node {
+    fn deref_mut(&mut self) -> &mut Process {
+        &mut self.process
+    }
+}
+
+/// Keeps its connection. After an error, the next call makes a new one.
+pub(crate) struct Client {
+    pub address: SocketAddr,
+    /// For each read or write, from the next connection on.
+    pub timeout: Duration,
+    /// Sent with each call. Each ends with CR LF.
+    pub headers: String,
+    stream: Option<BufReader<TcpStream>>,
+}
+
+impl Client {
+    pub(crate) fn new(address: SocketAddr) -> Client {
+        Client { address, timeout: PATIENCE, headers: format!("host: {address}\r\n"), stream: None }
+    }
+
+    /// The status and the body. A body that is not JSON becomes a string.
+    pub(crate) fn call(&mut self, method: &str, path: &str, body: Option<&str>) -> io::Result<(u16, Value)> {
+        self.send(method, path, body)?;
+        self.receive()
+    }
+
+    /// Calls until the answer is not 503 or 504. So a write needs a request ID.
+    #[track_caller]
+    pub(crate) fn insist(&mut self, method: &str, path: &str, body: Option<&str>) -> (u16, Value) {
+        wait_for(&format!("{method} {path:.80}"), || self.call(method, path, body).ok().filter(|answer| answer.0 < 503))
+    }
+
+    pub(crate) fn send(&mut self, method: &str, path: &str, body: Option<&str>) -> io::Result<()> {
+        let (headers, body) = (&self.headers, body.unwrap_or_default());
+        let request = format!("{method} {path} HTTP/1.1\r\n{headers}content-length: {}\r\n\r\n{body}", body.len());
+        self.send_bytes(request.as_bytes())
+    }
+
+    pub(crate) fn send_bytes(&mut self, bytes: &[u8]) -> io::Result<()> {
+        let mut stream = self.stream.take().map_or_else(|| self.connect(), Ok)?;
+        stream.get_mut().write_all(bytes).map(|()| self.stream = Some(stream))
+    }
+
+    fn connect(&self) -> io::Result<BufReader<TcpStream>> {
+        let stream = TcpStream::connect_timeout(&self.address, self.timeout)?;
+        stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(self.timeout))?;
+        stream.set_write_timeout(Some(self.timeout)).map(|()| BufReader::new(stream))
+    }
+
+    pub(crate) fn receive(&mut self) -> io::Result<(u16, Value)> {
+        let (mut stream, mut head) = (self.stream.take().ok_or(io::ErrorKind::NotConnected)?, String::new());
+        while !head.ends_with("\r\n\r\n") {
+            if stream.read_line(&mut head)? == 0 {
+                return Err(io::ErrorKind::UnexpectedEof.into());
+            }
+        }
+        let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+        let mut body = vec![0; length.unwrap_or(0)];
+        stream.read_exact(&mut body)?;
+        self.stream = Some(stream);
+        let body = serde_json::from_slice(&body).unwrap_or_else(|_| String::from_utf8_lossy(&body).into());
+        Ok((head[9..12].parse().unwrap(), body))
+    }
+}
+
+pub(crate) struct Cluster {
+    /// n1 is the first.
+    pub nodes: Vec<Node>,
+    pub ports: Vec<Reserved>,
+    pub folder: tempfile::TempDir,
+}
+
+impl Cluster {
+    /// Every node gets `arguments`. Does not wait for a leader.
+    pub(crate) fn start(count: usize, arguments: &[&str]) -> Cluster {
+        let (ports, folder): (Vec<_>, _) = ((0..count).map(|_| reserve_port()).collect(), temporary_folder());
+        let peers: Vec<_> = ports.iter().zip(1..).map(|(port, n)| format!("n{n}={}", port.address)).collect();
+        let peers = peers.join(",");
+        let arguments = [&["--peers", &peers], arguments].concat();
+        let start = |id: String| Node::start(&id, &folder.path().join(&id), &arguments).unwrap();
+        Cluster { nodes: (1..=count).map(|n| start(format!("n{n}"))).collect(), ports, folder }
+    }
+
+    pub(crate) fn client(&self, index: usize) -> Client {
+        self.nodes[index].client()
+    }
+
+    /// Waits for a node that says that it leads, and takes the one with the latest term. Passes over silent nodes.
+    #[track_caller]
+    pub(crate) fn leader(&self) -> usize {
+        let claim = |index| {
+            let mut client = Client { timeout: Duration::from_millis(500), ..self.client(index) };
+            let status = client.call("GET", "/v1/status", None).ok()?.1;
+            (status["leader"] == status["id"]).then_some((status["term"].as_u64()?, index))
+        };
+        wait_for("a leader", || (0..self.nodes.len()).filter_map(claim).max()).1
+    }
+}
