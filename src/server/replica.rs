@@ -159,7 +159,7 @@ impl Replica {
 
     pub(crate) fn deliver(&mut self, from: NodeId, frame: Frame, now: Instant) {
         (self.now, self.peers[from.index()].heard) = (now, Some(now));
-        let message = match frame {
+        let mut message = match frame {
             Frame::Raft(message) => message,
             Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
             Frame::LogLost if self.core.log().last_index() == LogIndex::ZERO => {
@@ -171,7 +171,11 @@ impl Replica {
             Frame::Goal(..) | Frame::LogLost => return,
         };
         let received = self.watch.as_ref().map(|_| Watch::message_id(from, self.id, &message));
-        match &message {
+        match &mut message {
+            // The core would answer with its own term and this round. If the sender leads again, it would take that for
+            // an answer to a round of its new term, and could confirm a read after it was replaced.
+            Message::AppendEntries(append) if append.term < self.core.term() => append.round = 0,
+            Message::InstallSnapshot(part) if part.term < self.core.term() => part.round = 0,
             Message::Forward { term, request } => {
                 self.forwarded.extend(is_valid_write(request).then(|| (from, *term, request.clone())));
                 return self.carry_out(received);
@@ -294,7 +298,9 @@ impl Replica {
         if self.core.leader().is_none() {
             return;
         }
-        let mut requests = self.writes.take_due(term, self.now);
+        // A removed node would never learn what has become of a write.
+        let is_member = self.core.members().all().contains(self.id);
+        let mut requests = if is_member { self.writes.take_due(term, self.now) } else { Vec::new() };
         for (from, _, request) in self.forwarded.drain(..) {
             requests.push(request);
             self.peers[from.index()].awaits = LogIndex(self.core.log().last_index().0 + requests.len() as u64);
@@ -330,6 +336,7 @@ impl Replica {
                         self.machine = self.incoming.take().expect("the last part was checked");
                         self.applied = snapshot.index;
                         self.writes.lose_track();
+                        self.output.notices.push(format!("{} installs a snapshot up to {}", self.id, snapshot.index));
                     }
                     self.writes_begun += 1;
                     self.output.writes.push(write);
