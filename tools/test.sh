@@ -115,6 +115,9 @@ stage_native() {
   need_tmux
   cargo test --locked
 }
+stage_faults() {
+  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster faults::the_history -- --nocapture
+}
 stage_wasm-firefox() {
   need_browsers firefox
   need_geckodriver
@@ -195,7 +198,7 @@ stage_hosts() {
 count() {
   local log=$LOGS/$1.log
   case $1 in
-  native | wasm-*)
+  native | faults | wasm-*)
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;

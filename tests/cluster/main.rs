@@ -2,3 +2,6 @@
 #![cfg(unix)]
 
 mod common;
+mod faults;
+mod peers;
+mod proxy;
