@@ -66,11 +66,16 @@ impl Hosted {
         matches!(&self.node.role, Role::Leader(leader) if leader.transfer.is_some())
     }
 
-    /// Whether a follower's answer to a new round says that its log is empty, although it has acknowledged entries.
+    /// Whether a follower's answer to a new round says that its log ends before entries that it has acknowledged.
     pub(crate) fn has_lost_its_log(&self, id: NodeId, round: u64, last: LogIndex) -> bool {
         let Role::Leader(leader) = &self.node.role else { return false };
         let is_new = leader.progress.get(id.index()).is_some_and(|peer| round > peer.round);
-        is_new && last == LogIndex::ZERO && leader.matched(id) > last && self.members().all().contains(id)
+        is_new && leader.matched(id) > last && self.members().all().contains(id)
+    }
+
+    /// Within a term, no log loses an entry that it has acknowledged, so the leader would never send it again.
+    pub(crate) fn lacks_acknowledged(&self, leader: NodeId, term: Term, index: LogIndex) -> bool {
+        (self.leader(), self.term()) == (Some(leader), term) && self.log().last_index() < index
     }
 
     /// Tells a follower what is committed, without waiting for the next heartbeat.

@@ -46,12 +46,17 @@ impl Executed {
     /// The answer to a write with the same ID.
     pub(super) fn answer(self, request: &Request) -> Answer {
         match &request.command {
-            _ if request.digest() != self.digest => Err(Failure::IdReused),
+            _ if digest(request) != self.digest => Err(Failure::IdReused),
             Command::Put { key, .. } if !self.is_ok => Err(Failure::Store(KvError::KeyExists(key.clone()))),
             Command::Delete { key } if !self.is_ok => Err(Failure::Store(KvError::KeyNotFound(key.clone()))),
             _ => Ok(None),
         }
     }
+}
+
+/// A put that overwrites is another write than one that does not.
+fn digest(request: &Request) -> u64 {
+    request.digest() ^ u64::from(request.overwrites())
 }
 
 fn shard(hash: u64) -> usize {
@@ -85,8 +90,7 @@ impl Machine {
         if let Some(earlier) = id.and_then(|id| self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)) {
             return earlier.outcome;
         }
-        let outcome =
-            Executed { digest: request.digest(), is_ok: self.execute(&request.command, request.overwrites()) };
+        let outcome = Executed { digest: digest(request), is_ok: self.execute(&request.command, request.overwrites()) };
         if let Some(id) = id {
             let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.named_writes);
             while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {

@@ -25,7 +25,7 @@ pub(crate) use storage::{File, Folder, Identity, Storage};
 
 use crate::kv::KvError;
 use crate::raft::Message;
-use crate::types::{ClientId, Term, Text};
+use crate::types::{ClientId, LogIndex, Term, Text};
 
 // docs/limits.md states these numbers.
 pub(crate) const KEY_BYTES: usize = 4 << 10;
@@ -47,8 +47,8 @@ pub(crate) enum Frame {
     Raft(Message),
     /// To the leader of this term.
     Goal(Term, Goal),
-    /// From the leader: the receiver has acknowledged entries that it no longer has.
-    LogLost,
+    /// From the leader of this term: the receiver has acknowledged this entry, but seems to lack it.
+    LogLost(Term, LogIndex),
 }
 
 /// Why a request has not succeeded.

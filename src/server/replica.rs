@@ -162,13 +162,13 @@ impl Replica {
         let mut message = match frame {
             Frame::Raft(message) => message,
             Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
-            Frame::LogLost if self.core.log().last_index() == LogIndex::ZERO => {
+            Frame::LogLost(term, index) if self.core.lacks_acknowledged(from, term, index) => {
                 let remedy = "start it with its old folder, or remove it from the cluster and add it again with --join";
                 self.output.stop =
                     Some(format!("{} has acknowledged entries that its folder lacks: {remedy}", self.id));
                 return;
             }
-            Frame::Goal(..) | Frame::LogLost => return,
+            Frame::Goal(..) | Frame::LogLost(..) => return,
         };
         let received = self.watch.as_ref().map(|_| Watch::message_id(from, self.id, &message));
         match &mut message {
@@ -187,7 +187,7 @@ impl Replica {
             Message::AppendEntriesReply { term, round, last, .. }
                 if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
             {
-                return self.output.frames.push((from, Frame::LogLost));
+                return self.output.frames.push((from, Frame::LogLost(*term, self.core.matched(from))));
             }
             _ => {}
         }

@@ -5,7 +5,7 @@
 //! beside the old one, synced and renamed. After each snapshot, and at each start, the log is written anew.
 //!
 //! A record is appended only after the one before it is synced, so a crash can tear only the last one. A bad record with
-//! another behind it is damage.
+//! another behind it is damage. So is one before the first empty record, since the log had those before it got its name.
 
 use std::io::{self, ErrorKind};
 use std::sync::Arc;
@@ -20,6 +20,8 @@ use crate::types::{LogIndex, NodeId};
 
 const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
+/// An empty file. It tells a folder whose log was deleted from a new one.
+const HAS_WAL: &str = "has-wal";
 const FORMAT: u32 = 1;
 /// The end of the name of a file that is not in use yet.
 const PARTIAL: &str = ".raft-partial";
@@ -119,8 +121,11 @@ impl Reader {
     /// Whether the next record is incomplete or missing, and no other begins behind it.
     fn is_at_end(&self) -> bool {
         let is_header = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
-        record::content(&self.bytes[self.position..], self.position as u64).is_none()
-            && !(self.position + 1..self.bytes.len()).any(is_header)
+        let (rest, position) = (&self.bytes[self.position..], self.position as u64);
+        match record::length(rest, position) {
+            Some(length) => rest.len() - HEADER_BYTES <= length && record::content(rest, position).is_none(),
+            None => !(self.position + 1..self.bytes.len()).any(is_header),
+        }
     }
 
     fn damage(&self) -> String {
@@ -213,7 +218,7 @@ impl Storage {
     pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
         let (mut files, mut disk, mut warning) = (Files { folder: folder.clone(), identity }, Disk::default(), None);
         let failed = |error| cannot_write(&*folder, WAL, &error);
-        let names = folder.names().map_err(failed)?;
+        let (names, mut announced) = (folder.names().map_err(failed)?, None);
         if let Some(mut reader) = Reader::open(&*folder, WAL)? {
             let (Identity { node, cluster, founders }, base) = reader.value()?;
             if (node, &cluster) != (files.identity.node, &files.identity.cluster) {
@@ -221,27 +226,36 @@ impl Storage {
                 return Err(format!("{path} belongs to {node} of the cluster `{cluster}`: expected {remedy}"));
             }
             (files.identity.founders, disk) = (founders, Disk::starting_after(base));
-            while !reader.is_at_end() {
-                reader.value::<Vec<Write>>()?.iter().for_each(|write| _ = disk.write(write));
+            let mut was_sealed = false;
+            while !was_sealed || !reader.is_at_end() {
+                let writes: Vec<Write> = reader.value()?;
+                was_sealed |= writes.is_empty();
+                for write in writes {
+                    match write {
+                        Write::Install { snapshot, .. } => announced = Some(snapshot.base()),
+                        write => _ = disk.write(&write),
+                    }
+                }
             }
             let (path, torn) = (&reader.path, reader.bytes.len() - reader.position);
             warning =
                 (torn > 0).then(|| format!("{path} ended in an incomplete write of {torn} bytes, which is removed"));
-        } else if names.iter().any(|name| name == SNAPSHOT) {
+        } else if names.iter().any(|name| name == SNAPSHOT || name == HAS_WAL) {
             return Err(lost(&folder.path(WAL), "is missing"));
         }
         // A crash may have come between a new snapshot and the log that goes with it.
         let base = disk.log().base();
         match files.read_snapshot()? {
-            Some(snapshot) if snapshot.index > base.index || snapshot.base() == base => {
+            Some(snapshot) if [Some(base), announced].contains(&Some(snapshot.base())) => {
                 disk.write(&Write::Install { term: None, snapshot: Arc::new(snapshot) });
             }
             None if base.index == LogIndex::ZERO => {}
-            _ => return Err(lost(&folder.path(SNAPSHOT), "is missing, or older than the log")),
+            _ => return Err(lost(&folder.path(SNAPSHOT), "is missing, or does not go with the log")),
         }
         names.iter().filter(|name| name.ends_with(PARTIAL)).try_for_each(|name| folder.remove(name)).map_err(failed)?;
         // What a killed process has written can be read, but need not be on the disk yet.
         let wal = folder.sync().and_then(|()| files.write_log(&disk)).map_err(failed)?;
+        folder.create(HAS_WAL).map_err(failed)?;
         Ok((Storage { files, disk, wal, is_sealed: true }, warning))
     }
 
@@ -256,8 +270,9 @@ impl Storage {
             };
             let old = self.disk.clone();
             receipts.push(self.disk.write(write));
-            // The snapshot must not be of a later term than the log says.
-            appended.push(self.disk.term_and_vote());
+            // The log names the snapshot and has its term first. So an old copy of the log cannot pass for this one.
+            let empty = Arc::new(Snapshot::new(snapshot.base(), snapshot.members, Arc::default()));
+            appended.extend([self.disk.term_and_vote(), Write::Install { term: None, snapshot: empty }]);
             self.append(&std::mem::take(&mut appended))?;
             if let Write::Install { .. } = write {
                 self.files.prepare_snapshot(snapshot)?;
