@@ -226,6 +226,18 @@ impl Client {
         wait_for(&format!("{method} {path:.80}"), || self.call(method, path, body).ok().filter(|answer| answer.0 < 503))
     }
 
+    /// Insists on each line: `METHOD PATH BODY → STATUS TEXT`. The answer must contain the text. Body and text are optional.
+    #[track_caller]
+    pub(crate) fn expect(&mut self, script: &str) {
+        for (request, expected) in script.lines().map(|line| line.trim().split_once(" → ").unwrap()) {
+            let words: Vec<_> = request.splitn(3, ' ').collect();
+            let (status, answer) = self.insist(words[0], words[1], words.get(2).copied());
+            let (status, answer) = (status.to_string(), answer.to_string());
+            let fits = status == expected[..3] && answer.contains(expected[3..].trim());
+            assert!(fits, "{request:.200}: expected {expected}, not {status} {answer:.2000}");
+        }
+    }
+
     pub(crate) fn send(&mut self, method: &str, path: &str, body: Option<&str>) -> io::Result<()> {
         let (headers, body) = (&self.headers, body.unwrap_or_default());
         let request = format!("{method} {path} HTTP/1.1\r\n{headers}content-length: {}\r\n\r\n{body}", body.len());

@@ -1,7 +1,11 @@
 //! Real nodes, as processes on loopback.
 #![cfg(unix)]
 
+mod clients;
+mod command;
 mod common;
 mod faults;
+mod guards;
+mod members;
 mod peers;
 mod proxy;

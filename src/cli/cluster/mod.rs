@@ -4,14 +4,14 @@ mod processes;
 mod relay;
 
 use std::net::{Ipv4Addr, SocketAddr};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
 use tokio::net::TcpSocket;
 
 use crate::cli::node::access::{self, Addresses, SecretArgs};
-use crate::cli::node::{self, Tuning, failed};
+use crate::cli::node::{self, Tuning, failed, number_in};
 use crate::cli::serve::page;
 use crate::cli::site::{Site, read_site};
 use crate::cli::{net, output};
@@ -29,13 +29,13 @@ Examples:
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Cluster {
     /// How many nodes to start
-    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=i64::from(MAX_NODES)))]
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = number_in(1..=MAX_NODES))]
     nodes: u8,
     /// Keep the folders of the nodes here [default: remove them at the end]
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
     /// The port of the page; the nodes take the next ones. 0 for any free ports
-    #[arg(long, value_name = "N", default_value_t = 8100, value_parser = clap::value_parser!(u16).range(..65520))]
+    #[arg(long, value_name = "N", default_value_t = 8100, value_parser = number_in(0..=u16::MAX - u16::from(MAX_NODES)))]
     port: u16,
     /// Start no nodes, and watch these; one is enough to find the others
     #[arg(long, value_name = "n1=HOST:PORT,…", value_parser = access::parse_addresses)]
@@ -71,18 +71,20 @@ impl Cluster {
         processes = Processes::default();
         if self.watch.is_none() {
             let folder = match &self.data {
-                Some(folder) => folder.clone(),
+                Some(folder) => self.check_folder(folder).map(|()| folder.clone())?,
                 None => {
                     _temporary = tempfile::Builder::new().prefix("raft-").tempdir().map_err(failed)?;
                     _temporary.path().into()
                 }
             };
+            let shared = self.shared_arguments(&addresses)?;
             for id in addresses.keys() {
-                processes.start(*id, &folder.join(id.to_string()), &self.shared_arguments(&addresses))?;
+                processes.start(*id, &folder.join(id.to_string()), &shared)?;
             }
             let first = &addresses[&NodeId(1)];
-            println!("Write with: curl -X PUT {first}/v1/keys/x -d '{{\"value\":\"7\"}}'");
-            println!("Read with:  curl {first}/v1/keys/x");
+            let curl = if secret.exists() { "curl -H 'Authorization: Bearer SECRET'" } else { "curl" };
+            println!("Write with: {curl} -X PUT {first}/v1/keys/x -d '{{\"value\":\"7\"}}'");
+            println!("Read with:  {curl} {first}/v1/keys/x");
         }
         println!("Watch at http://{page}/cluster/");
         println!("Ctrl-C ends {}.", if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" });
@@ -97,13 +99,24 @@ impl Cluster {
         Ok(())
     }
 
+    /// With more nodes than before, the new ones would found a second cluster. With fewer, a majority may be missing.
+    fn check_folder(&self, folder: &Path) -> Result<(), Refused> {
+        match NodeId::all(MAX_NODES).filter(|id| folder.join(id.to_string()).join("wal").exists()).last() {
+            Some(last) if last.0 != self.nodes => Err(Refused(format!(
+                "the last node in {} is {last}: give --nodes {}, or another folder with --data",
+                folder.display(),
+                last.0
+            ))),
+            _ => Ok(()),
+        }
+    }
+
     /// Linux lets a node listen at a port that is still bound here, so no other program gets it by chance.
     fn reserve_ports(&self) -> Result<(Addresses, Vec<TcpSocket>), Refused> {
         let (mut addresses, mut sockets) = (Addresses::new(), Vec::new());
         for id in NodeId::all(self.nodes) {
             let address = loopback(if self.port == 0 { 0 } else { self.port + u16::from(id.0) });
-            let taken = |error| Refused(format!("{address} cannot be used for {id} ({error}): change --port"));
-            let socket = net::bind(address).map_err(taken)?;
+            let socket = net::bind(address).map_err(|error| node::unusable(address, "--port", &error))?;
             addresses.insert(id, socket.local_addr().map_err(failed)?.to_string());
             sockets.push(socket);
         }
@@ -111,14 +124,20 @@ impl Cluster {
         Ok((addresses, sockets))
     }
 
-    fn shared_arguments(&self, addresses: &Addresses) -> Vec<std::ffi::OsString> {
+    fn shared_arguments(&self, addresses: &Addresses) -> Result<Vec<std::ffi::OsString>, Refused> {
+        // Each node reads the file itself, also one that is started again in another folder.
+        let find = |file: &Path| {
+            let why =
+                "each node must read --secret-file again: expected a file, not a pipe; or set RAFT_PLAYGROUND_SECRET";
+            file.canonicalize().ok().filter(|file| file.is_file()).ok_or_else(|| Refused(why.into()))
+        };
         let peers: Vec<_> = addresses.iter().map(|(id, address)| format!("{id}={address}")).collect();
         let options = [
             ("--peers", Some(peers.join(",").into())),
-            ("--secret-file", self.secret.secret_file.clone().map(Into::into)),
+            ("--secret-file", self.secret.secret_file.as_deref().map(find).transpose()?.map(Into::into)),
             ("--election-timeout", self.tuning.election_timeout.map(|time| time.to_string().into())),
             ("--snapshot-every", self.tuning.snapshot_every.map(|count| count.to_string().into())),
         ];
-        options.into_iter().filter_map(|(name, value)| Some([name.into(), value?])).flatten().collect()
+        Ok(options.into_iter().filter_map(|(name, value)| Some([name.into(), value?])).flatten().collect())
     }
 }

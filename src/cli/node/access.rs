@@ -92,8 +92,12 @@ pub(in crate::cli) fn names_loopback(headers: &HeaderMap) -> bool {
 }
 
 impl Secret {
+    pub(in crate::cli) fn exists(&self) -> bool {
+        self.0.is_some()
+    }
+
     pub(super) fn allows(&self, ip: IpAddr) -> bool {
-        self.0.is_some() || ip.to_canonical().is_loopback()
+        self.exists() || ip.to_canonical().is_loopback()
     }
 
     /// Why a request is not admitted.
@@ -148,6 +152,11 @@ impl Secret {
         }
         if head.starts_with(b"HTTP/1.1 101") || head.starts_with(b"HTTP/1.1 200") {
             return Ok(stream.into_inner());
+        }
+        if head.starts_with(b"HTTP/1.1 401") {
+            let why =
+                format!("the secret is missing or wrong: give the same --secret-file or {SECRET_VARIABLE} to all");
+            return Err(Unreachable::Refused(why));
         }
         let mut body = Vec::new();
         stream.read_until(b'\n', &mut body).await?;

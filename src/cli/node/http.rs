@@ -214,11 +214,12 @@ async fn value(body: Incoming) -> Result<Text, Error> {
     else {
         return Err(invalid(format!("the body is incomplete or too long: expected at most {BODY_BYTES} bytes")));
     };
+    let not_json = |why: &str| invalid(format!(r#"the body is not JSON such as {{"value":"text"}}: {why:.200}"#));
     match serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes)) {
+        // serde would take the fields of an object from an array, too.
+        Ok(_) if bytes.trim_ascii_end().ends_with(b"]") => Err(not_json("it is an array")),
         Ok(Put { value }) if value.len() <= VALUE_BYTES => Ok(value.into()),
         Ok(_) => Err(too_large("value", VALUE_BYTES)),
-        Err(error) => {
-            Err(invalid(format!(r#"the body is not JSON such as {{"value":"text"}}: {:.200}"#, error.to_string())))
-        }
+        Err(error) => Err(not_json(&error.to_string())),
     }
 }

@@ -6,11 +6,13 @@ mod http;
 mod peers;
 mod running;
 
+use std::fmt::Display;
 use std::io::ErrorKind;
 use std::net::{SocketAddr, ToSocketAddrs};
-use std::num::NonZeroU64;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -32,7 +34,8 @@ const RESERVED_FILES: u64 = 96;
 
 const EXAMPLES: &str = "\
 Examples:
-  raft-playground node --id n1 --data d1 --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
+  raft-playground node --id n1 --data d1 \\
+    --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
   raft-playground node --id n4 --data d4 --peers n1=127.0.0.1:8101,n4=127.0.0.1:8104 --join
   curl -X PUT 127.0.0.1:8101/v1/members/n4
   curl -X PUT 127.0.0.1:8101/v1/keys/x -d '{\"value\":\"7\"}'";
@@ -53,7 +56,7 @@ pub(crate) struct NodeCommand {
     #[arg(long)]
     join: bool,
     /// Listen here [default: at its address in --peers]
-    #[arg(long, value_name = "IP:PORT")]
+    #[arg(long, value_name = "IP:PORT", value_parser = parse_listen)]
     listen: Option<SocketAddr>,
     /// The name of the cluster; nodes of other clusters are refused
     #[arg(long, value_name = "NAME", default_value = "default", value_parser = parse_name)]
@@ -73,14 +76,28 @@ pub(super) struct Tuning {
     #[arg(long, value_name = "TIME", value_parser = parse_timeout)]
     pub election_timeout: Option<Span>,
     /// Take a snapshot after so many entries [default: by the size of the log]
-    #[arg(long, value_name = "N")]
-    pub snapshot_every: Option<NonZeroU64>,
+    #[arg(long, value_name = "N", value_parser = number_in(1..=1_000_000_000_u64))]
+    pub snapshot_every: Option<u64>,
+}
+
+pub(super) fn number_in<T>(range: RangeInclusive<T>) -> impl Fn(&str) -> Result<T, String> + Clone
+where
+    T: FromStr + PartialOrd + Display + Clone,
+{
+    move |text| {
+        let number = text.parse().ok().filter(|number| range.contains(number));
+        number.ok_or_else(|| format!("expected a whole number from {} to {}", range.start(), range.end()))
+    }
+}
+
+fn parse_listen(text: &str) -> Result<SocketAddr, &'static str> {
+    text.parse().map_err(|_| "expected an IP address with a port, such as 127.0.0.1:8101")
 }
 
 fn parse_name(text: &str) -> Result<String, &'static str> {
     let is_name =
         (1..=64).contains(&text.len()) && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    is_name.then(|| text.into()).ok_or("expected up to 64 letters, digits, dots, hyphens or underscores")
+    is_name.then(|| text.into()).ok_or("expected 1 to 64 ASCII letters, digits, dots, hyphens or underscores")
 }
 
 fn parse_timeout(text: &str) -> Result<Span, &'static str> {
@@ -88,7 +105,7 @@ fn parse_timeout(text: &str) -> Result<Span, &'static str> {
     time.ok_or("expected a time from 30ms to 60s")
 }
 
-pub(super) fn failed(error: impl std::fmt::Display) -> Refused {
+pub(super) fn failed(error: impl Display) -> Refused {
     Refused(format!("the server cannot start: {error}"))
 }
 
@@ -101,13 +118,15 @@ pub(super) fn block_on(server: impl Future<Output = Result<(), Refused>>) -> Res
 }
 
 /// `option` is the one that chooses another address.
-pub(super) fn listen(address: SocketAddr, option: &str) -> Result<TcpListener, Refused> {
-    net::listen(address, None).map_err(|error| {
-        Refused(match error.kind() {
-            ErrorKind::AddrInUse => format!("{address} is taken: stop the program that uses it, or change {option}"),
-            _ => format!("{address} cannot be used ({error}): change {option}"),
-        })
+pub(super) fn unusable(address: SocketAddr, option: &str, error: &std::io::Error) -> Refused {
+    Refused(match error.kind() {
+        ErrorKind::AddrInUse => format!("{address} is taken: stop the program that uses it, or change {option}"),
+        _ => format!("{address} cannot be used ({error}): change {option}"),
     })
+}
+
+pub(super) fn listen(address: SocketAddr, option: &str) -> Result<TcpListener, Refused> {
+    net::listen(address, None).map_err(|error| unusable(address, option, &error))
 }
 
 impl NodeCommand {
@@ -152,7 +171,7 @@ impl NodeCommand {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
         warning.into_iter().for_each(|warning| output::report(format!("warning: {warning}")));
         let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
-        let (every, seed) = (self.tuning.snapshot_every.map(u64::from), getrandom::u64().map_err(failed)?);
+        let (every, seed) = (self.tuning.snapshot_every, getrandom::u64().map_err(failed)?);
         let replica = Replica::new(&storage, election, every, seed, Instant::now());
         let replica =
             replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;

@@ -1,0 +1,97 @@
+//! Who is turned away, and with which sentence.
+
+use crate::common::*;
+
+const SECRET: &str = "0123456789abcdef";
+
+#[test]
+fn a_node_outlives_web_pages_and_malformed_requests() {
+    let cluster = Cluster::start(1, &[]);
+    let put =
+        |headers: &str| format!("PUT /v1/keys/x HTTP/1.1\r\n{headers}content-length: 13\r\n\r\n{{\"value\":\"1\"}}");
+    let local = |start: &str, rest: &str| format!("{start} HTTP/1.1\r\nhost: localhost:1\r\n{rest}\r\n\r\n");
+    for (request, status, text) in [
+        (put("host: localhost\r\norigin: null\r\n"), 403, "does not serve web pages"),
+        (put("host: localhost\r\nsec-fetch-site: same-site\r\n"), 403, "does not serve web pages"),
+        (put("host: 127.0.0.1.example\r\n"), 403, "only to 127.0.0.1 and localhost"),
+        (put(""), 403, "only to"),
+        (local("PUT /v1/keys/x", "content-length: 99999999999"), 413, "too long"),
+        (local("PUT /v1/keys/x", "transfer-encoding: chunked\r\n\r\nzz"), 400, "incomplete"),
+        (local("GET /v1/status", &"a: b\r\n".repeat(200)), 431, ""),
+        (local("GET /v1/peer", "upgrade: raft-playground/2"), 409, "wire format raft-playground/1"),
+        ("\u{16}\u{3}\u{1}\0ü\r\n\r\n".into(), 400, ""),
+        (local("GET /v1/keys/x", "sec-fetch-site: none"), 404, "key not found"),
+    ] {
+        let mut client = cluster.client(0);
+        let answer = client.send_bytes(request.as_bytes()).and_then(|()| client.receive()).unwrap();
+        assert!(answer.0 == status && answer.1.to_string().contains(text), "{request:.99}: {answer:?}");
+    }
+    // The node hangs up on endless headers, so its answer may get lost.
+    let answer = cluster.client(0).call("GET", &"/a".repeat(1 << 20), None);
+    assert!(answer.as_ref().map_or(true, |answer| answer.0 == 431), "{answer:?}");
+    cluster.client(0).expect("GET /v1/keys/x → 404");
+}
+
+#[test]
+fn clients_need_the_secret_and_peers_the_same_cluster() {
+    let (folder, ports) = (temporary_folder(), [reserve_port(), reserve_port()]);
+    let (file, [one, two]) = (folder.path().join("secret"), ports.each_ref().map(|port| port.address));
+    std::fs::write(&file, format!("\u{feff}{SECRET}\r\n")).unwrap();
+    let both = format!("--peers=n1={one},n2={two}");
+    let first =
+        Node::start("n1", &folder.path().join("n1"), &[&both, "--secret-file", file.to_str().unwrap()]).unwrap();
+    let start = |id, secret, arguments: &str| {
+        let (mut program, data) = (command(PROGRAM), temporary_folder());
+        program.env(SECRET_VARIABLE, secret);
+        (Node::start_with(program, id, data.path(), &arguments.split(' ').collect::<Vec<_>>()).unwrap(), data)
+    };
+    for (id, secret, arguments, text) in [
+        ("n2", "", both.clone(), "the secret is missing or wrong: give the same --secret-file"),
+        ("n2", "0123456789abcdeg", both.clone(), "the secret is missing or wrong"),
+        ("n2", SECRET, format!("{both} --cluster=b"), "it belongs to the cluster `default`, not `b`"),
+        ("n3", SECRET, format!("{both},n3=127.0.0.1:0"), "n1 began with 2 nodes, and n3 with 3"),
+        ("n2", SECRET, format!("--join --peers=n3={one},n2={two}"), "that is the address of n1"),
+    ] {
+        let (node, _data) = &start(id, secret, &arguments);
+        wait_for(text, || node.stderr().contains(text).then_some(()));
+    }
+    let (_second, mut client) = (start("n2", SECRET, &both), first.client());
+    for header in ["", "authorization: Bearer 0123456789abcde\r\n", "authorization: Basic 0123456789abcdef\r\n"] {
+        client.headers = header.into();
+        client.expect("GET /metrics → 401 Bearer\nGET /v1/watch → 401\nGET /v1/peer → 401\nDELETE /v1/keys/x → 401");
+    }
+    client.headers = format!("host: any.example\r\nauthorization: Bearer {SECRET}\r\n");
+    client.expect("DELETE /v1/keys/x → 404");
+}
+
+#[test]
+fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
+    let (folder, listener) = (temporary_folder(), std::net::TcpListener::bind("127.0.0.1:0").unwrap());
+    let taken = listener.local_addr().unwrap().port();
+    std::fs::write(folder.path().join("index.html"), "short").unwrap();
+    let table = format!(
+        "node --id n2 → --peers lacks this node: add n2=HOST:PORT
+        node --id n1 --peers n1=127.0.0.1 → `n1=127.0.0.1` is not a node with its address
+        node --id n1 --peers n1=127.0.0.1:0,n2=127.0.0.1:0 → repeats a node or an address
+        node --id n3 --peers n3=127.0.0.1:0 → --peers lacks n1: a new cluster has no gaps
+        node --id n1 --listen 0.0.0.0:0 → 0.0.0.0:0 is not on loopback, so all nodes need a shared secret
+        node --id n1 --listen 8101 → expected an IP address with a port
+        node --id n1 --listen 127.0.0.1:{taken} → is taken: stop the program that uses it, or change --listen
+        node --id n1 --cluster ä → expected 1 to 64 ASCII letters
+        node --id n1 --election-timeout 300 → expected a time from 30ms to 60s
+        node --id n1 --snapshot-every 0 → expected a whole number from 1 to
+        node --id n1 --secret-file index.html → index.html is no secret: expected 16 to 256
+        cluster --port 0 --nodes 17 → expected a whole number from 1 to 16
+        cluster --port 65520 → expected a whole number from 0 to 65519
+        cluster --site . --port {taken} → is taken: stop the program that uses it, or change --port"
+    );
+    for (arguments, text) in table.lines().map(|line| line.trim().split_once(" → ").unwrap()) {
+        let mut program = command(PROGRAM);
+        program.current_dir(&folder).args(arguments.split(' ')).arg("--data=data");
+        let (status, error) = Process::spawn(&mut program).wait_for_end();
+        assert!(
+            status == Some(2) && error.split("\n\n").next().unwrap().trim().lines().eq([error.lines().next().unwrap()])
+        );
+        assert!(error.contains(text) && !folder.path().join("data/wal").exists(), "{arguments}: {error}");
+    }
+}

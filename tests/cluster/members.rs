@@ -1,0 +1,77 @@
+//! Nodes come and go, and the leader changes, while clients write.
+
+use std::sync::mpsc::{TryRecvError, channel};
+
+use serde_json::json;
+
+use crate::common::{Cluster, Node, reserve_port, wait_for};
+
+#[test]
+fn members_and_leaders_change_at_any_node_while_a_client_writes() {
+    let (mut cluster, port) = (Cluster::start(3, &[]), reserve_port());
+    let large = json!({ "value": "v".repeat(256 << 10) });
+    (0..10).for_each(|n| cluster.client(0).expect(&format!("PUT /v1/keys/large{n}?id=large{n} {large} → 200")));
+    (0..3).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 404\nPOST /v1/snapshot → 200"));
+    let ((running, stop), mut client) = (channel::<()>(), cluster.client(2));
+    // Without an ID, a write that a node has sent twice gets 409.
+    let writer = std::thread::spawn(move || {
+        let keys = (0..).take_while(|_| stop.try_recv() == Err(TryRecvError::Empty));
+        keys.inspect(|n| client.expect(&format!(r#"PUT /v1/keys/{n} {{"value":""}} → 200"#))).count()
+    });
+    cluster.client(1).expect(
+        "PUT /v1/members/n4 → 409 n4 has not called this node: start it with --join first
+        PUT /v1/members/n17 → 400 expected n1 to n16
+        PUT /v1/leader/n1 → 200",
+    );
+    let peers = format!("n2={},n4={}", cluster.nodes[1].address, port.address);
+    let arguments = ["--join", "--peers", &peers, "--snapshot-every", "1000000"];
+    cluster.nodes.push(Node::start("n4", &cluster.folder.path().join("n4"), &arguments).unwrap());
+    wait_for("n4's call", || {
+        cluster.nodes.iter().all(|node| node.status()["peers"].as_object().unwrap().len() == 3).then_some(())
+    });
+    for (node, line) in [
+        (1, "PUT /v1/members/n4?learner=true → 200\nGET /v1/status → 200 \"learners\":[\"n4\"]"),
+        (3, "GET /v1/keys/large9 → 200 vvv\nGET /metrics → 200 \\nraft_snapshot_bytes 262"),
+        (0, "PUT /v1/leader/n4 → 409 n4 does not vote, so it cannot lead: expected one of n1 n2 n3"),
+        (3, "PUT /v1/members/n4 → 200"),
+        (1, "DELETE /v1/members/n2 → 200"),
+        (0, "PUT /v1/leader/n1 → 200\nDELETE /v1/members/n1 → 200"),
+        (2, "PUT /v1/leader/n4 → 200\nPUT /v1/members/n4?learner=true → 200"),
+        (3, "DELETE /v1/members/n3 → 409 n3 is the last voter\nPUT /v1/members/n3?learner=true → 409 last voter"),
+        (2, "PUT /v1/members/n1 → 200\nPUT /v1/leader/n1 → 200\nDELETE /v1/members/n1 → 200"),
+        (3, "DELETE /v1/members/n1 → 200\nGET /v1/status → 200 \"voters\":[\"n3\"]"),
+    ] {
+        cluster.client(node).expect(line);
+    }
+    drop(running);
+    let keys = writer.join().unwrap() + 10;
+    cluster.client(3).expect(&format!("GET /v1/keys/0 → 200\nGET /v1/status → 200 \"keys\":{keys},"));
+}
+
+#[test]
+fn a_node_that_has_lost_its_folder_stops_and_its_remedy_works() {
+    let mut cluster = Cluster::start(3, &[]);
+    // Only a leader that has heard from the old folder can know, so an election calls for another attempt.
+    let (status, error) = wait_for("a leader that notices", || {
+        cluster.client(0).expect("PUT /v1/leader/n3 → 200\nPUT /v1/leader/n1 → 200\nDELETE /v1/keys/x → 404");
+        let node = &mut cluster.nodes[2];
+        node.client().expect("GET /v1/keys/x → 404");
+        node.kill();
+        std::fs::remove_dir_all(&node.data).unwrap();
+        node.restart();
+        wait_for("its end or its log", || match node.client().call("GET", "/v1/status", None) {
+            Ok((_, status)) => (status["commit_index"] != 0).then_some(None),
+            Err(_) => Some(Some(node.wait_for_end())),
+        })
+    });
+    assert!(status == Some(2) && error.contains("n3 has acknowledged entries that its folder lacks"), "{error}");
+    // Without n2, the majority would need the dead n3.
+    let mut impatient = cluster.client(0);
+    impatient.timeout = std::time::Duration::from_millis(300);
+    assert!(impatient.call("DELETE", "/v1/members/n2", None).is_err());
+    cluster.client(0).expect("DELETE /v1/members/n3 → 200\nGET /v1/status → 200 \"voters\":[\"n1\",\"n2\"]");
+    std::fs::remove_dir_all(&cluster.nodes[2].data).unwrap();
+    cluster.nodes[2].arguments.push("--join".into());
+    cluster.nodes[2].restart();
+    cluster.client(1).expect("PUT /v1/members/n3 → 200\nPUT /v1/leader/n3 → 200");
+}
