@@ -14,7 +14,7 @@ pub(super) const GOAL_TIME: Duration = Duration::from_secs(10);
 /// A learner that lacks more committed entries would hold up the cluster as a voter (dissertation, §4.2.1).
 const CAUGHT_UP: u64 = 1000;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Goal {
     Voter(NodeId),
     Learner(NodeId),

@@ -1,5 +1,6 @@
 //! Drives the Raft core: gives it its inputs, and carries out its effects.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -92,6 +93,8 @@ pub(crate) struct Replica {
     writes: Writes,
     reads: Reads,
     goals: Vec<(Goal, Reply, Instant)>,
+    /// Since when the leader has listened for the nodes that a goal needs.
+    goals_seen: BTreeMap<Goal, Instant>,
     snapshots: Snapshots,
     watch: Option<Watch>,
     status: Status,
@@ -127,6 +130,7 @@ impl Replica {
             writes: Writes::default(),
             reads: Reads::default(),
             goals: Vec::new(),
+            goals_seen: BTreeMap::new(),
             snapshots: Snapshots::new(&core, storage.files.clone(), snapshot_every),
             watch: None,
             status: Status::new(identity.clone()),
@@ -284,8 +288,11 @@ impl Replica {
 
     /// The core ignores a command that it cannot carry out now, such as a second change of members.
     fn step_towards(&mut self, goal: Goal) {
-        let was_heard =
-            |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| self.now < at + self.election_time());
+        // A node that was killed a moment before the goal arrived must not count as running.
+        let (now, patience) = (self.now, self.election_time() + 2 * REVIEW_TIME);
+        self.goals_seen.retain(|_, since| now < *since + patience);
+        let since = *self.goals_seen.entry(goal).or_insert(now);
+        let was_heard = |id: &NodeId| self.peers[id.index()].heard > Some(since);
         let responsive = NodeId::all(MAX_NODES).filter(was_heard).collect::<NodeSet>().with(self.id);
         if let Some(command) = goal.step(&self.core, responsive) {
             self.handle(Input::AdminCommand(command));

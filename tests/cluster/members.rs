@@ -23,7 +23,7 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
         PUT /v1/members/n17 → 400 expected n1 to n16
         PUT /v1/leader/n1 → 200",
     );
-    let peers = format!("n2={},n4={}", cluster.nodes[1].address, port.address);
+    let peers = format!("n2={},n4={}", cluster.ports[1].address, port.address);
     let arguments = ["--join", "--peers", &peers, "--snapshot-every", "1000000"];
     cluster.nodes.push(Node::start("n4", &cluster.folder.path().join("n4"), &arguments).unwrap());
     wait_for("n4's call", || {
