@@ -135,7 +135,7 @@ fn without_a_majority_503_has_changed_nothing_and_504_may_have() {
     other.signal(Signal::Stop);
     let mut clients = [(); 4].map(|()| node.client());
     clients[0].send("PUT", "/v1/keys/early", body).unwrap();
-    let status = wait_for("the leader to resign", || Some(node.status()).filter(|status| status["leader"].is_null()));
+    wait_for("the leader to resign", || node.status()["leader"].is_null().then_some(()));
     let late = [("PUT", "/v1/keys/late"), ("GET", "/v1/keys/x"), ("DELETE", "/v1/members/n2")];
     clients[1..].iter_mut().zip(late).for_each(|(client, (method, path))| client.send(method, path, body).unwrap());
     let [early, late @ ..] = clients.map(|mut client| client.receive().unwrap());
@@ -145,5 +145,5 @@ fn without_a_majority_503_has_changed_nothing_and_504_may_have() {
     node.client().expect("GET /v1/keys/late → 404\nGET /v1/status → 200 \"voters\":[\"n1\",\"n2\"]");
     // On a busy machine, the leader may have resigned before the early write.
     let is_stored = node.client().insist("GET", "/v1/keys/early", None).0 == 200;
-    assert!(early.0 == 504 && early.1["code"] == "unknown" || early.0 == 503 && !is_stored, "{early:?} {status}");
+    assert!(early.0 == 504 && early.1["code"] == "unknown" || early.0 == 503 && !is_stored, "{early:?}");
 }

@@ -1,6 +1,5 @@
 //! `raft-playground cluster`.
 
-use std::net::TcpStream;
 use std::path::Path;
 
 use crate::common::*;
@@ -29,8 +28,11 @@ fn nodes_and_their_temporary_folder_end_with_the_command() {
         client(&mut cluster, "Watch").expect("GET /cluster/nodes.json → 200 \"id\":\"n2\"");
         let (mut second, pid) = (client(&mut cluster, "n2 listens"), pid(&mut cluster, "n2"));
         second.expect(&format!("GET /v1/status → 200 \"pid\":{pid},"));
+        // After SIGKILL, whether a suspended node ends depends on the process that adopts it.
         let is_killed = matches!(signal, Signal::Kill);
-        send_signal(pid, if is_killed { Signal::Cont } else { Signal::Stop });
+        if !is_killed {
+            send_signal(pid, Signal::Stop);
+        }
         cluster.signal(signal);
         // The nodes share its standard error, so this waits for them, too.
         assert_eq!(cluster.wait_for_end(), ((!is_killed).then_some(0), String::new()));
@@ -60,11 +62,14 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     wait_for("all nodes", || {
         (page.insist("GET", "/cluster/nodes.json", None).1["nodes"][2]["state"] == "up").then_some(())
     });
-    for mut process in [watcher, node, cluster] {
-        assert!(TcpStream::connect(address).is_ok() || process.stdout().contains("n1 listens"));
+    let end = |mut process: Process| {
         process.signal(Signal::Term);
         assert_eq!(process.wait_for_end().0, Some(0));
-    }
+    };
+    end(watcher);
+    ask(&mut node, "n2", "GET /v1/keys/x → 200");
+    end(node);
+    end(cluster);
     for (script, text) in [
         (format!("{start} --nodes 5"), "the last node in it's here is n3: give --nodes 3"),
         (format!("echo {secret} | cluster --secret-file -"), "expected a file, not a pipe"),
@@ -74,6 +79,5 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     }
     let mut cluster = shell(folder.path(), &start);
     ask(&mut cluster, "n3", "GET /v1/keys/x → 200 \"7\"");
-    cluster.signal(Signal::Int);
-    cluster.wait_for_end();
+    end(cluster);
 }

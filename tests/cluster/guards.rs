@@ -1,5 +1,7 @@
 //! Who is turned away, and with which sentence.
 
+use std::net::TcpListener;
+
 use crate::common::*;
 
 const SECRET: &str = "0123456789abcdef";
@@ -66,8 +68,12 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
 
 #[test]
 fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
-    let (folder, listener) = (temporary_folder(), std::net::TcpListener::bind("127.0.0.1:0").unwrap());
-    let taken = listener.local_addr().unwrap().port();
+    let (free, listener) = wait_for("two ports in a row", || {
+        let free = reserve_port();
+        let listener = TcpListener::bind(("127.0.0.1", free.address.port() + 1)).ok()?;
+        Some((free, listener))
+    });
+    let (folder, free, taken) = (temporary_folder(), free.address.port(), listener.local_addr().unwrap().port());
     std::fs::write(folder.path().join("index.html"), "short").unwrap();
     let table = format!(
         "node --id n2 → --peers lacks this node: add n2=HOST:PORT
@@ -83,15 +89,15 @@ fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
         node --id n1 --secret-file index.html → index.html is no secret: expected 16 to 256
         cluster --port 0 --nodes 17 → expected a whole number from 1 to 16
         cluster --port 65520 → expected a whole number from 0 to 65519
+        cluster --site . --port {free} → 127.0.0.1:{taken} is taken
         cluster --site . --port {taken} → is taken: stop the program that uses it, or change --port"
     );
     for (arguments, text) in table.lines().map(|line| line.trim().split_once(" → ").unwrap()) {
         let mut program = command(PROGRAM);
         program.current_dir(&folder).args(arguments.split(' ')).arg("--data=data");
         let (status, error) = Process::spawn(&mut program).wait_for_end();
-        assert!(
-            status == Some(2) && error.split("\n\n").next().unwrap().trim().lines().eq([error.lines().next().unwrap()])
-        );
-        assert!(error.contains(text) && !folder.path().join("data/wal").exists(), "{arguments}: {error}");
+        let lines: Vec<_> = error.lines().filter(|line| !line.is_empty() && !line.contains("'--help'")).collect();
+        assert!(status == Some(2) && lines.len() == 1 && lines[0].contains(text), "{arguments}: {error}");
+        assert!(!folder.path().join("data/wal").exists());
     }
 }

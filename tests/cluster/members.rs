@@ -13,10 +13,14 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
     (0..10).for_each(|n| cluster.client(0).expect(&format!("PUT /v1/keys/large{n}?id=large{n} {large} → 200")));
     (0..3).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 404\nPOST /v1/snapshot → 200"));
     let ((running, stop), mut client) = (channel::<()>(), cluster.client(2));
-    // Without an ID, a write that a node has sent twice gets 409.
     let writer = std::thread::spawn(move || {
         let keys = (0..).take_while(|_| stop.try_recv() == Err(TryRecvError::Empty));
-        keys.inspect(|n| client.expect(&format!(r#"PUT /v1/keys/{n} {{"value":""}} → 200"#))).count()
+        // Without an ID, a write that a node has sent twice would get 409.
+        keys.inspect(|n| match client.call("PUT", &format!("/v1/keys/{n}"), Some(r#"{"value":""}"#)).unwrap() {
+            (503 | 504, _) => client.expect(&format!(r#"PUT /v1/keys/{n}?overwrite=true {{"value":""}} → 200"#)),
+            (status, answer) => assert_eq!(status, 200, "{answer}"),
+        })
+        .count()
     });
     cluster.client(1).expect(
         "PUT /v1/members/n4 → 409 n4 has not called this node: start it with --join first
