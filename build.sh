@@ -258,6 +258,8 @@ bench)
   guard 300 node benches/diagram.mjs
   say "a room with 500 participants"
   guard 300 node benches/room.mjs "$TARGET_DIR/release/raft-playground"
+  say "a real cluster, compared with etcd"
+  cargo run --locked --release -p against-etcd -- "$TARGET_DIR/release/raft-playground"
   ;;
 package)
   [ $# -le 1 ] || unknown "package takes one argument, the tag"
