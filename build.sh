@@ -21,11 +21,12 @@ usage: ./build.sh COMMAND
                    and only by name, before a release:
                      hosts    follows the recipes in docs/embedding/ with the tools that they are for
                      git      installs the last commit with `cargo install --git`, and serves the page from it
+                     faults   injects 1,000 faults into a cluster of real nodes, and checks the clients' history
   fuzz [TARGET...] [seconds]
                    fuzz the parsers of steps, conditions, scripts and links, or only these; each for 600 seconds
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
-                   Stateright), of time travel, of Raft (also compared with TiKV's), of the page and of a room, and
-                   how time and memory grow with the input
+                   Stateright), of time travel, of Raft (also compared with TiKV's), of the page, of a room and of
+                   a real cluster (also compared with etcd), and how time and memory grow with the input
   package [TAG]    make and check what a release publishes, but publish nothing. TAG must fit the version.
   release PART     publish the `crate` or the `npm` package, unless this version is published. With --dry-run, only check it.
   setup            install everything that the tests need

@@ -6,10 +6,11 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
 use super::{Answer, Failure, NAMED};
-use crate::kv::{Command, KvError, Request, Store};
+use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
 use crate::types::Text;
 
@@ -19,13 +20,16 @@ const REMEMBERED_IDS: u64 = 1_000_000;
 
 #[derive(Clone)]
 pub(super) struct Machine {
-    stores: Vec<Arc<Store>>,
+    stores: Vec<Arc<Vec<Pair>>>,
     /// In each shard, the oldest first.
     outcomes: Vec<Arc<VecDeque<Remembered>>>,
     /// How many writes with a request ID were executed.
     named_writes: u64,
     pub keys: usize,
 }
+
+/// The hash of a key, the key and its value. A shard is sorted by hash first, so a search reads no other key's text.
+type Pair = (u64, Text, Text);
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Remembered {
@@ -77,11 +81,19 @@ impl Default for Machine {
 
 impl Machine {
     pub(super) fn get(&self, key: &Text) -> Answer {
-        self.stores[shard(StableHasher::of(key))].get(key).map_err(Failure::Store)
+        let (hash, place) = self.find(key);
+        let place = place.map_err(|_| Failure::Store(KvError::KeyNotFound(key.clone())))?;
+        Ok(Some(self.stores[shard(hash)][place].2.clone()))
+    }
+
+    /// The hash of a key, and where it is or belongs in its shard.
+    fn find(&self, key: &Text) -> (u64, Result<usize, usize>) {
+        let hash = StableHasher::of(key);
+        (hash, self.stores[shard(hash)].binary_search_by(|pair| (pair.0, &pair.1).cmp(&(hash, key))))
     }
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {
-        self.stores.iter().flat_map(|store| store.iter())
+        self.stores.iter().flat_map(|store| store.iter()).map(|(_, key, value)| (key, value))
     }
 
     /// Executes a request, unless its ID is remembered.
@@ -102,20 +114,31 @@ impl Machine {
         outcome
     }
 
+    /// Follows the table in [`crate::kv`].
     fn execute(&mut self, command: &Command, overwrites: bool) -> bool {
-        let Some(key) = command.key() else { return true };
-        let store = Arc::make_mut(&mut self.stores[shard(StableHasher::of(key))]);
-        let others = self.keys - store.iter().len();
-        let is_ok = store.apply_with(command, overwrites).is_ok();
-        self.keys = others + store.iter().len();
-        is_ok
+        let Some((hash, place)) = command.key().map(|key| self.find(key)) else { return true };
+        let store = Arc::make_mut(&mut self.stores[shard(hash)]);
+        let others = self.keys - store.len();
+        match (command, place) {
+            (Command::Put { key, value }, Err(place)) => store.insert(place, (hash, key.clone(), value.clone())),
+            (Command::Put { value, .. }, Ok(place)) if overwrites => store[place].2 = value.clone(),
+            (Command::Delete { .. }, Ok(place)) => drop(store.remove(place)),
+            _ => return false,
+        }
+        self.keys = others + store.len();
+        true
     }
 
     /// Equal logs give equal bytes, which a new leader needs to continue the transfer of a snapshot.
     pub(super) fn encode(&self) -> Arc<[u8]> {
         let pairs: Vec<_> = self.pairs().collect();
         let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
-        postcard::to_allocvec(&(self.named_writes, pairs, outcomes)).expect("all lengths are known").into()
+        // A vector that grows and is then copied would need three times the memory.
+        let state = (self.named_writes, pairs, outcomes);
+        let size = postcard::serialize_with_flavor(&state, Size::default()).expect("all lengths are known");
+        let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
+        postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");
+        bytes
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {

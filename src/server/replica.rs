@@ -27,7 +27,7 @@ const REVIEW_TIME: Duration = Duration::from_millis(50);
 /// The options of `preset = "practice"`, with sizes for a real network.
 fn config(founders: u8, election: Span) -> Config {
     Config {
-        election: Spread { min: election, max: Span(2 * election.0) },
+        election: Spread { min: election, max: Span(election.0 * 3 / 2) },
         heartbeat: Span(election.0 / 6),
         batch: 4096,
         batch_bytes: 1 << 20,
@@ -384,7 +384,9 @@ impl Replica {
         let peer = &mut self.peers[to.index()];
         match &message {
             Message::AppendEntries(append) => {
-                peer.told = append.commit.min(LogIndex(append.prev_index.0 + append.entries.len() as u64));
+                // A follower that needs a snapshot cannot be told, but one attempt is enough.
+                let last = LogIndex(append.prev_index.0 + append.entries.len() as u64);
+                peer.told = if last == LogIndex::ZERO { append.commit } else { append.commit.min(last) };
             }
             Message::ReadIndexReply { index, .. } => peer.awaits = peer.awaits.max(*index),
             _ => {}

@@ -11,6 +11,8 @@ use crate::types::LogIndex;
 /// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then snapshots
 /// cost each write the same, however large the store is (dissertation, §5.1.3).
 const LOG_BYTES: u64 = 4 << 20;
+/// The core copies the entries that it keeps, and the node waits for that.
+const KEPT_ENTRIES: u64 = 20_000;
 
 pub(crate) struct SnapshotJob {
     base: Base,
@@ -80,8 +82,11 @@ impl Snapshots {
         self.is_running = false;
         // A quarter of its new entries stays in memory, for followers that are a little behind.
         let (index, keep) = (snapshot.index, snapshot.index.0.saturating_sub(last_index(core).0) / 4);
-        if !core.compact(snapshot, keep) {
+        let old = (core.log().clone(), core.snapshot().cloned());
+        if !core.compact(snapshot, keep.min(KEPT_ENTRIES)) {
             self.files.discard_snapshot(index);
         }
+        // To free a million entries takes about as long as an election timeout.
+        drop(std::thread::Builder::new().spawn(move || drop(old)));
     }
 }

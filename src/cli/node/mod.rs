@@ -72,7 +72,7 @@ pub(crate) struct NodeCommand {
 
 #[derive(Args)]
 pub(super) struct Tuning {
-    /// Elections begin after this time to twice this time without a leader [default: 300ms]
+    /// Elections begin after 1 to 1.5 times this time without a leader [default: 300ms]
     #[arg(long, value_name = "TIME", value_parser = parse_timeout)]
     pub election_timeout: Option<Span>,
     /// Take a snapshot after so many entries [default: by the size of the log]
