@@ -46,6 +46,7 @@ struct History {
     requests: AtomicU64,
     acknowledged: AtomicU64,
     answered_503: AtomicU64,
+    answered_504: AtomicU64,
     is_over: AtomicBool,
 }
 
@@ -62,12 +63,18 @@ impl History {
             path += &format!("overwrite={overwrite}");
         }
         self.requests.fetch_add(1, SeqCst);
-        let answer = tries.iter().find_map(|node| {
+        self.keys.lock().unwrap().insert(key.into());
+        let answer = tries.iter().enumerate().find_map(|(place, node)| {
             match nodes[*node].call(method, &path, body.as_deref()) {
+                // As if the answer was lost.
+                Ok((200 | 404 | 409, _)) if is_named && place == 0 && call % 4 == 0 => is_unknown = method != "GET",
                 Ok((200 | 404 | 409, answer)) => return Some(answer),
                 Ok((503, _)) => _ = self.answered_503.fetch_add(1, SeqCst),
                 Err(error) if error.kind() == std::io::ErrorKind::ConnectionRefused => {}
-                Ok((504, _)) | Err(_) => is_unknown = method != "GET",
+                other @ (Ok((504, _)) | Err(_)) => {
+                    self.answered_504.fetch_add(other.is_ok().into(), SeqCst);
+                    is_unknown = method != "GET";
+                }
                 Ok(other) => panic!("{method} {path} got {other:?}"),
             }
             None
@@ -94,7 +101,6 @@ impl History {
             };
             let tries: Vec<_> = (0..if is_named { 3 } else { 1 }).map(|_| random.below(NODES)).collect();
             self.request(&mut nodes, &tries, method, &key, is_named);
-            self.keys.lock().unwrap().insert(key);
             sleep(millis(random.below(60)));
         }
     }
@@ -106,8 +112,8 @@ struct Nemesis {
     random: Random,
     killed: BTreeSet<usize>,
     suspended: BTreeSet<usize>,
-    /// A node that stays cut off until this time, so that it gives up on its requests.
-    outcast: Option<(usize, Instant)>,
+    /// A node that hears nothing until this time. It gives up on writes, although the others may apply them.
+    deaf: Option<(usize, Instant)>,
     /// What processes that have ended have printed.
     printed: String,
     counts: BTreeMap<&'static str, usize>,
@@ -126,8 +132,8 @@ impl Nemesis {
             Node::start(&format!("n{}", from + 1), &folder.path().join(format!("n{}", from + 1)), &arguments).unwrap()
         };
         let cluster = Cluster { nodes: (0..NODES).map(start).collect(), ports, folder };
-        let (killed, suspended, outcast, printed, counts) = Default::default();
-        Nemesis { cluster, proxies, random: Random(seed), killed, suspended, outcast, printed, counts }
+        let (killed, suspended, deaf, printed, counts) = Default::default();
+        Nemesis { cluster, proxies, random: Random(seed), killed, suspended, deaf, printed, counts }
     }
 
     fn call(&self, node: usize, method: &str, path: &str) -> Option<Value> {
@@ -173,7 +179,12 @@ impl Nemesis {
         let node = if kind.ends_with("leader") { self.leader()?.0 } else { any };
         let (other, side) =
             ((node + 1 + self.random.below(NODES - 1)) % NODES, 1 + self.random.below((1 << NODES) - 2));
+        let deaf = self.deaf.map(|(deaf, _)| deaf);
         match kind {
+            // The deaf node's clients must get their answers.
+            "kill" | "kill leader" | "kill all" if deaf.is_some_and(|it| it == node || kind == "kill all") => {
+                return None;
+            }
             "kill" | "kill leader" => self.kill([node]),
             "kill all" => self.kill(0..NODES),
             "suspend" | "suspend leader" => {
@@ -184,7 +195,7 @@ impl Nemesis {
             "isolate leader" => self.cut(|from, to| from == node || to == node),
             "partition" => self.cut(|from, to| (side >> from) % 2 != (side >> to) % 2),
             "bridge" => self.cut(|from, to| from != node && to != node && (from + node) % 2 != (to + node) % 2),
-            "isolate for 6 s" => self.outcast = Some((node, Instant::now() + millis(6000))),
+            "deafen for 6 s" => self.deaf = Some((node, Instant::now() + millis(6000))),
             "transfer" => {
                 self.leader().filter(|(leader, _)| *leader != other)?;
                 self.call(node, "PUT", &format!("/v1/leader/n{}", other + 1))?;
@@ -209,9 +220,10 @@ impl Nemesis {
             self.printed += &(self.cluster.nodes[node].stdout() + &self.cluster.nodes[node].stderr());
             self.cluster.nodes[node].restart();
         }
-        let outcast = self.outcast.filter(|(_, until)| Instant::now() < *until).map(|(node, _)| node);
-        for ((from, to), proxy) in &self.proxies {
-            let link = if outcast == Some(*from) || outcast == Some(*to) { Link::Stalled } else { Link::Open };
+        self.deaf.take_if(|(_, until)| Instant::now() >= *until);
+        let deaf = self.deaf.map(|(node, _)| node);
+        for ((_, to), proxy) in &self.proxies {
+            let link = if deaf == Some(*to) { Link::Stalled } else { Link::Open };
             proxy.link.send_if_modified(|old| std::mem::replace(old, link) != link);
         }
     }
@@ -227,7 +239,7 @@ impl Nemesis {
     }
 
     /// Goes on until enough has happened, however slow the computer is. Up to three faults overlap.
-    fn run(&mut self, faults: usize, history: &History) {
+    fn run(&mut self, faults: usize, history: &History, write_patiently: impl Fn(usize)) {
         let mut deck = Vec::new();
         for round in 1.. {
             let enough = history.acknowledged.load(SeqCst) + 8;
@@ -243,8 +255,10 @@ impl Nemesis {
                 }
             }
             assert!(round < 2 * faults + 300, "too little happens: {:?}, {:?}", self.counts, self.events());
-            if round % 40 == 0 {
-                self.inject("isolate for 6 s");
+            if round % 50 == 30 && self.deaf.is_none() {
+                self.inject("deafen for 6 s");
+                self.heal();
+                self.deaf.inspect(|(node, _)| write_patiently(*node));
             }
             for place in 0..=self.random.below(3) {
                 if deck.is_empty() {
@@ -255,7 +269,7 @@ impl Nemesis {
                 if place > 0 && KINDS[9..].contains(&kind) || self.inject(kind).is_none() {
                     deck.extend((place > 0).then_some(kind));
                 } else {
-                    sleep(millis(self.random.below(200)));
+                    sleep(millis(self.random.below(160)));
                 }
             }
         }
@@ -263,7 +277,7 @@ impl Nemesis {
 
     /// Makes all nodes voters again, and waits until they agree.
     fn finish(&mut self) {
-        self.outcast = None;
+        self.deaf = None;
         wait_for("five voters that agree", || {
             self.heal();
             let leader = self.leader()?.0;
@@ -287,11 +301,15 @@ fn the_history_is_linearizable_and_holds_every_acknowledged_write() {
     let outcome = catch_unwind(AssertUnwindSafe(|| {
         scope(|threads| {
             // Only a client that waits for 5 s gets a 503 or a 504. It would hold up a short run.
-            let patient = if faults < 100 { 1000 } else { 7000 };
-            for (timeout, n) in [50, 150, 150, 300, 300, 300, 600, 600, patient, patient].into_iter().zip(1..) {
+            let patient = if faults < 100 { 600 } else { 7000 };
+            let write_patiently = |node: usize| {
+                let (client, key) = (Client::new(addresses[node]), format!("unique-{:?}", history.clock));
+                threads.spawn(move || history.request(&mut [client], &[0], "PUT", &key, false));
+            };
+            for (timeout, n) in [50, 50, 150, 150, 150, 300, 300, 300, 600, patient].into_iter().zip(1..) {
                 threads.spawn(move || history.run_client(addresses, millis(timeout), Random(seed ^ (n << 32))));
             }
-            let outcome = catch_unwind(AssertUnwindSafe(|| nemesis.run(faults, history)));
+            let outcome = catch_unwind(AssertUnwindSafe(|| nemesis.run(faults, history, write_patiently)));
             history.is_over.store(true, SeqCst);
             outcome.unwrap_or_else(|panic| resume_unwind(panic));
         });
@@ -327,13 +345,14 @@ fn the_history_is_linearizable_and_holds_every_acknowledged_write() {
     let [written, found]: [BTreeSet<_>; 2] = ["PUT", "GET"].map(unique);
     let (lost, (changes, installs)) = (written.difference(&found).count(), nemesis.events());
     let (total, unknown) = (nemesis.counts.values().sum::<usize>(), rows.iter().filter(|row| row["return"].is_null()));
-    let History { requests, acknowledged, answered_503, .. } = history;
+    let History { requests, acknowledged, answered_503, answered_504, .. } = history;
     println!("{total} faults in {:.0?}: {:?}", began.elapsed(), nemesis.counts);
-    println!(
-        "{changes} leader changes, {installs} installed snapshots, {requests:?} requests, {answered_503:?} answers 503"
-    );
+    println!("{changes} leader changes, {installs} installed snapshots, {requests:?} requests");
     println!("{acknowledged:?} acknowledged writes, {} of them to unique keys", written.len());
-    println!("{} unknown outcomes, {lost} lost writes", unknown.count());
+    println!(
+        "{answered_503:?} answers 503, {answered_504:?} answers 504, {} unknown outcomes, {lost} lost writes",
+        unknown.count()
+    );
     assert_eq!((verdicts, lost, output.contains("panicked")), ([Some(0); 2], 0, false));
     nemesis.cluster.folder.disable_cleanup(false);
 }
