@@ -116,7 +116,7 @@ stage_native() {
   cargo test --locked
 }
 stage_faults() {
-  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster faults::the_history -- --nocapture
+  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture faults:: peers::
 }
 stage_wasm-firefox() {
   need_browsers firefox
