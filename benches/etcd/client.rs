@@ -1,14 +1,15 @@
 //! The clients of both systems. They do as little as the protocols allow, because they share the cores with the servers.
 
+use std::collections::HashMap;
 use std::net::SocketAddr;
+use std::num::NonZero;
 
 use bytes::Bytes;
-use serde_json::Value;
+use serde_json::value::RawValue;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use crate::Result;
-use crate::cluster::System;
+use crate::{Result, System};
 
 pub enum Client {
     Http(TcpStream, Vec<u8>),
@@ -48,15 +49,9 @@ impl Client {
         if system == System::Ours {
             return Ok(Client::Http(stream, Vec::new()));
         }
-        let (sender, connection) =
-            h2::client::Builder::new().initial_connection_window_size(1 << 24).handshake(stream).await?;
+        let (sender, connection) = h2::client::handshake(stream).await?;
         tokio::spawn(connection);
         Ok(Client::Grpc(sender))
-    }
-
-    /// Another client on the same connection, if the protocol allows that.
-    pub fn share(&self) -> Option<Client> {
-        if let Client::Grpc(sender) = self { Some(Client::Grpc(sender.clone())) } else { None }
     }
 
     pub async fn put(&mut self, key: u32) -> Result<()> {
@@ -74,8 +69,8 @@ impl Client {
     pub async fn get(&mut self, key: u32) -> Result<()> {
         let (key, value) = pair(key);
         let is_ok = if let Client::Http(..) = self {
-            let answer = self.http(&format!("GET /v1/keys/{key}"), "").await?;
-            answer == format!("{{\"ok\":true,\"value\":\"{value}\"}}\n").as_bytes()
+            let expected = format!("{{\"ok\":true,\"value\":\"{value}\"}}\n");
+            self.http(&format!("GET /v1/keys/{key}"), "").await? == expected.as_bytes()
         } else {
             let answer = self.grpc("KV/Range", &field(1, &key)).await?;
             find(&answer, 2).and_then(|(_, pair)| find(pair, 5)).is_some_and(|(_, found)| found == value.as_bytes())
@@ -86,7 +81,7 @@ impl Client {
     /// Whether the node leads, and its term.
     pub async fn role(&mut self) -> Result<(bool, u64)> {
         if let Client::Http(..) = self {
-            let status = self.json("/v1/status").await?;
+            let status: serde_json::Value = serde_json::from_slice(self.http("GET /v1/status", "").await?)?;
             return Ok((status["leader"] == status["id"], status["term"].as_u64().ok_or("the status has no term")?));
         }
         let status = self.grpc("Maintenance/Status", &[]).await?;
@@ -94,8 +89,10 @@ impl Client {
         Ok((find(&status, 4) == Some(member), find(&status, 6).unwrap_or_default().0))
     }
 
-    pub async fn json(&mut self, path: &str) -> Result<Value> {
-        Ok(serde_json::from_slice(self.http(&format!("GET {path}"), "").await?)?)
+    /// A number in a JSON object. The rest is only skipped: to parse a watcher's report would delay the other clients.
+    pub async fn number(&mut self, path: &str, name: &str) -> Result<u64> {
+        let fields: HashMap<&str, &RawValue> = serde_json::from_slice(self.http(&format!("GET {path}"), "").await?)?;
+        Ok(fields.get(name).ok_or("a field is missing")?.get().parse()?)
     }
 
     async fn http(&mut self, start: &str, body: &str) -> Result<&[u8]> {
@@ -105,9 +102,7 @@ impl Client {
         bytes.clear();
         loop {
             bytes.reserve(1024);
-            if stream.read_buf(bytes).await? == 0 {
-                return Err("a node has closed the connection".into());
-            }
+            NonZero::new(stream.read_buf(bytes).await?).ok_or("a node has closed the connection")?;
             let mut headers = [httparse::EMPTY_HEADER; 16];
             let mut response = httparse::Response::new(&mut headers);
             let httparse::Status::Complete(head) = response.parse(bytes)? else { continue };

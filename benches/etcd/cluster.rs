@@ -7,8 +7,7 @@ use std::time::Duration;
 
 use tokio::time::{sleep, timeout};
 
-use crate::Result;
-use crate::client::Client;
+use crate::{Client, Result};
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum System {
@@ -35,9 +34,9 @@ impl Cluster {
     }
 
     pub fn start_node(&mut self, node: usize) -> Result<()> {
-        let (name, at) = (format!("n{}", node + 1), &self.addresses);
+        let at = &self.addresses;
+        let (name, client, peer) = (format!("n{}", node + 1), at[node], at[3 + node]);
         let list = |scheme, first: usize| [0, 1, 2].map(|n| format!("n{}={scheme}{}", n + 1, at[first + n])).join(",");
-        let (client, peer) = (at[node], at[3 + node]);
         let arguments = match self.system {
             System::Ours => format!("node --id {name} --peers {} --election-timeout 300ms --data", list("", 0)),
             System::Etcd => format!(
@@ -84,23 +83,13 @@ impl Cluster {
         Err(format!("{:?} has found no leader", self.system).into())
     }
 
-    /// The most resident memory that a node has had, in MB.
+    /// The most resident memory that a node has had, in MB. Only Linux tells; elsewhere it is NaN.
     pub fn peak_memory(&self) -> f64 {
-        self.figures("status", |text| text.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok())
-            .fold(f64::NAN, |most, kilobytes| most.max(kilobytes * 1024.0 / 1e6))
-    }
-
-    /// The processor time of all nodes, in seconds.
-    pub fn processor_time(&self) -> f64 {
-        let ticks =
-            |text: &str| text.rsplit_once(") ")?.1.split(' ').skip(11).take(2).map(|n| n.parse::<f64>().ok()).sum();
-        self.figures("stat", ticks).sum::<f64>() / 100.0
-    }
-
-    /// Only Linux tells them. Elsewhere they are NaN.
-    fn figures(&self, file: &str, parse: impl Fn(&str) -> Option<f64>) -> impl Iterator<Item = f64> {
-        let read = move |process: &Child| std::fs::read_to_string(format!("/proc/{}/{file}", process.id()));
-        self.processes.iter().flatten().map(read).map(move |text| parse(&text.unwrap_or_default()).unwrap_or(f64::NAN))
+        let kilobytes = |process: &Child| {
+            let status = std::fs::read_to_string(format!("/proc/{}/status", process.id())).ok()?;
+            status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok()
+        };
+        self.processes.iter().flatten().filter_map(kilobytes).fold(f64::NAN, f64::max) * 1024.0 / 1e6
     }
 }
 

@@ -1,18 +1,16 @@
 //! Compares a real cluster with etcd: `cargo run --release -p against-etcd -- target/release/raft-playground [PART…]`.
-//!
-//! Each system in turn runs three nodes on loopback, with fsync, in a folder beside the program. Both have an election
-//! timeout of 300 ms, a heartbeat of 50 ms and pre-vote, and otherwise their defaults. A client sends its next request
-//! when it has checked the last answer. Ours have one connection each, and give each write a request ID. etcd's are
-//! streams of one gRPC connection, which is its fastest case.
-//!
-//! The parts are writes-1, writes-64, reads-1, reads-64, follower and failover, and without etcd watcher and million.
 //! The environment variable ETCD names its program, if that is not on the PATH.
+//!
+//! Each system in turn runs three nodes on loopback, with fsync, in a folder beside the program. Both have pre-vote, a
+//! heartbeat of 50 ms and an election timeout of 300 ms, which ours stretches by up to half and etcd by up to all of it.
+//! A client sends its next request when it has checked the last answer. Ours have one connection each, and give each
+//! write a request ID. etcd's are streams of one gRPC connection, which is faster than one connection each.
 
 mod client;
 mod cluster;
 
-use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::path::Path;
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use tokio::task::JoinSet;
@@ -23,10 +21,13 @@ use cluster::{Cluster, System};
 
 type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::Result<T, E>;
 
+/// The last two run without etcd.
+const PARTS: [&str; 8] = ["writes-1", "writes-64", "reads-1", "reads-64", "follower", "failover", "watcher", "million"];
 const KEYS: u32 = 1_000;
 const MANY_KEYS: u32 = 1_000_000;
 const ROW_TIME: Duration = Duration::from_secs(4);
 const KILLS: usize = 21;
+const FIGURES: [&str; 4] = ["per second", "p50, ms", "p99, ms", "longest, ms"];
 
 /// The part, its title, whether it writes, its clients, and how many places after the leader their node is.
 const LOADS: [(&str, &str, bool, u32, usize); 6] = [
@@ -47,13 +48,14 @@ enum Work {
     Read,
 }
 
-/// Requests per second; p50, p99 and the longest in ms; the processor time of the nodes for each request in µs.
-async fn load(cluster: &Cluster, node: usize, count: u32, work: Work) -> Result<[f64; 5]> {
-    let (first, mut clients) = (cluster.client(node).await?, Vec::new());
+/// Returns the [`FIGURES`].
+async fn load(cluster: &Cluster, node: usize, count: u32, work: Work) -> Result<[f64; 4]> {
+    let mut clients = Vec::new();
     for _ in 0..count {
-        clients.push(if let Some(client) = first.share() { client } else { cluster.client(node).await? });
+        let shared = if let Some(Client::Grpc(one)) = clients.first() { Some(Client::Grpc(one.clone())) } else { None };
+        clients.push(if let Some(client) = shared { client } else { cluster.client(node).await? });
     }
-    let (began, used, mut tasks) = (Instant::now(), cluster.processor_time(), JoinSet::<Result<_>>::new());
+    let (began, mut tasks) = (Instant::now(), JoinSet::<Result<_>>::new());
     for (number, mut client) in (0..).zip(clients) {
         tasks.spawn(async move {
             let mut times = Vec::new();
@@ -70,9 +72,8 @@ async fn load(cluster: &Cluster, node: usize, count: u32, work: Work) -> Result<
         });
     }
     let mut times = tasks.join_all().await.into_iter().collect::<Result<Vec<_>>>()?.concat();
-    let (requests, took, used) = (times.len() as f64, began.elapsed().as_secs_f64(), cluster.processor_time() - used);
-    let [p50, p99, longest] = [50, 99, 100].map(|percent| percentile(&mut times, percent));
-    Ok([requests / took, p50, p99, longest, used * 1e6 / requests])
+    let rate = times.len() as f64 / began.elapsed().as_secs_f64();
+    Ok([rate, percentile(&mut times, 50), percentile(&mut times, 99), percentile(&mut times, 100)])
 }
 
 fn percentile(times: &mut [f64], percent: usize) -> f64 {
@@ -104,9 +105,8 @@ async fn measure(mut cluster: Cluster, wants: impl Fn(&str) -> bool) -> Result<V
     load(&cluster, leader, 64, Work::Fill(KEYS)).await?;
     for (_, title, writes, clients, place) in LOADS.into_iter().filter(|load| wants(load.0)) {
         let work = if writes { Work::Write(KEYS, ROW_TIME) } else { Work::Read };
-        let [rate, p50, p99, _, used] = load(&cluster, cluster.leader().await?.0 + place, clients, work).await?;
-        let figures = [("per second", rate), ("p50, ms", p50), ("p99, ms", p99), ("processor, µs each", used)];
-        rows.extend(figures.map(|(name, figure)| (format!("{title}: {name}"), figure)));
+        let figures = load(&cluster, cluster.leader().await?.0 + place, clients, work).await?;
+        rows.extend((0..3).map(|row| (format!("{title}: {}", FIGURES[row]), figures[row])));
     }
     rows.push(("peak memory of a node, MB".into(), cluster.peak_memory()));
     println!("{:?}: {} elections under load", cluster.system, cluster.leader().await?.1 - term);
@@ -126,35 +126,28 @@ fn print_row(title: &str, first: f64, second: f64) {
     println!("{title:<52} {first:>9.digits$} {second:>9.digits$} {:>7.2}", first / second);
 }
 
-fn print_loads(columns: [&str; 2], first: [f64; 5], second: [f64; 5]) {
+fn print_loads(columns: [&str; 2], first: [f64; 4], second: [f64; 4]) {
     println!("\n{:<52} {:>9} {:>9} {:>7}", "writes, 64 clients", columns[0], columns[1], "ratio");
-    let titles = ["per second", "p50, ms", "p99, ms", "longest, ms", "processor, µs each"];
-    (0..5).for_each(|row| print_row(titles[row], first[row], second[row]));
+    (0..4).for_each(|row| print_row(FIGURES[row], first[row], second[row]));
 }
 
-/// Asks for this path ten times a second, and passes on the answers.
-async fn poll(mut client: Client, mut path: String, mut next: impl FnMut(serde_json::Value) -> String) -> Result<()> {
+/// Asks a node for its steps as often as the page does.
+async fn watch(mut client: Client) -> Result<()> {
+    let mut time = 0;
     loop {
-        path = next(client.json(&path).await?);
-        sleep(Duration::from_millis(100)).await;
+        time = client.number(&format!("/v1/watch?after={time}"), "time").await?;
+        sleep(Duration::from_millis(150)).await;
     }
 }
 
-/// Takes new clusters, since a node gets slower while it collects its million request IDs.
-async fn watcher(start: impl Fn() -> Result<Cluster>) -> Result<()> {
-    let mut figures = Vec::new();
-    for watched in [3, 0] {
-        let (cluster, mut watchers) = (start()?, JoinSet::new());
-        let (leader, _) = cluster.leader().await?;
-        for node in 0..watched {
-            let next = |report: serde_json::Value| format!("/v1/watch?after={}", report["time"]);
-            watchers.spawn(poll(cluster.client(node).await?, "/v1/watch".into(), next));
-        }
-        figures.push(load(&cluster, leader, 64, Work::Write(KEYS, ROW_TIME)).await?);
-        watchers.try_join_next().transpose()?.transpose()?;
+async fn watcher(cluster: Cluster) -> Result<()> {
+    let ((leader, _), mut watchers) = (cluster.leader().await?, JoinSet::new());
+    let unwatched = load(&cluster, leader, 64, Work::Write(KEYS, ROW_TIME)).await?;
+    for node in 0..3 {
+        watchers.spawn(watch(cluster.client(node).await?));
     }
-    print_loads(["watched", "unwatched"], figures[0], figures[1]);
-    Ok(())
+    print_loads(["watched", "unwatched"], load(&cluster, leader, 64, Work::Write(KEYS, ROW_TIME)).await?, unwatched);
+    watchers.try_join_next().unwrap_or(Ok(Ok(())))?
 }
 
 async fn million(cluster: Cluster) -> Result<()> {
@@ -163,17 +156,15 @@ async fn million(cluster: Cluster) -> Result<()> {
     load(&cluster, leader, 256, Work::Fill(MANY_KEYS)).await?;
     // A snapshot is due after about as many writes as there are keys.
     let time = Duration::from_secs_f64((3.0 * f64::from(MANY_KEYS) / few[0]).min(90.0));
-    let (mut snapshots, mut keys) = (Vec::new(), None);
-    let statuses = poll(cluster.client(leader).await?, "/v1/status".into(), |status| {
-        snapshots.push(status["snapshot_index"].as_u64());
-        keys = status["keys"].as_u64();
-        "/v1/status".into()
-    });
-    let many = tokio::select! {
-        many = load(&cluster, leader, 64, Work::Write(MANY_KEYS, time)) => many?,
-        ended = statuses => return ended,
+    let (mut snapshots, mut client) = (Vec::new(), cluster.client(leader).await?);
+    let mut writes = std::pin::pin!(load(&cluster, leader, 64, Work::Write(MANY_KEYS, time)));
+    let many = loop {
+        snapshots.push(client.number("/v1/status", "snapshot_index").await?);
+        if let Ok(many) = timeout(Duration::from_secs(1), &mut writes).await {
+            break many?;
+        }
     };
-    assert_eq!(keys, Some(MANY_KEYS.into()));
+    assert_eq!(client.number("/v1/status", "keys").await?, u64::from(MANY_KEYS));
     snapshots.dedup();
     print_loads(["1,000,000", "1,000 keys"], many, few);
     let (elections, memory) = (cluster.leader().await?.1 - term, cluster.peak_memory());
@@ -184,40 +175,33 @@ async fn million(cluster: Cluster) -> Result<()> {
 
 async fn run() -> Result<()> {
     let arguments: Vec<_> = std::env::args().skip(1).collect();
-    let compared = [&LOADS.map(|load| load.0)[..5], &["failover"]].concat();
-    let all = [&compared[..], &["watcher", "million"]].concat();
-    let Some((ours, parts)) = arguments.split_first().filter(|it| it.1.iter().all(|part| all.contains(&&**part)))
-    else {
-        return Err(format!("expected the path of raft-playground, and then any of {}", all.join(", ")).into());
-    };
-    let (ours, etcd) = (Path::new(ours), PathBuf::from(std::env::var_os("ETCD").unwrap_or("etcd".into())));
+    let is_known = |(_, parts): &(_, &[String])| parts.iter().all(|part| PARTS.contains(&part.as_str()));
+    let usage = format!("expected the path of raft-playground, and then any of {}", PARTS.join(", "));
+    let (ours, parts) = arguments.split_first().filter(is_known).ok_or(usage)?;
+    let (ours, etcd) = (Path::new(ours), std::env::var_os("ETCD").unwrap_or("etcd".into()));
     let wants = |part: &str| parts.is_empty() || parts.iter().any(|wanted| wanted == part);
-    let start = |system, program| Cluster::start(system, program, ours.parent().ok_or("expected a program")?);
-    match compared.into_iter().any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
+    let start = |system, program| Cluster::start(system, program, ours.parent().unwrap_or(ours));
+    match PARTS.into_iter().take(6).any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
         Some(Ok(version)) => {
             println!("{}", String::from_utf8_lossy(&version.stdout).lines().next().unwrap_or_default());
             let first = measure(start(System::Ours, ours)?, wants).await?;
-            let second = measure(start(System::Etcd, &etcd)?, wants).await?;
+            let second = measure(start(System::Etcd, etcd.as_ref())?, wants).await?;
             println!("\n{:<52} {:>9} {:>9} {:>7}", "", "ours", "etcd", "ratio");
             first.iter().zip(second).for_each(|((title, ours), (_, etcd))| print_row(title, *ours, etcd));
         }
-        Some(Err(error)) => println!(
-            "No comparison, since {} cannot run ({error}): install Debian's etcd-server or conda-forge's etcd, or set ETCD.",
-            etcd.display()
-        ),
+        Some(Err(why)) => println!("etcd cannot run ({why}): install it, as with `apt install etcd-server`."),
         None => {}
     }
     if wants("watcher") {
-        watcher(|| start(System::Ours, ours)).await?;
+        watcher(start(System::Ours, ours)?).await?;
     }
     if wants("million") { million(start(System::Ours, ours)?).await } else { Ok(()) }
 }
 
 #[tokio::main(flavor = "current_thread")]
-async fn main() -> ExitCode {
-    let ended = tokio::select! {
-        ended = timeout(Duration::from_secs(600), run()) => ended.unwrap_or(Err("it has taken ten minutes".into())),
-        _ = tokio::signal::ctrl_c() => Err("it was interrupted".into()),
-    };
-    ended.inspect_err(|why| eprintln!("The benchmark stops: {why}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+async fn main() -> Result<()> {
+    tokio::select! {
+        ended = timeout(Duration::from_secs(600), run()) => ended.unwrap_or(Err("the benchmark has taken ten minutes".into())),
+        _ = tokio::signal::ctrl_c() => Err("the benchmark was interrupted".into()),
+    }
 }
