@@ -240,6 +240,9 @@ impl Replica {
             }
         }
         self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
+        let is_silent =
+            |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + 2 * self.election_time());
+        self.status.silent = self.core.leader().filter(is_silent);
         self.output.notices.extend(self.status.news(&self.core));
         (std::mem::take(&mut self.output), self.timers.iter().flatten().copied().fold(self.next_review, Instant::min))
     }

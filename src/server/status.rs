@@ -12,6 +12,8 @@ use crate::types::{NodeId, Term};
 
 pub(super) struct Status {
     identity: Identity,
+    /// A leader that is no longer heard. The core of a node that does not vote would name it for ever.
+    pub silent: Option<NodeId>,
     syncs: u64,
     sync_time: Duration,
     leader_changes: u64,
@@ -22,7 +24,12 @@ pub(super) struct Status {
 
 impl Status {
     pub(super) fn new(identity: Identity) -> Status {
-        Status { identity, syncs: 0, sync_time: Duration::ZERO, leader_changes: 0, leader: None, members: None }
+        let sync_time = Duration::ZERO;
+        Status { identity, silent: None, syncs: 0, sync_time, leader_changes: 0, leader: None, members: None }
+    }
+
+    fn leader(&self, core: &Hosted) -> Option<NodeId> {
+        core.leader().filter(|leader| self.silent != Some(*leader))
     }
 
     pub(super) fn count_sync(&mut self, took: Duration) {
@@ -32,7 +39,7 @@ impl Status {
 
     pub(super) fn news(&mut self, core: &Hosted) -> Vec<String> {
         let (id, mut news, members) = (self.identity.node, Vec::new(), core.committed_members());
-        let leader = core.leader().map(|leader| (leader, core.term()));
+        let leader = self.leader(core).map(|leader| (leader, core.term()));
         if std::mem::replace(&mut self.leader, leader) != leader {
             self.leader_changes += u64::from(leader.is_some());
             news.push(match leader {
@@ -51,7 +58,7 @@ impl Status {
         let (view, members) = (node_view(core), core.members());
         json!({
             "ok": true, "id": self.identity.node, "cluster": self.identity.cluster, "role": view.role,
-            "term": core.term(), "leader": core.leader(), "voters": members.voters, "learners": members.learners,
+            "term": core.term(), "leader": self.leader(core), "voters": members.voters, "learners": members.learners,
             "commit_index": core.commit(), "last_index": view.last_slot,
             "snapshot_index": view.snapshot.map_or(0, |snapshot| snapshot.slot), "keys": machine.keys,
         })
@@ -59,7 +66,7 @@ impl Status {
 
     /// In the text format of Prometheus.
     pub(super) fn metrics(&self, core: &Hosted, machine: &Machine) -> String {
-        let (snapshot, leader) = (core.snapshot(), core.leader());
+        let (snapshot, leader) = (core.snapshot(), self.leader(core));
         let metrics: [(&str, &str, Value); 12] = [
             ("term", "The current term.", core.term().0.into()),
             ("is_leader", "1 if this node leads.", u8::from(leader == Some(self.identity.node)).into()),

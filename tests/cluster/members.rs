@@ -50,6 +50,8 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
     drop(running);
     let keys = writer.join().unwrap() + 10;
     cluster.client(3).expect(&format!("GET /v1/keys/0 → 200\nGET /v1/status → 200 \"keys\":{keys},"));
+    cluster.nodes[2].kill();
+    wait_for("the learner to miss its leader", || cluster.nodes[3].status()["leader"].is_null().then_some(()));
 }
 
 #[test]

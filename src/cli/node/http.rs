@@ -47,7 +47,7 @@ fn too_large(what: &str, limit: usize) -> Error {
 
 impl From<Failure> for Error {
     fn from(failure: Failure) -> Error {
-        let late = |what| format!("no majority was reached in {} s, {what}", REQUEST_TIME.as_secs());
+        let late = |what| format!("this node has reached no majority in {} s, {what}", REQUEST_TIME.as_secs());
         match failure {
             Failure::Store(error @ KvError::KeyExists(_)) => {
                 Error(StatusCode::CONFLICT, "key-exists", error.to_string())
