@@ -270,6 +270,13 @@ async function bundleRoom(from, to, options) {
   }
 }
 
+/** The page that watches a real cluster. @param {string} from @param {string} to @param {import('esbuild').BuildOptions} options */
+async function bundleCluster(from, to, options) {
+  const entryPoints = ['cluster/cluster.js', 'styles/cluster.css'].map((path) => join(from, path));
+  await build({ ...sharedOptions(to, options), entryPoints });
+  await writePage(join(to, 'index.html'), await readFile(join(from, 'cluster/index.html'), 'utf8'));
+}
+
 /** @param {string} path @param {string} html */
 const writePage = (path, html) => writeFile(path, addPolicy(html, basename(path)));
 
@@ -330,6 +337,7 @@ export async function bundle(from, to, development) {
       makeBook(from, fresh, wasm[wasm.length - 1]),
       makeManual(join(from, '..'), fresh),
       bundleRoom(from, join(fresh, 'room'), options),
+      bundleCluster(from, join(fresh, 'cluster'), options),
     ]);
     // After an error, no part may still write into the folder when it is removed.
     await Promise.allSettled(parts);

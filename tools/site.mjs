@@ -15,8 +15,9 @@ import { addStoryPages } from './story-pages.mjs';
 const ZIP = 'raft-playground.zip';
 /** Pictures would not become smaller, and only developers load source maps. */
 const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
-/** These files are for developers, hosts, chats and rooms: readers without a network do not need them. */
-const ONLINE = /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^room\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
+/** These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them. */
+const ONLINE =
+  /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
 
 const HOW_TO_START = `Raft Playground, for a computer without a network
 
@@ -111,6 +112,7 @@ function headers(index) {
     '/*': ['Access-Control-Allow-Origin: *', 'X-Content-Type-Options: nosniff'],
     ...{ '/': first, '/index.html': first, '/s/*': policy('index.html') },
     ...{ '/learn/*': policy('index.html'), '/docs/*': policy('index.html'), '/room/*': policy('index.html') },
+    '/cluster/*': policy('index.html'),
     // Some hosts leave out `.html`.
     ...{ '/frame.html': frame, '/frame': frame },
     // Their names contain a checksum.

@@ -15,6 +15,7 @@ const LAYERS = [
     'sim.js',
     'site/',
     'room/',
+    'cluster/',
     'teach/learn/',
     'teach/experiments/',
   ],

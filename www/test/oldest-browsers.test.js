@@ -57,7 +57,7 @@ function isNewer(feature) {
 }
 
 test('built scripts, with their libraries, use no newer interface', () => {
-  const scripts = readdirSync('dist', { recursive: true }).filter((name) => /^(room.)?[\w-]+\.js$/.test(name));
+  const scripts = readdirSync('dist', { recursive: true }).filter((name) => /^(room.|cluster.)?[\w-]+\.js$/.test(name));
   const text = scripts.map((name) => readFileSync(`dist/${name}`, 'utf8')).join('\n');
   // Each feature as a script writes it. A word counts as old if any interface has had it for long.
   const [older, newer] = [new Set(), new Set()];
@@ -88,6 +88,7 @@ test('built styles use no newer feature', async () => {
     'room-phone',
     'room-screen',
     'room-steer',
+    'cluster',
   ];
   const text = (await Promise.all(sheets.map((name) => readStyles(`www/styles/${name}.css`)))).join('');
   const types = [css.types, ...Object.values(css.types)];
