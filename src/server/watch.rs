@@ -49,7 +49,8 @@ pub(super) struct Watch {
     steps: VecDeque<Step>,
     /// The last time that was given out. Each is later than the one before, so that a page can ask for what follows it.
     time: u64,
-    /// When a step was last left out.
+    /// When the record began, and when a step was last left out.
+    began: u64,
     skipped: u64,
     period: (Instant, u32),
     last: Option<NodeView>,
@@ -112,7 +113,17 @@ fn message_view(message: &Message) -> MessageView {
 
 impl Watch {
     pub(super) fn new(id: NodeId, now: Instant) -> Watch {
-        Watch { id, asked: now, steps: VecDeque::new(), time: 0, skipped: 0, period: (now, 0), last: None }
+        let mut watch = Watch {
+            id,
+            asked: now,
+            steps: VecDeque::new(),
+            time: 0,
+            began: 0,
+            skipped: 0,
+            period: (now, 0),
+            last: None,
+        };
+        Watch { began: watch.next_time(), ..watch }
     }
 
     /// Sender and receiver find the same one, so the wire needs no numbers for messages.
@@ -167,6 +178,7 @@ impl Watch {
         }
         let time = self.next_time();
         let steps: Vec<_> = self.steps.iter().filter(|step| step.time > after).collect();
-        json!({ "time": time, "node": node, "keys": machine.keys, "steps": steps, "has_gaps": self.skipped > after })
+        let has_gaps = self.skipped > after || (1..self.began).contains(&after);
+        json!({ "id": self.id, "time": time, "node": node, "keys": machine.keys, "steps": steps, "has_gaps": has_gaps })
     }
 }

@@ -31,6 +31,9 @@ test('the hall sees a new leader after the process of the old one is killed', as
   const url = await start();
   const [sentence, rows] = [page.locator('.sentence'), page.locator('.in-words tbody tr')];
   const leader = rows.filter({ has: page.getByRole('cell', { name: /^leader/ }) }).locator('th');
+  const { nodes } = await (await fetch(`${url}nodes.json`)).json();
+  const late = await (await fetch(`http://${nodes[0].address}/v1/watch?after=1`)).json();
+  expect(late.has_gaps, 'steps from before the record began are missing').toBe(true);
   // A busy machine has elections of its own, so the test looks only at states that last, and need not wait for each scene.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => {
@@ -56,13 +59,17 @@ test('the hall sees a new leader after the process of the old one is killed', as
   await expect(page.locator('main')).not.toContainText(/crashed|paused/);
   await expectAccessible(page);
 
+  // The tab is hidden when the page next looks. It asks nothing then, and afterwards begins anew, without times.
+  const hideOnce = () =>
+    void Object.defineProperty(document, 'hidden', { configurable: true, get: () => delete document.hidden });
+  await Promise.all([page.waitForRequest(/nodes\.json\??$/), page.evaluate(hideOnce)]);
+
   await page.route(/nodes\.json/, (route) => route.abort());
   await expect(sentence).toContainText('The program does not answer');
   await expect(page.locator('.stage')).toBeHidden();
   await page.unroute(/nodes\.json/);
   await expect(item).toHaveText(/not running.*state not known/);
 
-  const { nodes } = await (await fetch(`${url}nodes.json`)).json();
   const other = nodes.find((node) => node.id !== id);
   await page.goto(await start('--watch', `n9=${other.address}`));
   await expect(sentence).toHaveText(`n9 cannot be watched: ${other.id} listens at its address.`);

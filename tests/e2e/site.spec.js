@@ -85,7 +85,7 @@ test('the page of a room says that it needs a master, and is not stored for late
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert')).toContainText('raft-playground master');
   await expect(page).toHaveURL(`${url}room/?code=KQ7M`);
-  expect(await readFile(join(folder, 'service-worker.js'), 'utf8')).not.toContain('"room/');
+  expect(await readFile(join(folder, 'service-worker.js'), 'utf8')).not.toMatch(/"(room|cluster)\//);
 });
 
 test(

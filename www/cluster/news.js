@@ -15,7 +15,8 @@ export const termOf = (/** @type {Partial<Card>} */ { node }) => node?.epoch?.nu
 const absence = (/** @type {Card} */ { state, why }) =>
   `${state === 'down' ? 'is ' : ''}${ABSENT[state]}${why && `: ${why}`}.`;
 const membersOf = (/** @type {Card} */ { node }) => node?.facts.find(({ name }) => name === 'members')?.value;
-const major = (/** @type {string} */ text, /** @type {Span=} */ span) => ({ text, span, isMajor: true });
+/** @type {(text: string, span?: Span) => News} */
+const major = (text, span) => ({ text, span, isMajor: true });
 
 /** @param {Event} event @param {Memory} memory @returns {News | undefined} */
 export function newsOf({ id, before, after, sent, received, hasGaps }, memory) {
@@ -63,7 +64,7 @@ export function situation(before, cards) {
   if (refusing) return `${refusing.id} ${absence(refusing)}`;
   const [leader] = up.filter(({ node }) => node?.mark === 'crown').sort((a, b) => termOf(b) - termOf(a));
   if (!leader?.node) return `No leader is in sight. Nodes that answer: ${up.length} of ${cards.length}.`;
-  const [{ id, node, time }, old] = [leader, before[leader.id]];
+  const [{ id, time }, node, old] = [leader, leader.node, before[leader.id]];
   const count = old?.node ? node.committed - old.node.committed : 0;
   if (count > 1) return `The leader ${id} commits ${number(count)} entries in ${duration(time - old.time)}.`;
   return `${id} leads term ${termOf(leader)}${node.peers.length > 0 ? ' and sends heartbeats' : ''}.`;

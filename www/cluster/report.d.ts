@@ -17,6 +17,7 @@ export type NodeReport = { id: string; address: string } & (
 );
 
 export type Report = {
+  id: string;
   time: number;
   pid: number;
   /** With the last 12 entries, and with the store if it has at most 12 keys. Long keys and values end in `…`. */

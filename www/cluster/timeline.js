@@ -14,8 +14,8 @@ import { newsOf } from './news.js';
  */
 
 /** What can be seen of a node. @param {Partial<Card>} card */
-const looksOf = ({ state, node: n } = {}) =>
-  [state, n?.role, n?.epoch?.number, n?.first_slot, n?.last_slot, n?.committed, n?.tally?.granted].join();
+const looksOf = ({ state, store, node: n } = {}) =>
+  [state, store, n?.role, n?.epoch?.number, n?.first_slot, n?.last_slot, n?.committed, n?.tally?.granted].join();
 
 export class Timeline {
   /** What has not been shown yet. */

@@ -59,15 +59,15 @@ async fn reports(relay: &Arc<Relay>, query: &str) -> Vec<Value> {
         let after = query.split('&').find_map(|pair| pair.strip_prefix(&format!("{id}="))?.parse().ok());
         let relay = relay.clone();
         asked.spawn(async move {
-            let (state, detail) = match tokio::time::timeout(ANSWER_TIME, relay.ask(&address, after.unwrap_or(0))).await
-            {
-                Ok(Ok(report)) => ("up", report),
-                Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
-                Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => {
-                    ("down", Value::Null)
-                }
-                _ => ("silent", Value::Null),
-            };
+            let (state, detail) =
+                match tokio::time::timeout(ANSWER_TIME, relay.ask(id, &address, after.unwrap_or(0))).await {
+                    Ok(Ok(report)) => ("up", report),
+                    Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
+                    Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => {
+                        ("down", Value::Null)
+                    }
+                    _ => ("silent", Value::Null),
+                };
             (id, json!({ "id": id, "address": address, "state": state, "detail": detail }))
         });
     }
@@ -77,13 +77,16 @@ async fn reports(relay: &Arc<Relay>, query: &str) -> Vec<Value> {
 }
 
 impl Relay {
-    async fn ask(&self, address: &str, after: u64) -> Result<Value, Unreachable> {
+    async fn ask(&self, id: NodeId, address: &str, after: u64) -> Result<Value, Unreachable> {
         let (path, mut body) = (format!("/v1/watch?after={after}"), Vec::new());
         let response = self.secret.request(address, &path, "connection: close\r\n").await?;
         response.take(REPORT_BYTES).read_to_end(&mut body).await?;
         let report: Value = serde_json::from_slice(&body).map_err(std::io::Error::from)?;
         let named = serde_json::from_value::<Addresses>(report["addresses"].clone());
         let named = named.map_err(|_| Unreachable::Refused("it is not a node".to_string()))?;
+        if let Some(other) = report["id"].as_str().filter(|other| *other != id.to_string()) {
+            return Err(Unreachable::Refused(format!("{other} listens at its address")));
+        }
         lock(&self.known)
             .extend(named.into_iter().filter(|(id, address)| !self.given.contains_key(id) && is_address(address)));
         Ok(report)
