@@ -34,7 +34,8 @@ fn config(founders: u8, election: Span) -> Config {
         window: 64,
         window_bytes: 8 << 20,
         uncommitted_bytes: 512 << 20,
-        chunk: 1 << 20,
+        // An unanswered part is sent again at every second heartbeat, so it must take much less time than that.
+        chunk: 64 << 10,
         // The server does these itself.
         snapshot_every: 0,
         sessions: false,
