@@ -101,7 +101,7 @@ impl Cluster {
 
     /// With more nodes than before, the new ones would found a second cluster. With fewer, a majority may be missing.
     fn check_folder(&self, folder: &Path) -> Result<(), Refused> {
-        match NodeId::all(MAX_NODES).filter(|id| folder.join(id.to_string()).join("wal").exists()).last() {
+        match NodeId::all(MAX_NODES).rfind(|id| folder.join(id.to_string()).join("wal").exists()) {
             Some(last) if last.0 != self.nodes => Err(Refused(format!(
                 "the last node in {} is {last}: give --nodes {}, or another folder with --data",
                 folder.display(),
