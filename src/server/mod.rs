@@ -12,6 +12,8 @@ mod replica;
 mod snapshots;
 mod status;
 mod storage;
+#[cfg(test)]
+mod tests;
 mod watch;
 mod writes;
 

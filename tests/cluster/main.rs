@@ -4,6 +4,7 @@
 mod clients;
 mod command;
 mod common;
+mod disk;
 mod faults;
 mod guards;
 mod members;

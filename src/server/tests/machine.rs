@@ -1,0 +1,51 @@
+//! The store, and what it remembers of request IDs.
+
+use super::put;
+use crate::kv::{Command, KvError, Request};
+use crate::server::machine::Machine;
+use crate::server::{Answer, Failure, UNNAMED};
+
+fn answer(machine: &mut Machine, request: &Request) -> Answer {
+    machine.apply(request).answer(request)
+}
+
+#[test]
+fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
+    let request = |n: u64| match format!("k{}", n * 7 % 40) {
+        key if n.is_multiple_of(3) => Request::new(UNNAMED, n, Command::Delete { key: key.as_str().into() }),
+        key => put((n % 150) << 13, &key, "ü").for_store(n.is_multiple_of(5)),
+    };
+    let mut machine = Machine::default();
+    (0..100).for_each(|n| _ = machine.apply(&request(n)));
+    let (copy, bytes) = (machine.clone(), machine.encode());
+    let mut decoded = Machine::decode(&bytes).unwrap();
+    (100..200).for_each(|n| assert_eq!(answer(&mut machine, &request(n)), answer(&mut decoded, &request(n))));
+    assert_eq!((machine.encode(), machine.pairs().count()), (decoded.encode(), decoded.keys));
+    assert!(copy.encode() == bytes && machine.encode() != bytes);
+    assert!((0..bytes.len()).all(|cut| Machine::decode(&bytes[..cut]).is_none()));
+}
+
+#[test]
+fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
+    // As after so many writes whose IDs are in other shards. The IDs below share one.
+    let skip = |machine: &Machine, count: u64| {
+        let bytes = machine.encode();
+        let (writes, rest) = postcard::take_from_bytes::<u64>(&bytes).unwrap();
+        Machine::decode(&[&postcard::to_allocvec(&(writes + count)).unwrap(), rest].concat()).unwrap()
+    };
+    let (mut machine, first) = (Machine::default(), put(0, "a", "1"));
+    assert_eq!(answer(&mut machine, &first), Ok(None));
+    for other in [put(0, "a", "2"), put(0, "b", "1"), first.clone().for_store(true)] {
+        assert_eq!(answer(&mut machine, &other), Err(Failure::IdReused));
+    }
+    machine = skip(&machine, 999_999);
+    for (id, expected) in [(1, Ok(None)), (2, Err(Failure::Store(KvError::KeyExists("a".into()))))] {
+        machine.apply(&put(id << 32, "a", "1"));
+        assert_eq!(answer(&mut machine, &first), expected);
+    }
+    for id in 3..20 {
+        machine = skip(&machine, 500_000);
+        machine.apply(&put(id << 32, "a", "1"));
+    }
+    assert!(machine.encode().len() < 60, "two IDs are left");
+}

@@ -1,0 +1,135 @@
+//! Crashes at every operation, and damage at every byte.
+
+use std::sync::Arc;
+
+use super::folder::{Memory, SYNCS};
+use super::{Dice, put};
+use crate::protocol::Durable;
+use crate::raft::{Base, Disk, Entry, Members, Snapshot, Write};
+use crate::server::Folder;
+use crate::types::{LogIndex, NodeId, Term};
+
+/// Batches of writes. An empty one stands for a quiet moment.
+fn workload() -> Vec<Vec<Write>> {
+    let vote = |term, node| Write::TermAndVote { term: Term(term), vote: Some(NodeId(node)) };
+    let entries = |new: Option<u64>, after, terms: &[u64]| {
+        let entries = terms.iter().map(|term| Entry::plain(Term(*term), put(after, "key", "value"))).collect();
+        Write::Entries { term: new.map(Term), after: LogIndex(after), entries }
+    };
+    let start = [vote(1, 1), entries(None, 0, &[1, 1, 1]), entries(Some(2), 2, &[2; 5])];
+    let (own, far) = (after(&Disk::default(), &start), Base { index: LogIndex(20), term: Term(4), ..Base::default() });
+    let at = |index| own.log().base_at(LogIndex(index)).unwrap();
+    let of = |base: Base| Arc::new(Snapshot::new(base, Members::first(3), format!("{base:?}").as_bytes().into()));
+    let compact = |index, base| Write::Compact { snapshot: of(at(index)), base: LogIndex(base) };
+    let install = |term: Option<u64>, base| Write::Install { term: term.map(Term), snapshot: of(base) };
+    let [first, second, third] = start.map(|write| vec![write]);
+    let own = [vec![compact(3, 2), vote(2, 2)], vec![compact(4, 4), install(None, at(5))]];
+    let conflict = [vec![entries(Some(3), 6, &[3, 3])], vec![install(Some(4), Base { index: LogIndex(7), ..far })]];
+    let last = [vec![vote(5, 3), install(None, far)], vec![entries(None, 20, &[5, 5])], vec![], vec![vote(6, 1)]];
+    [&[first, second, third, vec![]][..], &own, &conflict, &last].concat()
+}
+
+fn after(disk: &Disk, writes: &[Write]) -> Disk {
+    let mut disk = disk.clone();
+    writes.iter().for_each(|write| _ = disk.write(write));
+    disk
+}
+
+/// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps more.
+fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
+    let (mut disk, mut unfinished) = (Disk::default(), &[][..]);
+    let result = memory.open(NodeId(1)).and_then(|(mut storage, _)| {
+        batches.iter().try_for_each(|batch| {
+            unfinished = batch;
+            batch.iter().try_for_each(|write| match write {
+                Write::Compact { snapshot, .. } => storage.files.prepare_snapshot(snapshot),
+                _ => Ok(()),
+            })?;
+            if batch.is_empty() { storage.seal() } else { storage.write(batch).map(drop) }
+                .map(|()| (disk, unfinished) = (after(&disk, batch), &[]))
+        })
+    });
+    let sentence = " cannot be written (no storage space), so the node stops: make room, and start it again";
+    assert_eq!(result.is_err_and(|why| why.ends_with(sentence)), memory.state().fails_after.is_none());
+    let mut allowed = vec![disk.clone()];
+    for write in unfinished {
+        let next = after(&disk, std::slice::from_ref(write));
+        allowed.extend(matches!(write, Write::Install { .. }).then(|| after(&disk, &[next.term_and_vote()])));
+        allowed.push(next.clone());
+        disk = next;
+    }
+    // The files lack the entries that are also in the snapshot.
+    let install = |snapshot: &Snapshot| Write::Install { term: None, snapshot: Arc::new(snapshot.clone()) };
+    allowed.iter().map(|disk| after(disk, disk.snapshot().map(install).as_slice())).collect()
+}
+
+/// A crash at each operation. After a kill, the power also fails at each operation of the next start, and after it.
+fn loses_a_write(ignored: &'static str) -> bool {
+    let (dice, batches) = (Dice(1.into()), workload());
+    let loses = |memory: &Memory, allowed: &[Disk], times| {
+        (0..times).any(|_| !memory.after_power_cut(&dice).open(NodeId(1)).is_ok_and(|it| allowed.contains(&it.0.disk)))
+    };
+    let memories = (0..).map(|first| Memory::new(ignored, first)).map(|memory| (run(&memory, &batches), memory));
+    memories.take_while(|(_, memory)| memory.state().fails_after.is_none()).any(|(allowed, memory)| {
+        let mut starts = (0..).map(|second| memory.after_kill(Some(second)));
+        let lost = starts.find_map(|again| match again.open(NodeId(1)) {
+            // A node makes promises about all that it finds.
+            Ok((storage, _)) => Some(!allowed.contains(&storage.disk) || loses(&again, &[storage.disk], 4)),
+            Err(_) => loses(&again, &allowed, 3).then_some(true),
+        });
+        lost == Some(true) || loses(&memory, &allowed, 12)
+    })
+}
+
+#[test]
+fn no_failed_write_kill_or_power_cut_loses_an_acknowledged_write_unless_an_fsync_is_removed() {
+    assert!(!loses_a_write(""));
+    SYNCS.iter().for_each(|sync| assert!(loses_a_write(sync), "{sync}"));
+}
+
+/// The folder after so many batches.
+fn folder(count: usize) -> Memory {
+    let memory = Memory::new("", 1000);
+    run(&memory, &workload()[..count]);
+    memory
+}
+
+/// With this file: the content, and whether there was a warning. None after a refusal.
+fn opened(memory: &Memory, name: &str, bytes: Option<&[u8]>) -> Option<(Disk, bool)> {
+    let is_clear = |why: &String| why.starts_with("data/") && (why.contains("--join") || why.contains("it is damaged"));
+    let opened = memory.with(name, bytes).open(NodeId(1)).inspect_err(|why| assert!(is_clear(why), "{why}"));
+    opened.ok().map(|(storage, warning)| (storage.disk, warning.is_some()))
+}
+
+#[test]
+fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
+    // The log since it was written anew. Its last record is empty after 11 batches, and has writes after 12.
+    let history = [12, 11, 10, 9].map(|count| folder(count).read("wal").unwrap());
+    for (count, name, other) in [(11, "wal", "snapshot"), (12, "wal", "snapshot"), (12, "snapshot", "wal")] {
+        let (memory, intact) = (folder(count), history[13 - count].len());
+        let bytes = memory.read(name).unwrap();
+        for at in 0..bytes.len() {
+            let earlier = history.iter().find(|wal| name == "wal" && wal.len() <= at);
+            let expected = earlier.map(|wal| (opened(&memory, name, Some(wal)).unwrap().0, wal.len() < at));
+            assert_eq!(opened(&memory, name, Some(&bytes[..at])), expected, "{at} bytes of {name}");
+            let flipped = [&bytes[..at], &[bytes[at] ^ 1 << (at % 8)], &bytes[at + 1..]].concat();
+            let expected = expected.filter(|_| at >= intact).map(|(disk, _)| (disk, true));
+            assert_eq!(opened(&memory, name, Some(&flipped)), expected, "byte {at} of {name}");
+        }
+        let old = [1, 5, 6, 8].map(|count| folder(count).read(name).ok());
+        for bytes in old.into_iter().chain([None, memory.read(other).ok()]) {
+            assert_eq!(opened(&memory, name, bytes.as_deref()), None, "{name}: {bytes:?}");
+        }
+    }
+    let wiped_end = [&history[1][..history[1].len() - 20], &[0; 20]].concat();
+    assert_eq!((opened(&folder(11), "wal", Some(&wiped_end)), opened(&folder(2), "wal", None)), (None, None));
+}
+
+#[test]
+fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
+    let memory = Memory::new("", 1000);
+    run(&memory, &[workload()[..3].concat(), vec![], vec![]]);
+    assert_eq!(memory.state().syncs, folder(0).state().syncs + 2, "one more for all quiet moments");
+    assert!(folder(6).read("wal").unwrap().len() < memory.read("wal").unwrap().len() * 2 / 3);
+    assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "wal"]);
+}

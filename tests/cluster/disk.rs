@@ -1,0 +1,55 @@
+//! The folder of a real process. src/server/tests/ has crashes at every operation, and damage at every byte.
+
+use std::fs;
+
+use crate::common::{Node, PROGRAM, command, temporary_folder};
+
+const ALONE: &[&str] = &["--peers", "n1=127.0.0.1:0"];
+
+#[test]
+fn a_folder_of_format_1_opens_whole_and_only_for_its_node() {
+    let folder = temporary_folder();
+    let (data, wal) = (folder.path(), folder.path().join("wal"));
+    for name in ["has-wal", "snapshot", "wal"] {
+        fs::copy(format!("{}/tests/released/node-1/{name}", env!("CARGO_MANIFEST_DIR")), data.join(name)).unwrap();
+    }
+    let refuses = |id, arguments: &[&str], sentence| {
+        let (status, why) = Node::start(id, data, arguments).err().unwrap();
+        assert!(status == Some(2) && why.contains(sentence) && why.lines().count() == 1, "{status:?}: {why}");
+    };
+    refuses("n2", &["--peers", "n2=127.0.0.1:0"], "belongs to n1 of the cluster `default`");
+    refuses("n1", &[ALONE, &["--cluster", "other"]].concat(), "expected --id n1 --cluster default");
+    let mut node = Node::start("n1", data, ALONE).unwrap();
+    refuses("n1", ALONE, "another node runs in");
+    // The IDs 1 to 4 are in the snapshot. Each retry gets its first answer, and changes nothing.
+    let retries = [("PUT", "a?id=1", 200), ("PUT", "a?id=2", 409), ("DELETE", "b?id=3", 404), ("PUT", "b?id=4", 200)];
+    for (method, path, status) in [&retries[..], &[("DELETE", "a?id=5", 200), ("PUT", "c?id=1", 422)]].concat() {
+        assert_eq!(node.client().insist(method, &format!("/v1/keys/{path}"), Some(r#"{"value":"1"}"#)).0, status);
+    }
+    node.kill();
+    fs::write(&wal, [fs::read(&wal).unwrap(), b"torn".into()].concat()).unwrap();
+    node.restart();
+    let get = |key| node.client().insist("GET", &format!("/v1/keys/{key}"), None).1["value"].clone();
+    assert_eq!(["a", "b", "%C3%BC"].map(get), ["again", "1", "two\nlines"]);
+    let status = node.status();
+    assert_eq!(format!("{} {} {}", status["keys"], status["voters"], status["learners"]), r#"3 ["n1"] ["n2","n3"]"#);
+    node.kill();
+    assert!(node.wait_for_end().1.contains("wal ended in an incomplete write of"));
+    let bytes = fs::read(&wal).unwrap();
+    fs::write(&wal, [&bytes[..80], &[!bytes[80]], &bytes[81..]].concat()).unwrap();
+    refuses("n1", ALONE, "wal is damaged near byte");
+}
+
+#[test]
+fn a_full_disk_stops_the_node_and_loses_no_acknowledged_write() {
+    let (folder, mut shell) = (temporary_folder(), command("sh"));
+    shell.args(["-c", r#"ulimit -f 40 && exec "$0" "$@""#, PROGRAM]);
+    let mut node = Node::start_with(shell, "n1", folder.path(), ALONE).unwrap();
+    let (mut client, body) = (node.client(), format!(r#"{{"value":"{}"}}"#, "x".repeat(3000)));
+    let answers =
+        (0..99).map_while(|key| Some((key, client.call("PUT", &format!("/v1/keys/{key}"), Some(&body)).ok()?.0)));
+    let (stored, (status, why)) = (answers.filter(|answer| answer.1 == 200).collect::<Vec<_>>(), node.wait_for_end());
+    assert!(!stored.is_empty() && status == Some(2) && why.contains("so the node stops: make room"), "{why}");
+    node.restart();
+    stored.iter().for_each(|(key, _)| assert_eq!(node.client().insist("GET", &format!("/v1/keys/{key}"), None).0, 200));
+}
