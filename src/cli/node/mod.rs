@@ -137,6 +137,9 @@ impl NodeCommand {
                 std::process::exit(0)
             });
         }
+        // The allocator's huge pages would cost a fifth more memory, and make a node no faster.
+        #[cfg(target_os = "linux")]
+        let _ = nix::sys::prctl::set_thp_disable(true);
         block_on(self.serve())
     }
 
