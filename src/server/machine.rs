@@ -3,6 +3,7 @@
 //! Both are cut into shards that copies share until one changes. So a copy for a snapshot costs the same with a million
 //! keys as with none.
 
+use std::cmp::Ordering;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -89,7 +90,17 @@ impl Machine {
     /// The hash of a key, and where it is or belongs in its shard.
     fn find(&self, key: &Text) -> (u64, Result<usize, usize>) {
         let hash = StableHasher::of(key);
-        (hash, self.stores[shard(hash)].binary_search_by(|pair| (pair.0, &pair.1).cmp(&(hash, key))))
+        let store = &self.stores[shard(hash)];
+        // Hashes are spread evenly, so this is near. A binary search would miss the cache at each step.
+        let mut place = usize::try_from(((hash >> 32) * store.len() as u64) >> 32).unwrap_or_default();
+        let order = |place: usize| store.get(place).map(|pair| (pair.0, &pair.1).cmp(&(hash, key)));
+        while place > 0 && order(place - 1) != Some(Ordering::Less) {
+            place -= 1;
+        }
+        while order(place) == Some(Ordering::Less) {
+            place += 1;
+        }
+        (hash, if order(place) == Some(Ordering::Equal) { Ok(place) } else { Err(place) })
     }
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {

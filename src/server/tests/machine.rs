@@ -1,9 +1,11 @@
 //! The store, and what it remembers of request IDs.
 
 use super::put;
-use crate::kv::{Command, KvError, Request};
+use crate::kv::{Command, KvError, Request, Store};
+use crate::rng::StableHasher;
 use crate::server::machine::Machine;
 use crate::server::{Answer, Failure, UNNAMED};
+use crate::types::Text;
 
 fn answer(machine: &mut Machine, request: &Request) -> Answer {
     machine.apply(request).answer(request)
@@ -48,4 +50,20 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
         machine.apply(&put(id << 32, "a", "1"));
     }
     assert!(machine.encode().len() < 60, "two IDs are left");
+}
+
+#[test]
+fn a_full_shard_answers_as_the_store_of_the_simulation() {
+    let all = (0..).map(|n: u32| Text::from(n.to_string()));
+    let keys: Vec<_> = all.filter(|key| StableHasher::of(key).is_multiple_of(1 << 14)).take(16).collect();
+    let (mut machine, mut store) = (Machine::default(), Store::default());
+    for n in 0..2000_u64 {
+        let [place, kind, ..] = StableHasher::of(&n).to_le_bytes();
+        let (key, value) = (keys[usize::from(place) % keys.len()].clone(), n.to_string().into());
+        let command = if kind % 3 == 0 { Command::Delete { key } } else { Command::Put { key, value } };
+        let request = Request::new(UNNAMED, n, command).for_store(kind % 3 == 1);
+        assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(Failure::Store));
+        keys.iter().for_each(|key| assert_eq!(machine.get(key), store.get(key).map_err(Failure::Store)));
+        assert_eq!(machine.keys, store.iter().len());
+    }
 }
