@@ -155,7 +155,7 @@ async fn million(cluster: Cluster) -> Result<()> {
     let few = load(&cluster, leader, 64, Work::Write(KEYS, 3 * ROW_TIME)).await?;
     load(&cluster, leader, 256, Work::Fill(MANY_KEYS)).await?;
     // A snapshot is due after about as many writes as there are keys.
-    let time = Duration::from_secs_f64((3.0 * f64::from(MANY_KEYS) / few[0]).min(90.0));
+    let time = Duration::from_secs_f64((4.0 * f64::from(MANY_KEYS) / few[0]).min(120.0));
     let (mut snapshots, mut client) = (Vec::new(), cluster.client(leader).await?);
     let mut writes = std::pin::pin!(load(&cluster, leader, 64, Work::Write(MANY_KEYS, time)));
     let many = loop {
