@@ -408,6 +408,8 @@ impl Replica {
             self.snapshots.count(entry);
             if entry.term > self.applied_term {
                 (self.applied_term, self.next_review) = (entry.term, self.now);
+                // A follower sends its clients' writes to a new leader once it has applied this entry.
+                self.peers.iter_mut().for_each(|peer| peer.awaits = peer.awaits.max(self.applied));
             }
         }
     }
