@@ -187,3 +187,23 @@ fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
         assert_eq!(world.cut_power(), Ok(()), "seed {seed}");
     }
 }
+
+#[test]
+fn followers_learn_of_a_new_leaders_first_commit_without_a_heartbeat() {
+    let mut world = World::new(0, "");
+    while world.frames.is_empty() {
+        world.now += Duration::from_millis(1);
+        NodeId::all(3).for_each(|id| world.advance(id).unwrap());
+    }
+    // From here on, time stands still.
+    for id in (0..20).flat_map(|_| NodeId::all(3)) {
+        let node = &mut world.nodes[id.index()];
+        for (from, _, frame) in world.frames.extract_if(.., |(_, to, _)| *to == id) {
+            node.replica.deliver(from, frame, world.now);
+        }
+        let receipts = node.storage.write(&std::mem::take(&mut node.writes)).unwrap();
+        node.replica.flushed(Flushed(receipts, Duration::ZERO), world.now);
+        world.advance(id).unwrap();
+    }
+    assert!(world.nodes.iter().all(|node| node.replica.status()["commit_index"] == 1));
+}
