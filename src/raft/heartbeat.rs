@@ -7,11 +7,19 @@ use std::sync::Arc;
 
 use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
+use crate::raft::config::IGNORE_OLD_REFUSALS;
 use crate::raft::fired::fired;
 use crate::raft::progress::Progress;
 use crate::raft::state::{Leader, Role};
 use crate::raft::{AppendEntries, Config, Message, Note, Out, Raft, Timer};
 use crate::types::{LogIndex, NodeId, NodeSet, Spread};
+
+/// The round that an answer confirms, or zero. A node refuses a message of an earlier term with its own term, but with the
+/// round of that message, and rounds begin anew in each term. So an answer that looks like such a refusal proves nothing to
+/// a node that leads again.
+pub(super) fn confirmed_round(config: &Config, round: u64, may_be_old: bool) -> u64 {
+    if may_be_old && config.follows(IGNORE_OLD_REFUSALS) { 0 } else { round }
+}
 
 impl Raft {
     /// A new leader sends heartbeats at once, so that no other node starts an election (§5.2). With `noop`, it first

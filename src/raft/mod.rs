@@ -387,12 +387,13 @@ impl Raft {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),
             Message::RequestVoteReply { term, granted, pre } => self.count_vote(config, from, term, granted, pre, out),
             Message::AppendEntriesReply { term, round, last, result } if term == self.term => {
-                self.record_answer(config, from, round, out);
+                let may_be_old = matches!(result, AppendResult::Mismatch { hint: None, .. });
+                self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_be_old), out);
                 self.handle_append_result(config, from, result, out);
                 self.detect_loss(config, from, last, round, out);
             }
             Message::InstallSnapshotReply { term, round, index, received } if term == self.term => {
-                self.record_answer(config, from, round, out);
+                self.record_answer(config, from, heartbeat::confirmed_round(config, round, received == 0), out);
                 self.handle_snapshot_reply(config, from, index, received, out);
             }
             Message::TimeoutNow { term } if term == self.term => self.handle_timeout_now(config, from, out),

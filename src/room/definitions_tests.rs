@@ -163,8 +163,8 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
 /// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
-    // printf 'format = 3\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
-    assert_eq!(id("script = 'crash n1'"), "ac877b07046953eaa87ffa7f2258dcde2302b9197571e9ec0e60a5757d34fcbd");
+    // printf 'format = 4\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
+    assert_eq!(id("script = 'crash n1'"), "f0afe1468840bc20afeda630e6a814bbe987f1e30eb756aa60b762256101922a");
     assert_eq!(
         id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
         "ca49fffbeaa888264ae44496fb6f02dc1b07424eeaf22320de31ff7238ad7f7e"

@@ -4,7 +4,7 @@ use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
 /// The format that this version writes, and the newest that it reads. `www/app/scenario-file.js` has it, too.
-pub(super) const FORMAT: u64 = 3;
+pub(super) const FORMAT: u64 = 4;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
 /// To add one, raise [`FORMAT`].
@@ -16,6 +16,7 @@ const ADDED_RULES: &[(u64, &str, &str)] = &[
     (2, "multi_paxos", "step_down"),
     (3, "raft", "tell_removed"),
     (3, "raft", "ignore_removed"),
+    (4, "raft", "ignore_old_refusals"),
 ];
 
 /// Reads the value of `format`.
@@ -51,8 +52,8 @@ pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError
     } else if is_saved_moment && !is_finding {
         vec![1, 2]
     } else if has("hash") {
-        // A person may also have copied the hash from a run of this version.
-        vec![2, 1, FORMAT]
+        // A person may also have copied the hash from a run of a later version.
+        vec![2, 1, FORMAT, 3]
     } else if is_saved_moment {
         vec![2, 1]
     } else {

@@ -9,7 +9,8 @@ use crate::protocol::view::Kind;
 use crate::protocol::{ProtocolOption, added_rule_option};
 use crate::raft::Config;
 use crate::raft::config::{
-    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_REMOVED, PRIORITY_YIELDS, TELL_REMOVED, TIMER_LIMITS,
+    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_OLD_REFUSALS, IGNORE_REMOVED, PRIORITY_YIELDS, TELL_REMOVED,
+    TIMER_LIMITS,
 };
 use crate::rng::Ratio;
 use crate::types::{Gather, NodeId, SortedMap, Span, Spread};
@@ -337,6 +338,13 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "ignore removed nodes",
         "A node that withholds votes also ignores a later term in the answers of a removed node.",
         "since format 3"
+    ),
+    added_rule_option!(
+        IGNORE_OLD_REFUSALS,
+        "ignore_old_refusals",
+        "ignore old refusals",
+        "A refusal that may answer a message of an earlier term confirms no read and no lease. Otherwise a read may be stale.",
+        "since format 4"
     ),
 ];
 

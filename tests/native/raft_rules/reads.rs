@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use raft_playground::kv::{Command, Read, Request};
-use raft_playground::protocol::Answer;
-use raft_playground::raft::{Config, Disk, Message, Note, Timer};
+use raft_playground::protocol::{Answer, Protocol};
+use raft_playground::raft::{AppendEntries, Base, Config, Disk, InstallSnapshot, Message, Note, Raft, Timer};
 use raft_playground::types::{ClientId, LogIndex, Term};
 
 use crate::raft_rules::support::*;
@@ -109,6 +109,30 @@ fn an_answer_to_an_earlier_round_does_not_confirm_a_read() {
         );
     }
     assert_eq!(answered(&node.receive_and_flush(3, matched_in_round(1, 1, 3))), "1=1");
+}
+
+/// The refusal has the leader's new term and a round of its old one, and may be older than another node's election.
+#[test]
+fn the_refusal_of_a_message_from_an_earlier_term_does_not_confirm_a_read() {
+    let (term, round, base) = (Term(1), 9, Base { index: LogIndex(1), term: Term(1), ..Base::default() });
+    let (prev_index, prev_term, commit) = Default::default();
+    let (members, part) = (voters(&[1, 2, 3]), Arc::from(*b"x"));
+    for old in [
+        Message::AppendEntries(AppendEntries { term, prev_index, prev_term, entries: entries(""), commit, round }),
+        Message::InstallSnapshot(Box::new(InstallSnapshot { term, round, base, members, total: 2, offset: 0, part })),
+    ] {
+        let refusal = sent_to(&voter(2, None, "").receive_and_flush(2, old), 2).remove(0);
+        for (is_on, expected) in [("true", ""), ("false", "1=1")] {
+            let mut node = Node::leader(3, 1, "");
+            let option = Raft::options().iter().find(|option| option.name == "ignore_old_refusals").expect("an option");
+            (option.set)(&mut node.config, is_on).expect("a value");
+            node.submit(request(0, "put a 1"));
+            node.acknowledge(&[2], 1);
+            node.submit(get(1, Read::Index));
+            assert_eq!((node.state().as_str(), refusal.term()), ("leader t2 2 c1", Term(2)));
+            assert_eq!(answered(&node.receive_and_flush(3, refusal.clone())), expected, "{refusal:?}");
+        }
+    }
 }
 
 #[test]
