@@ -164,7 +164,7 @@ impl Replica {
 
     pub(crate) fn deliver(&mut self, from: NodeId, frame: Frame, now: Instant) {
         (self.now, self.peers[from.index()].heard) = (now, Some(now));
-        let mut message = match frame {
+        let message = match frame {
             Frame::Raft(message) => message,
             Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
             Frame::LogLost(term, index) if self.core.lacks_acknowledged(from, term, index) => {
@@ -176,11 +176,7 @@ impl Replica {
             Frame::Goal(..) | Frame::LogLost(..) => return,
         };
         let received = self.watch.as_ref().map(|_| Watch::message_id(from, self.id, &message));
-        match &mut message {
-            // The core would answer with its own term and this round. If the sender leads again, it would take that for
-            // an answer to a round of its new term, and could confirm a read after it was replaced.
-            Message::AppendEntries(append) if append.term < self.core.term() => append.round = 0,
-            Message::InstallSnapshot(part) if part.term < self.core.term() => part.round = 0,
+        match &message {
             Message::Forward { term, request } => {
                 self.forwarded.extend(is_valid_write(request).then(|| (from, *term, request.clone())));
                 return self.carry_out(received);

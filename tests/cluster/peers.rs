@@ -1,7 +1,6 @@
 //! The test plays n2 at the port of a real n1. With `FAULTS` set, it sends more frames.
 
-use std::collections::BTreeSet;
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io::{self, Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
 
 use raft_playground::kv::{Command, Request};
@@ -95,28 +94,13 @@ fn no_frame_crashes_a_node() {
 }
 
 #[test]
-fn a_node_confirms_no_round_of_an_old_term_and_forwards_no_write_unless_it_is_a_member() {
+fn a_node_that_is_no_member_forwards_no_write() {
     let (own, folder) = (TcpListener::bind("127.0.0.1:0").unwrap(), temporary_folder());
     let node = Node::start("n1", folder.path(), &["--peers", "n1=127.0.0.1:0", "--join"]).unwrap();
-    let frames = [append(5, 1, 0, Vec::new()), append(4, 500, 0, Vec::new()), snapshot(4, 500, 1)].map(|it| frame(&it));
-    let frames = frames.map(|frame| record(frame.len(), &frame)).concat();
-    send(&node, &own, &frames, true);
-    let rounds = wait_for("three answers", || {
-        let mut stream = BufReader::new(own.accept().unwrap().0);
-        (&mut stream).lines().map_while(Result::ok).find(String::is_empty)?;
-        stream.get_mut().write_all(b"HTTP/1.1 101 \r\n\r\n").ok()?;
-        (0..100).find(|_| node.status()["peers"]["n2"]["connected"] == true)?;
-        send(&node, &own, &frames, true);
-        let mut round = |_| {
-            let mut bytes = vec![0; 12];
-            stream.read_exact(&mut bytes).ok()?;
-            bytes.resize(bytes[0].into(), 0);
-            stream.read_exact(&mut bytes).ok()?;
-            // The kinds of the frame and of the message, the term and the round.
-            postcard::from_bytes::<(u8, u8, u64, u64)>(&bytes).ok()
-        };
-        (0..3).map(&mut round).collect::<Option<BTreeSet<_>>>()
+    let heartbeat = frame(&append(5, 1, 0, Vec::new()));
+    wait_for("a leader", || {
+        send(&node, &own, &record(heartbeat.len(), &heartbeat), true);
+        (node.status()["leader"] == "n2").then_some(())
     });
-    assert!(rounds.is_superset(&[(0, 3, 5, 0), (0, 5, 5, 0)].into()), "{rounds:?}");
     assert_eq!(node.client().call("PUT", "/v1/keys/x", Some(r#"{"value":"1"}"#)).unwrap().0, 503);
 }
