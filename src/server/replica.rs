@@ -244,6 +244,10 @@ impl Replica {
         (std::mem::take(&mut self.output), self.timers.iter().flatten().copied().fold(self.next_review, Instant::min))
     }
 
+    pub(crate) fn members(&self) -> NodeSet {
+        self.core.members().all()
+    }
+
     pub(crate) fn status(&self) -> serde_json::Value {
         self.status.json(&self.core, &self.machine)
     }

@@ -51,12 +51,16 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
         ("n2", "", both.clone(), "the secret is missing or wrong: give the same --secret-file"),
         ("n2", "0123456789abcdeg", both.clone(), "the secret is missing or wrong"),
         ("n2", SECRET, format!("{both} --cluster=b"), "it belongs to the cluster `default`, not `b`"),
-        ("n3", SECRET, format!("{both},n3=127.0.0.1:0"), "n1 began with 2 nodes, and n3 with 3"),
+        ("n3", SECRET, format!("{both},n3=127.0.0.1:0"), "n1 began in a cluster of 2, and n3 in one of 3"),
         ("n2", SECRET, format!("--join --peers=n3={one},n2={two}"), "that is the address of n1"),
     ] {
         let (node, _data) = &start(id, secret, &arguments);
         wait_for(text, || node.stderr().contains(text).then_some(()));
     }
+    let nobody = reserve_port();
+    let (wrong, _data) = start("n2", SECRET, &format!("--peers=n1={},n2={two}", nobody.address));
+    wait_for("a warning", || wrong.stderr().contains("it runs, but does not answer there").then_some(()));
+    drop(wrong);
     let (_second, mut client) = (start("n2", SECRET, &both), first.client());
     for header in ["", "authorization: Bearer 0123456789abcde\r\n", "authorization: Basic 0123456789abcdef\r\n"] {
         client.headers = header.into();
@@ -64,6 +68,20 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
     }
     client.headers = format!("host: any.example\r\nauthorization: Bearer {SECRET}\r\n");
     client.expect("DELETE /v1/keys/x → 404");
+}
+
+#[test]
+fn a_folder_is_refused_with_options_that_mean_another_cluster() {
+    let (folder, ports) = (temporary_folder(), [reserve_port(), reserve_port()]);
+    let start = |arguments: &str| Node::start("n1", folder.path(), &arguments.split(' ').collect::<Vec<_>>()).map(drop);
+    let two = format!("--peers=n1=127.0.0.1:0,n2={}", ports[0].address);
+    assert_eq!((start("--peers=n1=127.0.0.1:0"), start(&two)), (Ok(()), Ok(())));
+    for (arguments, remedy) in
+        [(format!("{two} --join"), "leave out --join"), (format!("{two},n3={}", ports[1].address), "leave n2 n3 out")]
+    {
+        let (status, why) = start(&arguments).unwrap_err();
+        assert!(status == Some(2) && why.contains(&format!("whose members are n1: {remedy}")), "{why}");
+    }
 }
 
 #[test]

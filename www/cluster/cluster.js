@@ -29,7 +29,7 @@ function listNodes({ cards }) {
     const name = `${id}: ${pid && state !== 'down' ? `process ${pid}` : ABSENT[state]}`;
     const values = store?.map((pair) => pair.join('=')).join(' ') ?? `${number(keys)} keys`;
     const more = state === 'up' ? `store: ${values || 'empty'}` : node ? 'last known state' : 'state not known';
-    const commit = state === 'up' ? `committed: ${number(node?.committed ?? 0)}` : '';
+    const commit = state === 'up' ? `commit index: ${number(node?.committed ?? 0)}` : '';
     return html`<li><b>${name}</b> <span>${address}</span> <span>${more}</span> <span>${commit}</span></li>`;
   });
   render(items, part('.nodes'));

@@ -26,6 +26,8 @@ export function newsOf({ id, before, after, sent, received, hasGaps }, memory) {
   if (card.state !== 'up' || !node) return state && state !== card.state ? major(`${who} ${absence(card)}`) : undefined;
   if (state !== 'up' || pid !== card.pid || !old) {
     memory.election = memory.write = memory.asked = undefined;
+    if (old && node.committed < old.committed && node.last_slot >= old.committed)
+      return major(`${id} is back with its log, but forgot its commit index.`);
     return major(old ? `${id} answers again, as ${node.role} in term ${term}.` : `${id} answers for the first time.`);
   }
   const [leads, isNewRole] = [node.mark === 'crown', node.role !== old.role || term !== termOf(before[id])];
@@ -40,7 +42,10 @@ export function newsOf({ id, before, after, sent, received, hasGaps }, memory) {
   if (isNewRole && node.role === 'candidate') return major(`${id} starts term ${term} and asks for votes.`, election);
   if (isNewRole && leads && election && received) election.took ??= time - election.start;
   if (isNewRole && leads) return major(`${id} wins the election and leads term ${term}.`, election);
-  if (old.mark === 'crown' && !leads) return major(`${id} no longer leads.`);
+  if (old.mark === 'crown' && !leads) {
+    const why = node.quorums.flat().includes(id) ? 'hears from no majority' : 'no longer votes';
+    return major(`${id} ${term > termOf(before[id]) ? `is now in term ${term}` : why}, and stops leading.`);
+  }
   if (leads && membersOf(card) !== membersOf(before[id])) return major(`${who} proposes members ${membersOf(card)}.`);
   const entries = (/** @type {number} */ from, /** @type {number} */ to) => {
     const slot = node.slots.find(({ index, kind }) => index === to && kind !== 'members');
@@ -49,8 +54,12 @@ export function newsOf({ id, before, after, sent, received, hasGaps }, memory) {
   };
   if (leads && node.committed > old.committed) {
     const span = write?.index === node.committed ? Object.assign(write, { took: time - write.start }) : undefined;
-    return { text: `With a majority, ${id} commits ${entries(old.committed, node.committed)}.`, span };
+    // A leader before it may have committed the earlier ones.
+    const upTo = node.committed > old.committed + 1 ? 'up to ' : '';
+    return { text: `With a majority, ${id} commits ${upTo}${entries(node.committed - 1, node.committed)}.`, span };
   }
+  const gone = old.slots.find((slot) => node.slots.some((it) => it.index === slot.index && it.digest !== slot.digest));
+  if (gone) return major(`${id} replaces its uncommitted entry ${number(gone.index)} with the leader’s.`);
   if (hasGrown) return { text: `${who} appends ${entries(old.last_slot, node.last_slot)}.`, span: write };
   const [slot, gets] = [node.snapshot?.slot, received?.message.kind === 'snapshot' ? 'installs' : 'now has'];
   if (slot && slot !== old.snapshot?.slot) return { text: `${id} ${gets} a snapshot up to entry ${number(slot)}.` };
@@ -63,7 +72,10 @@ export function situation(before, cards) {
   const [up, refusing] = [cards.filter(({ state }) => state === 'up'), cards.find(({ state }) => state === 'refused')];
   if (refusing) return `${refusing.id} ${absence(refusing)}`;
   const [leader] = up.filter(({ node }) => node?.mark === 'crown').sort((a, b) => termOf(b) - termOf(a));
-  if (!leader?.node) return `No leader is in sight. Nodes that answer: ${up.length} of ${cards.length}.`;
+  const voters = up.find(({ node }) => node?.quorums[0]?.length)?.node?.quorums[0] ?? cards.map(({ id }) => id);
+  const [present, needed] = [up.filter(({ id }) => voters.includes(id)).length, Math.floor(voters.length / 2) + 1];
+  if (!leader?.node)
+    return `No leader in sight. Voters that answer: ${present} of ${voters.length}; it takes ${needed}.`;
   const [{ id, time }, node, old] = [leader, leader.node, before[leader.id]];
   const count = old?.node ? node.committed - old.node.committed : 0;
   if (count > 1) return `The leader ${id} commits ${number(count)} entries in ${duration(time - old.time)}.`;

@@ -17,6 +17,15 @@ import { newsOf } from './news.js';
 const looksOf = ({ state, store, node: n } = {}) =>
   [state, store, n?.role, n?.epoch?.number, n?.first_slot, n?.last_slot, n?.committed, n?.tally?.granted].join();
 
+/** A restart makes a node forget that entries are committed, but they stay so. @param {Report['node']} node @param {Report['node']} [old] */
+function keepingCommits(node, old) {
+  const known = old?.slots.filter(({ committed }) => committed).map(({ index, digest }) => `${index} ${digest}`) ?? [];
+  const slots = node.slots.map((slot) =>
+    known.includes(`${slot.index} ${slot.digest}`) ? { ...slot, committed: true } : slot,
+  );
+  return { ...node, slots };
+}
+
 export class Timeline {
   /** What has not been shown yet. */
   events = /** @type {Event[]} */ ([]);
@@ -60,6 +69,7 @@ export class Timeline {
   /** @param {string} id @param {Waiting} step */
   #append(id, { time, poll, hasGaps, card, node, sent = [], received: cause }) {
     const [before, received] = [this.cards, this.#open.get(cause)];
+    node &&= keepingCommits(node, before[id]?.node);
     const after = (this.cards = { ...before, [id]: { ...before[id], ...card, ...(node && { node }), id, time } });
     const isChange = looksOf(before[id]) !== looksOf(after[id]);
     const event = /** @type {Event} */ ({ id, poll, hasGaps, before, after, isChange, received, sent: [] });

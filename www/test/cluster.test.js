@@ -12,7 +12,16 @@ const IDS = ['n1', 'n2', 'n3'];
 
 function view(role, term, last = 1, committed = last, { members = IDS, snapshot } = {}) {
   const epoch = { number: term, text: `${term}` };
-  const slots = [{ index: last, epoch, kind: 'command', text: 'put x 7', digest: '', committed: committed === last }];
+  const slots = [
+    {
+      index: last,
+      epoch,
+      kind: 'command',
+      text: 'put x 7',
+      digest: last > 1 ? `${term}` : '',
+      committed: committed === last,
+    },
+  ];
   return {
     ...{ role, mark: MARKS[role], epoch, slots, first_slot: 1, last_slot: last, committed, store: null, tally: null },
     ...{ quorums: [members], learners: [], peers: [{}], facts: [{ name: 'members', value: members.join(' ') }] },
@@ -143,7 +152,21 @@ const CASES = [
       for (let i = 0; i < 20; i++) poll([ELECTION[0]]);
     },
     ['The leader n1 is not running.', 'n3 is not running.', 'Pre-vote: n2 asks who would elect it in term 2.'],
-    'No leader is in sight. Nodes that answer: 1 of 3.',
+    'No leader in sight. Voters that answer: 1 of 3; it takes 2.',
+  ],
+  ...[
+    [view('follower', 1), 'n1 hears from no majority, and stops leading.', '3 of 3'],
+    [view('follower', 2), 'n1 is now in term 2, and stops leading.', '3 of 3'],
+    [view('follower', 1, 1, 1, { members: ['n2', 'n3'] }), 'n1 no longer votes, and stops leading.', '2 of 2'],
+  ].map(([n1, news, voters]) => [
+    ({ views }) => (views.n1 = n1),
+    news,
+    `No leader in sight. Voters that answer: ${voters}; it takes 2.`,
+  ]),
+  [({ views }) => (views.n1 = view('leader', 1, 5)), 'With a majority, n1 commits up to entry 5 (x=7).'],
+  [
+    ({ poll }) => poll([1, 2].map((term) => ['n2', term, view('follower', term, 2, 1)])),
+    'n2 replaces its uncommitted entry 2 with the leader’s.',
   ],
   [({ poll }) => poll(writes(2, 100)), [], 'The leader n1 commits 100 entries in 450 ms.'],
   [({ poll }) => poll(writes(3e6, 2), { gaps: true }), [], 'The leader n1 commits 3,000,000 entries in 450 ms.'],
@@ -156,6 +179,16 @@ test('each kind of news has its sentence, and many writes have one', () => {
     const sentences = cluster.scenes().map(({ sentence }) => sentence);
     assert.deepEqual(sentences, [news, end].flat());
   }
+});
+
+test('an entry stays committed when its node restarts', () => {
+  const { views, states, poll, scenes } = watch();
+  states.n2 = 'down';
+  poll();
+  [states.n2, views.n2] = [undefined, view('follower', 1, 1, 0)];
+  const { sentence, frames } = scenes()[1];
+  assert.equal(sentence, 'n2 is back with its log, but forgot its commit index.');
+  assert.equal(frames.at(-1).nodes[1].entries[0].isCommitted, true);
 });
 
 test('a page that is far behind skips ahead, and says so', () => {

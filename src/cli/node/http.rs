@@ -189,7 +189,7 @@ fn parameters<'a, const N: usize>(query: &'a str, names: [&str; N]) -> Result<[O
             let known = if N == 0 { "none".to_string() } else { names.join(", ") };
             return Err(invalid(format!("the parameter `{}` is unknown or repeated: expected {known}", excerpt(name))));
         };
-        values[place] = Some(decoded("value of a parameter", value, ID_BYTES)?);
+        values[place] = Some(decoded(name, value, ID_BYTES)?);
     }
     Ok(values)
 }

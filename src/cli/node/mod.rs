@@ -22,7 +22,7 @@ use tokio::net::TcpListener;
 use crate::cli::{net, output};
 use crate::server::{Identity, Replica, Storage};
 use crate::sim::Refused;
-use crate::types::{NodeId, Span};
+use crate::types::{NodeId, NodeSet, Span};
 use access::{Addresses, NEEDS_SECRET, SecretArgs};
 use folder::LockedFolder;
 use peers::Peers;
@@ -149,6 +149,20 @@ impl NodeCommand {
         Identity { node: self.id, cluster: self.cluster.clone(), founders }
     }
 
+    /// The first start decides the members, so the options of a later one must not seem to mean another cluster.
+    fn check_founders(&self, founders: u8, members: NodeSet) -> Result<(), Refused> {
+        let (folder, others) = (self.data.display(), self.peers.keys().copied().collect::<NodeSet>().minus(members));
+        let remedy = match (founders, self.join) {
+            (1.., true) => "leave out --join, or delete the folder if that was a mistake".to_string(),
+            // They could elect a leader of their own.
+            (1.., false) if 2 * others.len() as usize > self.peers.len() => {
+                format!("leave {others} out of --peers and add them with --join, or delete the folder to begin anew")
+            }
+            _ => return Ok(()),
+        };
+        Err(Refused(format!("{folder} has founded a cluster whose members are {members}: {remedy}")))
+    }
+
     async fn serve(&self) -> Result<(), Refused> {
         let (id, secret, identity) = (self.id, self.secret.read()?, self.identity());
         let own = self.peers.get(&id).ok_or_else(|| Refused(format!("--peers lacks this node: add {id}=HOST:PORT")))?;
@@ -178,6 +192,7 @@ impl NodeCommand {
         let replica = Replica::new(&storage, election, every, seed, Instant::now());
         let replica =
             replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;
+        self.check_founders(storage.files.identity.founders, replica.members())?;
         let own = if own.ends_with(":0") { address.to_string() } else { own.clone() };
         let node = Arc::new(Node::new(replica, Peers::start(storage.files.identity.clone(), own, &self.peers, secret)));
         println!("{id} listens at http://{address}/ as process {}", std::process::id());

@@ -103,23 +103,29 @@ impl Peers {
     }
 
     async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Frame>) {
-        let mut reported = String::new();
+        let (mut reported, mut missed) = (String::new(), 0);
         loop {
             let address = self.with_link(to, |link| link.address.clone());
             let hello = json!(Hello { from: self.identity.clone(), to, addresses: self.addresses() });
             let headers = format!("connection: upgrade\r\nupgrade: {PROTOCOL}\r\n{HELLO}: {hello}\r\n");
-            match timeout(SILENT_TIME, self.secret.request(&address, "/v1/peer", &headers)).await {
+            let calls = self.with_link(to, |link| link.incoming.as_ref().is_some_and(|task| !task.is_finished()));
+            missed = if calls { missed + 1 } else { 0_u64 };
+            let why = match timeout(SILENT_TIME, self.secret.request(&address, "/v1/peer", &headers)).await {
                 Ok(Ok(stream)) => {
                     self.with_link(to, |link| link.is_connected = true);
                     drop(send_frames(stream.into_inner(), &mut frames).await);
                     self.with_link(to, |link| link.is_connected = false);
                     while frames.try_recv().is_ok() {}
+                    missed = 0;
+                    None
                 }
-                Ok(Err(Unreachable::Refused(why))) if why != reported => {
-                    output::report(format!("{} cannot talk to {to} at {address}: {why}", self.identity.node));
-                    reported = why;
-                }
-                _ => {}
+                Ok(Err(Unreachable::Refused(why))) => Some(why),
+                // A node that is merely down is no news.
+                _ => (missed >= 10).then(|| "it runs, but does not answer there: check --peers".to_string()),
+            };
+            if let Some(why) = why.filter(|why| *why != reported) {
+                output::report(format!("{} cannot talk to {to} at {address}: {why}", self.identity.node));
+                reported = why;
             }
             sleep(RECONNECT_TIME).await;
         }
@@ -150,9 +156,9 @@ impl Peers {
             return Err(format!("that is the address of {node}: check --peers"));
         }
         if from.founders != *founders && from.founders.min(*founders) > 0 {
-            let remedy = "give the first nodes the same --peers, and later ones --join, each with an empty folder";
+            let remedy = "delete the folder of the one that began wrong; a node that is added later needs --join";
             return Err(format!(
-                "{node} began with {founders} nodes, and {} with {}: {remedy}",
+                "{node} began in a cluster of {founders}, and {} in one of {}: {remedy}",
                 from.node, from.founders
             ));
         }
