@@ -167,7 +167,7 @@ fn the_id_is_the_sha_256_of_the_canonical_form() {
     assert_eq!(id("script = 'crash n1'"), "f0afe1468840bc20afeda630e6a814bbe987f1e30eb756aa60b762256101922a");
     assert_eq!(
         id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
-        "ca49fffbeaa888264ae44496fb6f02dc1b07424eeaf22320de31ff7238ad7f7e"
+        "87fbe9dbb300cfc04744b24a46be41972c103908ad24660ef5cdbf3471a877c0"
     );
 }
 

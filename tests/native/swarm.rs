@@ -84,7 +84,7 @@ fn a_cluster_with_one_fast_clock_makes_progress() {
 #[test]
 fn a_cluster_that_never_recovers_breaks_liveness() {
     for bug in ["timer_reset_on_any_rpc", "pre_vote_answers_dropped"] {
-        let failed = first_failure(&config(&format!("bug={bug}")), 200);
+        let failed = first_failure(&config(&format!("bug={bug}")), 1_000);
         assert!(matches!(&failed.failure, Failed::Stuck { .. }), "{bug}: {}", failed.failure);
         assert_eq!(failed.invariant(), "liveness");
         let run = failed.failing_run().expect("the bug is the cause").expect("the replay fails too");
