@@ -9,7 +9,7 @@ use crate::raft::{Base, Entry, Hosted, Members, Snapshot};
 use crate::types::LogIndex;
 
 /// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then snapshots
-/// cost each write the same, however large the store is (dissertation, §5.1.3).
+/// cost each write the same, however large the store is (dissertation, §5.1.2).
 const LOG_BYTES: u64 = 4 << 20;
 /// The core copies the entries that it keeps, and the node waits for that.
 const KEPT_ENTRIES: u64 = 20_000;
