@@ -6,8 +6,10 @@ use crate::common::*;
 
 /// Runs a script in `folder`, where `cluster` becomes the command with free ports and a site.
 fn shell(folder: &Path, script: &str) -> Process {
-    std::fs::write(folder.join("index.html"), "").unwrap();
-    let script = script.replace("cluster ", r#"exec "$0" cluster --port 0 --site . "#);
+    // The command reads the whole site, so the changing files of nodes must not be in it.
+    std::fs::create_dir_all(folder.join("site")).unwrap();
+    std::fs::write(folder.join("site/index.html"), "").unwrap();
+    let script = script.replace("cluster ", r#"exec "$0" cluster --port 0 --site site "#);
     Process::spawn(command("sh").args(["-c", &script, PROGRAM]).current_dir(folder).env("TMPDIR", folder))
 }
 
