@@ -10,7 +10,7 @@ use sha2::{Digest, Sha256};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::task::JoinHandle;
 
-/// A class scans the code at the same moment.
+/// A whole class, or a thousand clients, may connect at the same moment.
 const BACKLOG: u32 = 4096;
 
 pub(super) fn bind(address: SocketAddr) -> std::io::Result<TcpSocket> {

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
-use super::{Answer, Failure, NAMED};
+use super::{Answer, Failure, WITH_ID};
 use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
 use crate::types::Text;
@@ -25,7 +25,7 @@ pub(super) struct Machine {
     /// In each shard, the oldest first.
     outcomes: Vec<Arc<VecDeque<Remembered>>>,
     /// How many writes with a request ID were executed.
-    named_writes: u64,
+    writes_with_id: u64,
     pub keys: usize,
 }
 
@@ -35,7 +35,7 @@ type Pair = (u64, Text, Text);
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Remembered {
     id: u64,
-    /// The value of `named_writes` before it.
+    /// The value of `writes_with_id` before it.
     number: u64,
     outcome: Executed,
 }
@@ -74,7 +74,7 @@ impl Default for Machine {
         Machine {
             stores: vec![stores; SHARDS.into()],
             outcomes: vec![outcomes; SHARDS.into()],
-            named_writes: 0,
+            writes_with_id: 0,
             keys: 0,
         }
     }
@@ -109,18 +109,18 @@ impl Machine {
 
     /// Executes a request, unless its ID is remembered.
     pub(super) fn apply(&mut self, request: &Request) -> Executed {
-        let id = request.origin.and_then(|(kind, id)| (kind == NAMED).then_some(id));
+        let id = request.origin.and_then(|(kind, id)| (kind == WITH_ID).then_some(id));
         if let Some(earlier) = id.and_then(|id| self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)) {
             return earlier.outcome;
         }
         let outcome = Executed { digest: digest(request), is_ok: self.execute(&request.command, request.overwrites()) };
         if let Some(id) = id {
-            let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.named_writes);
+            let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.writes_with_id);
             while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {
                 outcomes.pop_front();
             }
             outcomes.push_back(Remembered { id, number, outcome });
-            self.named_writes = number.saturating_add(1);
+            self.writes_with_id = number.saturating_add(1);
         }
         outcome
     }
@@ -145,7 +145,7 @@ impl Machine {
         let pairs: Vec<_> = self.pairs().collect();
         let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
         // A vector that grows and is then copied would need three times the memory.
-        let state = (self.named_writes, pairs, outcomes);
+        let state = (self.writes_with_id, pairs, outcomes);
         let size = postcard::serialize_with_flavor(&state, Size::default()).expect("all lengths are known");
         let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
         postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");
@@ -153,9 +153,9 @@ impl Machine {
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {
-        let (named_writes, pairs, outcomes): (_, Vec<(&str, &str)>, Vec<Remembered>) =
+        let (writes_with_id, pairs, outcomes): (_, Vec<(&str, &str)>, Vec<Remembered>) =
             postcard::from_bytes(bytes).ok()?;
-        let mut machine = Machine { named_writes, ..Machine::default() };
+        let mut machine = Machine { writes_with_id, ..Machine::default() };
         for (key, value) in pairs {
             machine.execute(&Command::Put { key: key.into(), value: value.into() }, true);
         }

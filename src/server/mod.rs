@@ -37,9 +37,9 @@ pub(crate) const REQUEST_TIME: Duration = Duration::from_secs(5);
 
 // The core knows a request by a client and a number. Here the "client" is a kind of request, and the number has 64 bits.
 /// A write with a request ID. The number is a hash of the ID.
-const NAMED: ClientId = ClientId(1);
+const WITH_ID: ClientId = ClientId(1);
 /// A write without one. The number is unique.
-const UNNAMED: ClientId = ClientId(2);
+const WITHOUT_ID: ClientId = ClientId(2);
 /// The reads of one node that share a read index.
 const READS: ClientId = ClientId(3);
 

@@ -14,7 +14,7 @@ use super::status::Status;
 use super::storage::Storage;
 use super::watch::Watch;
 use super::writes::Writes;
-use super::{Frame, KEY_BYTES, NAMED, READS, Reply, UNNAMED, VALUE_BYTES};
+use super::{Frame, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
 use crate::protocol::{After, Answer, Effect, Input, Protocol, TimerName};
 use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
@@ -146,7 +146,7 @@ impl Replica {
     pub(crate) fn write(&mut self, command: Command, overwrites: bool, id: Option<&str>, reply: Reply, now: Instant) {
         let number = self.unused_number();
         let hash = |id| u64::from_le_bytes(*Sha256::digest(id).first_chunk().expect("it has 32 bytes"));
-        let (kind, seq) = id.map_or((UNNAMED, number), |id| (NAMED, hash(id)));
+        let (kind, seq) = id.map_or((WITHOUT_ID, number), |id| (WITH_ID, hash(id)));
         self.writes.add(Request::new(kind, seq, command).for_store(overwrites), number, reply, now);
     }
 

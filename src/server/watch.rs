@@ -12,8 +12,8 @@ use super::Frame;
 use super::machine::Machine;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;
-use crate::protocol::view::{DescribeMessage, MessageView, NodeView, Slot, SlotKind, Window};
-use crate::raft::{AppendEntries, Content, Entry, Hosted, Message};
+use crate::protocol::view::{DescribeMessage, MessageView, NodeView, Slot, Window};
+use crate::raft::{AppendEntries, Entry, Hosted, Message};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, Term, Text};
 
@@ -80,13 +80,7 @@ pub(super) fn node_view(core: &Hosted) -> NodeView {
     let mut view = core.node.observe(&core.config, Window { from: 1, count: 0 });
     let slot = |index| {
         let entry = core.log().get(LogIndex(index))?;
-        let kind = match &entry.content {
-            Content::Members(_) => SlotKind::Members,
-            Content::Command { request, .. } if request.command == Command::Noop => SlotKind::Empty,
-            Content::Command { .. } => SlotKind::Command,
-        };
-        let (text, digest) = (short_entry(entry).text(), format!("{:016x}", entry.digest()));
-        Some(Slot { index, epoch: entry.term.into(), kind, text, digest, committed: index <= core.commit().0 })
+        Some(Slot { committed: index <= core.commit().0, ..entry.slot(index, short_entry(entry).text()) })
     };
     view.slots = ((view.last_slot + 1).saturating_sub(SHOWN.into())..=view.last_slot).filter_map(slot).collect();
     // These describe the state machine of the core, which is not in use.
@@ -143,9 +137,10 @@ impl Watch {
     }
 
     pub(super) fn record(&mut self, core: &Hosted, received: Option<String>, frames: &[(NodeId, Frame)], now: Instant) {
-        let reign = |view: &NodeView| (Term(view.epoch.as_ref().map_or(0, |epoch| epoch.number)), view.leader);
+        let term_and_leader =
+            |view: &NodeView| (Term(view.epoch.as_ref().map_or(0, |epoch| epoch.number)), view.leader);
         let is_election =
-            core.leader().is_none() || self.last.as_ref().map(reign) != Some((core.term(), core.leader()));
+            core.leader().is_none() || self.last.as_ref().map(term_and_leader) != Some((core.term(), core.leader()));
         let (began, count) = self.period;
         self.period = if is_election || now >= began + PERIOD { (now, 0) } else { (began, count + 1) };
         let time = self.next_time();

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use super::machine::Executed;
-use super::{Failure, NAMED, REQUEST_TIME, Reply};
+use super::{Failure, REQUEST_TIME, Reply, WITH_ID};
 use crate::kv::Request;
 use crate::types::{ClientId, Term};
 
@@ -72,8 +72,8 @@ impl Writes {
             if now >= write.arrived + REQUEST_TIME {
                 drop(write.reply.send(Err(if write.sent.is_some() { Failure::Unknown } else { Failure::Unavailable })));
             } else if !write.reply.is_closed() {
-                let is_named = key.0.is_some_and(|(kind, _)| kind == NAMED);
-                if write.sent.is_none_or(|(_, sent)| is_named && now >= sent + RESEND_TIME) {
+                let has_id = key.0.is_some_and(|(kind, _)| kind == WITH_ID);
+                if write.sent.is_none_or(|(_, sent)| has_id && now >= sent + RESEND_TIME) {
                     self.due.push(key);
                 }
                 self.waiting.insert(key, write);

@@ -52,9 +52,9 @@ struct History {
 
 impl History {
     /// Sends a request to one node after another, until one gives the store's answer. Returns whether one has.
-    fn request(&self, nodes: &mut [Client], tries: &[usize], method: &str, key: &str, is_named: bool) -> bool {
+    fn request(&self, nodes: &mut [Client], tries: &[usize], method: &str, key: &str, has_id: bool) -> bool {
         let (call, overwrite) = (self.clock.fetch_add(1, SeqCst), key.starts_with("register"));
-        let id = if is_named { format!("id={call}&") } else { String::new() };
+        let id = if has_id { format!("id={call}&") } else { String::new() };
         let mut row =
             json!({ "client": call, "op": method, "key": key, "call": call, "overwrite": overwrite, "format": 2 });
         let (mut path, mut body, mut is_unknown) = (format!("/v1/keys/{key}?{id}"), None, false);
@@ -67,7 +67,7 @@ impl History {
         let answer = tries.iter().enumerate().find_map(|(place, node)| {
             match nodes[*node].call(method, &path, body.as_deref()) {
                 // As if the answer was lost.
-                Ok((200 | 404 | 409, _)) if is_named && place == 0 && call % 4 == 0 => is_unknown = method != "GET",
+                Ok((200 | 404 | 409, _)) if has_id && place == 0 && call % 4 == 0 => is_unknown = method != "GET",
                 Ok((200 | 404 | 409, answer)) => return Some(answer),
                 Ok((503, _)) => _ = self.answered_503.fetch_add(1, SeqCst),
                 Err(error) if error.kind() == std::io::ErrorKind::ConnectionRefused => {}
@@ -92,15 +92,15 @@ impl History {
         nodes.iter_mut().for_each(|node| node.timeout = timeout);
         while !self.is_over.load(SeqCst) {
             // Keys change, because each unknown outcome makes the search for its key harder.
-            let (now, is_named) = (self.clock.load(SeqCst), random.below(2) == 0);
+            let (now, has_id) = (self.clock.load(SeqCst), random.below(2) == 0);
             let method = ["GET", "GET", "PUT", "PUT", "DELETE"][random.below(5)];
             let (method, key) = match random.below(7) {
                 0 => ("PUT", format!("unique-{}", random.0)),
                 1..4 => (method, format!("register-{}", now / 200)),
                 _ => (method, format!("key-{}", now / 200)),
             };
-            let tries: Vec<_> = (0..if is_named { 3 } else { 1 }).map(|_| random.below(NODES)).collect();
-            self.request(&mut nodes, &tries, method, &key, is_named);
+            let tries: Vec<_> = (0..if has_id { 3 } else { 1 }).map(|_| random.below(NODES)).collect();
+            self.request(&mut nodes, &tries, method, &key, has_id);
             sleep(millis(random.below(60)));
         }
     }

@@ -99,16 +99,7 @@ impl Raft {
         let first = window.from.max(self.log.base().index.0 + 1);
         let indexes = first..window.from.saturating_add(window.count);
         let entries = indexes.map_while(|index| self.log.get(LogIndex(index)).map(|entry| (index, entry)));
-        let slots = entries.map(|(index, entry)| Slot {
-            index,
-            epoch: entry.term.into(),
-            kind: kind_of(entry),
-            text: entry.text(),
-            // Includes the client: two clients may send the same command.
-            digest: format!("{:016x}", entry.digest()),
-            committed: false,
-        });
-        slots.gather()
+        entries.map(|(index, entry)| entry.slot(index, entry.text())).gather()
     }
 
     fn peer_views(&self) -> Vec<Peer> {
@@ -150,10 +141,16 @@ impl Leader {
     }
 }
 
-fn kind_of(entry: &Entry) -> SlotKind {
-    match &entry.content {
-        Content::Members(_) => SlotKind::Members,
-        Content::Command { request, .. } if request.command == Command::Noop => SlotKind::Empty,
-        Content::Command { .. } => SlotKind::Command,
+impl Entry {
+    /// The entry at `index` as the page shows it, with this text.
+    pub(crate) fn slot(&self, index: u64, text: String) -> Slot {
+        let kind = match &self.content {
+            Content::Members(_) => SlotKind::Members,
+            Content::Command { request, .. } if request.command == Command::Noop => SlotKind::Empty,
+            Content::Command { .. } => SlotKind::Command,
+        };
+        // Includes the client: two clients may send the same command.
+        let digest = format!("{:016x}", self.digest());
+        Slot { index, epoch: self.term.into(), kind, text, digest, committed: false }
     }
 }

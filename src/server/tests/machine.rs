@@ -4,7 +4,7 @@ use super::put;
 use crate::kv::{Command, KvError, Request, Store};
 use crate::rng::StableHasher;
 use crate::server::machine::Machine;
-use crate::server::{Answer, Failure, UNNAMED};
+use crate::server::{Answer, Failure, WITHOUT_ID};
 use crate::types::Text;
 
 fn answer(machine: &mut Machine, request: &Request) -> Answer {
@@ -14,7 +14,7 @@ fn answer(machine: &mut Machine, request: &Request) -> Answer {
 #[test]
 fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
     let request = |n: u64| match format!("k{}", n * 7 % 40) {
-        key if n.is_multiple_of(3) => Request::new(UNNAMED, n, Command::Delete { key: key.as_str().into() }),
+        key if n.is_multiple_of(3) => Request::new(WITHOUT_ID, n, Command::Delete { key: key.as_str().into() }),
         key => put((n % 150) << 13, &key, "ü").for_store(n.is_multiple_of(5)),
     };
     let mut machine = Machine::default();
@@ -61,7 +61,7 @@ fn a_full_shard_answers_as_the_store_of_the_simulation() {
         let [place, kind, ..] = StableHasher::of(&n).to_le_bytes();
         let (key, value) = (keys[usize::from(place) % keys.len()].clone(), n.to_string().into());
         let command = if kind % 3 == 0 { Command::Delete { key } } else { Command::Put { key, value } };
-        let request = Request::new(UNNAMED, n, command).for_store(kind % 3 == 1);
+        let request = Request::new(WITHOUT_ID, n, command).for_store(kind % 3 == 1);
         assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(Failure::Store));
         keys.iter().for_each(|key| assert_eq!(machine.get(key), store.get(key).map_err(Failure::Store)));
         assert_eq!(machine.keys, store.iter().len());

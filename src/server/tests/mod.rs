@@ -29,5 +29,5 @@ impl Dice {
 }
 
 fn put(id: u64, key: &str, value: &str) -> Arc<Request> {
-    Request::new(super::NAMED, id, Command::Put { key: key.into(), value: value.into() })
+    Request::new(super::WITH_ID, id, Command::Put { key: key.into(), value: value.into() })
 }
