@@ -60,27 +60,31 @@ readonly TARGET_DIR
 
 # ---------------------------------------------------------------------------------------------- building
 
-# wasm_package TARGET FOLDER: runs wasm-bindgen and wasm-opt. TARGET is `web` or `nodejs`. The files get the name of the
-# folder. Does nothing if the wasm and the tools have not changed since the last time.
+# wasm_package FOLDER PROFILE: runs wasm-bindgen and wasm-opt. The files get the name of the folder. Does nothing if the
+# wasm and the tools have not changed since the last time.
 wasm_package() {
-  local kind=$1 folder=$2 name=${2##*/} wasm=$TARGET_DIR/${2##*/}/$WASM_TARGET/wasm/raft_playground.wasm stamp fresh
+  local folder=$1 name=${1##*/} wasm=$TARGET_DIR/${1##*/}/$WASM_TARGET/$2/raft_playground.wasm stamp fresh
   # wasm-opt reads the enabled wasm features from the file, so it needs no flags for them. What counts is the size with
   # gzip, which finds more repetitions if functions are neither inlined into their only caller nor merged, expressions
   # are not reused, and all control flow is rebuilt in one way.
   local optimise=(-Oz --flatten --rereloop -Oz -Oz --reorder-functions --low-memory-unused
     --one-caller-inline-max-function-size=0 --skip-pass=local-cse --skip-pass=merge-similar-functions)
-  stamp="$(cat "$wasm" tools/function-order.mjs | sha256sum | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]} $kind"
+  stamp="$(cat "$wasm" tools/function-order.mjs | sha256sum | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]}"
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
-    note "wasm-bindgen --target $kind, wasm-opt ${optimise[0]} -> $folder"
+    note "wasm-bindgen -> $folder"
     fresh=$(mktemp -d target/pkg-XXXXXX)
-    wasm-bindgen --target "$kind" --out-dir "$fresh" --out-name "$name" "$wasm"
-    wasm=$fresh/${name}_bg.wasm
-    wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
-    node tools/function-order.mjs "$wasm"
-    # The levels run no passes, but without them the file would be written less compactly.
-    wasm-opt --reorder-functions-by-name --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
-    # The package for Node is CommonJS, but package.json of the project declares .js files to be ES modules.
-    [ "$kind" != nodejs ] || echo '{ "type": "commonjs" }' >"$fresh/package.json"
+    if [ "$2" = wasm-fast ]; then
+      # wasm-opt would take half a minute, and make it no faster.
+      wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" --remove-name-section "$wasm"
+    else
+      wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" "$wasm"
+      wasm=$fresh/${name}_bg.wasm
+      note "wasm-opt ${optimise[0]}"
+      wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
+      node tools/function-order.mjs "$wasm"
+      # The levels run no passes, but without them the file would be written less compactly.
+      wasm-opt --reorder-functions-by-name --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
+    fi
     printf '%s\n' "$stamp" >"$fresh/.made-from"
     chmod 755 "$fresh"
     rm -rf "$folder"
@@ -97,18 +101,22 @@ reuse_dependencies() {
   cp -a "$1"/{deps,build,.fingerprint} "$2"
 }
 
-# build_wasm TARGET FOLDER [FLAG...]: builds a wasm package with these flags for cargo. Each package has its own target
-# folder. With a common one, cargo would rebuild both each time, because their files have the same name.
+# build_wasm FOLDER PROFILE [FEATURES]: builds a wasm package with only these features. Each package has its own target
+# folder. With a common one, cargo would rebuild all each time, because their files have the same name.
 build_wasm() {
   # First what only the user can install, so that its absence shows at once.
   need_npm serve
   need_wasm_target
   need_wasm_bindgen
-  note "cargo rustc --profile wasm --target $WASM_TARGET ${*:3}"
+  local flags=(--profile "$2" --target "$WASM_TARGET" --no-default-features --features "${3:-}")
+  note "cargo rustc ${flags[*]}"
   # If it also had to build the rlib, cargo would silently leave out link-time optimisation.
-  cargo rustc --locked --profile wasm --lib --crate-type cdylib --target "$WASM_TARGET" --target-dir "$TARGET_DIR/${2##*/}" "${@:3}"
+  cargo rustc --locked --lib --crate-type cdylib --target-dir "$TARGET_DIR/${1##*/}" "${flags[@]}"
   wasm_package "$1" "$2"
 }
+
+# Builds the package for workers. If RUSTFLAGS is set, cargo ignores the flags for small code in .cargo/config.toml.
+build_fast_wasm() { RUSTFLAGS=${RUSTFLAGS:-} build_wasm www/pkg/fast wasm-fast all-protocols,bugs; }
 
 build() {
   # Two builds at the same time would remove each other's folders.
@@ -118,10 +126,12 @@ build() {
     flock 9
   fi
   # The page first loads the small package. For everything except plain Raft it loads the full package.
-  build_wasm web www/pkg/raft --no-default-features
+  build_wasm www/pkg/raft wasm
   reuse_dependencies "$TARGET_DIR"/{raft,all_protocols}/wasm
   reuse_dependencies "$TARGET_DIR"/{raft,all_protocols}/"$WASM_TARGET"/wasm
-  build_wasm web www/pkg/all_protocols
+  reuse_dependencies "$TARGET_DIR"/{raft/wasm,fast/wasm-fast}
+  # Each uses only one core. A pipeline runs both at once, and unlike a background job it ends with Ctrl-C.
+  build_fast_wasm >&2 | build_wasm www/pkg/all_protocols wasm all-protocols,bugs
   local wasm
   for wasm in www/pkg/*/*.wasm; do
     printf '%s: %s bytes, %s with gzip\n' "$wasm" "$(wc -c <"$wasm")" "$(gzip -9 <"$wasm" | wc -c)"
@@ -246,14 +256,13 @@ bench)
   cargo build --locked --release
   node benches/growth.mjs "$TARGET_DIR/release/raft-playground"
   say "wasm, compared with native"
-  build_wasm nodejs target/bench-pkg/raft --no-default-features
-  node benches/wasm.mjs events target/bench-pkg/raft
-  build_wasm nodejs target/bench-pkg/all_protocols
-  node benches/wasm.mjs explore target/bench-pkg/all_protocols
+  build
+  node benches/wasm.mjs events www/pkg/raft
+  node benches/wasm.mjs explore www/pkg/fast
+  node benches/wasm.mjs swarm www/pkg/fast "$TARGET_DIR/release/raft-playground"
   say "frames, in Chromium"
   need_npm all
   need_browsers chromium firefox
-  build
   for name in load frame lecture embed seek; do guard 300 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 300 node benches/diagram.mjs

@@ -1,80 +1,92 @@
-// Compares wasm in Node with the native build: simulated events per second, or explored states per second.
+// Compares a wasm package in Node with the native build: simulated events, explored states or the steps of a swarm per second.
 //
-//   node benches/wasm.mjs events|explore FOLDER    FOLDER is a package made by `wasm-bindgen --target nodejs`
+//   node benches/wasm.mjs events|explore FOLDER            FOLDER is a package, such as www/pkg/fast
+//   node benches/wasm.mjs swarm FOLDER PROGRAM [PROTOCOL]  PROGRAM is the command line, built with --release
 //
-// Wasm and native take turns, so that a computer that slows down affects both. Prints the medians:
+// Both use one thread. They take turns, so that a computer that slows down affects both. Prints the medians:
 // `bench NAME UNIT ours=N peer=N ratio=X`, where the peer is the native build.
 import { execFileSync } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { basename, resolve } from 'node:path';
+import { basename } from 'node:path';
+import { loadSimulation } from '../tools/simulation.mjs';
 
 const ROUNDS = 5;
+const SEEDS = 300;
+const [kind, folder, program, protocol = 'raft'] = process.argv.slice(2);
 
-// The same work as in benches/events.rs and benches/explore/, which read the size from the environment.
+/** @param {() => number} run returns how much it has done @returns {number} per second */
+function measure(run) {
+  const start = performance.now();
+  const done = run();
+  if (!(done > 0)) throw new Error(`${kind}: the result is ${done}.`);
+  return (done * 1000) / (performance.now() - start);
+}
+
+/** Shows the output only if the command fails. @param {string} command @param {string[]} args @param {object} env */
+const execute = (command, args, env) =>
+  execFileSync(command, args, { encoding: 'utf8', env: { ...process.env, ...env }, stdio: 'pipe' });
+
+/** @param {string} bench @param {string} name @param {object} env @returns {number} per second */
+function cargoBench(bench, name, env) {
+  const text = execute('cargo', ['bench', '--locked', '--quiet', '--bench', bench, '--', name], env);
+  const found = text.match(new RegExp(`^bench ${name} \\S+ ours=([0-9.e+]+)`, 'm'));
+  if (!found) throw new Error(`cargo bench --bench ${bench} printed no line "bench ${name} ...".`);
+  return Number(found[1]);
+}
+
+/** The search of the page, in the slices of its worker. @returns {number} its steps */
+function swarmInWasm() {
+  const fuzzer = new playground.Fuzzer({ protocol }, 1);
+  while (fuzzer.status().seeds < SEEDS) {
+    if (!fuzzer.advance(20_000)) throw new Error(`A seed of ${protocol} fails.`);
+  }
+  const { steps } = fuzzer.status();
+  fuzzer.free();
+  return steps;
+}
+
+/** The same seeds, with faults that last as long as in the page. @returns {number} their steps */
+function swarmNatively() {
+  const args = ['swarm', '--protocol', protocol, '--seeds', `1..${SEEDS + 1}`, '--for', '20s', '--json'];
+  return JSON.parse(execute(program, args, { RAYON_NUM_THREADS: '1' })).steps;
+}
+
+/** @type {Record<string, { name: string, unit: string, wasm: () => number, native: () => number }>} */
 const WORKLOADS = {
+  // The same work as in benches/events.rs and benches/explore/, which read the size from the environment.
   events: {
     name: 'events_per_second_wasm',
     unit: 'events/s',
-    run: () => playground.bench_events(1, 1_000_000),
-    bench: 'events',
-    native: 'events_per_second_native',
-    env: { EVENTS: '1000000', ROUNDS: '1' },
+    wasm: () => playground.bench_events(1, 1_000_000),
+    native: () => cargoBench('events', 'events_per_second_native', { EVENTS: '1000000', ROUNDS: '1' }),
   },
   explore: {
     name: 'explore_states_wasm',
     unit: 'states/s',
-    run: () => playground.bench_explore(150_000),
-    bench: 'explore',
-    native: 'explore_native',
-    env: { STATES: '150000' },
+    wasm: () => playground.bench_explore(150_000),
+    native: () => cargoBench('explore', 'explore_native', { STATES: '150000' }),
   },
+  swarm: { name: 'swarm_steps_wasm', unit: 'steps/s', wasm: swarmInWasm, native: () => measure(swarmNatively) },
 };
 
-const [kind, folder] = [process.argv[2] ?? '', resolve(process.argv[3] ?? '')];
-const workload = kind === 'events' || kind === 'explore' ? WORKLOADS[kind] : undefined;
-if (!workload || !process.argv[3]) {
-  console.error('benches/wasm.mjs: expected `events` or `explore`, and the folder of a package for Node.');
+const workload = WORKLOADS[kind];
+if (!workload || !folder || (kind === 'swarm' && !program)) {
+  console.error('benches/wasm.mjs: expected `events FOLDER`, `explore FOLDER` or `swarm FOLDER PROGRAM`.');
   process.exit(1);
 }
-const playground = createRequire(import.meta.url)(`${folder}/${basename(folder)}.js`);
-
-/** @param {typeof WORKLOADS.events | typeof WORKLOADS.explore} workload @returns {number} per second */
-function measureWasm({ run, name }) {
-  const start = process.hrtime.bigint();
-  const done = Number(run());
-  const seconds = Number(process.hrtime.bigint() - start) / 1e9;
-  if (!(done > 0)) throw new Error(`${name}: the result is ${done}.`);
-  return done / seconds;
-}
-
-/**
- * @param {typeof WORKLOADS.events | typeof WORKLOADS.explore} workload
- * @returns {number} per second
- */
-function measureNative({ bench, native, env }) {
-  const text = execFileSync('cargo', ['bench', '--locked', '--quiet', '--bench', bench, '--', native], {
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-    // Shows the output of cargo only if it fails.
-    stdio: 'pipe',
-  });
-  const found = text.match(new RegExp(`^bench ${native} \\S+ ours=([0-9.e+]+)`, 'm'));
-  if (!found) throw new Error(`cargo bench --bench ${bench} printed no line "bench ${native} ...".`);
-  return Number(found[1]);
-}
+const playground = await loadSimulation(`${folder}/${basename(folder)}_bg.wasm`);
 
 /** @param {number[]} numbers */
 const median = (numbers) => [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 // Afterwards V8 has compiled the important functions.
-measureWasm(workload);
+measure(workload.wasm);
 /** @type {number[]} */
 const ours = [];
 /** @type {number[]} */
 const peer = [];
 for (let round = 1; round <= ROUNDS; round += 1) {
-  ours.push(measureWasm(workload));
-  peer.push(measureNative(workload));
+  ours.push(measure(workload.wasm));
+  peer.push(workload.native());
   const [a, b] = [Math.round(ours[round - 1]), Math.round(peer[round - 1])];
   console.error(`round ${round}: wasm ${a}, native ${b} ${workload.unit}`);
 }

@@ -23,8 +23,8 @@ const ENTRIES = [
   'main.js',
   ...['style', 'lab', 'late', 'plots', 'learn', 'experiments'].map((name) => `styles/${name}.css`),
 ];
-/** The simulation: the small package for the first view, and the full one. */
-const WASM = ['pkg/raft/raft_bg.wasm', 'pkg/all_protocols/all_protocols_bg.wasm'];
+/** The simulation: the small package for the first view, the fast one for workers, and last the full one. */
+const WASM = ['raft', 'fast', 'all_protocols'].map((name) => `pkg/${name}/${name}_bg.wasm`);
 
 /**
  * `import css from './file.css?text'` gives the text of a style sheet, with its imports.
@@ -53,7 +53,7 @@ const cssText = {
 const separatePackages = {
   name: 'separate-packages',
   setup(context) {
-    context.onResolve({ filter: /\/pkg\/(raft|all_protocols)\// }, ({ path, kind }) =>
+    context.onResolve({ filter: /\/pkg\/(raft|fast|all_protocols)\// }, ({ path, kind }) =>
       kind === 'entry-point' ? undefined : { path: `./${basename(path)}`, external: true },
     );
   },

@@ -4,7 +4,7 @@
 //   node tools/dev.mjs [port]
 //
 // It is quick because nothing is optimized: Rust compiles incrementally in the development profile, wasm-opt does not
-// run, and one wasm package with all protocols replaces the two packages of `./build.sh build`.
+// run, and one wasm package with all protocols replaces the three packages of `./build.sh build`.
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
 import { appendFile, cp, mkdir, stat, writeFile } from 'node:fs/promises';
@@ -51,7 +51,7 @@ async function buildPage() {
         {
           name: 'one-package',
           setup: (build) =>
-            build.onResolve({ filter: /\/pkg\/(raft|all_protocols)\// }, () => ({
+            build.onResolve({ filter: /\/pkg\/(raft|fast|all_protocols)\// }, () => ({
               path: resolve(PACKAGE, 'all_protocols.js'),
             })),
         },

@@ -118,6 +118,7 @@ function headers(index) {
     // Their names contain a checksum.
     '/chunk-*': ['Cache-Control: public, max-age=31536000, immutable'],
     '/raft_bg.wasm': ['Content-Type: application/wasm'],
+    '/fast_bg.wasm': ['Content-Type: application/wasm'],
     '/all_protocols_bg.wasm': ['Content-Type: application/wasm'],
   };
   return Object.entries(rules)

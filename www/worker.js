@@ -1,16 +1,17 @@
-// The background worker: it does what takes long, with its own copy of the full wasm package.
+// The background worker: it does what takes long, with the wasm package that is built for speed.
 
 import { JobRunner } from './app/job-runner.js';
 import { errorMessage } from './model/format.js';
-import init, { Explorer, Fuzzer, check_linearizability } from './pkg/all_protocols/all_protocols.js';
+import init, { Explorer, Fuzzer, check_linearizability } from './pkg/fast/fast.js';
 
 /** @typedef {import('./app/job-runner.js').Job} Job */
 
 /** @type {Record<string, (options: any) => Job>} */
 const KINDS = {
   // Runs clusters with random faults until an invariant fails, then shrinks the failing run.
-  fuzz({ settings, seed }) {
+  fuzz({ settings, seed, only }) {
     const fuzzer = new Fuzzer(settings, seed);
+    if (only) fuzzer.run_only(only.first, only.stride);
     return {
       advance: (steps) => fuzzer.advance(steps),
       status: () => fuzzer.status(),

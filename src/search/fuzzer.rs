@@ -78,6 +78,8 @@ const MOVES_PER_TURN: u64 = 6_000;
 pub struct Fuzzer {
     config: SwarmConfig,
     seed: u64,
+    /// The distance from one seed to the next.
+    stride: u64,
     finished_seeds: u64,
     /// The events of all finished runs.
     finished_steps: u64,
@@ -97,7 +99,17 @@ impl Fuzzer {
     pub fn new(config: SwarmConfig, seed: u64) -> Result<Fuzzer, Refused> {
         let run = config.start(seed)?;
         let turn = Turn::Seeds { until: EVENTS_PER_TURN };
-        Ok(Fuzzer { config, seed, finished_seeds: 0, finished_steps: 0, run, exploration: None, turn, found: None })
+        Ok(Fuzzer {
+            config,
+            seed,
+            stride: 1,
+            finished_seeds: 0,
+            finished_steps: 0,
+            run,
+            exploration: None,
+            turn,
+            found: None,
+        })
     }
 
     /// Like [`Fuzzer::new`], but uses what is known about the injected bug: it also explores schedules, or runs all
@@ -120,6 +132,14 @@ impl Fuzzer {
             None => None,
         };
         Ok(Fuzzer { exploration, ..Fuzzer::new(config, seed)? })
+    }
+
+    /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn run_only(&mut self, first: u64, stride: u64) -> Result<(), Refused> {
+        self.run = self.config.start(first)?;
+        (self.seed, self.stride, self.exploration, self.found) = (first, stride, None, None);
+        Ok(())
     }
 
     /// Simulates about this many more steps. Returns false once a failure is found and completely shrunk.
@@ -206,7 +226,7 @@ impl Fuzzer {
 
     fn start_next_seed(&mut self) -> Result<(), Refused> {
         self.finished_steps += self.run.steps();
-        self.seed = self.seed.wrapping_add(1);
+        self.seed = self.seed.wrapping_add(self.stride);
         self.run = self.config.start(self.seed)?;
         Ok(())
     }

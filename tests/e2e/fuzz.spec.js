@@ -69,3 +69,29 @@ test('the search can stop and resume', async ({ page }) => {
   await page.getByRole('button', { name: 'Stop' }).click();
   await expect(start).toBeEnabled();
 });
+
+test('several workers find the same runs as one, and only they load the fast package', async ({ context }) => {
+  const search = async (cores) => {
+    const page = await context.newPage();
+    const loaded = [];
+    page.on('request', (request) => loaded.push(request.url()));
+    await page.addInitScript((value) => Object.defineProperty(navigator, 'hardwareConcurrency', { value }), cores);
+    await openPaused(page, 'bug=half_quorum+ignore_voted_for');
+    await openTab(page, 'Find bugs');
+    expect(loaded.filter((url) => url.includes('/fast'))).toEqual([]);
+    await button(page, 'Start').click();
+    const next = button(page, 'Find another one');
+    const results = [];
+    for (let count = 0; count < 3; count += 1) {
+      if (count > 0) await next.click();
+      await expect(next).toBeEnabled();
+      results.push(await page.getByRole('region', { name: 'Result' }).innerText());
+    }
+    await expect.poll(() => page.workers().length).toBe(cores);
+    await page.close();
+    return results;
+  };
+  const results = await search(1);
+  expect(new Set(results).size).toBe(3);
+  expect(await search(3)).toEqual(results);
+});

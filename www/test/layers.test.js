@@ -92,7 +92,7 @@ test('only the loaders import the simulation, and one names its types', () => {
   const importing = (pattern) =>
     sources.filter((source) => importsOf(source).some((target) => pattern.test(target))).map(({ path }) => path);
   assert.deepEqual(
-    importing(/^pkg\/(raft|all)/)
+    importing(/^pkg\/(raft|fast|all)/)
       .filter((path) => path !== 'sim.js')
       .sort(),
     ['app/wasm.js', 'worker.js'],

@@ -1,4 +1,4 @@
-// The two wasm packages: what the small one can do alone, when the full one loads, and that runs are equal in both.
+// The two wasm packages of the page: what the small one can do alone, when the full one loads, and that runs are equal.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-//! Compiles the user's program to WebAssembly. It takes the place of both wasm packages of the page: its `main`
+//! Compiles the user's program to WebAssembly. It takes the place of all wasm packages of the page: its `main`
 //! registers the user's protocols. This needs neither Node nor a wasm tool.
 
 use std::error::Error;
@@ -15,7 +15,7 @@ use super::{Files, Part};
 use crate::sim::Refused;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The script of the full package.
+/// The script of the other packages.
 const SAME_PACKAGE: &str = "export * from './raft.js';\nexport { default } from './raft.js';\n";
 
 /// Builds the crate in this folder, and again after each change.
@@ -61,6 +61,7 @@ fn bind(wasm: &Path) -> Result<Files, Box<dyn Error>> {
         ("raft.js", script),
         ("raft_bg.wasm", wasm.clone()),
         ("all_protocols.js", SAME_PACKAGE.into()),
+        ("fast.js", SAME_PACKAGE.into()),
         // The routes of the release ceef027.
         ("simulation.js", SAME_PACKAGE.into()),
         ("simulation_bg.wasm", wasm),

@@ -4,7 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::search::{self, SwarmConfig};
 use crate::types::Span;
-use crate::wasm::{JsSettings, compat, plain, refuse, settings};
+use crate::wasm::{JsSettings, compat, micros, plain, refuse, settings};
 
 #[wasm_bindgen]
 extern "C" {
@@ -34,6 +34,19 @@ impl Fuzzer {
         let settings = settings(&js_settings)?;
         let config = SwarmConfig { settings, span: FAULTS, invariant: None, randomize: true };
         Ok(Fuzzer { inner: search::Fuzzer::with_recipe(config, u64::from(seed)).map_err(refuse)? })
+    }
+
+    /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules. So several workers
+    /// can share a search.
+    ///
+    /// # Errors
+    ///
+    /// If `first` is out of range, or `stride` is 0.
+    pub fn run_only(&mut self, first: f64, stride: u32) -> Result<(), JsError> {
+        if stride == 0 {
+            return Err(refuse("the stride is 0: expected at least 1"));
+        }
+        self.inner.run_only(micros(first)?.0, u64::from(stride)).map_err(refuse)
     }
 
     /// Simulates about this many more steps. Returns false once a failure is found and completely shrunk.

@@ -1,8 +1,8 @@
-// Random faults: runs one cluster after another in the background, until a guarantee breaks. The failing run is shrunk,
+// Random faults: runs clusters in the background, on all cores, until a guarantee breaks. The failing run is shrunk,
 // and then opens as a scenario.
 
 import { html, nothing, render } from 'lit-html';
-import { WorkerJob } from '../../app/job.js';
+import { SwarmJob } from '../../app/job-swarm.js';
 import { formatCount, readableName } from '../../model/format.js';
 import { overwrites } from '../../model/selectors.js';
 
@@ -17,8 +17,7 @@ const rateFormat = new Intl.NumberFormat('en', { maximumSignificantDigits: 2 });
 export class FuzzForm {
   #host;
   #app;
-  /** @type {WorkerJob<FuzzerStatus>} */
-  #job = new WorkerJob(() => this.render());
+  #job = new SwarmJob(() => this.render());
   #seedText = '1';
   /** What the job tests. @type {{ protocol: string, bugLabel: string } | undefined} */
   #subject;
@@ -87,7 +86,7 @@ export class FuzzForm {
     // The searches for injected bugs are made for the default store.
     const store = overwrites(this.#app.session.settings) && { overwrite: true };
     const settings = bugs.length > 0 ? { protocol, bug: bugs.join(' ') } : { protocol, ...store };
-    this.#job.start('fuzz', { settings, seed });
+    this.#job.start(settings, seed);
   }
 
   #progress() {
@@ -104,7 +103,8 @@ export class FuzzForm {
 
   /** @param {FuzzerStatus} status */
   #statusTemplate({ seeds, steps, seed, states, depth = 0 }) {
-    const rate = this.#job.ratePerSecond(seeds);
+    const { elapsed } = this.#job;
+    const rate = elapsed && (seeds * 1000) / elapsed;
     return html`<p class="muted">
         <span class="cluster-count">${seeds.toLocaleString('en')}</span> ${seeds === 1 ? 'cluster' : 'clusters'},
         ${rate ? `${rateFormat.format(rate)} per second, ` : ''}${formatCount(steps, 'event')}, seed ${seed}.
@@ -124,10 +124,6 @@ export class FuzzForm {
     const size = done
       ? `Shrunk from ${stepsBefore.toLocaleString('en')} to ${formatCount(steps, 'step')}.`
       : `Shrinking: ${steps.toLocaleString('en')} of ${formatCount(stepsBefore, 'step')} left…`;
-    const findNext = () => {
-      if (this.#job.status) this.#job.status = { ...this.#job.status, found: undefined };
-      this.#job.skip();
-    };
     const error = this.#openedScenario === scenario ? this.#app.feedback('fuzz') : '';
     return html`<section class="finding" aria-label="Result">
       <p role="status">
@@ -138,7 +134,7 @@ export class FuzzForm {
       <p>${size}</p>
       <div class="row">
         <button type="button" ?disabled=${!done} @click=${() => this.#open(scenario)}>Open this run</button>
-        <button type="button" ?disabled=${!done} @click=${findNext}>Find another one</button>
+        <button type="button" ?disabled=${!done} @click=${() => this.#job.skip()}>Find another one</button>
       </div>
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
     </section>`;
