@@ -263,7 +263,7 @@ bench)
   say "frames, in Chromium"
   need_npm all
   need_browsers chromium firefox
-  for name in load frame lecture embed seek; do guard 300 node "benches/$name.mjs" dist; done
+  for name in load frame lecture embed seek cores; do guard 300 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 300 node benches/diagram.mjs
   say "a room with 500 participants"

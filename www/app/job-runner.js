@@ -84,6 +84,8 @@ export class JobRunner {
     this.#isSliceScheduled = false;
     const job = this.#job;
     if (!this.#isRunning || !job) return;
+    // Browsers delay repeated timers by 4 ms. This way, the delay passes during the work.
+    this.#scheduleSlice();
     this.#try(() => {
       const began = this.#clock.now();
       let hasMore = true;
@@ -91,7 +93,6 @@ export class JobRunner {
       this.#isRunning = hasMore;
       this.#elapsed += this.#clock.now() - began;
       this.#reportStatus();
-      if (hasMore) this.#scheduleSlice();
     });
   };
 

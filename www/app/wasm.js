@@ -1,7 +1,8 @@
 // Loads the simulation. Only this file and worker.js import the wasm packages.
 //
-// There are two packages, made from one source. The small one runs Raft and is all that most visits need. The full one
+// The page has two packages, made from one source. The small one runs Raft and is all that most visits need. The full one
 // runs every protocol, can inject bugs and answers questions; it loads when the small one refuses a run for that reason.
+// Workers have a third one, which is built for speed instead of size.
 
 import { errorMessage } from '../model/format.js';
 import init, { Playground, protocols } from '../pkg/raft/raft.js';

@@ -51,10 +51,11 @@ test('a job runs in slices and reports after each', () => {
   let slices = 0;
   while (runDeferred() > 0) slices += 1;
   assert.equal(job.worked, 9);
-  assert.ok(slices > 1, 'between slices the worker can receive commands');
+  assert.ok(slices > 2, 'between slices the worker can receive commands');
+  // The last turn finds nothing to do.
   assert.deepEqual(
     reports.map(({ isRunning }) => isRunning),
-    [...Array(slices - 1).fill(true), false],
+    [...Array(slices - 2).fill(true), false],
   );
   assert.ok(reports[1].elapsed > reports[0].elapsed);
   runner.run({ command: 'skip' });

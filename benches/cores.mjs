@@ -1,0 +1,41 @@
+// How the Lab's search with random faults uses the cores, in Chromium.
+//
+//   node benches/cores.mjs [folder of the built page]
+//
+// Counts the simulated events that the page reports within some seconds of real time. The peer is the same page if the
+// browser claims to have one core. Both take turns, and the medians are compared.
+import { staticServer } from '../tools/serve.mjs';
+import { visit } from '../tools/visit.mjs';
+
+const ROUNDS = 3;
+const MILLISECONDS = 3000;
+
+/** @param {import('@playwright/test').Browser} browser @param {string} url @param {boolean} hasOneCore */
+async function measure(browser, url, hasOneCore) {
+  const page = await browser.newPage();
+  if (hasOneCore) await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
+  await page.goto(`${url}?speed=1/1000`);
+  await page.waitForSelector('html[data-ready]');
+  await page.evaluate(() => /** @type {any} */ (window).raftPlayground.player.pause());
+  await page.getByRole('tab', { name: 'Find bugs' }).click();
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  const readLater = async () => {
+    await page.waitForTimeout(MILLISECONDS);
+    const text = await page.locator('p:has(.cluster-count)').innerText();
+    return { events: Number(/([\d,]+) events/.exec(text)?.[1].replaceAll(',', '')), at: performance.now() };
+  };
+  // By the first reading, the workers have started and V8 has compiled the important functions.
+  const [first, second] = [await readLater(), await readLater()];
+  await page.close();
+  return Math.round(((second.events - first.events) * 1000) / (second.at - first.at));
+}
+
+await visit(staticServer(process.argv[2] ?? 'dist'), async (browser, url) => {
+  /** @type {number[][]} */
+  const rates = [[], []];
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const [index, each] of rates.entries()) each.push(await measure(browser, url, index === 1));
+  }
+  const [ours, peer] = rates.map((each) => each.sort((a, b) => a - b)[Math.floor(ROUNDS / 2)]);
+  console.log(`bench swarm_page_cores events/s ours=${ours} peer=${peer} ratio=${(ours / peer).toFixed(2)}`);
+});
