@@ -18,21 +18,23 @@ use crate::types::{CompactSort, Gather, PushAll};
 const FEW: usize = 300;
 
 /// The places of requests about one key whose answers no order explains. Without any one of them there is an order, as
-/// far as `max_steps` suffice to tell. `blocked_at`: about when the first wrong answer came.
+/// far as `max_steps` suffice to tell. `blocked_at`: about when the first wrong answer came. Also returns whether
+/// they have sufficed.
 pub(super) fn find_minimal(
     history: &History,
     overwrites: bool,
     places: &[usize],
     blocked_at: u64,
     max_steps: u64,
-) -> Vec<usize> {
+) -> (Vec<usize>, bool) {
     let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
     let mut answered: Vec<usize> = places.iter().copied().filter(|place| end(place).is_some()).gather();
     answered.compact_sort_by_key(|place| (end(place), *place));
     let guess = answered.partition_point(|place| end(place) <= Some(blocked_at));
-    let mut conflict = Reducer::new(history, overwrites, places, max_steps).reduce(&answered, guess);
+    let reducer = Reducer::new(history, overwrites, places, max_steps);
+    let mut conflict = reducer.reduce(&answered, guess);
     conflict.compact_sort_by_key(|place| (history.requests[*place].call, *place));
-    conflict
+    (conflict, !reducer.gave_up.get() && reducer.steps_left.get() > 0)
 }
 
 /// Whether a store in which puts overwrite could have given the answers of a few requests about one key, with some
@@ -52,6 +54,7 @@ struct Reducer<'a> {
     /// The value of each put and its index in `puts`, sorted.
     values: Vec<(&'a str, usize)>,
     steps_left: Cell<u64>,
+    gave_up: Cell<bool>,
 }
 
 impl<'a> Reducer<'a> {
@@ -69,7 +72,15 @@ impl<'a> Reducer<'a> {
             }
         }
         values.compact_sort();
-        Reducer { history, overwrites, deletes, puts, values, steps_left: Cell::new(max_steps) }
+        Reducer {
+            history,
+            overwrites,
+            deletes,
+            puts,
+            values,
+            steps_left: Cell::new(max_steps),
+            gave_up: Cell::new(false),
+        }
     }
 
     /// `answered`: a conflict, in the order of the returns. Probably the first `guess` of them are one, too.
@@ -85,7 +96,8 @@ impl<'a> Reducer<'a> {
         let conflict = last(least_count(conflict.len(), 1, |count| self.is_conflict(last(count))));
         // The last request is in every conflict that is left. Often it contradicts only one or two others.
         let small = if conflict.len() <= FEW { self.find_small(conflict) } else { None };
-        self.remove_needless(small.unwrap_or_else(|| conflict.to_vec()))
+        let mut is_conflict = |fewer: &[usize]| (self.steps_left.get() > 0).then(|| self.is_conflict(fewer));
+        remove_needless(small.unwrap_or_else(|| conflict.to_vec()), &mut is_conflict)
     }
 
     /// A conflict of the last request with none or one other, or with two if there are few; later ones are tried first.
@@ -97,20 +109,6 @@ impl<'a> Reducer<'a> {
             (0..count).rev().flat_map(|two| (0..two).rev().map(move |one| vec![others[one], others[two], *last]));
         let all = std::iter::once(vec![*last]).chain(twos).chain(threes);
         all.take_while(|_| self.steps_left.get() > 0).find(|small| self.is_conflict(small))
-    }
-
-    /// Removes halves, then quarters and so on, so that a few needed requests among many cost only a few searches.
-    fn remove_needless(&self, mut conflict: Vec<usize>) -> Vec<usize> {
-        let mut length = conflict.len();
-        while length > 1 {
-            length = if conflict.len() <= FEW { 1 } else { length.min(conflict.len()) / 2 };
-            let mut at = 0;
-            while at < conflict.len() && self.steps_left.get() > 0 {
-                let without = [&conflict[..at], &conflict[conflict.len().min(at + length)..]].concat();
-                if self.is_conflict(&without) { conflict = without } else { at += length }
-            }
-        }
-        conflict
     }
 
     /// Whether no order explains the answers of these requests. False if the steps do not suffice to tell.
@@ -127,6 +125,7 @@ impl<'a> Reducer<'a> {
         let (result, steps) =
             search(&KeyHistory::with_answers(self.history, self.overwrites, &places, &is_selected), left / 2);
         self.steps_left.set(left.saturating_sub(steps + places.len() as u64));
+        self.gave_up.set(self.gave_up.get() || matches!(result, SearchResult::GivenUp));
         matches!(result, SearchResult::NoOrder(_))
     }
 
@@ -155,6 +154,28 @@ impl<'a> Reducer<'a> {
         places.compact_sort();
         places
     }
+}
+
+/// Removes halves, then quarters and so on, so that a few needed requests among many cost only a few searches.
+/// `is_conflict` gives nothing when it has no steps left.
+pub(super) fn remove_needless(
+    mut conflict: Vec<usize>,
+    is_conflict: &mut dyn FnMut(&[usize]) -> Option<bool>,
+) -> Vec<usize> {
+    let mut length = conflict.len();
+    while length > 1 {
+        length = if conflict.len() <= FEW { 1 } else { length.min(conflict.len()) / 2 };
+        let mut at = 0;
+        while at < conflict.len() {
+            let without = [&conflict[..at], &conflict[conflict.len().min(at + length)..]].concat();
+            match is_conflict(&without) {
+                Some(true) => conflict = without,
+                Some(false) => at += length,
+                None => return conflict,
+            }
+        }
+    }
+    conflict
 }
 
 /// The least count for which `is_true` holds. It must hold for `most` and every count above the least. The steps away from

@@ -37,7 +37,7 @@ pub(crate) fn explain_with_names(
     client: &dyn Fn(usize) -> String,
 ) -> String {
     let name = |place: usize| format!("{}'s `{}`", client(place), history.requests[place].command_text());
-    if let Some(count) = explain_by_count(history, conflict).filter(|_| !overwrites && conflict.len() > MAX_LISTED) {
+    if let Some(count) = explain_by_count(history, conflict).filter(|_| !overwrites) {
         return count;
     }
     let answered = |place: &usize| {
@@ -60,8 +60,16 @@ pub(crate) fn explain_with_names(
         (Op::Delete, Answer::NotFound) => ("was refused".to_string(), format!("{key} had a value all the time")),
         (Op::Put(_) | Op::Delete, _) => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
     };
+    let others = wherever(conflict, place, &name);
+    let fits = !overwrites && conflict.len() <= MAX_LISTED && fits_overwriting(history, conflict);
+    let hint = if fits { OVERWRITES } else { "" };
+    format!("{} {result}, but {problem}, {others}.{hint}", name(place))
+}
+
+/// The end of a sentence about the request at `place`: the role of the others in its conflict.
+pub(super) fn wherever(conflict: &[usize], place: usize, name: &dyn Fn(usize) -> String) -> String {
     let others: Vec<&usize> = conflict.iter().filter(|other| **other != place).gather();
-    let others = match others[..] {
+    match others[..] {
         [] => "because no request could have caused that".to_string(),
         [one] => format!("wherever {} is placed", name(*one)),
         [one, two] => {
@@ -69,10 +77,7 @@ pub(crate) fn explain_with_names(
             format!("wherever {one} and {two} are placed")
         }
         _ => format!("wherever the other {} requests are placed", others.len()),
-    };
-    let fits = !overwrites && conflict.len() <= MAX_LISTED && fits_overwriting(history, conflict);
-    let hint = if fits { OVERWRITES } else { "" };
-    format!("{} {result}, but {problem}, {others}.{hint}", name(place))
+    }
 }
 
 /// Up to this size, a list of the requests is easier to follow than their number.
@@ -84,8 +89,8 @@ const OVERWRITES: &str = " In this store a put never overwrites: it succeeds onl
 
 /// Says that more puts succeeded than the deletes between them allow, if that is so. Conflicts of many requests are of
 /// this kind, and a list of the requests would not help.
-fn explain_by_count(history: &History, conflict: &[usize]) -> Option<String> {
-    let key = &history.requests[*conflict.first()?].key;
+pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<String> {
+    let key = &history.requests[*conflict.get(MAX_LISTED)?].key;
     let succeeded = |request: &Request| matches!(request.returned, Some((_, Answer::Done)));
     let is_put = |request: &Request| matches!(request.op, Op::Put(_));
     let puts = || {

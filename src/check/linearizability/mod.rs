@@ -23,14 +23,18 @@
 
 mod conflict;
 mod explanation;
+mod general;
 mod history;
 mod key_history;
 mod lists;
+mod model;
+mod models;
 mod online;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod oracle;
 mod search;
 mod spare_puts;
+mod store;
 #[cfg(test)]
 mod tests;
 
@@ -38,10 +42,16 @@ pub use explanation::explain_conflict;
 pub(crate) use explanation::explain_in_store;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) use explanation::explain_with_names;
+pub use general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
 pub use history::{Answer, History, Op, Request};
+#[doc(hidden)]
+pub use model::{After, Before};
+pub use model::{Model, Operation};
+pub use models::{Action, Create, Kv, Outcome, Register};
 pub(super) use online::MAX_STATES;
 #[doc(hidden)]
 pub use online::OnlineChecker;
+pub(crate) use store::{Store, StoreOperation};
 
 #[doc(hidden)]
 pub use crate::compat::linearizability::*;
@@ -135,12 +145,17 @@ pub(crate) fn check_key(history: &History, overwrites: bool, places: &[usize], m
     match result {
         SearchResult::Order(order) => KeyVerdict::Linearizable(order),
         SearchResult::NoOrder(blocked_at) => {
-            let proportional = steps.saturating_add(places.len() as u64).saturating_mul(CONFLICT_FACTOR);
-            let steps = max_steps.saturating_sub(steps).min(proportional.max(CONFLICT_STEPS));
-            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, steps))
+            let steps = conflict_steps(places, steps, max_steps);
+            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, steps).0)
         }
         SearchResult::GivenUp => KeyVerdict::Undecided,
     }
+}
+
+/// The steps for a conflict, after the verdict has taken `used`.
+fn conflict_steps(places: &[usize], used: u64, max_steps: u64) -> u64 {
+    let proportional = used.saturating_add(places.len() as u64).saturating_mul(CONFLICT_FACTOR);
+    max_steps.saturating_sub(used).min(proportional.max(CONFLICT_STEPS))
 }
 
 /// To prove that a long conflict is minimal takes quadratic time. So a conflict gets only this many steps for each

@@ -1,0 +1,161 @@
+//! The models of a register and of key-value stores. The state of each is the value of one key.
+
+use super::model::{After, Before, Model};
+use crate::types::Text;
+
+/// An operation of [`Register`], [`Kv`] or [`Create`].
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Action {
+    /// Reads the value.
+    Get,
+    /// Writes the value.
+    Put(Text),
+    /// Removes the value.
+    Delete,
+    /// Adds a text to the end of the value, or sets it if there is none.
+    Append(Text),
+    /// Writes the value only if the key has the expected one.
+    CompareAndSet {
+        /// The expected value; `None` expects that there is none.
+        from: Option<Text>,
+        /// The new value.
+        to: Text,
+    },
+}
+
+/// The answer to an [`Action`].
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Outcome {
+    /// A change succeeded.
+    Done,
+    /// A get found this value.
+    Value(Text),
+    /// A get or a delete found no value.
+    NotFound,
+    /// A put failed, because the key had a value.
+    Exists,
+    /// A compare-and-set failed, because the key had another value, or none.
+    Mismatch,
+}
+
+type Value = Option<Text>;
+type Effect = (Before<Value>, After<Value>);
+
+/// The effect of a request that no state explains.
+const IMPOSSIBLE: Effect = (Before::Ask, After::Same);
+
+/// A register, which has no value at first: get, put and compare-and-set.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Register;
+
+impl Register {
+    fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
+        match (action, outcome) {
+            (Action::Get, None) => (Before::Any, After::Same),
+            (Action::Get, Some(Outcome::Value(value))) => (Before::Is(Some(value.clone())), After::Same),
+            (Action::Get, Some(Outcome::NotFound)) => (Before::Is(None), After::Same),
+            (Action::Put(value), None | Some(Outcome::Done)) => (Before::Any, After::Is(Some(value.clone()))),
+            (Action::CompareAndSet { from, to }, None | Some(Outcome::Done)) => {
+                (Before::Is(from.clone()), After::Is(Some(to.clone())))
+            }
+            (Action::CompareAndSet { from, .. }, Some(Outcome::Mismatch)) => (Before::IsNot(from.clone()), After::Same),
+            _ => IMPOSSIBLE,
+        }
+    }
+}
+
+/// The store of the playground: a put succeeds only if the key has no value, and a delete only if it has one.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Create;
+
+impl Create {
+    fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
+        match (action, outcome) {
+            (Action::Get, _) => Register.rule(action, outcome),
+            (Action::Put(value), None | Some(Outcome::Done)) => (Before::Is(None), After::Is(Some(value.clone()))),
+            (Action::Put(_), Some(Outcome::Exists)) => (Before::IsNot(None), After::Same),
+            (Action::Delete, None) => (Before::Any, After::Is(None)),
+            (Action::Delete, Some(Outcome::Done)) => (Before::IsNot(None), After::Is(None)),
+            (Action::Delete, Some(Outcome::NotFound)) => (Before::Is(None), After::Same),
+            _ => IMPOSSIBLE,
+        }
+    }
+}
+
+/// A key-value store with every [`Action`], in which a put replaces the value.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Kv {
+    /// Whether a delete succeeds only if the key has a value, and an empty value differs from none. Many stores promise
+    /// neither, so the default is false.
+    pub strict: bool,
+}
+
+impl Kv {
+    fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
+        let stored = |value: Value| value.filter(|value| self.strict || !value.is_empty());
+        let (before, after) = match (action, outcome) {
+            (Action::Append(text), None | Some(Outcome::Done)) if text.is_empty() && !self.strict => {
+                (Before::Any, After::Same)
+            }
+            (Action::Append(_), None | Some(Outcome::Done)) => (Before::Any, After::Ask),
+            (Action::Delete, Some(Outcome::Done)) if !self.strict => (Before::Any, After::Is(None)),
+            (Action::Delete, _) => Create.rule(action, outcome),
+            _ => Register.rule(action, outcome),
+        };
+        let before = match before {
+            Before::Is(value) => Before::Is(stored(value)),
+            Before::IsNot(value) => Before::IsNot(stored(value)),
+            other => other,
+        };
+        (before, if let After::Is(value) = after { After::Is(stored(value)) } else { after })
+    }
+}
+
+fn apply(value: &Value, action: &Action, (before, after): Effect) -> Option<Value> {
+    let fits = match before {
+        Before::Any => true,
+        Before::Is(needed) => *value == needed,
+        Before::IsNot(excluded) => *value != excluded,
+        Before::Ask => false,
+    };
+    fits.then(|| match (after, action) {
+        (After::Is(new), _) => new,
+        (After::Ask, Action::Append(text)) => Some([value.as_deref().unwrap_or_default(), text].concat().into()),
+        _ => value.clone(),
+    })
+}
+
+macro_rules! model_by_rule {
+    ($($model:ty),*) => {$(
+        impl Model for $model {
+            type State = Value;
+            type Op = Action;
+            type Answer = Outcome;
+
+            fn initial(&self) -> Value {
+                None
+            }
+
+            fn step(&self, value: &Value, action: &Action, outcome: Option<&Outcome>) -> Option<Value> {
+                apply(value, action, self.rule(action, outcome))
+            }
+
+            fn effect(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
+                self.rule(action, outcome)
+            }
+
+            fn may_become(&self, value: &Value, goal: &Value) -> bool {
+                value.as_ref().is_none_or(|value| goal.as_ref().is_some_and(|goal| goal.starts_with(&**value)))
+            }
+
+            fn size(&self, value: &Value) -> usize {
+                value.as_ref().map_or(0, |value| value.len())
+            }
+        }
+    )*};
+}
+
+model_by_rule!(Register, Create, Kv);

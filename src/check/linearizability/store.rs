@@ -1,0 +1,181 @@
+//! The built-in models by name, for the command line and the page, and the sentences about their conflicts.
+
+use super::conflict::find_minimal;
+use super::explanation::{explain_by_count, wherever};
+use super::general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
+use super::key_history::KeyHistory;
+use super::model::{Before, Model, Operation};
+use super::models::{Action, Create, Kv, Outcome, Register};
+use super::search::{SearchResult, search};
+use super::{Answer, History, Op, Request, conflict_steps, places_by_key};
+use crate::types::{Text, excerpt};
+
+pub(crate) type StoreOperation = Operation<Action, Outcome>;
+
+/// See [`Store::as_history`].
+const LONG: usize = 100_000;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Store {
+    Create,
+    Register,
+    Kv,
+    /// The strict [`Kv`], like the store of the playground with `overwrite = true`.
+    Overwriting,
+}
+
+impl Store {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Store::Create => "create",
+            Store::Register => "register",
+            Store::Kv | Store::Overwriting => "kv",
+        }
+    }
+
+    fn model(self) -> &'static dyn Model<State = Option<Text>, Op = Action, Answer = Outcome> {
+        match self {
+            Store::Create => &Create,
+            Store::Register => &Register,
+            Store::Kv => &Kv { strict: false },
+            Store::Overwriting => &Kv { strict: true },
+        }
+    }
+
+    pub(crate) fn allows(self, action: &Action) -> bool {
+        match action {
+            Action::Get | Action::Put(_) => true,
+            Action::Delete => self != Store::Register,
+            Action::Append(_) => matches!(self, Store::Kv | Store::Overwriting),
+            Action::CompareAndSet { .. } => self != Store::Create,
+        }
+    }
+
+    pub(crate) fn judge(self, history: &[StoreOperation], max_steps: u64) -> Judgement {
+        let Some(history) = self.as_history(history) else { return judge_by_model(self.model(), history, max_steps) };
+        let mut orders = Vec::new();
+        for (key, places) in places_by_key(&history) {
+            match self.search_key(&history, &places, max_steps).0 {
+                SearchResult::Order(order) => orders.push((key, order)),
+                SearchResult::NoOrder(_) => {
+                    return Judgement::NotLinearizable(Refutation { key, blocked: places[0], local_conflict: None });
+                }
+                SearchResult::GivenUp => return Judgement::Undecided { key },
+            }
+        }
+        Judgement::Linearizable { orders }
+    }
+
+    pub(crate) fn conflict(self, history: &[StoreOperation], refutation: &Refutation, max_steps: u64) -> Conflict {
+        let places: Vec<usize> = (0..history.len()).filter(|place| history[*place].key == refutation.key).collect();
+        if let Some(history) = self.as_history(history)
+            && let (SearchResult::NoOrder(blocked_at), used) = self.search_key(&history, &places, max_steps)
+        {
+            let steps = conflict_steps(&places, used, max_steps);
+            let (requests, is_minimal) = find_minimal(&history, self == Store::Overwriting, &places, blocked_at, steps);
+            return Conflict { requests, is_minimal, is_local: false };
+        }
+        find_conflict(self.model(), history, refutation, max_steps)
+    }
+
+    /// `put a 1`, with long texts cut.
+    pub(crate) fn command_text(self, request: &StoreOperation) -> String {
+        let is_register = self == Store::Register;
+        let (name, values) = match &request.op {
+            Action::Get => (if is_register { "read" } else { "get" }, String::new()),
+            Action::Put(value) => (if is_register { "write" } else { "put" }, shown(value)),
+            Action::Delete => ("delete", String::new()),
+            Action::Append(value) => ("append", shown(value)),
+            Action::CompareAndSet { from, to } => {
+                ("cas", format!("{} to {}", from.as_deref().map_or("nothing".to_string(), shown), shown(to)))
+            }
+        };
+        let words = [name, &excerpt(&request.key), &values].map(str::to_string);
+        words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Why no order explains a conflict. `client` gives the name for the place of a request.
+    pub(crate) fn explain(
+        self,
+        history: &[StoreOperation],
+        conflict: &Conflict,
+        client: &dyn Fn(usize) -> String,
+    ) -> String {
+        let places = &conflict.requests;
+        if self == Store::Create
+            && !conflict.is_local
+            && let Some(count) = self.as_history(history).and_then(|history| explain_by_count(&history, places))
+        {
+            return count;
+        }
+        let name = |place: usize| format!("{}'s `{}`", client(place), self.command_text(&history[place]));
+        // As in `explain_conflict`, the sentence is about the last request that changed nothing, if there is one.
+        let answered = places.iter().filter_map(|place| history[*place].returned.as_ref().map(|it| (*place, it)));
+        let is_conditional =
+            |place: usize, answer| self.model().effect(&history[place].op, Some(answer)).0 != Before::Any;
+        let last =
+            answered.max_by_key(|(at, (end, answer))| (*answer != Outcome::Done, is_conditional(*at, answer), *end));
+        let Some((place, (_, answer))) = last else { return "No order explains these answers.".to_string() };
+        let Operation { key, op, .. } = &history[place];
+        let key = if key.is_empty() { "the register".into() } else { excerpt(key) };
+        let had_always = format!("{key} had a value all the time");
+        let (result, problem) = match (op, answer) {
+            (_, Outcome::Exists) if self != Store::Create => {
+                return format!("{} was refused, but a store that overwrites refuses no put.", name(place));
+            }
+            (_, Outcome::Value(value)) => {
+                let lacks = places.iter().find_map(|other| match &history[*other].op {
+                    Action::Append(text) if !value.contains(&**text) => Some(format!(", which lacks {}", shown(text))),
+                    _ => None,
+                });
+                let found = format!("found {}{}", shown(value), lacks.unwrap_or_default());
+                (found, format!("{key} never had that value while it ran"))
+            }
+            (Action::Get, _) => ("found nothing".to_string(), had_always),
+            (_, Outcome::NotFound) => ("was refused".to_string(), had_always),
+            (_, Outcome::Exists) => ("was refused".to_string(), format!("{key} had no value while it ran")),
+            (_, Outcome::Mismatch) => ("failed".to_string(), format!("{key} was as it expected all the time")),
+            _ => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
+        };
+        format!("{} {result}, but {problem}, {}.", name(place), wherever(places, place, &name))
+    }
+
+    /// The history for the search that knows only puts, gets and deletes, if that is the one to use. Its conflicts are
+    /// never local, which programs that read the verdicts on these two stores rely on; on long histories they take too long.
+    fn as_history(self, history: &[StoreOperation]) -> Option<History> {
+        if !matches!(self, Store::Create | Store::Overwriting) || history.len() > LONG {
+            return None;
+        }
+        let request = |Operation { key, op, call, returned }: &StoreOperation| {
+            let op = match op {
+                Action::Get => Op::Get,
+                Action::Put(value) => Op::Put(value.clone()),
+                Action::Delete => Op::Delete,
+                Action::Append(_) | Action::CompareAndSet { .. } => return None,
+            };
+            let answer = |outcome: &Outcome| match outcome {
+                Outcome::Done => Answer::Done,
+                Outcome::Value(value) => Answer::Value(value.clone()),
+                Outcome::NotFound => Answer::NotFound,
+                Outcome::Exists | Outcome::Mismatch => Answer::Exists,
+            };
+            let returned = returned.as_ref().map(|(end, outcome)| (*end, answer(outcome)));
+            Some(Request { client: 0, key: key.clone(), op, call: *call, returned })
+        };
+        Some(History { requests: history.iter().map(request).collect::<Option<_>>()? })
+    }
+
+    fn search_key(self, history: &History, places: &[usize], max_steps: u64) -> (SearchResult, u64) {
+        search(&KeyHistory::with_answers(history, self == Store::Overwriting, places, &|_| true), max_steps)
+    }
+}
+
+/// A value for a sentence. A long one loses its middle, because values that grow by appends differ at their ends.
+fn shown(value: &str) -> String {
+    let starts = || value.char_indices().map(|(at, _)| at);
+    match (starts().nth(30), starts().nth_back(59)) {
+        _ if value.is_empty() => "\"\"".to_string(),
+        (Some(head), Some(tail)) if head + 10 < tail => format!("{}…{}", &value[..head], &value[tail..]),
+        _ => value.to_string(),
+    }
+}
