@@ -258,9 +258,13 @@ fn long_histories_take_steps_in_proportion_with_or_without_a_stale_read() {
 }
 
 fn one_by_one(key: &str, requests: impl IntoIterator<Item = (Action, Outcome)>) -> Vec<Request> {
-    let request =
-        |(n, (op, answer))| Operation { key: key.into(), op, call: 2 * n, returned: Some((2 * n + 1, answer)) };
-    (0..).zip(requests).map(request).collect()
+    let request = |(n, (op, answer)): (u64, _)| Operation {
+        key: key.into(),
+        op,
+        call: 2 * n,
+        returned: Some((2 * n + 1, answer)),
+    };
+    (0_u64..).zip(requests).map(request).collect()
 }
 
 #[test]
