@@ -116,7 +116,7 @@ build_wasm() {
 }
 
 # Builds the package for workers. If RUSTFLAGS is set, cargo ignores the flags for small code in .cargo/config.toml.
-build_fast_wasm() { RUSTFLAGS=${RUSTFLAGS:-} build_wasm www/pkg/fast wasm-fast all-protocols,bugs; }
+build_fast_wasm() { RUSTFLAGS=${RUSTFLAGS:-} build_wasm www/pkg/fast wasm-fast all-protocols,bugs,histories; }
 
 build() {
   # Two builds at the same time would remove each other's folders.

@@ -74,6 +74,9 @@ pub mod drive;
 #[cfg(feature = "all-protocols")]
 #[doc(hidden)]
 pub mod exercise;
+#[cfg(feature = "histories")]
+#[doc(hidden)]
+pub mod history;
 pub mod kv;
 #[doc(hidden)]
 pub mod metrics;

@@ -2,26 +2,28 @@
 
 use std::process::ExitCode;
 
-use crate::check::linearizability::{Answer, Verdict, check_in_store, explain_with_names};
-use crate::cli::history::{FORMAT, HistoryFile};
+use crate::check::linearizability::{Judgement, Store};
 use crate::cli::{input, output};
 use crate::compat::json::with_former_fields;
+use crate::history::{FORMAT, HistoryFile, Refusal, STEPS};
 use crate::playground::Playground;
 use crate::playground::timeline::RequestRow;
 use crate::sim::Refused;
-use crate::types::excerpt;
 use clap::Args;
+use clap::builder::PossibleValue;
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 const EXAMPLES: &str = "\
 A history is linearizable if a single server that handles one request at a time could
-have given the same answers. By default its store refuses a put of a key that has a
-value. A history that a run with `overwrite = true` has written says so itself.
+have given the same answers. The format is recognised by the content: one JSON object
+per request, Jepsen's events (EDN, JSON or log lines), or Porcupine's EDN lines.
 
 Examples:
   raft-playground run partition --history history.jsonl
   raft-playground check history.jsonl
+  raft-playground check --model kv etcd.jsonl
+  raft-playground check store/latest/history.edn
 
 Exit status: 0 linearizable, 1 not linearizable, 2 the file is invalid or the search
 took too many steps";
@@ -29,14 +31,21 @@ took too many steps";
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Check {
-    /// A history with one JSON object per request, or `-` for standard input
+    /// A history file, or `-` for standard input
     #[arg(value_name = "HISTORY")]
     file: String,
-    /// Give up after this many steps for one key, including the search for a small conflict
-    #[arg(long, value_name = "N", default_value_t = 200_000_000)]
+    /// How the store should behave [default: create, unless the file needs another model]
+    #[arg(long, value_parser = [
+        PossibleValue::new("register").help("read, write and compare-and-set"),
+        PossibleValue::new("kv").help("get, a put that overwrites, append, delete and compare-and-set"),
+        PossibleValue::new("create").help("get, delete, and a put that is refused if the key has a value"),
+    ])]
+    model: Option<String>,
+    /// Give up after this many steps for one key
+    #[arg(long, value_name = "N", default_value_t = STEPS)]
     steps: u64,
-    /// Judge by a store in which a put replaces the value, as in a register
-    #[arg(long)]
+    /// Like `--model kv`, but a delete succeeds only if the key has a value
+    #[arg(long, conflicts_with = "model")]
     overwrite: bool,
     /// Print one JSON object
     #[arg(long)]
@@ -60,110 +69,83 @@ pub(crate) fn history_text(cluster: &Playground) -> String {
     cluster.requests().into_iter().map(line).collect()
 }
 
-/// A conflict of more requests is only printed as JSON.
-const MAX_LISTED: usize = 20;
+/// Of a longer conflict, only so many requests at each end are printed.
+const LISTED_AT_EACH_END: usize = 25;
 
 impl Check {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let text = input::read_text(&self.file, input::HISTORY)?;
-        let mut file = HistoryFile::parse(&input::name(&self.file), &text)?;
-        file.overwrites |= self.overwrite;
-        if let Some(warning) = &file.warning {
-            output::report(warning);
+        let model = if self.overwrite { Some("kv") } else { self.model.as_deref() };
+        let mut file = HistoryFile::parse(&input::name(&self.file), &text, model)?;
+        if self.overwrite {
+            file.store = Store::Overwriting;
         }
-        let verdict = check_in_store(&file.history, file.overwrites, self.steps);
-        if self.json {
-            println!("{}", with_former_fields(verdict_json(&file, &verdict)));
+        file.warnings.iter().for_each(output::report);
+        let judgement = file.judge(self.steps);
+        let verdict = in_one_line(&file.verdict_text(&judgement, self.steps));
+        if !self.json && !matches!(judgement, Judgement::Undecided { .. }) {
+            println!("{verdict}");
         }
-        match verdict {
-            Verdict::Linearizable { orders } => {
-                if !self.json {
-                    let requests = counted(file.sources.len(), "request");
-                    let keys = counted(orders.len(), "key");
-                    let store = if file.overwrites { ", in a store that overwrites" } else { "" };
-                    println!("linearizable: {requests} for {keys}{store}");
-                }
-                Ok(ExitCode::SUCCESS)
-            }
-            Verdict::NotLinearizable { key, conflict } => {
-                if !self.json {
-                    print_conflict(&file, &key, &conflict);
-                }
-                Ok(ExitCode::from(1))
-            }
-            Verdict::Undecided { key } => Err(Refused(format!(
-                "undecided: {} steps were not enough for key {}: try again with more --steps",
-                self.steps,
-                excerpt(&key)
-            ))),
+        match &judgement {
+            _ if self.json => println!("{}", with_former_fields(to_json(&file, &judgement, self.steps))),
+            Judgement::NotLinearizable(refutation) => print_refusal(&file, file.refusal(refutation, self.steps)),
+            _ => {}
+        }
+        match judgement {
+            Judgement::Linearizable { .. } => Ok(ExitCode::SUCCESS),
+            Judgement::NotLinearizable(_) => Ok(ExitCode::from(1)),
+            Judgement::Undecided { .. } => Err(Refused(format!("{verdict}: try again with more --steps"))),
         }
     }
 }
 
-/// `1 key`, `2 keys`.
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+fn print_refusal(file: &HistoryFile<'_>, refusal: Refusal) {
+    let requests = &refusal.conflict.requests;
+    let hidden = LISTED_AT_EACH_END..requests.len().saturating_sub(LISTED_AT_EACH_END);
+    println!("{}", refusal.heading);
+    for (index, place) in requests.iter().enumerate() {
+        if !hidden.contains(&index) {
+            println!("  {}", in_one_line(&file.request_text(*place)));
+        } else if index == hidden.start {
+            println!("  … and {} more, whose lines --json lists", hidden.len());
+        }
+    }
+    println!("{}", in_one_line(&refusal.why));
+    refusal.notes.iter().for_each(|note| println!("{note}"));
+    if let Some(other) = refusal.other_model {
+        println!("{} If your store works that way, use `--model {}`.", other.sentence, other.name);
+    }
+}
+
+fn to_json(file: &HistoryFile<'_>, judgement: &Judgement, steps: u64) -> Value {
+    let mut object = match judgement {
+        Judgement::Linearizable { orders } => {
+            let orders: Value = orders.iter().map(|(key, order)| (&**key, &order[..])).collect();
+            Value::from_iter([("verdict", "linearizable".into()), ("orders", orders)])
+        }
+        Judgement::NotLinearizable(refutation) => {
+            let refusal = file.refusal(refutation, steps);
+            let conflict = &refusal.conflict;
+            let sources = || conflict.requests.iter().map(|place| &file.sources[*place]);
+            let lines: Value = sources().map(|source| source.line).collect();
+            let answer_lines: Value = sources().map(|source| source.end_line.unwrap_or(source.line)).collect();
+            json!({
+                "verdict": "not_linearizable", "key": &*refutation.key, "conflict": conflict.requests,
+                "lines": lines, "answer_lines": answer_lines, "minimal": conflict.is_minimal,
+                "local": conflict.is_local, "why": refusal.why, "notes": refusal.notes,
+                "fits": refusal.other_model.filter(|other| other.fits).map(|other| other.name)
+            })
+        }
+        Judgement::Undecided { key } => json!({ "verdict": "undecided", "key": &**key }),
+    };
+    object["requests"] = file.operations.len().into();
+    object["failed"] = file.failed.into();
+    object["model"] = file.model().into();
+    object["format"] = file.format.into();
+    object
 }
 
 /// A line break in a key or a value could fake a line of the verdict.
 fn in_one_line(text: &str) -> String {
     text.replace('\n', "\\n").replace('\t', "\\t")
-}
-
-fn explain(file: &HistoryFile<'_>, conflict: &[usize]) -> String {
-    explain_with_names(&file.history, file.overwrites, conflict, &|place| file.sources[place].client())
-}
-
-fn print_conflict(file: &HistoryFile<'_>, key: &str, conflict: &[usize]) {
-    let (count, key, why) = (conflict.len(), in_one_line(&excerpt(key)), in_one_line(&explain(file, conflict)));
-    if count > MAX_LISTED {
-        println!("not linearizable: {why}\nRun this again with --json to list the {count} requests for {key}.");
-        return;
-    }
-    println!("not linearizable: no order of these {count} requests for {key} explains their answers,");
-    println!("whatever the other requests did:");
-    conflict.iter().for_each(|place| println!("  {}", in_one_line(&request_text(file, *place))));
-    println!("{why}");
-}
-
-/// A request with its answer: `line 1: c1 put a 1, asked 3, answered 4: OK`.
-fn request_text(file: &HistoryFile<'_>, place: usize) -> String {
-    let (request, source) = (&file.history.requests[place], &file.sources[place]);
-    let key = excerpt(&request.key);
-    let answer =
-        source.end().zip(request.returned.as_ref()).map_or("never answered".to_string(), |(end, (_, answer))| {
-            let text = match answer {
-                Answer::Done => "OK".to_string(),
-                Answer::Value(value) => format!("\"{}\"", excerpt(value)),
-                Answer::Exists => format!("key already exists: {key}"),
-                Answer::NotFound => format!("key not found: {key}"),
-            };
-            format!("answered {end}: {text}")
-        });
-    format!(
-        "{}: {} {}, asked {}, {answer}",
-        file.position(place),
-        source.client(),
-        request.command_text(),
-        source.call()
-    )
-}
-
-fn verdict_json(file: &HistoryFile<'_>, verdict: &Verdict) -> serde_json::Value {
-    let requests = file.sources.len();
-    match verdict {
-        Verdict::Linearizable { orders } => {
-            let orders: serde_json::Map<String, serde_json::Value> =
-                orders.iter().map(|(key, order)| (key.to_string(), json!(order))).collect();
-            json!({ "verdict": "linearizable", "requests": requests, "orders": orders })
-        }
-        Verdict::NotLinearizable { key, conflict } => {
-            let lines: Vec<usize> = conflict.iter().map(|place| file.sources[*place].line).collect();
-            json!({
-                "verdict": "not_linearizable", "requests": requests, "key": &**key, "conflict": conflict,
-                "lines": lines, "why": explain(file, conflict)
-            })
-        }
-        Verdict::Undecided { key } => json!({ "verdict": "undecided", "requests": requests, "key": &**key }),
-    }
 }

@@ -19,7 +19,10 @@ pub(super) struct Kind {
 /// A scenario, a saved run or a lecture.
 pub(super) const SCENARIO: Kind =
     Kind { expected: "a scenario file, or a name that `raft-playground list` shows", max_megabytes: 10 };
-pub(super) const HISTORY: Kind = Kind { expected: "a history with one JSON object per request", max_megabytes: 256 };
+pub(super) const HISTORY: Kind = Kind {
+    expected: "a history, such as one of `run --history` or of Jepsen",
+    max_megabytes: crate::history::MAX_MEGABYTES,
+};
 #[cfg(feature = "room")]
 pub(super) const DEFINITION: Kind = Kind { expected: "a scenario or a lecture file", max_megabytes: 1 };
 #[cfg(feature = "room")]

@@ -19,7 +19,6 @@ mod cluster;
 mod event_printer;
 mod exercise;
 mod explore;
-mod history;
 mod input;
 mod lab_mistakes;
 mod limits;

@@ -18,7 +18,7 @@ const LAYERS: [&[&str]; 19] = [
     PROTOCOLS,
     &["sim"],
     &["check", "metrics"],
-    &["drive"],
+    &["drive", "history"],
     &["playground::timeline"],
     &["playground::view"],
     &["playground::explain", "playground::tla_trace"],

@@ -149,6 +149,6 @@ fn a_history_says_which_store_it_had() {
 
     // Before format 2, the field means nothing.
     let earlier = write_file(&folder.join("earlier.jsonl"), &text.replace("\"format\":2", "\"format\":1"));
-    assert_contains(&stdout(&run_with_status(1, &["check", &earlier])), &["`check --overwrite`"]);
+    assert_contains(&stdout(&run_with_status(1, &["check", &earlier])), &["`--model register`"]);
     output_of(&["check", "--overwrite", &earlier]);
 }

@@ -26,17 +26,8 @@ pub fn explain_conflict(history: &History, conflict: &[usize]) -> String {
 
 /// The same for a store in which puts overwrite, or do not.
 pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[usize]) -> String {
-    explain_with_names(history, overwrites, conflict, &|place| format!("c{}", history.requests[place].client))
-}
-
-/// The same for clients that have names. `client` gives the name for the place of a request.
-pub(crate) fn explain_with_names(
-    history: &History,
-    overwrites: bool,
-    conflict: &[usize],
-    client: &dyn Fn(usize) -> String,
-) -> String {
-    let name = |place: usize| format!("{}'s `{}`", client(place), history.requests[place].command_text());
+    let name =
+        |place: usize| format!("c{}'s `{}`", history.requests[place].client, history.requests[place].command_text());
     if let Some(count) = explain_by_count(history, conflict).filter(|_| !overwrites) {
         return count;
     }

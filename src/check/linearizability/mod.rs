@@ -34,14 +34,13 @@ mod online;
 mod oracle;
 mod search;
 mod spare_puts;
+#[cfg(feature = "histories")]
 mod store;
 #[cfg(test)]
 mod tests;
 
 pub use explanation::explain_conflict;
 pub(crate) use explanation::explain_in_store;
-#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-pub(crate) use explanation::explain_with_names;
 pub use general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
 pub use history::{Answer, History, Op, Request};
 #[doc(hidden)]
@@ -51,7 +50,8 @@ pub use models::{Action, Create, Kv, Outcome, Register};
 pub(super) use online::MAX_STATES;
 #[doc(hidden)]
 pub use online::OnlineChecker;
-pub(crate) use store::{Store, StoreOperation};
+#[cfg(feature = "histories")]
+pub(crate) use store::{Store, shown as value_text};
 
 #[doc(hidden)]
 pub use crate::compat::linearizability::*;

@@ -171,7 +171,7 @@ impl Store {
 }
 
 /// A value for a sentence. A long one loses its middle, because values that grow by appends differ at their ends.
-fn shown(value: &str) -> String {
+pub(crate) fn shown(value: &str) -> String {
     let starts = || value.char_indices().map(|(at, _)| at);
     match (starts().nth(30), starts().nth_back(59)) {
         _ if value.is_empty() => "\"\"".to_string(),

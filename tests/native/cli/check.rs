@@ -21,7 +21,8 @@ fn the_history_of_a_run_is_checked() {
     let (status, printed) = check_run("raft_kv");
     assert!(status == Some(0) && printed.starts_with("linearizable: "), "{printed}");
     let (status, printed) = check_run("stale_read");
-    let expected = "not linearizable: no order of these 2 requests for x";
+    let expected =
+        "not linearizable: the answers for key x contradict each other, by the model create\nNo order of these 2";
     assert!(status == Some(1) && printed.contains(expected), "{printed}");
     let json: Value = serde_json::from_str(&stdout(&run(&["check", &file, "--json"]))).expect("JSON");
     assert_eq!(json["verdict"], "not_linearizable");
@@ -52,7 +53,7 @@ fn a_conflict_is_shown_with_the_lines_names_and_times_of_the_file_and_without_co
 
 #[test]
 fn the_examples_in_the_documentation_have_the_documented_results() {
-    let document = std::fs::read_to_string("docs/checking.md").expect("the document exists");
+    let document = std::fs::read_to_string("docs/histories.md").expect("the document exists");
     let block = |start: &str| {
         let (_, rest) = document.split_once(start).expect("a block of this kind");
         rest.split_once("\n```").expect("the end of the block").0.to_string()
@@ -67,6 +68,8 @@ fn the_examples_in_the_documentation_have_the_documented_results() {
     let get = line(1).replace("\"call\":3,\"return\":4", "\"call\":7,\"return\":8");
     let (status, printed) = check("check_document", &[line(0), delete, put, get].join("\n"));
     assert_eq!((status, printed.trim_end()), (Some(1), block("```text\n").as_str()));
+    let (status, printed) = check("check_document", &block("```clojure\n"));
+    assert!(status == Some(1) && document.contains(&format!("```text\n{printed}```")), "{printed}");
 }
 
 /// A history of requests for x, one after another. Each has an answer: `ok`, `no`, the value of a get, or none.
@@ -89,8 +92,8 @@ fn sequential_history(requests: &[(&str, &str)]) -> String {
 
 #[test]
 fn a_contradiction_that_overwriting_puts_would_explain_is_pointed_out() {
-    let hint = "In this store a put never overwrites: it succeeds only if the key has no value. A store in which puts \
-                overwrite";
+    let hint = "The history is linearizable by the models register and kv, where a put overwrites; in create it succeeds \
+                only if the key has no value. If your store works that way, use `--model register`.";
     for (name, requests, has_hint) in [
         ("two writes", &[("put 1", "ok"), ("put 2", "ok"), ("get", "2")][..], true),
         ("writes without answers", &[("put 1", ""), ("put 2", ""), ("get", "1"), ("get", "2")], true),
@@ -116,4 +119,22 @@ fn a_contradiction_of_many_requests_is_explained_by_their_numbers() {
     let (_, printed) = check("check_lock", &history);
     let expected = "12 puts of lock succeeded, but there were only 10 deletes: a put never overwrites in this store";
     assert!(printed.contains(expected), "{printed}");
+}
+
+#[test]
+fn the_model_decides_the_verdict_and_json_names_it() {
+    let history = sequential_history(&[("put 1", "ok"), ("put 2", "ok"), ("get", "2")]);
+    let file = write_file(&empty_folder("check_models").join("history.jsonl"), &history);
+    let check = |options: &[&str]| {
+        let output = run(&[&["check", &file, "--json"], options].concat());
+        let json: Value = serde_json::from_str(&stdout(&output)).expect("JSON");
+        let fields =
+            ["verdict", "model", "format", "minimal", "fits"].map(|name| json[name].to_string().replace('"', ""));
+        (output.status.code().expect("a status"), fields.join(" "))
+    };
+    assert_eq!(check(&[]), (1, "not_linearizable create requests true register".into()));
+    assert_eq!(check(&["--model", "register"]), (0, "linearizable register requests null null".into()));
+    assert_eq!(check(&["--model", "kv"]), (0, "linearizable kv requests null null".into()));
+    assert_eq!(check(&["--overwrite"]), (0, "linearizable kv requests null null".into()));
+    assert_eq!(check(&["--model", "kv", "--steps", "1"]), (2, "undecided kv requests null null".into()));
 }

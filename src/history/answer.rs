@@ -2,12 +2,19 @@
 //! invent one, so only known causes count.
 
 use super::json::{Json, Object};
-use crate::check::linearizability::{Answer, Op};
+use super::texts::Texts;
+use crate::check::linearizability::{Action, Outcome};
 
 /// The answer in a result; none if the outcome is unknown. `request`: the other fields of the request.
-pub(super) fn read(result: Json<'_>, op: &Op, key: &str, request: &mut Object<'_>) -> Result<Option<Answer>, String> {
+pub(super) fn read(
+    result: Json<'_>,
+    op: &Action,
+    key: &str,
+    request: &mut Object<'_>,
+    texts: &mut Texts,
+) -> Result<Option<Outcome>, String> {
     let mut fields = result.object().ok_or_else(|| format!("`result` is {result}: expected {RESULTS}"))?;
-    let (ok, value) = (fields.take("ok")?, fields.take("value")?);
+    let (has_value, ok, value) = (fields.has("value"), fields.take("ok")?, fields.take("value")?);
     let error = fields.take("error")?.filter(is_something);
     let ok = match ok.map(|ok| (ok, ok.word())) {
         Some((_, Some(word))) if word == "true" || word == "1" => true,
@@ -18,32 +25,34 @@ pub(super) fn read(result: Json<'_>, op: &Op, key: &str, request: &mut Object<'_
     };
     let answer = match (ok, error, op) {
         (true, Some(error), _) => Err(format!("`ok` is true, but `error` is {error}: expected only one of them")),
-        (true, None, Op::Get) => {
+        (true, None, Action::Get) if has_value && value.is_none() => return Ok(Some(NULL)),
+        (true, None, Action::Get) => {
             let value = value.ok_or_else(|| {
                 let expected = r#"expected `"value":".."`, or `"ok":false` if it found nothing"#;
                 format!("the `result` of a successful get has no value: {expected}{}", fields.misspelling_of("value"))
             })?;
-            Ok(Some(Answer::Value(value.required_text("value")?.into())))
+            Ok(Some(Outcome::Value(texts.share(&value.required_text("value")?))))
         }
-        (true, None, _) => Ok(Some(Answer::Done)),
+        (true, None, _) => Ok(Some(Outcome::Done)),
         (false, Some(error), _) => failure(error, op, key),
         (false, None, _) => match request.take("error")?.filter(is_something) {
             Some(error) => failure(error, op, key),
-            None => refuse_hidden_cause(&fields, op, key)
-                .and(refuse_hidden_cause(request, op, key))
-                .map(|()| Some(refusal(op))),
+            None => refuse_hidden_cause(&fields, op, key).and(refuse_hidden_cause(request, op, key)).and(
+                refusal(op)
+                    .map(Some)
+                    .ok_or_else(|| format!("a store refuses no append: expected the `error` {UNKNOWN}")),
+            ),
         },
     }?;
-    if *op == Op::Get {
+    if *op == Action::Get {
         refuse_other_value(value, answer.as_ref())?;
     }
     Ok(answer)
 }
 
 /// Refuses a `value` of a get that is not its answer, because the check would overlook it.
-pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Answer>) -> Result<(), String> {
-    let is_answer =
-        |value: &Json<'_>| matches!((value.text(), answer), (Some(text), Some(Answer::Value(read))) if *text == **read);
+pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Outcome>) -> Result<(), String> {
+    let is_answer = |value: &Json<'_>| matches!((value.text(), answer), (Some(text), Some(Outcome::Value(read))) if *text == **read);
     match value.filter(|value| is_something(value) && !is_answer(value)) {
         Some(value) => Err(format!(
             r#"this get has the `value` {value}, which is not its answer: expected what it has read only in `"result":{{"ok":true,"value":".."}}`"#
@@ -51,6 +60,12 @@ pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Answer
         None => Ok(()),
     }
 }
+
+/// Stands for the answer `"value":null` of a get, which not every model has.
+pub(super) const NULL: Outcome = Outcome::Done;
+
+const UNKNOWN: &str =
+    r#""timeout" if the request may have taken effect; leave out a request that certainly had no effect"#;
 
 const RESULTS: &str = r#"`{"ok":true}`, with a `"value"` for a get, or `{"ok":false}`"#;
 
@@ -60,40 +75,55 @@ fn is_something(field: &Json<'_>) -> bool {
 }
 
 /// The only way in which the store refuses an operation.
-fn refusal(op: &Op) -> Answer {
-    if matches!(op, Op::Put(_)) { Answer::Exists } else { Answer::NotFound }
+fn refusal(op: &Action) -> Option<Outcome> {
+    match op {
+        Action::Put(_) => Some(Outcome::Exists),
+        Action::Get | Action::Delete => Some(Outcome::NotFound),
+        Action::CompareAndSet { .. } => Some(Outcome::Mismatch),
+        Action::Append(_) => None,
+    }
 }
 
-fn failure(error: Json<'_>, op: &Op, key: &str) -> Result<Option<Answer>, String> {
+fn failure(error: Json<'_>, op: &Action, key: &str) -> Result<Option<Outcome>, String> {
     let text = error.word().unwrap_or_default();
     // The key itself may be called `timeout`.
     let without_key = ['\'', '"']
         .iter()
         .fold(text.clone(), |text, mark| text.replace(&format!("{mark}{}{mark}", key.to_lowercase()), ""));
-    match refusal_named(&text, key) {
-        Some(answer) if answer == refusal(op) => Ok(Some(answer)),
+    match refusal_named(&text, op, key) {
+        answer @ Some(_) if answer == refusal(op) => Ok(answer),
         None if names_unknown_outcome(&without_key) => Ok(None),
         _ => {
-            let known = if refusal(op) == Answer::Exists { "key already exists" } else { "key not found" };
-            Err(format!(
-                "`error` is {error}, which does not say what happened: expected \"{known}\", or \"timeout\" if the request \
-                 may have taken effect; leave out a request that certainly had no effect"
-            ))
+            let known = match refusal(op) {
+                Some(Outcome::Exists) => r#""key already exists", or "#,
+                Some(Outcome::Mismatch) => r#""mismatch", or "#,
+                Some(_) => r#""key not found", or "#,
+                None => "",
+            };
+            Err(format!("`error` is {error}, which does not say what happened: expected {known}{UNKNOWN}"))
         }
     }
 }
 
 /// Reads `key not found: x`, `NOT_FOUND` and `no such key`, but not `leader not found`. `text` is in lower case.
-fn refusal_named(text: &str, key: &str) -> Option<Answer> {
+fn refusal_named(text: &str, op: &Action, key: &str) -> Option<Outcome> {
     let named = |text: &str| match letters(text).replace("key", "").replace("error", "").trim_start_matches("err") {
-        "alreadyexists" | "exists" | "eexist" | "duplicate" => Some(Answer::Exists),
-        "notfound" | "doesnotexist" | "nosuch" | "enoent" | "missing" => Some(Answer::NotFound),
+        "alreadyexists" | "exists" | "eexist" | "duplicate" => Some(Outcome::Exists),
+        "notfound" | "doesnotexist" | "nosuch" | "enoent" | "missing" => Some(Outcome::NotFound),
+        "mismatch" | "valuemismatch" | "casmismatch" | "casfailed" | "comparefailed" | "preconditionfailed" => {
+            Some(Outcome::Mismatch)
+        }
         _ => None,
     };
     let without_key = || -> String {
         text.split(' ').filter(|word| word.trim_matches(['\'', '"', '`']) != key.to_lowercase()).collect()
     };
-    named(text.split(':').next()?).or_else(|| named(&without_key()))
+    let found = named(text.split(':').next()?).or_else(|| named(&without_key()))?;
+    match (op, found) {
+        (Action::CompareAndSet { from: Some(_), .. }, Outcome::NotFound)
+        | (Action::CompareAndSet { from: None, .. }, Outcome::Exists) => Some(Outcome::Mismatch),
+        (_, found) => Some(found),
+    }
 }
 
 /// `text` is in lower case.
@@ -112,13 +142,13 @@ fn letters(text: &str) -> String {
 }
 
 /// Refuses a failure whose cause stands in an unknown field, unless that cause is the refusal of the store.
-fn refuse_hidden_cause(unknown: &Object<'_>, op: &Op, key: &str) -> Result<(), String> {
+fn refuse_hidden_cause(unknown: &Object<'_>, op: &Action, key: &str) -> Result<(), String> {
     for (name, value) in &unknown.0 {
         let (name, text) = (name.to_lowercase(), value.word().unwrap_or_default());
         let is_misspelt = name == "err" || is_one_typo_from(&name, "error");
         let is_cause =
             is_misspelt && is_something(value) || names_unknown_outcome(if text == "true" { &name } else { &text });
-        if is_cause && refusal_named(&text, key) != Some(refusal(op)) {
+        if is_cause && refusal_named(&text, op, key) != refusal(op) {
             return Err(format!(
                 "`{name}` is {value}, but that field is unknown: expected the cause of a failure in `error`"
             ));

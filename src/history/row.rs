@@ -1,35 +1,33 @@
 //! Reads the fields of one request.
 
-use std::borrow::Cow;
-
 use super::answer;
 use super::json::{Json, Object};
 use super::number::Time;
-use crate::check::linearizability::{Answer, Op};
-use crate::types::{did_you_mean, excerpt};
+use super::texts::{Name, OPS, Texts};
+use crate::check::linearizability::{Action, Outcome};
+use crate::types::{Text, did_you_mean, excerpt};
 
 /// The newest format of histories. It adds the field `overwrite`, which an earlier version would ignore. Histories of
 /// the default store are still written in format 1.
-pub(in crate::cli) const FORMAT: u64 = 2;
-
-pub(super) const JEPSEN: &str = "this looks like a history of Jepsen, which `check` cannot read: expected one JSON object per request, with `client`, \
-     `op`, `key`, `call`, `return` and `result`";
+pub(crate) const FORMAT: u64 = 2;
 
 /// A request as the file has it.
 pub(super) struct Row<'a> {
     pub(super) client: Json<'a>,
-    pub(super) key: Cow<'a, str>,
-    pub(super) op: Op,
+    pub(super) key: Text,
+    pub(super) has_key: bool,
+    pub(super) name: Name,
+    pub(super) op: Action,
     /// Whether puts overwrite.
     pub(super) overwrites: bool,
     pub(super) call: (Json<'a>, Time),
     /// None if the outcome is unknown.
-    pub(super) returned: Option<((Json<'a>, Time), Answer)>,
+    pub(super) returned: Option<((Json<'a>, Time), Outcome)>,
 }
 
 impl<'a> Row<'a> {
     /// Takes the known fields, and leaves the others.
-    pub(super) fn take(fields: &mut Object<'a>) -> Result<Row<'a>, String> {
+    pub(super) fn take(fields: &mut Object<'a>, needs_key: bool, texts: &mut Texts) -> Result<Row<'a>, String> {
         // A newer format may have other fields.
         let format = fields.take("format")?.and_then(|format| format.word()?.parse::<u64>().ok());
         if let Some(format) = format.filter(|format| *format > FORMAT) {
@@ -46,9 +44,8 @@ impl<'a> Row<'a> {
                 .ok_or_else(|| format!("`overwrite` is {field}: expected true or false"))?,
             None => false,
         };
-        if !fields.has("op") && fields.has("process") && fields.has("f") {
-            return Err(JEPSEN.to_string());
-        }
+        let has_from = fields.has("from");
+        let from = if has_from { fields.take("from") } else { Ok(None) };
         let [client, op, key, value, call, end, result] =
             ["client", "op", "key", "value", "call", "return", "result"].map(|name| fields.take(name));
         let required = |name: &str, expected: &str, value: Result<Option<Json<'a>>, String>| {
@@ -58,28 +55,40 @@ impl<'a> Row<'a> {
         };
         let client = required("client", "its number or name", client)?;
         client.required_text("client")?;
-        let op = required("op", "put, get or delete", op)?.required_text("op")?;
+        let typed = required("op", OPS, op)?.required_text("op")?;
+        let Some(name) = Name::of(&typed) else {
+            let advice =
+                did_you_mean(&typed.to_lowercase(), ["put", "get", "delete", "append", "cas", "read", "write"]);
+            return Err(format!("`{}` is not an operation: expected {OPS}{advice}", excerpt(&typed)));
+        };
         let claimed = value.clone().ok().flatten();
-        let op = match op.trim().to_lowercase().as_str() {
-            "put" => Op::Put(required("value", "the value that it puts", value)?.required_text("value")?.into()),
-            "get" => Op::Get,
-            "delete" => Op::Delete,
-            "read" | "write" => {
-                let advice = "for a register, write get and put, and add --overwrite";
-                return Err(format!("`{}` is not an operation: expected put, get or delete; {advice}", op.trim()));
-            }
-            other => {
-                let advice = did_you_mean(other, ["put", "get", "delete"]);
-                return Err(format!("`{}` is not an operation: expected put, get or delete{advice}", excerpt(&op)));
+        let written = || required("value", "the value that it writes", value)?.required_text("value");
+        let op = match name {
+            Name::Get | Name::Read => Action::Get,
+            Name::Put | Name::Write => Action::Put(texts.share(&written()?)),
+            Name::Delete => Action::Delete,
+            Name::Append => Action::Append(texts.share(&written()?)),
+            Name::Cas => {
+                let from = match from {
+                    Ok(None) if has_from => None,
+                    _ => Some(required("from", "the value that it compares, or null", from)?.required_text("from")?),
+                };
+                Action::CompareAndSet { from: from.map(|from| texts.share(&from)), to: texts.share(&written()?) }
             }
         };
-        let key = required("key", "a text", key)?.required_text("key")?;
+        // A register may have no name, but to overlook its name would merge all registers.
+        let has_key = key.as_ref().is_ok_and(Option::is_some);
+        let is_like_key = |own: &str| own == "k" || answer::is_one_typo_from(&own.to_lowercase(), "key");
+        let key = match key {
+            Ok(None) if !needs_key && !fields.0.iter().any(|(own, _)| is_like_key(own)) => texts.share(""),
+            _ => texts.share(&required("key", "a text", key)?.required_text("key")?),
+        };
         let call = time("call", required("call", "the time of its start", call)?)?;
         let (end, result) = (end?.map(|end| time("return", end)).transpose()?, result?);
         if let Some(end) = end.filter(|end| end.1.kind == call.1.kind && end.1.value < call.1.value) {
             return Err(format!("`return` is {}, before `call` at {}: expected a later time", end.0, call.0));
         }
-        let returned = match (end, result.map(|result| answer::read(result, &op, &key, fields)).transpose()?) {
+        let returned = match (end, result.map(|result| answer::read(result, &op, &key, fields, texts)).transpose()?) {
             (None, None) | (_, Some(None)) => None,
             (Some(end), Some(Some(answer))) => Some((end, answer)),
             _ => {
@@ -87,10 +96,10 @@ impl<'a> Row<'a> {
                 return Err(format!("there is only one of `return` and `result`: expected both or neither{advice}"));
             }
         };
-        if op == Op::Get {
+        if op == Action::Get {
             answer::refuse_other_value(claimed, returned.as_ref().map(|(_, answer)| answer))?;
         }
-        Ok(Row { client, key, op, overwrites, call, returned })
+        Ok(Row { client, key, has_key, name, op, overwrites, call, returned })
     }
 }
 

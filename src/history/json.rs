@@ -17,7 +17,7 @@ pub(super) const MAX_FIELDS: usize = 1_000;
 
 /// A value as it stands in the file.
 #[derive(Clone, Copy)]
-pub(super) struct Json<'a>(&'a str);
+pub(super) struct Json<'a>(pub(super) &'a str);
 
 impl<'a> Json<'a> {
     pub(super) fn is_empty(self) -> bool {
@@ -27,6 +27,7 @@ impl<'a> Json<'a> {
     /// A text, or the text for a number, true or false. Equal numbers have the same text.
     pub(super) fn text(self) -> Option<Cow<'a, str>> {
         match self.0.as_bytes()[0] {
+            b'"' if !self.0.contains('\\') => Some(self.0[1..self.0.len() - 1].into()),
             b'"' => serde_json::from_str(self.0).ok().map(|Borrowed(text)| text),
             b'{' | b'[' | b'n' => None,
             _ if self.0.bytes().all(|byte| byte.is_ascii_digit()) => Some(self.0.into()),
@@ -64,13 +65,14 @@ pub(super) struct Object<'a>(pub(super) Vec<(Cow<'a, str>, Json<'a>)>);
 impl<'a> Object<'a> {
     /// Removes a field, and gives its value unless that is null. Another letter case counts only if no name is exact.
     pub(super) fn take(&mut self, name: &str) -> Result<Option<Json<'a>>, String> {
-        let has_exact = self.0.iter().any(|(own, _)| own == name);
-        let is_it = |own: &str| if has_exact { own == name } else { own.trim().eq_ignore_ascii_case(name) };
-        let mut found = self.0.extract_if(.., |(own, _)| is_it(own));
-        match (found.next(), found.next()) {
-            (first, None) => Ok(first.map(|(_, value)| value).filter(|value| value.0 != "null")),
-            _ => Err(format!("`{name}` is there twice: expected each field once")),
+        let is_alike = |own: &str| own.len() >= name.len() && own.trim().eq_ignore_ascii_case(name);
+        let exact = self.0.iter().position(|(own, _)| own == name);
+        let Some(place) = exact.or_else(|| self.0.iter().position(|(own, _)| is_alike(own))) else { return Ok(None) };
+        let (_, value) = self.0.remove(place);
+        if self.0[place..].iter().any(|(own, _)| if exact.is_some() { own == name } else { is_alike(own) }) {
+            return Err(format!("`{name}` is there twice: expected each field once"));
         }
+        Ok(Some(value).filter(|value| value.0 != "null"))
     }
 
     /// The end of a sentence about a missing field: which of the unknown fields may stand for it.
@@ -143,7 +145,7 @@ impl<'a> Objects<'a> {
                 }
                 _ => {
                     let found = excerpt(first_line(self.rest));
-                    return Err(format!("`{found}` is not a request: expected a JSON object, such as {EXAMPLE}"));
+                    return Err(format!("`{found}` is not a request: expected {EXAMPLE}"));
                 }
             }
             self.rest = &self.rest[length..];
@@ -183,7 +185,7 @@ impl<'a> Objects<'a> {
     }
 }
 
-const EXAMPLE: &str = r#"{"client":1,"op":"get","key":"x","call":1,"return":2,"result":{"ok":false}}"#;
+const EXAMPLE: &str = r#"a JSON object, such as {"client":1,"op":"get","key":"x","call":1,"return":2,"result":{"ok":false}}, or a history of Jepsen or Porcupine"#;
 
 fn first_line(text: &str) -> &str {
     text.split('\n').next().unwrap_or(text)

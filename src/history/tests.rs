@@ -1,7 +1,6 @@
 //! Each way to write a history gives the requests of the clean file, or a sentence with the place and the cause.
 
 use super::*;
-use crate::check::linearizability::Answer;
 
 const CLEAN: &str = r#"{"client":1,"op":"put","key":"7","value":"1","call":1,"return":2,"result":{"ok":true}}
 {"client":2,"op":"put","key":"7","value":"2","call":2,"return":4,"result":{"ok":false}}
@@ -9,7 +8,7 @@ const CLEAN: &str = r#"{"client":1,"op":"put","key":"7","value":"1","call":1,"re
 {"client":2,"op":"delete","key":"7","call":7}"#;
 
 fn parse(text: &str) -> Result<HistoryFile<'_>, String> {
-    HistoryFile::parse("h", text).map_err(|Refused(why)| why)
+    HistoryFile::parse("h", text, None).map_err(|Refused(why)| why)
 }
 
 fn changed(from: &str, to: &str) -> String {
@@ -29,8 +28,8 @@ fn with_times(before: &str, after: &str) -> String {
 fn other_spellings_give_the_requests_of_the_clean_file() {
     let array = format!("[{}]", changed("\n", ","));
     let pretty = serde_json::to_string_pretty(&serde_json::from_str::<serde_json::Value>(&array).expect("JSON"));
-    let clean = parse(CLEAN).expect("the clean file").history;
-    assert_eq!(clean.requests[1].returned, Some((2, Answer::Exists)));
+    let clean = parse(CLEAN).expect("the clean file").operations;
+    assert_eq!(clean[1].returned, Some((2, Outcome::Exists)));
     for text in [
         array,
         pretty.expect("JSON"),
@@ -58,7 +57,7 @@ fn other_spellings_give_the_requests_of_the_clean_file() {
         with_times("\"2026-01-01 10:00:00.00", "\""),
     ] {
         let file = parse(&text).unwrap_or_else(|why| panic!("{why}\n{text}"));
-        assert_eq!((&file.history, file.warning), (&clean, None), "{text}");
+        assert_eq!((&file.operations, file.warnings), (&clean, vec![]), "{text}");
     }
 }
 
@@ -81,9 +80,15 @@ fn what_is_not_understood_is_refused_with_its_place_and_cause() {
         (changed("client\":3", "clinet\":3"), "h:3: the request has no `client`: expected its number or name. Did you"),
         (
             changed("delete", "delte"),
-            "h:4: `delte` is not an operation: expected put, get or delete. Did you mean `delete`?",
+            "h:4: `delte` is not an operation: expected get, put, delete, append, read, write or cas. Did you mean `delete`?",
         ),
-        (changed("delete", "write"), "for a register, write get and put, and add --overwrite"),
+        (changed("delete", "write"), "h:4: the request has no `value`"),
+        (changed("put", "cas"), "h:1: the request has no `from`: expected the value that it compares, or null"),
+        (changed("put", "append"), "h:2: a store refuses no append"),
+        (changed("key", "kye"), "h:1: the request has no `key`: expected a text. Did you mean `key` for `kye`?"),
+        (changed(r#""get","key":"7""#, r#""get""#), "h:3: the request has no `key`"),
+        (CLEAN.replacen(r#""key":"7","#, "", 1), "h:2: this request has a `key`, but those before have none"),
+        (changed(r#","value":"1"}"#, "}"), "h:3: the `result` of a successful get has no value"),
         (changed(":7}", r#":7,"format":2,"overwrite":"yes"}"#), "expected true or false"),
         (changed(":7}", r#":7,"format":2,"overwrite":true}"#), "h:4: `overwrite` is true here, but false before"),
         (changed(":7}", r#":7,"call":8}"#), "h:4: `call` is there twice"),
@@ -123,9 +128,6 @@ fn what_is_not_understood_is_refused_with_its_place_and_cause() {
         (changed("\n", "").replace("get", "x"), "h:1: request 3: `x` is not an operation"),
         (changed("\"op\"", &format!("{many_fields}\"op\"")), "h:1: this request has too many fields"),
         ("\nclient,op,key".to_string(), "h:2: `client,op,key` is not a request"),
-        ("[{:process 0, :type :invoke, :f :read}]".to_string(), "h: this looks like a history of Jepsen"),
-        ("INFO  jepsen.util - 3\t:invoke\t:read\tnil".to_string(), "h: this looks like a history of Jepsen"),
-        (r#"{"process":0,"type":"invoke","f":"read"}"#.to_string(), "h:1: this looks like a history of Jepsen"),
     ] {
         let why = parse(&text).err().unwrap_or_else(|| panic!("accepted: {text}"));
         assert!(why.contains(expected), "{why}\n{text}");
@@ -142,7 +144,7 @@ fn a_verdict_that_says_little_comes_with_a_warning() {
             "the fields `output` and `retries` are unknown and ignored",
         ),
     ] {
-        let warning = parse(text).expect(text).warning.expect(text);
+        let warning = parse(text).expect(text).warnings.concat();
         assert!(warning.contains(expected), "{warning}");
     }
 }
@@ -161,4 +163,98 @@ fn positions_are_those_of_the_file() {
         [0, 1, 2, 3].map(|place| file.position(place)),
         ["line 2", "line 4, request 2", "line 4, request 3", "line 6"]
     );
+}
+
+/// Requests one after another, each with its fields and its result.
+fn sequence(requests: &[(&str, &str)]) -> String {
+    let line = |(at, (fields, result)): (usize, &(&str, &str))| {
+        format!(r#"{{"client":1,{fields},"call":{at},"return":{at}.5,"result":{{{result}}}}}"#).replace('\'', "\"")
+            + "\n"
+    };
+    requests.iter().enumerate().map(line).collect()
+}
+
+#[test]
+fn the_operations_of_a_register_and_a_store_are_read() {
+    let text = sequence(&[
+        ("'op':'read'", "'ok':true,'value':null"),
+        ("'op':'cas','from':null,'value':1", "'ok':true"),
+        ("'op':'Compare-And-Set','from':2,'value':3", "'ok':false"),
+        ("'op':'compare_and_swap','from':2,'value':3", "'error':'precondition failed'"),
+        ("'op':'append','value':0", "'ok':true"),
+        ("'op':'read'", "'ok':true,'value':10"),
+        ("'op':'delete'", "'ok':true"),
+        ("'op':'cas','from':2,'value':3", "'error':'key not found'"),
+        ("'op':'write','value':4", "'error':'timeout'"),
+    ]);
+    let file = parse(&text).expect("a history");
+    let words = |place| format!("{}: {}", file.command_text(place), file.answer_text(place).unwrap_or_default());
+    assert_eq!(
+        (0..9).map(words).collect::<Vec<_>>().join("; "),
+        "get: no value; cas nothing to 1: OK; cas 2 to 3: mismatch; cas 2 to 3: mismatch; append 0: OK; get: \"10\"; \
+         delete: OK; cas 2 to 3: mismatch; put 4: "
+    );
+    assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
+}
+
+#[test]
+fn the_operations_choose_the_model_and_a_model_that_lacks_one_names_the_right_one() {
+    let [put, write, unnamed, cas, append, delete] = [
+        "'op':'put','key':'x','value':1",
+        "'op':'write','key':'x','value':1",
+        "'op':'put','value':1",
+        "'op':'cas','key':'x','from':1,'value':2",
+        "'op':'append','key':'x','value':1",
+        "'op':'delete','key':'x'",
+    ]
+    .map(|fields| (fields, "'ok':true"));
+    let refused_delete = (delete.0, "'ok':false");
+    for (requests, named, expected) in [
+        (&[put, delete][..], None, Ok(Store::Create)),
+        (&[write], None, Ok(Store::Register)),
+        (&[unnamed], None, Ok(Store::Register)),
+        (&[put, cas], None, Ok(Store::Register)),
+        (&[put, cas, delete], None, Ok(Store::Kv)),
+        (&[append], None, Ok(Store::Kv)),
+        (&[write], Some("create"), Ok(Store::Create)),
+        (&[put, delete], Some("kv"), Ok(Store::Kv)),
+        (&[refused_delete], Some("kv"), Ok(Store::Overwriting)),
+        (
+            &[put, cas],
+            Some("create"),
+            Err("h:2: the model create has no operation such as `cas x 1 to 2`: use --model register"),
+        ),
+        (
+            &[put, delete],
+            Some("register"),
+            Err("h:2: the model register has no operation such as `delete x`: use --model kv"),
+        ),
+        (&[put], Some("queue"), Err("`queue` is not a model: expected register, kv or create")),
+    ] {
+        let store = HistoryFile::parse("h", &sequence(requests), named).map(|file| file.store);
+        assert_eq!(store.map_err(|Refused(why)| why), expected.map_err(String::from), "{requests:?}");
+    }
+}
+
+#[test]
+fn a_refusal_names_the_model_that_fits_and_claims_no_more_than_it_has_shown() {
+    let [one, two] = ["'op':'put','key':'x','value':1", "'op':'put','key':'x','value':2"].map(|put| (put, "'ok':true"));
+    let get = |result| ("'op':'get','key':'x'", result);
+    let delete = ("'op':'delete','key':'x'", "'ok':true");
+    for (requests, model, expected) in [
+        (&[one, two, get("'ok':true,'value':2")][..], "create", Some(("register", true))),
+        (&[one, two, delete], "create", Some(("kv", true))),
+        (&[one, two, ("'op':'get','key':'y'", "'ok':true,'value':1")], "create", Some(("register", false))),
+        (&[one, (two.0, "'ok':false")], "kv", Some(("create", true))),
+        (&[get("'ok':true,'value':''")], "register", Some(("kv", true))),
+        (&[one, get("'ok':false")], "create", None),
+        (&[one, two, get("'ok':true,'value':1")], "register", None),
+        (&[(one.0, "'ok':false")], "create", None),
+    ] {
+        let text = sequence(requests);
+        let file = HistoryFile::parse("h", &text, Some(model)).expect("a history");
+        let Judgement::NotLinearizable(refutation) = file.judge(STEPS) else { panic!("{text}") };
+        let other = file.refusal(&refutation, STEPS).other_model;
+        assert_eq!(other.map(|other| (other.name, other.fits)), expected, "{text}");
+    }
 }

@@ -1,0 +1,139 @@
+//! Reads a history as other programs write it, refuses what it does not understand, and puts the verdict into words. The
+//! command `check` and the page both use this, so they say the same.
+
+mod answer;
+mod edn;
+mod events;
+mod json;
+mod number;
+mod report;
+mod requests;
+mod row;
+#[cfg(test)]
+mod tests;
+mod texts;
+mod unknown_fields;
+
+use crate::check::linearizability::{Action, Judgement, Operation, Outcome, Store};
+use crate::sim::Refused;
+use json::Json;
+pub(crate) use report::Refusal;
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) use row::FORMAT;
+
+/// The default limit of the search for one key.
+pub const STEPS: u64 = 200_000_000;
+/// The most that a file may have.
+pub const MAX_MEGABYTES: u64 = 512;
+const MAX_REQUESTS: usize = 2_000_000;
+
+/// A history, and what its file says about each request.
+pub struct HistoryFile<'a> {
+    /// The requests that may have happened, in the order of the file. Their times keep only their order.
+    pub operations: Vec<Operation<Action, Outcome>>,
+    pub(crate) sources: Vec<Source<'a>>,
+    /// `requests` (ours), `jepsen-edn`, `jepsen-json`, `jepsen-log` or `porcupine`.
+    pub(crate) format: &'static str,
+    pub(crate) store: Store,
+    /// The number of requests that did not happen, and are left out.
+    pub(crate) failed: usize,
+    /// Why a verdict of "linearizable" may say less than it seems to.
+    pub(crate) warnings: Vec<String>,
+    is_model_named: bool,
+    says_overwrite: bool,
+    /// The first line with a get whose answer is `"value":null`.
+    null_read: Option<usize>,
+}
+
+/// A request in the words of its file.
+pub(crate) struct Source<'a> {
+    pub(crate) line: usize,
+    /// The line of the answer, if that is an event of its own.
+    pub(crate) end_line: Option<usize>,
+    client: Json<'a>,
+    /// Of the call and the return. Events need none.
+    times: Option<(Json<'a>, Option<Json<'a>>)>,
+}
+
+impl<'a> HistoryFile<'a> {
+    /// Recognises the format by the content. `text` has no byte order mark, and its lines end with `\n`. `model` is
+    /// `register`, `kv` or `create`; without one, the file chooses.
+    pub fn parse(name: &str, text: &'a str, model: Option<&str>) -> Result<Self, Refused> {
+        let mut file = events::read(name, text).unwrap_or_else(|| requests::read(name, text)).map_err(Refused)?;
+        file.choose_store(name, model).map_err(Refused)?;
+        if file.operations.iter().all(|request| request.returned.is_none()) {
+            let what = if file.failed > 0 { "has succeeded" } else { "has an answer" };
+            file.warnings.push(format!("{name}: no request {what}, so none can be wrong"));
+        }
+        Ok(file)
+    }
+
+    /// The name of the model by which the history is judged.
+    pub fn model(&self) -> &'static str {
+        self.store.name()
+    }
+
+    /// The verdict, without a conflict. `max_steps` limits the search for each key.
+    pub fn judge(&self, max_steps: u64) -> Judgement {
+        self.store.judge(&self.operations, max_steps)
+    }
+
+    fn new(format: &'static str, store: Store) -> Self {
+        let (operations, sources, warnings) = Default::default();
+        let (failed, is_model_named, says_overwrite, null_read) = Default::default();
+        HistoryFile { operations, sources, format, store, failed, warnings, is_model_named, says_overwrite, null_read }
+    }
+
+    fn push(&mut self, request: Operation<Action, Outcome>, source: Source<'a>) -> Result<(), String> {
+        if self.operations.len() == MAX_REQUESTS {
+            return Err(format!("there are more than {MAX_REQUESTS} requests: put some of the keys into another file"));
+        }
+        self.operations.push(request);
+        self.sources.push(source);
+        Ok(())
+    }
+
+    /// Replaces the store that the words of the file suggest, if the user names one or if it lacks an operation.
+    fn choose_store(&mut self, name: &str, model: Option<&str>) -> Result<(), String> {
+        let kv = self.kv();
+        let suggested = if self.store == Store::Kv { kv } else { self.store };
+        let first_of =
+            |stores: &[Store]| stores.iter().copied().find(|store| self.lacked_by(*store).is_none()).unwrap_or(kv);
+        let (chosen, fitting) = (first_of(&[suggested, Store::Register]), first_of(&[Store::Register]));
+        self.is_model_named = model.is_some();
+        self.store = model.map_or(Ok(chosen), |model| {
+            let named = [Store::Register, kv, Store::Create].into_iter().find(|store| store.name() == model);
+            named.ok_or_else(|| format!("`{model}` is not a model: expected register, kv or create"))
+        })?;
+        if let Some(place) = self.lacked_by(self.store) {
+            let (line, request) = (self.sources[place].line, kv.command_text(&self.operations[place]));
+            let (named, fitting) = (self.model(), fitting.name());
+            return Err(format!(
+                "{name}:{line}: the model {named} has no operation such as `{request}`: use --model {fitting}"
+            ));
+        }
+        match self.null_read.filter(|_| self.store == Store::Create) {
+            Some(line) => Err(format!(
+                r#"{name}:{line}: the `result` of a successful get has no value: expected `"ok":false` if it found nothing, or use --model kv"#
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// The place of the first request whose operation a store lacks.
+    fn lacked_by(&self, store: Store) -> Option<usize> {
+        self.operations.iter().position(|request| !store.allows(&request.op))
+    }
+
+    /// What the model `kv` means here: a store that has refused a delete tells whether there was a value.
+    fn kv(&self) -> Store {
+        let tells = self.has(|op, outcome| *op == Action::Delete && *outcome == Outcome::NotFound);
+        if tells || self.says_overwrite { Store::Overwriting } else { Store::Kv }
+    }
+
+    fn has(&self, is_it: impl Fn(&Action, &Outcome) -> bool) -> bool {
+        self.operations
+            .iter()
+            .any(|request| request.returned.as_ref().is_some_and(|(_, outcome)| is_it(&request.op, outcome)))
+    }
+}

@@ -1,0 +1,186 @@
+//! The sentences of the answer.
+
+use super::json::Json;
+use super::{HistoryFile, events};
+use crate::check::linearizability::{Conflict, Judgement, Outcome, Refutation, Store, value_text};
+use crate::types::excerpt;
+
+/// Why a history is not linearizable.
+pub(crate) struct Refusal {
+    pub(crate) conflict: Conflict,
+    /// Introduces the list of the requests.
+    pub(crate) heading: String,
+    pub(crate) why: String,
+    /// What the verdict assumes, and whether the conflict may be too large.
+    pub(crate) notes: Vec<&'static str>,
+    pub(crate) other_model: Option<OtherModel>,
+}
+
+/// A model that has no objection to the conflict.
+pub(crate) struct OtherModel {
+    pub(crate) name: &'static str,
+    /// Whether the whole history is linearizable by it.
+    pub(crate) fits: bool,
+    /// Says so, without naming an option of the command.
+    pub(crate) sentence: String,
+}
+
+impl HistoryFile<'_> {
+    /// The first line of the answer.
+    pub(crate) fn verdict_text(&self, judgement: &Judgement, max_steps: u64) -> String {
+        let model = match self.store {
+            Store::Overwriting => "in a store that overwrites (model kv)".to_string(),
+            _ if self.is_model_named || self.store == Store::Create => format!("by the model {}", self.model()),
+            _ => format!("by the model {} (chosen by the file)", self.model()),
+        };
+        let named =
+            |key: &str| if key.is_empty() { "the register".to_string() } else { format!("key {}", excerpt(key)) };
+        match judgement {
+            Judgement::Linearizable { orders } => {
+                let keys = match &orders[..] {
+                    [(key, _)] if key.is_empty() => "one register".to_string(),
+                    _ => counted(orders.len(), "key"),
+                };
+                let failed = if self.failed > 0 { format!("; {} more failed", self.failed) } else { String::new() };
+                format!("linearizable: {} for {keys}, {model}{failed}", counted(self.operations.len(), "request"))
+            }
+            Judgement::NotLinearizable(refutation) => {
+                format!("not linearizable: the answers for {} contradict each other, {model}", named(&refutation.key))
+            }
+            Judgement::Undecided { key } => format!("undecided: {max_steps} steps were not enough for {}", named(key)),
+        }
+    }
+
+    /// Searches for the conflict, and for another model.
+    pub(crate) fn refusal(&self, refutation: &Refutation, max_steps: u64) -> Refusal {
+        let conflict = self.store.conflict(&self.operations, refutation, max_steps);
+        let these = match conflict.requests.len() {
+            1 => "Nothing explains the answer of this request".to_string(),
+            count => format!("No order of these {count} requests explains their answers"),
+        };
+        let heading = match conflict.is_local {
+            true => {
+                format!("{these}, whatever the value was before, and whichever other requests took effect meanwhile:")
+            }
+            false => format!("{these}, whatever the other requests did:"),
+        };
+        let why = self.store.explain(&self.operations, &conflict, &|place| self.client(place));
+        let has = |outcome: Outcome| {
+            conflict
+                .requests
+                .iter()
+                .any(|place| matches!(&self.operations[*place].returned, Some((_, own)) if *own == outcome))
+        };
+        let notes = [
+            (self.failed > 0, "Requests that failed are not among the others, because they did not happen."),
+            (
+                !conflict.is_minimal,
+                "The search for a smaller conflict ran out of steps, so some of these requests may not be needed.",
+            ),
+            (
+                self.format == events::LOG && has(Outcome::Mismatch),
+                "This assumes, as Porcupine does, that a `:fail :cas` without a reason found another value.",
+            ),
+            (
+                self.format.starts_with("jepsen") && has(Outcome::NotFound),
+                "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.",
+            ),
+            (
+                self.store != Store::Create && has(Outcome::Exists),
+                "If that write failed without effect, leave it out of the file.",
+            ),
+        ];
+        let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
+        Refusal { other_model: self.other_model(&conflict, max_steps), conflict, heading, why, notes }
+    }
+
+    fn other_model(&self, conflict: &Conflict, max_steps: u64) -> Option<OtherModel> {
+        // Only `create` refuses a put, and `kv` allows all that `register` does. So one model is worth a search.
+        let other = match self.store {
+            _ if self.has(|_, outcome| *outcome == Outcome::Exists) => {
+                self.null_read.is_none().then_some(Store::Create)?
+            }
+            Store::Create if self.lacked_by(Store::Register).is_none() => Store::Register,
+            Store::Register => {
+                self.has(|_, outcome| matches!(outcome, Outcome::Value(read) if read.is_empty())).then(|| self.kv())?
+            }
+            _ => self.kv(),
+        };
+        let is_linearizable = |requests: &[_]| {
+            let steps = max_steps.min(1_000_000 + 20 * requests.len() as u64);
+            matches!(other.judge(requests, steps), Judgement::Linearizable { .. })
+        };
+        let difference = match (self.store, other) {
+            _ if other == self.store || self.lacked_by(other).is_some() => return None,
+            (Store::Create, _) => "where a put overwrites; in create it succeeds only if the key has no value",
+            (_, Store::Create) => "where a put is refused if the key has a value",
+            _ => "where a key without a value can be deleted, and can be read as an empty text",
+        };
+        let (name, fits) = (other.name(), is_linearizable(&self.operations));
+        let models = if other == Store::Register { "models register and kv".into() } else { format!("model {name}") };
+        let subject = if fits { "The history is" } else { "These requests alone would be" };
+        let sentence = format!("{subject} linearizable by the {models}, {difference}.");
+        let alone: Vec<_> = conflict.requests.iter().map(|place| self.operations[*place].clone()).collect();
+        (fits || is_linearizable(&alone)).then_some(OtherModel { name, fits, sentence })
+    }
+
+    /// `line 1: c1 put a 1, asked 3, answered 4: OK`, or for events `lines 3 and 4: process 1 write 2: OK`.
+    pub(crate) fn request_text(&self, place: usize) -> String {
+        let times = self.sources[place].times.map_or(String::new(), |(call, end)| {
+            let end = end.map_or(String::new(), |end| format!(", answered {}", shown(end)));
+            format!(", asked {}{end}", shown(call))
+        });
+        let answer = self.answer_text(place).map_or(", never answered".to_string(), |answer| format!(": {answer}"));
+        format!("{}: {} {}{times}{answer}", self.position(place), self.client(place), self.command_text(place))
+    }
+
+    /// `c1` or `process 1` for a number, and otherwise the name.
+    pub(crate) fn client(&self, place: usize) -> String {
+        let (name, is_event) = (shown(self.sources[place].client), self.sources[place].times.is_none());
+        let prefix = if is_event { "process " } else { "c" };
+        if name.parse::<u64>().is_ok() { format!("{prefix}{name}") } else { name }
+    }
+
+    pub(crate) fn command_text(&self, place: usize) -> String {
+        self.store.command_text(&self.operations[place])
+    }
+
+    /// None if the outcome is unknown.
+    pub(crate) fn answer_text(&self, place: usize) -> Option<String> {
+        let request = &self.operations[place];
+        Some(match &request.returned.as_ref()?.1 {
+            Outcome::Done => "OK".to_string(),
+            Outcome::Value(value) if value.is_empty() => value_text(value),
+            Outcome::Value(value) => format!("\"{}\"", value_text(value)),
+            Outcome::Mismatch => "mismatch".to_string(),
+            Outcome::NotFound if self.store == Store::Register || request.key.is_empty() => "no value".to_string(),
+            Outcome::Exists if self.store == Store::Register => "refused".to_string(),
+            Outcome::Exists => format!("key already exists: {}", excerpt(&request.key)),
+            Outcome::NotFound => format!("key not found: {}", excerpt(&request.key)),
+        })
+    }
+
+    /// `line 4` or `lines 4 and 7`; with the number of the request or its events if the line has several.
+    pub(crate) fn position(&self, place: usize) -> String {
+        let (source, request) = (&self.sources[place], &self.operations[place]);
+        let line = source.line;
+        let is_in_line = |other: usize| self.sources.get(other).is_some_and(|other| other.line == line);
+        let is_shared = is_in_line(place + 1) || place.checked_sub(1).is_some_and(is_in_line);
+        match (source.end_line, &request.returned) {
+            (Some(end), _) if end != line => format!("lines {line} and {end}"),
+            (Some(_), Some((end, _))) => format!("line {line}, events {} and {end}", request.call),
+            _ if is_shared && source.times.is_none() => format!("line {line}, event {}", request.call),
+            _ if is_shared => format!("line {line}, request {}", place + 1),
+            _ => format!("line {line}"),
+        }
+    }
+}
+
+fn shown(value: Json<'_>) -> String {
+    excerpt(&value.text().unwrap_or(value.0.into())).into_owned()
+}
+
+/// `1 key`, `2 keys`.
+fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
