@@ -219,3 +219,16 @@ fn no_beginning_or_end_of_a_file_causes_a_panic() {
         }
     }
 }
+
+#[test]
+fn a_refusal_says_if_its_conflict_may_be_too_large_and_if_requests_are_left_out() {
+    let text = written(&format!("{EVENTS}\n1 invoke read nil\n1 ok read 3"), EDN);
+    let file = parse(&text);
+    let Judgement::NotLinearizable(refutation) = file.judge(STEPS) else { panic!("the write of 3 has failed") };
+    for (steps, is_minimal) in [(STEPS, true), (0, false)] {
+        let refusal = file.refusal(&refutation, steps);
+        let notes = refusal.notes.concat();
+        assert_eq!((refusal.conflict.is_minimal, notes.contains("ran out of steps")), (is_minimal, !is_minimal));
+        assert!(notes.contains("Requests that failed"), "{notes}");
+    }
+}

@@ -114,11 +114,14 @@ fn a_contradiction_of_many_requests_is_explained_by_their_numbers() {
         let request = format!(r#"{{"client":1,"op":"{op}","key":"lock","value":"held","call":{call},"return":{end}"#);
         history += &format!("{request},\"result\":{{\"ok\":true}}}}\n");
     };
-    (0..12).for_each(|n| add("put", n, 1_000 + n));
-    (0..10).for_each(|n| add("delete", n, 900 + n));
+    (0..54).for_each(|n| add("put", n, 1_000 + n));
+    (0..52).for_each(|n| add("delete", n, 900 + n));
     let (_, printed) = check("check_lock", &history);
-    let expected = "12 puts of lock succeeded, but there were only 10 deletes: a put never overwrites in this store";
-    assert!(printed.contains(expected), "{printed}");
+    let expected = "54 puts of lock succeeded, but there were only 52 deletes: a put never overwrites in this store";
+    assert!(
+        printed.contains(expected) && printed.contains("\n  … and 4 more, whose lines --json lists\n"),
+        "{printed}"
+    );
 }
 
 #[test]
