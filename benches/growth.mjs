@@ -4,14 +4,13 @@
 //
 // Each command runs three times at each of two sizes. Prints the medians of the seconds and of the peak resident memory,
 // and their ratios: the smaller run is the peer of the larger one. Memory is read from /proc, so this needs Linux.
-import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { measure, median } from './measure.mjs';
 
 const PROGRAM = process.argv[2] ?? 'target/release/raft-playground';
 const RUNS = 3;
-const TIME_LIMIT = 300_000;
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
@@ -57,38 +56,13 @@ const CASES = [
   ['seeds of a swarm', 200, 0, (size) => ['swarm', '--seeds', `0..${size}`]],
 ];
 
-/** @param {string[]} args @param {number} expected exit status @returns {Promise<{ seconds: number, megabytes: number }>} */
-function measure(args, expected) {
-  const start = performance.now();
-  const child = spawn(PROGRAM, args, {
-    stdio: ['ignore', 'ignore', 'inherit'],
-    timeout: TIME_LIMIT,
-    killSignal: 'SIGKILL',
-  });
-  let megabytes = 0;
-  const timer = setInterval(() => {
-    const peak = /VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1];
-    if (peak) megabytes = Number(peak) / 1024;
-  }, 2);
-  return new Promise((done, fail) => {
-    child.on('exit', (status) => {
-      clearInterval(timer);
-      if (status === expected) done({ seconds: (performance.now() - start) / 1000, megabytes });
-      else fail(new Error(`${args.join(' ')} ended with status ${status}, expected ${expected}`));
-    });
-  });
-}
-
-/** @param {number[]} values */
-const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
-
 for (const [name, small, status, argsOf] of CASES) {
   /** @type {{ seconds: number, megabytes: number }[]} */
   const costs = [];
   for (const size of [small, 10 * small]) {
     const args = argsOf(size);
     const runs = [];
-    for (let run = 0; run < RUNS; run += 1) runs.push(await measure(args, status));
+    for (let run = 0; run < RUNS; run += 1) runs.push(await measure(PROGRAM, args, status));
     const [seconds, megabytes] = [median(runs.map((run) => run.seconds)), median(runs.map((run) => run.megabytes))];
     console.log(`${name}: ${size} take ${seconds.toFixed(2)} s and ${megabytes.toFixed(0)} MB`);
     costs.push({ seconds, megabytes });

@@ -22,11 +22,11 @@ use crate::cli::shrink::write_finding;
 use crate::cli::stop::{Stop, StopArgs, Stopper};
 use crate::cli::{SettingArgs, cores, limits};
 
-/// How many moves to try before the progress is updated and the memory is measured.
-const MOVES_PER_SLICE: u64 = 1_000;
+/// The fewest moves to try before the progress is updated and the memory is measured.
+const MIN_SLICE: u64 = 1_000;
 
-/// The size of an entry in the queue of waiting states.
-const BYTES_PER_WAITING_STATE: u64 = 16;
+/// How long such a slice should take. Threads wait for each other at its end.
+const SLICE_TIME: Duration = Duration::from_millis(30);
 
 const EXAMPLES: &str = "\
 Examples:
@@ -231,12 +231,14 @@ fn gap_text(gap: &Gap) -> String {
 fn explore_with_progress(explorer: &mut dyn AnyExplorer, threads: usize, stopper: &Stopper) {
     let style = ProgressStyle::with_template("{spinner} {msg} {elapsed}").expect("a valid template");
     let bar = ProgressBar::new_spinner().with_style(style);
-    let mut used = memory::used();
-    while explorer.advance_with(MOVES_PER_SLICE, threads) == Status::Running {
-        let ExploreProgress { states, depth, waiting, bytes, .. } = explorer.progress();
-        // The next slice may need as much as the last one, and the tables of states are copied when they grow.
+    let (mut used, mut slice, mut start) = (memory::used(), MIN_SLICE, Instant::now());
+    while explorer.advance_with(slice, threads) == Status::Running {
+        let time = std::mem::replace(&mut start, Instant::now()).elapsed();
+        slice = if time < SLICE_TIME { slice * 2 } else { MIN_SLICE.max(slice / 2) };
+        let ExploreProgress { states, depth, waiting, .. } = explorer.progress();
+        // The next slice may need twice as much as the last one, and tables are copied when they grow.
         let before = std::mem::replace(&mut used, memory::used());
-        if stopper.should_stop_before(used.saturating_sub(before) + bytes + waiting * BYTES_PER_WAITING_STATE) {
+        if stopper.should_stop_before(2 * used.saturating_sub(before) + explorer.bytes_to_grow()) {
             break;
         }
         bar.set_message(format!("{states} states, {depth} moves deep, {waiting} waiting"));

@@ -39,6 +39,13 @@ pub trait AnyExplorer: Debug {
     fn gaps(&self) -> Vec<Gap> {
         Vec::new()
     }
+
+    /// The most memory that the tables of the search need in addition while they grow, in bytes.
+    #[cfg(not(target_arch = "wasm32"))]
+    #[doc(hidden)]
+    fn bytes_to_grow(&self) -> u64 {
+        self.progress().bytes
+    }
 }
 
 /// A schedule that violates an invariant, as lines of a script.
@@ -86,6 +93,11 @@ impl<P: Explorable> AnyExplorer for Explorer<P> {
 
     fn gaps(&self) -> Vec<Gap> {
         self.gaps()
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn bytes_to_grow(&self) -> u64 {
+        self.bytes_to_grow()
     }
 
     fn found(&self) -> Option<Schedule> {

@@ -108,6 +108,17 @@ impl Bounds {
         let names_no_node = |step: &Step| matches!(step, Step::Request { to: None, read: None, .. });
         self.symmetry && self.retries == 0 && self.extra_steps.iter().all(names_no_node)
     }
+
+    /// Whether moves can be [remembered](super::memo). They cannot if an extra step has to do with what no hash covers:
+    /// the numbers of messages and writes, times, and the rules of links.
+    pub(super) fn allows_memo(&self) -> bool {
+        self.extra_steps.iter().all(|step| {
+            use Step::*;
+            matches!(step, Timeout(..) | Flush(_) | Request { .. } | AdminCommand(..) | Set(..) | SetOn(..))
+                || matches!(step, Start(_) | Crash(_) | Restart(_) | ChangeDisk(..) | Pause(_) | Resume(_) | ResumeAll)
+                || matches!(step, Cut(_) | Heal(_) | Isolate(_) | Partition(_))
+        })
+    }
 }
 
 /// How much of the bounds was used on the path to a state.
@@ -130,6 +141,8 @@ pub(super) struct SearchSpace {
     pub bounds: Bounds,
     /// The permutations of node ids that count as equal, beginning with the identity.
     pub renamings: Vec<Renaming>,
+    /// See [`link_factors`](super::outline::link_factors).
+    pub link_factors: Vec<u64>,
     /// Whether puts overwrite.
     pub overwrites: bool,
 }

@@ -3,12 +3,14 @@
 //!
 //! A *move* is something that can happen next: a message arrives, a timer fires, a client sends a request, a node
 //! crashes. The model checker tries every move in each state, regardless of virtual time, and checks the invariants
-//! after each. It recognizes states by a fingerprint of 64 bits (see `state.rs`), and explores each state only once.
+//! after each. It recognizes states by a fingerprint of 64 bits (see `outline.rs`), and explores each state only once.
 //! For `n` states, two of them have the same fingerprint with a probability of about n²/2⁶⁵. For ten million states,
 //! this is less than 3 in a million.
 //!
 //! Two reductions leave out states without missing a violation: *symmetry* (states that differ only in node ids count
 //! as one) and *partial order reduction* (messages without effect are ignored).
+//!
+//! Few moves are simulated: the effect of most is known from a state that differs only in its messages (`memo.rs`).
 //!
 //! Breadth-first search finds the shortest violation. Depth-first search needs less memory. Random walks reach deeper
 //! states than a complete search, but prove nothing.
@@ -28,10 +30,13 @@
 //! ```
 
 mod bounds;
+mod expander;
+mod frontier;
+mod memo;
 mod moves;
+mod outline;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
-mod path_cache;
 mod random_walk;
 mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -39,12 +44,9 @@ mod tests;
 mod visited;
 mod workspace;
 
-use std::collections::VecDeque;
-
-use crate::check::{CheckedCluster, Gap, InvariantChecker, Violation};
+use crate::check::{CheckedCluster, Gap, Gaps, InvariantChecker, Violation};
 use crate::protocol::explore::Explorable;
 use crate::sim::{Cluster, Step};
-use crate::types::Gather;
 
 pub use bounds::Bounds;
 
@@ -52,9 +54,13 @@ pub use bounds::Bounds;
 pub use crate::compat::explore::*;
 
 use bounds::SearchSpace;
-use path_cache::PathCache;
-use state::{MoveError, SavedState, State, enabled, renamings};
-use visited::{ROOT, Visited};
+use expander::{Expander, Expansions, Failure, Shared};
+use frontier::Frontier;
+use memo::Memo;
+use moves::Move;
+use outline::{Outline, link_factors};
+use state::{MoveError, State, renamings};
+use visited::Tree;
 use workspace::Workspace;
 
 /// The order in which states are explored.
@@ -106,7 +112,7 @@ pub struct ExploreProgress {
     pub depth: u16,
     /// The number of states that are found but not explored.
     pub waiting: u64,
-    /// The memory for the set of visited states, in bytes. Saved states are not included.
+    /// The memory for the set of visited states, in bytes. Caches are not included.
     pub bytes: u64,
 }
 
@@ -121,9 +127,18 @@ pub struct ErrorTrace {
     pub moves: u64,
 }
 
-/// The id of a state that is found but not explored, and the saved state. `None` if too many are saved already: then
-/// the state is rebuilt by its path. The box keeps such an entry small (16 bytes).
-type FrontierEntry<P> = (u32, Option<Box<SavedState<P>>>);
+/// What a thread keeps from one state to the next.
+struct Worker<P: Explorable> {
+    expander: Expander,
+    workspace: Workspace<P>,
+}
+
+impl<P: Explorable> Worker<P> {
+    fn new(space: &SearchSpace, root: &State<P>) -> Self {
+        let mut workspace = Workspace::new(space, root);
+        Worker { expander: Expander::new(space, &mut workspace), workspace }
+    }
+}
 
 /// An exploration, which can advance in slices.
 pub struct Explorer<P: Explorable> {
@@ -132,22 +147,15 @@ pub struct Explorer<P: Explorable> {
     root: State<P>,
     /// The steps that led from the given cluster to `root`.
     root_steps: Vec<Step>,
-    visited: Visited,
-    /// The states that are found but not explored.
-    frontier: VecDeque<FrontierEntry<P>>,
-    /// How many states in `frontier` are saved.
-    saved: usize,
-    /// How many may be saved.
-    max_saved: usize,
-    path_cache: PathCache<P>,
-    workspace: Workspace<P>,
-    /// One for each thread, once there were several.
-    #[cfg(not(target_arch = "wasm32"))]
-    workers: Vec<parallel::Worker<P>>,
+    tree: Tree,
+    frontier: Frontier,
+    memo: Memo,
+    /// One for each thread; at least one.
+    workers: Vec<Worker<P>>,
+    /// A buffer for the successors of one state.
+    expansions: Expansions,
     /// The number of random walks.
     walks: u64,
-    moves: u64,
-    depth: u16,
     status: Status,
     found: Option<ErrorTrace>,
 }
@@ -155,16 +163,12 @@ pub struct Explorer<P: Explorable> {
 /// Without the states: they are millions, and the code to print them would be in the wasm package for each protocol.
 impl<P: Explorable> std::fmt::Debug for Explorer<P> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Explorer").field("status", &self.status).field("moves", &self.moves).finish_non_exhaustive()
+        f.debug_struct("Explorer")
+            .field("status", &self.status)
+            .field("moves", &self.frontier.moves)
+            .finish_non_exhaustive()
     }
 }
-
-/// The most saved states of a new cluster; each takes some ten thousand bytes. More would gain little speed, because a
-/// large search has to rebuild most states anyway.
-const MAX_SAVED: usize = 4_000;
-
-/// So many entries in a log, or messages in flight, about double the size of a saved state.
-const ENTRIES_PER_STATE: u64 = 128;
 
 impl<P: Explorable> Explorer<P> {
     /// Creates an exploration that starts in the present state of a cluster. `checker` must have checked all its steps
@@ -187,45 +191,51 @@ impl<P: Explorable> Explorer<P> {
             checker.stop_without_reads();
         }
         cluster.stop_recording();
-        let slots = cluster.states().iter().filter_map(Option::as_ref).map(P::last_slot).greatest().unwrap_or(0);
-        let size = 1 + (slots + cluster.network().flights().count() as u64) / ENTRIES_PER_STATE;
-        let max_saved = MAX_SAVED.div_ceil(usize::try_from(size).unwrap_or(usize::MAX));
         let renamings = renamings(&cluster, &bounds);
-        let space = SearchSpace { bounds, renamings, overwrites: cluster.setup().client.overwrites() };
+        let (link_factors, overwrites) = (link_factors(&renamings), cluster.setup().client.overwrites());
         let mut root_steps = Some(Vec::new());
-        let mut root = State::new(CheckedCluster::resume(cluster, checker), &mut root_steps)?;
-        let mut visited = Visited::default();
-        visited.insert(root.fingerprint(&space), ROOT, 0, 0);
-        let workspace = Workspace::new(&root);
-        Ok(Explorer {
-            space,
+        let root = State::new(CheckedCluster::resume(cluster, checker), &mut root_steps)?;
+        let mut explorer = Explorer {
+            memo: if bounds.allows_memo() { Memo::new() } else { Memo::default() },
+            space: SearchSpace { bounds, renamings, link_factors, overwrites },
             search,
             root,
             root_steps: root_steps.unwrap_or_default(),
-            visited,
-            frontier: VecDeque::from([(ROOT, Some(Box::new(workspace.save())))]),
-            saved: 1,
-            max_saved,
-            path_cache: PathCache::new(&workspace),
-            workspace,
-            #[cfg(not(target_arch = "wasm32"))]
+            tree: Tree::new(),
+            frontier: Frontier::default(),
             workers: Vec::new(),
+            expansions: Expansions::default(),
             walks: 0,
-            moves: 0,
-            depth: 0,
             status: Status::Running,
             found: None,
-        })
+        };
+        explorer.start();
+        Ok(explorer)
+    }
+
+    /// Makes the root the only visited state.
+    fn start(&mut self) {
+        let mut outline = Outline::default();
+        self.root.outline(&self.space, &mut outline);
+        (self.tree, self.frontier) =
+            (Tree::new(), Frontier::new(outline.fingerprint(&self.space), self.search == Search::Depth));
+        self.workers = vec![Worker::new(&self.space, &self.root)];
     }
 
     /// Continues until at least this many more moves were tried, or the exploration is over.
     pub fn advance(&mut self, moves: u64) -> Status {
-        let limit = self.moves.saturating_add(moves);
-        while self.status == Status::Running && self.moves < limit {
-            match self.search {
-                Search::Random(seed) => self.walk(seed),
-                Search::Breadth | Search::Depth => self.expand_next(),
-            }
+        self.repeat(moves, |explorer| match explorer.search {
+            Search::Random(seed) => explorer.walk(seed),
+            Search::Breadth | Search::Depth => explorer.expand_next(),
+        })
+    }
+
+    fn repeat(&mut self, mut moves: u64, step: impl Fn(&mut Self)) -> Status {
+        while self.status == Status::Running && moves > 0 {
+            let before = self.frontier.moves;
+            step(self);
+            // The count falls if the search starts again.
+            moves = moves.saturating_sub(self.frontier.moves.saturating_sub(before));
         }
         self.status
     }
@@ -233,7 +243,7 @@ impl<P: Explorable> Explorer<P> {
     /// Changes the limit of states. An exploration that had reached its limit can continue.
     pub fn set_max_states(&mut self, states: u32) {
         self.space.bounds.states = states;
-        if self.status == Status::Full && self.visited.len() < states as usize {
+        if self.status == Status::Full && self.frontier.fingerprints.len() < states as usize {
             self.status = Status::Running;
         }
     }
@@ -246,12 +256,23 @@ impl<P: Explorable> Explorer<P> {
     /// The size so far.
     pub fn progress(&self) -> ExploreProgress {
         ExploreProgress {
-            states: self.visited.len() as u64,
-            moves: self.moves,
-            depth: self.depth,
-            waiting: self.frontier.len() as u64,
-            bytes: self.visited.bytes(),
+            states: self.frontier.fingerprints.len() as u64,
+            moves: self.frontier.moves,
+            depth: self.frontier.depth,
+            waiting: self.frontier.waiting.len() as u64,
+            bytes: self.visited_bytes(),
         }
+    }
+
+    fn visited_bytes(&self) -> u64 {
+        self.tree.bytes() + self.frontier.fingerprints.bytes()
+    }
+
+    /// The most memory that the tables need in addition while they grow.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn bytes_to_grow(&self) -> u64 {
+        let queue = (self.frontier.waiting.len() * size_of::<u32>()) as u64;
+        self.visited_bytes() + 2 * (queue + self.memo.table_bytes())
     }
 
     /// The schedule that breaks an invariant, if the status is [`Status::Found`].
@@ -261,10 +282,11 @@ impl<P: Explorable> Explorer<P> {
 
     /// What the chosen checks have left out in any state so far.
     pub fn gaps(&self) -> Vec<Gap> {
-        let mut gaps = self.workspace.gaps.clone();
+        let mut gaps = Gaps::default();
+        for worker in &self.workers {
+            gaps.add_all(&worker.workspace.gaps.0);
+        }
         gaps.add_all(self.root.checked.checker.gaps());
-        #[cfg(not(target_arch = "wasm32"))]
-        self.workers.iter().for_each(|worker| gaps.add_all(&worker.workspace.gaps.0));
         gaps.0
     }
 
@@ -273,72 +295,43 @@ impl<P: Explorable> Explorer<P> {
         self.space.renamings.len()
     }
 
-    /// Removes the next state from the frontier.
-    fn next_waiting(&mut self) -> Option<(u32, SavedState<P>)> {
-        let next = match self.search {
-            Search::Depth => self.frontier.pop_back(),
-            Search::Breadth | Search::Random(_) => self.frontier.pop_front(),
-        };
-        let Some((id, saved)) = next else {
-            self.status = Status::Exhausted;
-            return None;
-        };
-        self.depth = self.visited.depth(id);
-        let saved = match saved {
-            Some(saved) => {
-                self.saved -= 1;
-                *saved
-            }
-            None => self.path_cache.rebuild(id, &self.space, &self.visited, &mut self.workspace),
-        };
-        Some((id, saved))
-    }
-
-    /// Replays a path from the start. Returns the last state, and the violation if the path breaks an invariant.
-    fn replay(&self, path: &[u16], trace: &mut Option<Vec<Step>>) -> (State<P>, Option<Violation>) {
-        let (mut state, mut moves) = (self.root.fork(), Vec::new());
-        for move_index in path {
-            enabled(&self.space, &state, &mut moves);
-            match state.apply(&self.space, moves[usize::from(*move_index)], trace) {
-                Ok(()) => {}
-                Err(MoveError::Broken(violation)) => return (state, Some(violation)),
-                Err(MoveError::Impossible) => return (state, None),
-            }
-        }
-        (state, None)
-    }
-
     /// Tries all moves of the next state.
     fn expand_next(&mut self) {
-        let Some((id, saved)) = self.next_waiting() else { return };
-        if self.depth >= self.space.bounds.depth {
+        let Some(id) = self.frontier.next() else {
+            self.status = Status::Exhausted;
             return;
-        }
-        let depth = self.depth.saturating_add(1);
-        let (moves, broken) = self.workspace.expand(&self.space, saved, |workspace, move_index, fingerprint| {
-            if let Some(new) = self.visited.insert(fingerprint, id, move_index, depth) {
-                let saved = (self.saved < self.max_saved).then(|| Box::new(workspace.save()));
-                self.saved += usize::from(saved.is_some());
-                self.frontier.push_back((new, saved));
-            }
-        });
-        self.moves += moves;
-        match broken {
-            Some(move_index) => self.report(&[self.visited.path(id), vec![move_index]].concat()),
-            None => self.stop_if_full(),
-        }
+        };
+        self.memo.reserve(1, self.visited_bytes());
+        let shared = Shared { space: &self.space, tree: &self.tree, memo: &self.memo };
+        let Worker { expander, workspace } = &mut self.workers[0];
+        expander.expand(shared, workspace, id, &mut self.expansions);
+        self.frontier.add(&self.tree, &self.space.bounds, &mut self.expansions);
+        self.settle();
     }
 
-    fn stop_if_full(&mut self) {
-        if self.visited.len() >= self.space.bounds.states as usize {
+    /// Takes over the states that the frontier has added, and the reason why it has stopped.
+    fn settle(&mut self) {
+        self.tree.append(&mut self.frontier.added);
+        if std::mem::take(&mut self.frontier.is_full) {
             self.status = Status::Full;
+        }
+        match self.frontier.failure.take() {
+            Some(Failure::Broken(path)) => self.report(&path),
+            Some(Failure::Diverged) => {
+                assert!(self.memo.is_on(), "a protocol must be deterministic, but the same moves had other effects");
+                // The hashes of the protocol leave out something that matters, so the memo may have been wrong.
+                (self.memo, self.status) = (Memo::default(), Status::Running);
+                self.start();
+            }
+            None => {}
         }
     }
 
     /// Ends the exploration with a path that breaks an invariant. Replays the path to record its steps.
-    fn report(&mut self, path: &[u16]) {
-        let mut trace = Some(self.root_steps.clone());
-        let violation = self.replay(path, &mut trace).1.expect("the same path breaks the same invariant");
+    fn report(&mut self, path: &[Move]) {
+        let (mut state, mut trace) = (self.root.fork(), Some(self.root_steps.clone()));
+        let result = path.iter().try_for_each(|next| state.apply(&self.space, *next, &mut trace));
+        let Err(MoveError::Broken(violation)) = result else { panic!("the same path breaks the same invariant") };
         self.found = Some(ErrorTrace { violation, steps: trace.unwrap_or_default(), moves: path.len() as u64 });
         self.status = Status::Found;
     }

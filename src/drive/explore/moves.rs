@@ -4,15 +4,16 @@ use crate::kv::Command;
 use crate::protocol::TimerName;
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::sim::Step;
-use crate::types::{ClientId, MessageId, NodeId};
+use crate::types::{ClientId, NodeId};
 
 use super::bounds::{SearchSpace, Usage};
+use super::state::InFlight;
 
-/// Something that can happen next.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// Something that can happen next. A message is given by its place among those in flight.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Move {
     /// A message arrives.
-    Deliver(MessageId),
+    Deliver(usize),
     /// The oldest pending write reaches a node's disk.
     Flush(NodeId),
     /// A timer fires, given by its place in [`TimerName::ALL`].
@@ -28,18 +29,28 @@ pub(super) enum Move {
     /// A client gives up waiting and tries another node.
     Retry(ClientId),
     /// The network duplicates a message.
-    Duplicate(MessageId),
+    Duplicate(usize),
     /// The network loses a message.
-    Drop(MessageId),
+    Drop(usize),
     /// One of [`Bounds::extra_steps`](super::Bounds::extra_steps), given by its place.
     Extra(usize),
 }
 
 impl Move {
-    /// The steps of the move. `State::apply` adds the deliveries that follow from them.
-    pub(super) fn steps<P: Explorable>(self, space: &SearchSpace, used: &Usage) -> Vec<Step> {
-        match self {
-            Move::Deliver(id) => vec![Step::Deliver(id)],
+    /// The place of the message that the move takes from the network.
+    pub(super) fn taken_message(self) -> Option<usize> {
+        if let Move::Deliver(place) | Move::Drop(place) = self { Some(place) } else { None }
+    }
+
+    /// The steps of the move; `None` if its message does not exist. `State::apply` adds the deliveries that follow.
+    pub(super) fn steps<P: Explorable>(
+        self,
+        space: &SearchSpace,
+        used: &Usage,
+        messages: &[InFlight],
+    ) -> Option<Vec<Step>> {
+        Some(match self {
+            Move::Deliver(place) => vec![Step::Deliver(messages.get(place)?.id)],
             Move::Flush(node) => vec![Step::Flush(node)],
             Move::Timeout(node, place) => vec![Step::Timeout(node, P::Timer::ALL[place].name())],
             Move::Request(client, node) => {
@@ -56,10 +67,10 @@ impl Move {
             Move::Reboot(node) => vec![Step::Crash(node), Step::Restart(node)],
             Move::Restart(node) => vec![Step::Restart(node)],
             Move::Retry(client) => vec![Step::Wake(client)],
-            Move::Duplicate(id) => vec![Step::Duplicate(id)],
-            Move::Drop(id) => vec![Step::Drop(id)],
+            Move::Duplicate(place) => vec![Step::Duplicate(messages.get(place)?.id)],
+            Move::Drop(place) => vec![Step::Drop(messages.get(place)?.id)],
             Move::Extra(place) => vec![space.bounds.extra_steps[place].clone()],
-        }
+        })
     }
 
     /// Counts the move against the bounds.

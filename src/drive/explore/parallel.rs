@@ -1,47 +1,38 @@
 //! Breadth-first search with several threads.
 //!
-//! The threads only read the set of visited states. Afterwards, one thread adds the new states, in the order in which a
-//! single thread would have found them. So the ids of the states and the result do not depend on the number of threads.
-//!
-//! Each thread does all the work for its states: it rebuilds those that were not saved, and saves new ones. The single
-//! thread only has to look up each new state.
+//! The threads expand portions of the waiting states. Between two portions, one thread at a time adds the finished ones
+//! to the frontier, in the order in which a single thread would have expanded them. So the ids of the states and the
+//! result do not depend on the number of threads, and hardly any work is left for the end of a batch.
 
-use std::sync::Mutex;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::{Mutex, MutexGuard};
 
 use crate::protocol::explore::Explorable;
-use crate::types::Gather;
 
-use super::path_cache::PathCache;
-use super::state::SavedState;
-use super::visited::Visited;
-use super::workspace::Workspace;
-use super::{Explorer, FrontierEntry, Search, Status};
+use super::expander::{Expansions, Shared};
+use super::frontier::Frontier;
+use super::{Explorer, Search, Status, Worker};
 
-/// How many states a thread takes at a time. This is small, so that all threads finish together on a busy machine.
-const PORTION: usize = 64;
+/// The fewest and the most states in a batch, if so many wait.
+const BATCH: (usize, usize) = (1_024, 65_536);
 
-/// What a thread keeps from one batch to the next.
-#[derive(Debug)]
-pub(super) struct Worker<P: Explorable> {
-    pub(super) workspace: Workspace<P>,
-    path_cache: PathCache<P>,
+/// The fewest and the most states that a thread takes at a time.
+const PORTION: (usize, usize) = (16, 1_024);
+
+/// The states that the threads expand before they wait for each other.
+struct Batch<'a> {
+    shared: Shared<'a>,
+    threads: usize,
+    /// The ids that no thread has taken.
+    rest: Mutex<Range<u32>>,
+    /// The portions that are expanded but not added, by their first ids.
+    finished: Mutex<BTreeMap<u32, Expansions>>,
+    frontier: Mutex<&'a mut Frontier>,
 }
 
-/// A state that was not visited before this batch.
-struct NewState<P: Explorable> {
-    fingerprint: u64,
-    parent: u32,
-    move_index: u16,
-    /// `None` if enough states are saved.
-    saved: Option<Box<SavedState<P>>>,
-}
-
-/// The result of expanding a portion.
-struct Expansion<P: Explorable> {
-    new_states: Vec<NewState<P>>,
-    moves: u64,
-    /// The first move that broke an invariant: the state before it, and its index there.
-    broken: Option<(u32, u16)>,
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().expect("no thread panics")
 }
 
 impl<P: Explorable> Explorer<P> {
@@ -50,124 +41,77 @@ impl<P: Explorable> Explorer<P> {
         if threads < 2 || self.search != Search::Breadth {
             return self.advance(moves);
         }
-        let limit = self.moves.saturating_add(moves);
-        while self.status == Status::Running && self.moves < limit {
-            self.expand_batch(threads);
-        }
-        self.status
+        // A state usually has more than four moves, so one batch is enough.
+        let batch = usize::try_from(moves / 4).unwrap_or(usize::MAX).clamp(BATCH.0, BATCH.1);
+        self.repeat(moves, |explorer| {
+            let count = explorer.frontier.waiting.len().min(batch);
+            // For a few states, a thread costs more than it saves.
+            match threads.min(count / (2 * PORTION.0)) {
+                0 | 1 => explorer.expand_next(),
+                threads => explorer.expand_batch(count, threads),
+            }
+        })
     }
 
-    fn expand_batch(&mut self, threads: usize) {
-        let Some((first, _)) = self.frontier.front() else {
-            self.status = Status::Exhausted;
-            return;
+    fn expand_batch(&mut self, count: usize, threads: usize) {
+        while self.workers.len() < threads {
+            self.workers.push(Worker::new(&self.space, &self.root));
+        }
+        self.memo.reserve(count, self.visited_bytes());
+        let batch = &Batch {
+            shared: Shared { space: &self.space, tree: &self.tree, memo: &self.memo },
+            threads,
+            // The ids that wait are consecutive.
+            rest: Mutex::new(self.frontier.waiting[0]..self.frontier.waiting[count - 1] + 1),
+            finished: Mutex::default(),
+            frontier: Mutex::new(&mut self.frontier),
         };
-        self.depth = self.visited.depth(*first);
-        // A batch has only states of one depth, because all of them come before any deeper state.
-        let is_same_depth = |(id, _): &&FrontierEntry<P>| self.visited.depth(*id) == self.depth;
-        // Larger states take longer, so a batch has fewer of them.
-        let count = self.frontier.iter().take(self.max_saved).take_while(is_same_depth).count();
-        let mut batch: Vec<FrontierEntry<P>> = self.frontier.drain(..count).gather();
-        self.saved -= batch.iter().filter(|(_, saved)| saved.is_some()).count();
-        if self.depth >= self.space.bounds.depth {
-            return;
-        }
-        // For a few states, a thread costs more than it saves.
-        let threads = threads.min(count / PORTION).max(1);
-        let mut workers = std::mem::take(&mut self.workers);
-        while workers.len() < threads {
-            let workspace = Workspace::new(&self.root);
-            workers.push(Worker { path_cache: PathCache::new(&workspace), workspace });
-        }
-        let mut portions = Vec::new();
-        while !batch.is_empty() {
-            let rest = batch.split_off(PORTION.min(batch.len()));
-            portions.push(std::mem::replace(&mut batch, rest));
-        }
-        let portions = Mutex::new(portions.into_iter().enumerate());
-        let may_save = self.max_saved.saturating_sub(self.saved) / threads;
-        let this = &*self;
-        let work = |worker: &mut Worker<P>| this.expand_portions(worker, &portions, may_save);
-        let (own, others) = workers[..threads].split_first_mut().expect("there is a worker for each thread");
-        let mut expansions: Vec<(usize, Expansion<P>)> = std::thread::scope(|scope| {
-            let others: Vec<_> = others.iter_mut().map(|worker| scope.spawn(move || work(worker))).gather();
-            let own = work(own);
-            let others = others.into_iter().flat_map(|thread| thread.join().expect("no thread panics"));
-            own.into_iter().chain(others).gather()
+        let (own, others) = self.workers[..threads].split_first_mut().expect("there is a worker for each thread");
+        std::thread::scope(|scope| {
+            for worker in others {
+                scope.spawn(move || batch.work(worker));
+            }
+            batch.work(own);
         });
-        self.workers = workers;
-        expansions.sort_unstable_by_key(|(place, _)| *place);
-        self.add_new_states(expansions.into_iter().map(|(_, expansion)| expansion));
+        batch.add_finished(&mut lock(&batch.frontier));
+        self.settle();
     }
+}
 
-    /// Adds the new states of a batch. The expansions must be in the order of their portions.
-    fn add_new_states(&mut self, expansions: impl Iterator<Item = Expansion<P>>) {
-        let depth = self.depth.saturating_add(1);
-        for expansion in expansions {
-            self.moves += expansion.moves;
-            for NewState { fingerprint, parent, move_index, saved } in expansion.new_states {
-                if let Some(id) = self.visited.insert(fingerprint, parent, move_index, depth) {
-                    self.saved += usize::from(saved.is_some());
-                    self.frontier.push_back((id, saved));
+impl Batch<'_> {
+    /// Expands one portion after another until none is left.
+    fn work<P: Explorable>(&self, Worker { expander, workspace }: &mut Worker<P>) {
+        while let Some(ids) = self.take_portion() {
+            let (first, mut portion) = (ids.start, Expansions::default());
+            for id in ids {
+                expander.expand(self.shared, workspace, id, &mut portion);
+                if portion.failure.is_some() {
+                    lock(&self.rest).end = 0;
+                    break;
                 }
             }
-            if let Some((id, move_index)) = expansion.broken {
-                let mut path = self.visited.path(id);
-                path.push(move_index);
-                return self.report(&path);
-            }
-        }
-        self.stop_if_full();
-    }
-
-    /// Expands one portion after another until none is left. Saves at most `may_save` new states.
-    fn expand_portions(
-        &self,
-        worker: &mut Worker<P>,
-        portions: &Mutex<impl Iterator<Item = (usize, Vec<FrontierEntry<P>>)>>,
-        mut may_save: usize,
-    ) -> Vec<(usize, Expansion<P>)> {
-        let mut expansions = Vec::new();
-        // Of several equal states that this thread finds, only the first can be new.
-        let mut found = Visited::default();
-        loop {
-            let next = portions.lock().expect("no thread panics").next();
-            let Some((place, portion)) = next else { return expansions };
-            let expansion = self.expand_portion(worker, portion, &mut found, &mut may_save);
-            let is_broken = expansion.broken.is_some();
-            expansions.push((place, expansion));
-            if is_broken {
-                return expansions;
+            lock(&self.finished).insert(first, portion);
+            if let Ok(mut frontier) = self.frontier.try_lock() {
+                self.add_finished(&mut frontier);
             }
         }
     }
 
-    fn expand_portion(
-        &self,
-        worker: &mut Worker<P>,
-        portion: Vec<FrontierEntry<P>>,
-        found: &mut Visited,
-        may_save: &mut usize,
-    ) -> Expansion<P> {
-        let Worker { workspace, path_cache } = worker;
-        let mut expansion = Expansion { new_states: Vec::new(), moves: 0, broken: None };
-        for (id, saved) in portion {
-            let saved = match saved {
-                Some(saved) => *saved,
-                None => path_cache.rebuild(id, &self.space, &self.visited, workspace),
-            };
-            let (moves, broken) = workspace.expand(&self.space, saved, |workspace, move_index, fingerprint| {
-                if !self.visited.contains(fingerprint) && found.insert(fingerprint, id, move_index, 0).is_some() {
-                    let saved = (*may_save > 0).then(|| Box::new(workspace.save()));
-                    *may_save -= usize::from(saved.is_some());
-                    expansion.new_states.push(NewState { fingerprint, parent: id, move_index, saved });
-                }
-            });
-            expansion.moves += moves;
-            if let Some(move_index) = broken {
-                return Expansion { broken: Some((id, move_index)), ..expansion };
-            }
+    /// Neighbours share most of their paths, so the first portions are large. The last ones are small, so that all
+    /// threads finish together.
+    fn take_portion(&self) -> Option<Range<u32>> {
+        let mut rest = lock(&self.rest);
+        let (first, len) = (rest.start, (rest.len() / (2 * self.threads)).clamp(PORTION.0, PORTION.1).min(rest.len()));
+        rest.nth(len.checked_sub(1)?).map(|last| first..last + 1)
+    }
+
+    /// Adds the finished portions whose turn it is.
+    fn add_finished(&self, frontier: &mut Frontier) {
+        while let Some(mut portion) = frontier.next().and_then(|id| lock(&self.finished).remove(&id)) {
+            frontier.add(self.shared.tree, &self.shared.space.bounds, &mut portion);
         }
-        expansion
+        if frontier.has_stopped() {
+            lock(&self.rest).end = 0;
+        }
     }
 }

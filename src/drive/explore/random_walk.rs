@@ -3,8 +3,9 @@
 use crate::protocol::explore::Explorable;
 use crate::rng::{Purpose, Rng};
 
-use super::state::{MoveError, enabled};
-use super::{Explorer, ROOT, Status};
+use super::outline::Outline;
+use super::state::MoveError;
+use super::{Explorer, Status};
 
 /// The most moves of a walk, if the bounds do not say less.
 const MAX_MOVES: u16 = 200;
@@ -15,21 +16,23 @@ impl<P: Explorable> Explorer<P> {
         let (rng, max_moves) = (Rng::new(seed), self.space.bounds.depth.min(MAX_MOVES));
         self.walks += 1;
         let (mut state, mut path, mut moves) = (self.root.fork(), Vec::new(), Vec::new());
+        let mut outline = Outline::default();
+        state.outline(&self.space, &mut outline);
         for depth in 1..=max_moves {
-            enabled(&self.space, &state, &mut moves);
+            outline.enabled(&self.space, &mut moves);
             if moves.is_empty() {
                 break;
             }
             let cause = [self.walks, u64::from(depth)];
             let move_index = rng.below(Purpose::RandomWalk, cause, moves.len() as u64);
-            let move_index = u16::try_from(move_index).unwrap_or(0);
-            path.push(move_index);
-            (self.moves, self.depth) = (self.moves + 1, depth);
-            match state.apply(&self.space, moves[usize::from(move_index)], &mut None) {
+            let next = moves[usize::try_from(move_index).unwrap_or(0)];
+            path.push(next);
+            (self.frontier.moves, self.frontier.depth) = (self.frontier.moves + 1, depth);
+            match state.apply(&self.space, next, &mut None) {
                 Ok(()) => {
-                    self.workspace.gaps.add_all(state.checked.checker.gaps());
-                    let fingerprint = state.fingerprint(&self.space);
-                    self.visited.insert(fingerprint, ROOT, 0, depth);
+                    self.workers[0].workspace.gaps.add_all(state.checked.checker.gaps());
+                    state.outline(&self.space, &mut outline);
+                    self.frontier.fingerprints.insert(outline.fingerprint(&self.space));
                 }
                 Err(MoveError::Broken(_)) => {
                     self.report(&path);
@@ -43,6 +46,8 @@ impl<P: Explorable> Explorer<P> {
             self.status = Status::Exhausted;
             return;
         }
-        self.stop_if_full();
+        if self.frontier.fingerprints.len() >= self.space.bounds.states as usize {
+            self.status = Status::Full;
+        }
     }
 }

@@ -1,11 +1,7 @@
-//! A state of an exploration, its fingerprint, and the moves that are possible in it.
+//! A state of an exploration, and how it is [outlined](super::outline).
 //!
-//! The fingerprint is a sum of hashes: one for each node with its disk, one for each client, one for each message in
-//! flight, and one for what the invariants remember. So after a move that changed one node, only this node is hashed
-//! again, and the order of the messages does not matter. Each part has a hash for every permutation of the node ids.
-//! The fingerprint is the least of the sums, so it is the same for states that differ only in the ids of their nodes.
-//!
-//! Times and message numbers are not part of the fingerprint, because no move depends on them.
+//! The hash of its core is a sum: one hash for each node with its disk, one for each client, and one for what the
+//! invariants remember. So after a move that changed one node, only this node is hashed again.
 
 use std::hash::{Hash, Hasher};
 
@@ -18,17 +14,15 @@ use crate::types::{Gather, MessageId, NodeId, NodeSet, Process, PushAll, Renamin
 
 use super::bounds::{Bounds, SearchSpace, Usage};
 use super::moves::Move;
+use super::outline::{Core, MAX_RENAMINGS, Message, Outline, Receiver, number};
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug)]
-struct InFlight {
-    id: MessageId,
-    /// The hash of its content.
-    content: u64,
+pub(super) struct InFlight {
+    pub id: MessageId,
+    message: Message,
     /// Whether the present move sent it.
     is_new: bool,
-    /// Whether it is ignored from now on, see [`State::mark_ignored_messages`].
-    is_ignored: bool,
 }
 
 /// A state of an exploration: a cluster, what the invariants remember, and how much of the bounds was used.
@@ -36,6 +30,7 @@ struct InFlight {
 pub(super) struct State<P: Explorable> {
     pub checked: CheckedCluster<P>,
     pub used: Usage,
+    /// In the order in which they were sent, without those that are [ignored](State::forget_ignored_messages).
     messages: Vec<InFlight>,
     /// A hash of each node and then of each client, for every renaming.
     hashes: Vec<u64>,
@@ -43,7 +38,7 @@ pub(super) struct State<P: Explorable> {
     dirty_nodes: NodeSet,
     /// Whether the hashes of the clients are out of date.
     dirty_clients: bool,
-    /// The nodes that changed since this state was restored.
+    /// The nodes that changed since this state was saved or restored.
     changed: NodeSet,
 }
 
@@ -100,12 +95,12 @@ impl<P: Explorable> State<P> {
         }
     }
 
-    /// Saves this state, whose fingerprint must be up to date. `before` is the state that was restored last, with which
-    /// the new one shares what it can.
-    pub(super) fn snapshot(&self, before: Option<&SavedState<P>>) -> SavedState<P> {
-        debug_assert!(self.dirty_nodes.is_empty() && !self.dirty_clients, "the hashes are up to date");
+    /// Saves this state. `before` is the one that was saved or restored last, with which it shares what it can.
+    pub(super) fn save(&mut self, space: &SearchSpace, before: Option<&SavedState<P>>) -> SavedState<P> {
+        self.update_hashes(space);
+        let changed = std::mem::take(&mut self.changed);
         SavedState {
-            cluster: self.checked.cluster.snapshot(before.map(|before| &before.cluster), self.changed),
+            cluster: self.checked.cluster.snapshot(before.map(|before| &before.cluster), changed),
             used: self.used,
             checker: self.checked.checker.clone(),
             messages: self.messages.clone(),
@@ -113,7 +108,7 @@ impl<P: Explorable> State<P> {
         }
     }
 
-    /// Restores a saved state. `before` is the state that was restored last.
+    /// Restores a saved state. `before` is the one that was saved or restored last.
     pub(super) fn restore(&mut self, saved: &SavedState<P>, before: &SavedState<P>) {
         self.checked.cluster.restore(&saved.cluster, &before.cluster, self.changed);
         self.used = saved.used;
@@ -123,16 +118,9 @@ impl<P: Explorable> State<P> {
         (self.dirty_nodes, self.dirty_clients, self.changed) = (NodeSet::EMPTY, false, NodeSet::EMPTY);
     }
 
-    /// The messages that can arrive next. Of several equal messages on a link, only one counts. If links keep their
-    /// order, it is the first message of each link.
-    pub(super) fn deliverable(&self, in_order: bool) -> impl Iterator<Item = MessageId> {
-        let is_blocked_by = move |message: &InFlight, other: &InFlight| {
-            !other.is_ignored && message.link() == other.link() && (in_order || message.content == other.content)
-        };
-        let messages = self.messages.iter().enumerate().filter(|(_, message)| !message.is_ignored);
-        messages
-            .filter(move |(place, message)| !self.messages[..*place].iter().any(|other| is_blocked_by(message, other)))
-            .map(|(_, message)| message.id)
+    /// How many of the messages are not in an earlier state.
+    pub(super) fn sent_since(&self, before: &SavedState<P>) -> usize {
+        self.messages.iter().rev().take_while(|new| before.messages.iter().all(|old| old.id != new.id)).count()
     }
 
     /// Applies a move, and delivers all messages to clients. Appends the steps to `trace`, if there is one.
@@ -142,20 +130,25 @@ impl<P: Explorable> State<P> {
         next: Move,
         trace: &mut Option<Vec<Step>>,
     ) -> Result<(), MoveError> {
-        for step in next.steps::<P>(space, &self.used) {
+        if let Move::Extra(_) = next {
+            // Some steps change a machine or a client without saying so: they pause a node, or queue a request.
+            let all = NodeSet::first(self.checked.cluster.count());
+            (self.changed, self.dirty_nodes, self.dirty_clients) = (all, all, true);
+        }
+        for step in next.steps::<P>(space, &self.used, &self.messages).ok_or(MoveError::Impossible)? {
             self.step(step, trace)?;
         }
         if let Move::Request(client, node) | Move::Read(client, node) = next {
             // The id of the request is known only after it was sent.
             let link = (Process::Client(client), Process::Node(node));
-            let request = self.messages.iter().rev().find(|message| message.link() == link);
+            let request = self.messages.iter().rev().find(|message| (message.id.from, message.id.to) == link);
             let id = request.map(|message| message.id).ok_or(MoveError::Impossible)?;
             self.step(Step::Deliver(id), trace)?;
         }
         next.count::<P>(&mut self.used);
         self.deliver_to_clients(trace)?;
         if space.bounds.reduction || !space.bounds.late {
-            self.mark_ignored_messages(&space.bounds);
+            self.forget_ignored_messages(&space.bounds);
         }
         Ok(())
     }
@@ -192,7 +185,7 @@ impl<P: Explorable> State<P> {
         self.checked.violations.pop().map_or(Ok(()), |violation| Err(MoveError::Broken(violation)))
     }
 
-    /// Marks messages that can no longer have any effect, and stale messages if the bounds exclude them. They do not
+    /// Forgets messages that can no longer have any effect, and stale messages if the bounds exclude them. They do not
     /// count as a part of the state any more.
     ///
     /// **Why this misses no violation.** Let `m` be a message without effect in a state `s`. Whatever happens from `s`
@@ -202,60 +195,52 @@ impl<P: Explorable> State<P> {
     /// is a persistent set of `s` (Godefroid, *Partial-Order Methods*, 1996, §4). The invariants cannot see it, and it
     /// cannot be postponed forever, because each such delivery leaves one message less. So it is enough to explore only
     /// this move in `s`. Because it changes nothing, there is no need to apply it.
-    fn mark_ignored_messages(&mut self, bounds: &Bounds) {
+    fn forget_ignored_messages(&mut self, bounds: &Bounds) {
         let State { checked: CheckedCluster { cluster, .. }, messages, dirty_nodes, .. } = self;
-        for message in messages.iter_mut().filter(|message| !message.is_ignored) {
-            let (Process::Node(to), from) = (message.id.to, message.id.from) else { continue };
+        messages.retain_mut(|message| {
+            let (Process::Node(to), from) = (message.id.to, message.id.from) else { return true };
             // The result changes only if the receiver does.
             if !std::mem::take(&mut message.is_new) && !dirty_nodes.contains(to) {
-                continue;
+                return true;
             }
-            let (Some(node), Some(flight)) = (&cluster.states()[to.index()], cluster.network().flight(message.id))
-            else {
-                continue;
+            let payload = cluster.network().flight(message.id).map(|flight| &flight.payload);
+            let (Some(node), Some(Payload::Protocol(content))) = (&cluster.states()[to.index()], payload) else {
+                return true;
             };
-            if let Payload::Protocol(content) = &flight.payload {
-                let disk = cluster.host(to).disk.durable();
-                let is_stale = |from| matches!(from, Process::Node(from) if node.is_stale(disk, from, content));
-                message.is_ignored = bounds.reduction && node.is_obsolete(cluster.config(), disk, content)
-                    || !bounds.late && is_stale(from);
-            }
-        }
+            let disk = cluster.host(to).disk.durable();
+            let is_stale = |from| matches!(from, Process::Node(from) if node.is_stale(disk, from, content));
+            !(bounds.reduction && node.is_obsolete(cluster.config(), disk, content) || !bounds.late && is_stale(from))
+        });
     }
 
-    /// A hash that is equal for states with the same future.
-    pub(super) fn fingerprint(&mut self, space: &SearchSpace) -> u64 {
+    /// Writes the outline of this state.
+    pub(super) fn outline(&mut self, space: &SearchSpace, Outline { core, messages }: &mut Outline) {
         self.update_hashes(space);
-        let mut unnamed = StableHasher::default();
-        self.used.hash(&mut unnamed);
-        P::fold_invariant_state(self.checked.checker.invariant_state(), &mut unnamed);
-        self.checked.checker.fold_answers(&mut unnamed);
+        messages.clear();
+        messages.push_all(self.messages.iter().map(|in_flight| in_flight.message));
+        let (CheckedCluster { cluster, checker, .. }, width) = (&self.checked, space.renamings.len());
+        let mut environment = StableHasher::default();
         if !space.bounds.extra_steps.is_empty() {
             // Only an extra step can change links and settings.
-            self.checked.cluster.fold_environment(&mut unnamed);
+            cluster.fold_environment(&mut environment);
         }
-        let unnamed = unnamed.finish();
-        let width = space.renamings.len();
-        let sum = |(place, names): (usize, &Renaming)| {
-            let processes = self.hashes.iter().skip(place).step_by(width).copied().fold(0, u64::wrapping_add);
-            let messages = self.messages.iter().enumerate().filter(|(_, message)| !message.is_ignored);
-            let messages = messages.map(|(at, message)| {
-                let position = if space.bounds.in_order { self.position_on_link(at) } else { 0 };
-                message.hash(names, position)
-            });
-            let mut invariants = StableHasher::default();
-            P::fold_invariant_state_names(self.checked.checker.invariant_state(), names, &mut invariants);
-            invariants.fold(unnamed);
-            messages.fold(processes, u64::wrapping_add).wrapping_add(invariants.finish())
-        };
-        // The least of several hashes is often small. Hashing it again spreads it evenly.
-        StableHasher::of(&space.renamings.iter().enumerate().map(sum).least())
-    }
-
-    /// How many messages are before this one on its link.
-    fn position_on_link(&self, at: usize) -> u64 {
-        let link = self.messages[at].link();
-        self.messages[..at].iter().filter(|other| !other.is_ignored && other.link() == link).count() as u64
+        let mut unnamed = environment;
+        self.used.hash(&mut unnamed);
+        P::fold_invariant_state(checker.invariant_state(), &mut unnamed);
+        checker.fold_answers(&mut unnamed);
+        core.hashes.clear();
+        for (place, names) in space.renamings.iter().enumerate() {
+            let mut invariants = unnamed;
+            P::fold_invariant_state_names(checker.invariant_state(), names, &mut invariants);
+            let processes = self.hashes.iter().skip(place).step_by(width).copied();
+            core.hashes.push(processes.fold(invariants.finish(), u64::wrapping_add));
+        }
+        core.receivers.clear();
+        for node in NodeId::all(cluster.count()) {
+            let key = self.hashes[node.index() * width].wrapping_add(environment.finish());
+            core.receivers.push(Receiver { key, senders: 0 });
+        }
+        enable_moves(&space.bounds, self, core);
     }
 
     fn update_hashes(&mut self, space: &SearchSpace) {
@@ -306,58 +291,27 @@ impl<P: Explorable> State<P> {
 
 impl InFlight {
     fn new<M: Hash>(id: MessageId, payload: &Payload<M>) -> InFlight {
-        InFlight { id, content: StableHasher::of(payload), is_new: true, is_ignored: false }
-    }
-
-    fn link(&self) -> (Process, Process) {
-        (self.id.from, self.id.to)
-    }
-
-    fn hash(&self, names: &Renaming, position: u64) -> u64 {
-        let end = |process| match process {
-            Process::Node(id) => u64::from(names.of(id).0),
-            Process::Client(id) => 0x80 | u64::from(id.0),
-        };
-        let mut hasher = StableHasher::default();
-        hasher.fold(self.content);
-        hasher.fold(position << 16 | end(self.id.from) << 8 | end(self.id.to));
-        hasher.finish()
+        InFlight { id, message: Message::new(id.from, id.to, StableHasher::of(payload)), is_new: true }
     }
 }
 
 /// The permutations of node ids that count as equal; only the identity if the bounds exclude symmetry.
 pub(super) fn renamings<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) -> Vec<Renaming> {
-    // Each permutation costs a hash for every change. More than these cost more time than they save.
-    const MAX_RENAMINGS: usize = 24;
     let is_symmetric = cluster.is_symmetric() && bounds.allows_symmetry();
     let groups = if is_symmetric { P::interchangeable(cluster.config(), cluster.states()) } else { Vec::new() };
     Renaming::all_within(&groups, MAX_RENAMINGS)
 }
 
-/// Writes all moves that are possible in a state to `moves`. Their order is the same whenever the state is reached by
-/// the same path.
-pub(super) fn enabled<P: Explorable>(space: &SearchSpace, state: &State<P>, moves: &mut Vec<Move>) {
+/// Writes to the core of a state which moves are possible.
+fn enable_moves<P: Explorable>(bounds: &Bounds, state: &State<P>, core: &mut Core) {
+    let (used, cluster, moves) = (&state.used, &state.checked.cluster, &mut core.moves);
     moves.clear();
-    let (bounds, used, cluster) = (&space.bounds, &state.used, &state.checked.cluster);
+    (core.can_duplicate, core.can_drop) = (used.duplicates < bounds.duplicates, used.losses < bounds.losses);
     let nodes = || NodeId::all(cluster.count());
     let state_of = |node: NodeId| cluster.states()[node.index()].as_ref();
     let running = |node: NodeId| state_of(node).filter(|_| !cluster.host(node).paused);
     if nodes().any(|node| state_of(node).is_some_and(|state| state.last_slot() > bounds.slots)) {
         return;
-    }
-    for message in state.deliverable(bounds.in_order) {
-        let Process::Node(to) = message.to else { continue };
-        // A message to a node that is down or paused, or on a cut link, waits: it may arrive later.
-        if running(to).is_none() || cluster.network().links.get(message.from, message.to).cut {
-            continue;
-        }
-        moves.push(Move::Deliver(message));
-        if used.duplicates < bounds.duplicates {
-            moves.push(Move::Duplicate(message));
-        }
-        if used.losses < bounds.losses {
-            moves.push(Move::Drop(message));
-        }
     }
     for node in nodes() {
         let Some(state) = running(node) else {
@@ -366,6 +320,11 @@ pub(super) fn enabled<P: Explorable>(space: &SearchSpace, state: &State<P>, move
             }
             continue;
         };
+        // A message to a node that is down or paused, or on a cut link, waits: it may arrive later.
+        let links = &cluster.network().links;
+        for from in links.processes().filter(|from| !links.get(*from, node.into()).cut) {
+            core.receivers[node.index()].senders |= 1 << number(from);
+        }
         let host = cluster.host(node);
         if host.disk.unflushed() > 0 {
             moves.push(Move::Flush(node));

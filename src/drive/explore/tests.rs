@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::hash::Hasher;
 
+use super::visited::ROOT;
 use super::*;
 use crate::protocol::{AdminCommand, Protocol};
 use crate::protocols::multi_paxos::{self, MultiPaxos};
 use crate::raft::{self, Raft};
 use crate::rng::StableHasher;
-use crate::sim::Setup;
-use crate::types::{NodeId, Renaming};
+use crate::sim::{Links, Payload, Setup};
+use crate::types::{NodeId, Renaming, Spread, Time};
 
 fn raft(nodes: u8, change: impl FnOnce(&mut raft::Config)) -> Cluster<Raft> {
     let mut config = raft::Config::new(nodes);
@@ -28,10 +29,57 @@ fn explore<P: Explorable>(cluster: Cluster<P>, bounds: Bounds) -> Explorer<P> {
     explorer
 }
 
-/// Replays the path to each visited state.
+/// The outline of a state, and its moves.
+fn outline_of<P: Explorable>(space: &SearchSpace, state: &mut State<P>) -> (Outline, Vec<Move>) {
+    let (mut outline, mut moves) = (Outline::default(), Vec::new());
+    state.outline(space, &mut outline);
+    outline.enabled(space, &mut moves);
+    (outline, moves)
+}
+
+/// Simulates the path to each visited state.
 fn visited_states<P: Explorable>(explorer: &Explorer<P>) -> impl Iterator<Item = State<P>> {
-    let count = u32::try_from(explorer.visited.len()).expect("few states");
-    (0..count).map(move |id| explorer.replay(&explorer.visited.path(id), &mut None).0)
+    let mut states = vec![explorer.root.fork()];
+    for id in (ROOT + 1..).take(explorer.frontier.fingerprints.len() - 1) {
+        let entry = explorer.tree.entry(id);
+        let mut state = states[entry.parent as usize].fork();
+        let next = outline_of(&explorer.space, &mut state).1[usize::from(entry.move_index)];
+        state.apply(&explorer.space, next, &mut None).expect("the move was possible");
+        states.push(state);
+    }
+    states.into_iter()
+}
+
+/// Asserts that two explorations have found the same states by the same paths.
+#[track_caller]
+fn assert_same<P: Explorable>(one: &Explorer<P>, other: &Explorer<P>) {
+    let result = |explorer: &Explorer<P>| {
+        (explorer.status, ExploreProgress { bytes: 0, ..explorer.progress() }, explorer.found.clone())
+    };
+    assert_eq!(result(one), result(other), "{:?}", one.space.bounds);
+    assert!(one.tree == other.tree, "{:?}", one.space.bounds);
+}
+
+/// Explores without the memo, so that every move is simulated.
+fn explore_plainly<P: Explorable>(mut explorer: Explorer<P>) -> Explorer<P> {
+    explorer.memo = Memo::default();
+    explorer.advance(u64::MAX);
+    explorer
+}
+
+/// Explores the first states with and without the memo, breadth-first and depth-first.
+#[track_caller]
+fn compare_memo<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) {
+    for search in [Search::Breadth, Search::Depth] {
+        let bounds = Bounds { states: 1_500, ..bounds.clone() };
+        let new = || Explorer::new(cluster.fork(), InvariantChecker::default(), bounds.clone(), search);
+        let (mut explorer, plain) = (new().expect("valid bounds"), explore_plainly(new().expect("valid bounds")));
+        explorer.advance(u64::MAX);
+        assert_same(&explorer, &plain);
+        assert_eq!(explorer.gaps(), plain.gaps());
+        assert!(explorer.memo.is_on(), "a hash leaves out something that matters: {bounds:?}");
+        assert!(explorer.workers[0].expander.simulated < plain.workers[0].expander.simulated, "{bounds:?}");
+    }
 }
 
 /// A hash of the nodes and disks in each visited state, without messages. It is equal for states that differ only in
@@ -66,7 +114,7 @@ fn compare_reductions<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) -> [
     let expected = visited_nodes(&all);
     assert_eq!(visited_nodes(&symmetric), expected, "symmetry reduction misses states");
     assert_eq!(visited_nodes(&reduced), expected, "partial order reduction misses states");
-    [all.visited.len(), symmetric.visited.len(), reduced.visited.len()]
+    [all, symmetric, reduced].map(|explorer| explorer.frontier.fingerprints.len())
 }
 
 #[test]
@@ -122,11 +170,8 @@ fn a_cluster_can_grow_during_an_exploration() {
     let expected = explore(raft(3, |_| ()), bounds.clone());
     let mut parallel = explorer(raft(3, |_| ()), bounds.clone());
     assert_eq!(parallel.advance_with(u64::MAX, 3), Status::Exhausted);
-    assert_eq!((parallel.progress().states, parallel.moves), (expected.progress().states, expected.moves));
-    let mut without_saved_states = explorer(raft(3, |_| ()), bounds);
-    without_saved_states.saved += MAX_SAVED;
-    assert_eq!(without_saved_states.advance(u64::MAX), Status::Exhausted);
-    assert_eq!(without_saved_states.progress().states, expected.progress().states);
+    assert_same(&parallel, &expected);
+    assert_same(&explore_plainly(explorer(raft(3, |_| ()), bounds)), &expected);
     let counts = visited_states(&expected).map(|state| state.checked.cluster.count());
     let (three, four): (Vec<u8>, Vec<u8>) = counts.partition(|count| *count == 3);
     println!("{} states with three nodes, {} with four", three.len(), four.len());
@@ -134,18 +179,42 @@ fn a_cluster_can_grow_during_an_exploration() {
 }
 
 #[test]
+fn a_pause_as_an_extra_step_is_undone_for_other_schedules() {
+    let bounds = Bounds { epochs: 1, requests: 0, symmetry: false, ..Bounds::default() };
+    let unpaused = visited_nodes(&explore(raft(2, |_| ()), bounds.clone()));
+    let paused = explore(raft(2, |_| ()), Bounds { extra_steps: vec![Step::Pause(NodeId(1))], ..bounds.clone() });
+    assert_eq!(visited_nodes(&paused), unpaused);
+    // Each state exists with and without the pause.
+    assert_eq!(paused.progress().states, 2 * explore(raft(2, |_| ()), bounds).progress().states);
+}
+
+#[test]
+fn requests_that_wait_at_a_client_are_tried_in_both_orders() {
+    let put = |key: &str| Step::parse(&format!("put c1 {key} 1"), &[]).expect("a step");
+    let bounds = Bounds { epochs: 0, requests: 0, extra_steps: ["a", "b", "c"].map(put).into(), ..Bounds::default() };
+    let explorer = explore(raft(1, |_| ()), bounds);
+    let queues = visited_states(&explorer).map(|state| state.checked.cluster.clients()[0].queue.clone());
+    let orders: BTreeSet<u64> = queues.filter(|queue| queue.len() == 2).map(|queue| StableHasher::of(&queue)).collect();
+    assert_eq!(orders.len(), 6);
+}
+
+#[test]
 fn neither_threads_nor_pauses_change_the_result() {
-    // The last two depths have more states than one batch of the threads.
     let bounds = Bounds { epochs: 2, slots: 1, requests: 0, depth: 11, ..Bounds::default() };
     let expected = explore(raft(3, |_| ()), bounds.clone());
     let mut sliced = explorer(raft(3, |_| ()), bounds.clone());
     while sliced.advance(7) == Status::Running {}
-    let mut parallel = explorer(raft(3, |_| ()), bounds);
-    assert_eq!(parallel.advance_with(u64::MAX, 3), Status::Exhausted);
-    assert_eq!(sliced.progress(), expected.progress());
-    assert_eq!((parallel.progress().states, parallel.moves), (expected.progress().states, expected.moves));
-    let paths = |explorer: &Explorer<Raft>| (0..1_000).map(|id| explorer.visited.path(id)).collect::<Vec<_>>();
-    assert_eq!(paths(&parallel), paths(&expected));
+    assert_same(&sliced, &expected);
+    for slice in [1, u64::MAX] {
+        let mut parallel = explorer(raft(3, |_| ()), Bounds { states: 3_000, ..bounds.clone() });
+        while parallel.advance_with(slice, 3) == Status::Running {}
+        // The limit is reached in the middle of a batch.
+        assert_same(&parallel, &explore(raft(3, |_| ()), Bounds { states: 3_000, ..bounds.clone() }));
+        assert_eq!(parallel.status, Status::Full);
+        parallel.set_max_states(u32::MAX);
+        while parallel.advance_with(slice, 3) == Status::Running {}
+        assert_same(&parallel, &expected);
+    }
 }
 
 #[test]
@@ -162,6 +231,7 @@ fn breadth_first_search_finds_the_shortest_violation_which_can_be_replayed() {
     assert!(traces.iter().all(|trace| trace.moves == traces[0].moves), "{traces:?}");
     let mut parallel = explorer(forgetful(), bounds.clone());
     assert_eq!((parallel.advance_with(u64::MAX, 3), parallel.found()), (Status::Found, Some(&traces[2])));
+    assert_same(&parallel, &explore_plainly(explorer(forgetful(), bounds.clone())));
     // The last step breaks the invariant, and no earlier one does.
     let mut cluster = forgetful();
     let mut checker = InvariantChecker::<Raft>::default();
@@ -187,33 +257,79 @@ fn depth_first_search_and_random_walks_find_the_violation_too() {
 }
 
 #[test]
-fn states_that_are_not_saved_are_rebuilt() {
-    let bounds = Bounds { epochs: 1, requests: 1, ..Bounds::default() };
-    let expected = explore(raft(3, |_| ()), bounds.clone());
-    let mut explorer = explorer(raft(3, |_| ()), bounds);
-    let size = explorer.frontier.front().map(size_of_val);
-    assert!(size.is_some_and(|size| size <= 16), "an entry of the frontier takes {size:?} bytes");
-    // Pretend that the limit of saved states is reached.
-    explorer.saved += MAX_SAVED;
-    explorer.advance(u64::MAX);
-    assert_eq!(
-        (explorer.status, explorer.moves, explorer.visited.len()),
-        (Status::Exhausted, expected.moves, expected.visited.len())
-    );
+fn the_memo_changes_no_result_for_any_kind_of_move() {
+    let base = Bounds { epochs: 1, requests: 1, ..Bounds::default() };
+    let (n1, n2) = (NodeId(1), NodeId(2));
+    let links = vec![Step::Isolate(n1), Step::Heal(Links::All), Step::Crash(n2), Step::Pause(n1), Step::Resume(n1)];
+    for bounds in [
+        Bounds { epochs: 2, late: false, ..base.clone() },
+        Bounds { crashes: 1, beats: 1, symmetry: false, reduction: false, ..base.clone() },
+        Bounds { in_order: true, losses: 1, duplicates: 1, ..base.clone() },
+        Bounds { duplicates: 1, reads: 1, retries: 1, ..base.clone() },
+        Bounds { extra_steps: links, crashes: 1, ..base.clone() },
+    ] {
+        compare_memo(&raft(3, |_| ()), &bounds);
+    }
+    let paxos = Cluster::<MultiPaxos>::new(Setup::new(1, multi_paxos::Config::new(3, 2, 1)));
+    compare_memo(&paxos, &Bounds { epochs: 2, late: false, crashes: 1, ..base.clone() });
+    let mut slow_disks = raft(3, |_| ());
+    slow_disks.apply(&Step::Disk(None, Spread::millis(1, 2))).expect("a speed of disks");
+    compare_memo(&slow_disks, &Bounds { crashes: 1, ..base });
+}
+
+/// They are a part of the first state, but of no later one.
+#[test]
+fn the_memo_changes_no_result_if_obsolete_messages_are_in_flight_at_the_start() {
+    let mut cluster = raft(3, |_| ());
+    while cluster.states().iter().flatten().all(|node| !node.is_leader()) {
+        assert_eq!(crate::sim::schedule::step_until(&mut cluster, Time(10_000_000)), Ok(true));
+    }
+    let is_vote = |payload: &_| matches!(payload, &Payload::Protocol(raft::Message::RequestVoteReply { .. }));
+    assert!(cluster.network().flights().any(|flight| is_vote(&flight.payload)));
+    compare_memo(&cluster, &Bounds::default());
 }
 
 #[test]
-fn fewer_states_are_saved_if_they_are_large() {
-    let mut cluster = Cluster::<Raft>::new(Setup { traffic: true, ..Setup::new(1, raft::Config::new(3)) });
-    let most = explorer(cluster.fork(), Bounds::default()).max_saved;
-    while cluster.states().iter().flatten().all(|node| node.last_slot() < 3 * ENTRIES_PER_STATE) {
-        let (at, step) = crate::sim::schedule::next(&cluster).expect("clients keep the cluster busy");
-        cluster.apply(&Step::Until(at)).and_then(|()| cluster.apply(&step)).expect("a step of the schedule");
+fn most_moves_are_not_simulated() {
+    let explorer = explore(raft(3, |_| ()), Bounds { requests: 1, states: 30_000, ..Bounds::default() });
+    let (simulated, moves) = (explorer.workers[0].expander.simulated, explorer.progress().moves);
+    assert!(3 * simulated < moves, "{simulated} of {moves}");
+}
+
+#[test]
+fn a_memo_that_is_too_large_is_emptied() {
+    let bounds = Bounds { states: 3_000, ..Bounds::default() };
+    let (expected, mut forgetful) = (explore(raft(3, |_| ()), bounds.clone()), explorer(raft(3, |_| ()), bounds));
+    forgetful.memo.min_bytes = 0;
+    forgetful.advance(u64::MAX);
+    assert_same(&forgetful, &expected);
+    assert!(forgetful.memo.is_on() && forgetful.memo.table_bytes() <= forgetful.progress().bytes);
+    assert!(forgetful.workers[0].expander.simulated > expected.workers[0].expander.simulated);
+}
+
+#[test]
+fn the_memo_is_off_if_an_extra_step_depends_on_what_no_hash_covers() {
+    let bounds = Bounds { extra_steps: vec![Step::Tear(NodeId(1))], ..Bounds::default() };
+    assert!(!explorer(raft(3, |_| ()), bounds).memo.is_on());
+}
+
+#[test]
+fn if_the_memo_was_wrong_the_search_starts_again_without_it() {
+    let bounds = Bounds { epochs: 1, requests: 1, ..Bounds::default() };
+    for threads in [1, 3] {
+        let mut misled = explorer(raft(3, |_| ()), bounds.clone());
+        // As if a hash had confused two states: the first move is said to send one message less.
+        let mut state = misled.root.fork();
+        let (root, moves) = outline_of(&misled.space, &mut state);
+        state.apply(&misled.space, moves[0], &mut None).expect("a timer can fire");
+        let mut wrong = outline_of(&misled.space, &mut state).0;
+        wrong.messages.pop();
+        misled.memo.reserve(1, 0);
+        misled.memo.learn(&root, moves[0], Some((&wrong, 1)));
+        misled.advance_with(u64::MAX, threads);
+        assert!(!misled.memo.is_on());
+        assert_same(&misled, &explore(raft(3, |_| ()), bounds.clone()));
     }
-    let mut checker = InvariantChecker::default();
-    checker.check_only(&["election-safety"]).expect("an invariant");
-    let explorer = Explorer::new(cluster, checker, Bounds::default(), Search::Breadth).expect("valid bounds");
-    assert_eq!((most, explorer.max_saved), (MAX_SAVED, MAX_SAVED / 4));
 }
 
 #[test]

@@ -1,114 +1,100 @@
 //! The set of visited states: the fingerprint of each, and the move that led to it.
 //!
-//! A state takes 16 bytes, plus 4 bytes for each entry of the hash table. Both grow by less than half of their size at
-//! a time, so that they stay below 64 bytes for each state.
+//! A state takes 8 bytes, plus 8 bytes for each entry of the hash table. Both grow by at most half of their size at a
+//! time, so that they stay below 40 bytes for each state.
 
-use crate::types::Gather;
-
-/// A visited state.
-#[derive(Clone, Copy, Debug)]
-struct Entry {
-    fingerprint: u64,
-    /// The id of the state before it.
-    parent: u32,
-    /// Which of the moves that were possible in `parent` led here.
-    move_index: u16,
-    depth: u16,
-}
-
-/// The visited states. Their ids are the order in which they were found.
+/// A set of fingerprints.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Visited {
-    entries: Vec<Entry>,
-    /// An open-addressing hash table: the id of a state plus one, or 0 for a free place.
-    table: Vec<u32>,
+pub(super) struct Fingerprints {
+    /// An open-addressing hash table. 0 is a free place, so the fingerprint 0 counts as 1.
+    table: Vec<u64>,
+    len: usize,
 }
 
-/// The id of the state in which the exploration started.
-pub(super) const ROOT: u32 = 0;
-
-impl Visited {
-    /// How many states were visited.
+impl Fingerprints {
     pub(super) fn len(&self) -> usize {
-        self.entries.len()
-    }
-
-    /// The number of moves on the path that first led to a state.
-    pub(super) fn depth(&self, id: u32) -> u16 {
-        self.entries[id as usize].depth
+        self.len
     }
 
     /// The memory in use.
     pub(super) fn bytes(&self) -> u64 {
-        (self.entries.capacity() * size_of::<Entry>() + self.table.capacity() * size_of::<u32>()) as u64
-    }
-
-    fn start(&self, fingerprint: u64) -> usize {
-        // Scales the fingerprint to the length of the table: the upper half of the product is below the length.
-        let place = (u128::from(fingerprint) * self.table.len() as u128) >> 64;
-        usize::try_from(place).unwrap_or(0)
+        size_of_val(&*self.table) as u64
     }
 
     /// The place of a fingerprint in the table, or the free place for it.
     fn place(&self, fingerprint: u64) -> usize {
-        let mut place = self.start(fingerprint);
-        while let Some(id) = self.table[place].checked_sub(1) {
-            if self.entries[id as usize].fingerprint == fingerprint {
-                break;
-            }
+        // Scales the fingerprint to the length of the table. This keeps the order, so growing writes from left to right.
+        let mut place = usize::try_from(((fingerprint >> 32) * (self.table.len() as u64 / 2)) >> 31).unwrap_or(0);
+        while self.table[place] != 0 && self.table[place] != fingerprint {
             place = if place + 1 == self.table.len() { 0 } else { place + 1 };
         }
         place
     }
 
-    /// Whether a state with this fingerprint was visited.
-    #[cfg(any(test, not(target_arch = "wasm32")))]
-    pub(super) fn contains(&self, fingerprint: u64) -> bool {
-        !self.table.is_empty() && self.table[self.place(fingerprint)] != 0
-    }
-
-    /// Adds a state and returns its id; `None` if a state with this fingerprint was visited before.
-    pub(super) fn insert(&mut self, fingerprint: u64, parent: u32, move_index: u16, depth: u16) -> Option<u32> {
-        if (self.entries.len() + 1) * 4 > self.table.len() * 3 {
+    /// Adds a fingerprint. Returns whether it is new.
+    pub(super) fn insert(&mut self, fingerprint: u64) -> bool {
+        if self.len >= self.table.len() / 3 * 2 {
             self.grow();
         }
-        let place = self.place(fingerprint);
-        if self.table[place] != 0 {
-            return None;
+        let place = self.place(fingerprint.max(1));
+        let is_new = self.table[place] == 0;
+        if is_new {
+            (self.table[place], self.len) = (fingerprint.max(1), self.len + 1);
         }
-        let id = u32::try_from(self.entries.len()).ok().filter(|id| *id < u32::MAX)?;
-        if self.entries.len() == self.entries.capacity() {
-            self.entries.reserve_exact(1_024.max(self.entries.len() / 4));
-        }
-        self.entries.push(Entry { fingerprint, parent, move_index, depth });
-        self.table[place] = id + 1;
-        Some(id)
+        is_new
     }
 
+    #[cold]
     fn grow(&mut self) {
-        let len = (self.table.len() + self.table.len() / 2).max(4_096);
-        self.table = vec![0; len];
-        for id in 0..self.entries.len() {
-            let place = self.place(self.entries[id].fingerprint);
-            self.table[place] = u32::try_from(id).expect("ids have 32 bits") + 1;
+        let len = (self.table.len() + self.table.len() / 2).max(2_048);
+        for fingerprint in std::mem::replace(&mut self.table, vec![0; len]) {
+            if fingerprint != 0 {
+                let place = self.place(fingerprint);
+                self.table[place] = fingerprint;
+            }
         }
     }
+}
 
-    /// The moves from the first state to this one, each by its index among the possible moves.
-    pub(super) fn path(&self, id: u32) -> Vec<u16> {
-        self.path_with_ids(id).into_iter().map(|(_, move_index)| move_index).gather()
+/// How a state was first reached.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct Entry {
+    /// The id of the state before it.
+    pub parent: u32,
+    /// Which of the moves that were possible in `parent` led here.
+    pub move_index: u16,
+    /// The number of moves from the root.
+    pub depth: u16,
+}
+
+/// The id of the state in which the exploration started.
+pub(super) const ROOT: u32 = 0;
+
+/// The paths to the visited states. Their ids are the order in which they were found.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Tree(Vec<Entry>);
+
+impl Tree {
+    /// A tree that has only the root.
+    pub(super) fn new() -> Tree {
+        Tree(vec![Entry::default()])
     }
 
-    /// The same path, with the id of the state that each move leads to.
-    pub(super) fn path_with_ids(&self, mut id: u32) -> Vec<(u32, u16)> {
-        let mut path = Vec::new();
-        while id != ROOT {
-            let entry = &self.entries[id as usize];
-            path.push((id, entry.move_index));
-            id = entry.parent;
+    pub(super) fn entry(&self, id: u32) -> Entry {
+        self.0[id as usize]
+    }
+
+    /// The memory in use.
+    pub(super) fn bytes(&self) -> u64 {
+        (self.0.capacity() * size_of::<Entry>()) as u64
+    }
+
+    /// Moves new states into the tree.
+    pub(super) fn append(&mut self, entries: &mut Vec<Entry>) {
+        if self.0.len() + entries.len() > self.0.capacity() {
+            self.0.reserve_exact(entries.len().max(1_024).max(self.0.len() / 2));
         }
-        path.reverse();
-        path
+        self.0.append(entries);
     }
 }
 
@@ -118,17 +104,19 @@ mod tests {
     use crate::rng::StableHasher;
 
     #[test]
-    fn the_set_finds_every_inserted_fingerprint_and_no_other() {
-        let mut visited = Visited::default();
-        let fingerprint = |n: u32| if n < 4 { u64::from(n) } else { StableHasher::of(&n) };
+    fn the_set_knows_every_inserted_fingerprint_and_no_other() {
+        let (mut set, mut tree) = (Fingerprints::default(), Tree::new());
+        // Some are at both ends of the table.
+        let fingerprint = |n: u64| match n {
+            0..4 => 2 * n,
+            4..8 => u64::MAX - n,
+            _ => StableHasher::of(&n),
+        };
         for n in 0..100_000 {
-            assert!(!visited.contains(fingerprint(n)));
-            assert_eq!(visited.insert(fingerprint(n), n.saturating_sub(1), 7, 0), Some(n));
-            assert_eq!(visited.insert(fingerprint(n), 0, 0, 0), None);
+            assert!(set.insert(fingerprint(n)) && !set.insert(fingerprint(n)));
+            tree.append(&mut vec![Entry::default()]);
+            assert!(n < 1_000 || set.bytes() + tree.bytes() < 40 * n, "{n} states");
         }
-        assert!((0..100_000).all(|n| visited.contains(fingerprint(n))));
-        assert!(!visited.contains(u64::MAX) && visited.len() == 100_000);
-        assert_eq!(visited.path(3), [7, 7, 7]);
-        assert!(visited.bytes() < 64 * 100_000, "{} bytes", visited.bytes());
+        assert!((0..100_000).all(|n| !set.insert(fingerprint(n))) && set.len() == 100_000);
     }
 }

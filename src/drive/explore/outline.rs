@@ -1,0 +1,157 @@
+//! The outline of a state: all that the search has to know of it, as a few hashes. It has no type of any protocol.
+//!
+//! A state consists of the messages in flight and of its *core*, which is everything else: nodes, disks, clients, what
+//! the invariants remember, and how much of the bounds was used. Times and message numbers are left out, because no
+//! move depends on them.
+//!
+//! The fingerprint is a sum of hashes, so the order of the messages does not matter. There is one sum for every
+//! permutation of the node ids, and the least of them counts, so the fingerprint is the same for states that differ
+//! only in the ids of their nodes.
+
+use crate::rng::StableHasher;
+use crate::types::{ClientId, Gather, MAX_CLIENTS, MAX_NODES, NodeId, Process, PushAll, Renaming};
+
+use super::bounds::SearchSpace;
+use super::moves::Move;
+
+/// Each permutation costs a hash for every change. More than these cost more time than they save.
+pub(super) const MAX_RENAMINGS: usize = 24;
+
+const MAX_PROCESSES: u8 = MAX_NODES + MAX_CLIENTS;
+
+/// A number below [`MAX_PROCESSES`] for each process. That of a node is its index.
+pub(super) fn number(process: Process) -> u8 {
+    match process {
+        Process::Node(id) => id.0 - 1,
+        Process::Client(id) => MAX_NODES + id.0 - 1,
+    }
+}
+
+/// For each link and each renaming, an odd random number that stands for the renamed link.
+pub(super) fn link_factors(renamings: &[Renaming]) -> Vec<u64> {
+    let renamed = |number: u8, names: &Renaming| match number.checked_sub(MAX_NODES) {
+        None => Process::Node(names.of(NodeId(number + 1))),
+        Some(client) => Process::Client(ClientId(client + 1)),
+    };
+    let mut factors = Vec::new();
+    for from in 0..MAX_PROCESSES {
+        for to in 0..MAX_PROCESSES {
+            let factor = |names| StableHasher::of(&(renamed(from, names), renamed(to, names))) | 1;
+            factors.push_all(renamings.iter().map(factor));
+        }
+    }
+    factors
+}
+
+/// A message in flight.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Message {
+    /// A hash of the other fields.
+    pub key: u64,
+    /// A hash of the payload.
+    content: u64,
+    /// The [`number`] of the sender.
+    from: u8,
+    /// The [`number`] of the receiver.
+    pub to: u8,
+}
+
+impl Message {
+    pub(super) fn new(from: Process, to: Process, content: u64) -> Message {
+        let (from, to) = (number(from), number(to));
+        Message { key: StableHasher::of(&(content, from, to)), content, from, to }
+    }
+
+    fn link(&self) -> usize {
+        usize::from(self.from) * usize::from(MAX_PROCESSES) + usize::from(self.to)
+    }
+}
+
+/// A node as the receiver of messages.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Receiver {
+    /// A hash of all that decides which messages it ignores.
+    pub key: u64,
+    /// A bit for the [`number`] of each process whose messages can arrive now.
+    pub senders: u32,
+}
+
+/// A state without its messages.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Core {
+    /// Its hash for each renaming.
+    pub hashes: Vec<u64>,
+    pub receivers: Vec<Receiver>,
+    /// The possible moves that concern no message in flight.
+    pub moves: Vec<Move>,
+    pub can_duplicate: bool,
+    pub can_drop: bool,
+}
+
+impl Core {
+    /// A hash that is equal for cores with the same future and the same node ids.
+    pub(super) fn key(&self) -> u64 {
+        self.hashes[0]
+    }
+
+    /// Like `clone_from`, without allocating.
+    pub(super) fn copy_from(&mut self, other: &Core) {
+        self.hashes.clone_from(&other.hashes);
+        self.receivers.clone_from(&other.receivers);
+        self.moves.clone_from(&other.moves);
+        (self.can_duplicate, self.can_drop) = (other.can_duplicate, other.can_drop);
+    }
+
+    /// The fingerprint of this core with these messages: a hash that is equal for states with the same future.
+    pub(super) fn fingerprint(&self, space: &SearchSpace, messages: &[Message]) -> u64 {
+        let (mut sums, width) = ([0; MAX_RENAMINGS], self.hashes.len());
+        let sums = &mut sums[..width];
+        sums.copy_from_slice(&self.hashes);
+        for (place, message) in messages.iter().enumerate() {
+            let mut content = message.content;
+            if space.bounds.in_order {
+                let position = messages[..place].iter().filter(|other| other.link() == message.link()).count();
+                content = StableHasher::of(&(content, position));
+            }
+            for (sum, factor) in sums.iter_mut().zip(&space.link_factors[message.link() * width..]) {
+                *sum = sum.wrapping_add(content.wrapping_mul(*factor));
+            }
+        }
+        // The least of several hashes is often small. Hashing it again spreads it evenly.
+        StableHasher::of(&sums.iter().copied().least())
+    }
+}
+
+/// The outline of a state.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Outline {
+    pub core: Core,
+    /// In the order in which they were sent. All are for nodes, because answers arrive at once.
+    pub messages: Vec<Message>,
+}
+
+impl Outline {
+    pub(super) fn fingerprint(&self, space: &SearchSpace) -> u64 {
+        self.core.fingerprint(space, &self.messages)
+    }
+
+    /// Writes all possible moves to `moves`. Their order is the same whenever the state is reached by the same path.
+    ///
+    /// Of several equal messages on a link, only one counts. If links keep their order, it is the first of each link.
+    pub(super) fn enabled(&self, space: &SearchSpace, moves: &mut Vec<Move>) {
+        moves.clear();
+        for (place, message) in self.messages.iter().enumerate() {
+            let blocks = |other: &Message| match space.bounds.in_order {
+                true => other.link() == message.link(),
+                false => other.key == message.key,
+            };
+            let is_open = self.core.receivers[usize::from(message.to)].senders & 1 << message.from != 0;
+            if is_open && !self.messages[..place].iter().any(blocks) {
+                moves.push(Move::Deliver(place));
+                moves.push_all(self.core.can_duplicate.then_some(Move::Duplicate(place)));
+                moves.push_all(self.core.can_drop.then_some(Move::Drop(place)));
+            }
+        }
+        moves.extend_from_slice(&self.core.moves);
+    }
+}
