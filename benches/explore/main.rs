@@ -2,14 +2,14 @@
 //!
 //! The workload is 3 Raft nodes, terms and logs up to 2, and one request. Both check all invariants after every step,
 //! breadth-first. The model for Stateright contains this project's `Cluster` and takes the same steps. So the
-//! comparison is about the search: how states are copied, restored, hashed and remembered. Neither uses reductions, so
-//! both visit the same states. To prove it, the benchmark first compares their numbers within smaller bounds, which
-//! both exhaust. Then the two take turns.
+//! comparison is about the search: how few moves are simulated, and how states are hashed and remembered. Neither uses
+//! reductions, so both visit the same states. To prove it, the benchmark first compares their numbers within smaller
+//! bounds, which both exhaust. Then the two take turns.
 //!
 //! - `explore_states`: states per second. The environment variable STATES sets how many states to visit.
 //! - `explore_reduced`: this model checker with symmetry and partial order reduction, as in practice. The peer is the
 //!   same without reductions.
-//! - `explore_memory`: bytes per visited state, without saved states. The peer is the limit, 64.
+//! - `explore_memory`: bytes per visited state, without caches. The peer is the limit, 64.
 //! - `explore_native`, only if it is an argument: one run without a peer, for `benches/wasm.mjs`.
 
 #![allow(clippy::float_arithmetic, clippy::cast_precision_loss)]

@@ -19,7 +19,8 @@ use crate::types::{NodeId, NodeSet, Renaming};
 /// Only [`Explorable::timer_kind`] and [`Explorable::fold_invariant_state`] are required. The defaults hash the whole state
 /// and use no symmetry, which is always correct. The other methods make an exploration smaller.
 ///
-/// States with equal hashes must have the same future. If in doubt, hash more: that only costs time. All hashes
+/// States with equal hashes must have the same future, whichever messages are in flight: the model checker simulates
+/// a step and checks the invariants in only one of them. If in doubt, hash more: that only costs time. All hashes
 /// together must cover the whole state. For symmetry each part has two methods: `fold_node` hashes what does not depend
 /// on node IDs, once per state, and `fold_names` hashes the IDs themselves, once for each renaming. A vote for `n2`,
 /// for example, is hashed as `names.of(n2)`.

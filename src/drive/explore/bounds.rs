@@ -109,6 +109,11 @@ impl Bounds {
         self.symmetry && self.retries == 0 && self.extra_steps.iter().all(names_no_node)
     }
 
+    /// Whether a state leaves out some of its messages.
+    pub(super) fn ignores_messages(&self) -> bool {
+        self.reduction || !self.late
+    }
+
     /// Whether moves can be [remembered](super::memo). They cannot if an extra step has to do with what no hash covers:
     /// the numbers of messages and writes, times, and the rules of links.
     pub(super) fn allows_memo(&self) -> bool {

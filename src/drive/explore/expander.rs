@@ -158,11 +158,11 @@ impl Expander {
                 simulator.apply(space, self.move_to(depth)).map_err(|_| Failure::Diverged)?;
                 simulator.save(space);
             }
-            self.saved = self.len;
             simulator.outline(space, &mut self.next);
             if self.next.core.key() != from.core.key() || self.next.messages != from.messages {
                 return Err(Failure::Diverged);
             }
+            self.saved = self.len;
         }
         let to = match simulator.apply(space, next) {
             Ok(sent) => {

@@ -19,9 +19,6 @@ use crate::types::Gather;
 use super::moves::Move;
 use super::outline::{Core, Message, Outline};
 
-/// The memo may take as many bytes as the set of visited states, and at least these.
-const MIN_BYTES: u64 = 64_000_000;
-
 #[derive(Debug)]
 enum Fact {
     /// For the key of a core: the copy that all transitions to it share.
@@ -51,7 +48,7 @@ pub(super) struct Memo {
     len: AtomicUsize,
     /// The memory that the facts point to.
     bytes: AtomicUsize,
-    /// See [`MIN_BYTES`].
+    /// The memo may take as many bytes as the set of visited states, and at least these.
     pub min_bytes: u64,
 }
 
@@ -74,7 +71,7 @@ fn ignored_key(from: &Core, to: &Core, message: &Message) -> Option<u64> {
 impl Memo {
     /// A memo that is on.
     pub(super) fn new() -> Memo {
-        Memo { slots: Vec::from([Slot::new()]), min_bytes: MIN_BYTES, ..Memo::default() }
+        Memo { slots: Vec::from([Slot::new()]), min_bytes: 64_000_000, ..Memo::default() }
     }
 
     pub(super) fn is_on(&self) -> bool {

@@ -147,7 +147,7 @@ impl<P: Explorable> State<P> {
         }
         next.count::<P>(&mut self.used);
         self.deliver_to_clients(trace)?;
-        if space.bounds.reduction || !space.bounds.late {
+        if space.bounds.ignores_messages() {
             self.forget_ignored_messages(&space.bounds);
         }
         Ok(())
@@ -238,7 +238,7 @@ impl<P: Explorable> State<P> {
         core.receivers.clear();
         for node in NodeId::all(cluster.count()) {
             let key = self.hashes[node.index() * width].wrapping_add(environment.finish());
-            core.receivers.push(Receiver { key, senders: 0 });
+            core.receivers.push(Receiver { key: if space.bounds.ignores_messages() { key } else { 0 }, senders: 0 });
         }
         enable_moves(&space.bounds, self, core);
     }
