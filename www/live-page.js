@@ -65,6 +65,7 @@ export async function start(wasm, stage, resumes, earlyKeys) {
   listenToKeys(document, app, app.signal, actionWithKey);
   oldNames.then(() => (document.documentElement.dataset.ready = 'true'));
   dialogs.preload();
+  if (query.has('check')) app.show('check', { isExample: query.get('check') === 'example' });
   return views.scenes;
 }
 
@@ -121,6 +122,7 @@ class Dialogs {
     add('seek', async () => (await import('./dialogs/seek.js')).openSeek(host, app));
     add('branches', async () => (await import('./dialogs/branches.js')).openBranches(host, app));
     add('share', async (request) => (await import('./dialogs/share.js')).openShare(host, app, request?.text));
+    add('check', async (request) => (await import('./diagram/check-dialog.js')).openCheck(host, request));
     add('help', async () => (await import('./dialogs/help.js')).openHelp(host));
     add('compare', async () => {
       const comparison = await this.comparison();

@@ -24,8 +24,10 @@ export class SharedRuns {
     addEventListener('hashchange', () => app.load(() => this.openLink()));
     listenToDrops((dropped) =>
       app.load(async () => {
-        const { readDropped } = await import('./dialogs/files.js');
-        await this.#open(await readDropped(dropped), true);
+        const { findHistory, readDropped } = await import('./dialogs/files.js');
+        const file = await findHistory(dropped);
+        if (file) app.show('check', { file });
+        else await this.#open(await readDropped(dropped), true);
       }),
     );
   }

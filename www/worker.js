@@ -1,8 +1,9 @@
 // The background worker: it does what takes long, with the wasm package that is built for speed.
 
+import { historyJobs } from './app/history-job.js';
 import { JobRunner } from './app/job-runner.js';
 import { errorMessage } from './model/format.js';
-import init, { Explorer, Fuzzer, check_linearizability } from './pkg/fast/fast.js';
+import init, { Explorer, Fuzzer, JudgedHistory, check_linearizability } from './pkg/fast/fast.js';
 
 /** @typedef {import('./app/job-runner.js').Job} Job */
 
@@ -39,6 +40,10 @@ const KINDS = {
     };
     return { advance, status: () => report };
   },
+  // Checks a history file. Only workers have this reader, so the types of the DOM lack it.
+  historyFile: historyJobs(JudgedHistory, (file) =>
+    new /** @type {any} */ (self).FileReaderSync().readAsArrayBuffer(file),
+  ),
 };
 
 /** @param {import('./app/job-runner.js').JobReport} report */

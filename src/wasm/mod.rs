@@ -11,6 +11,8 @@ mod bugs;
 mod compat;
 #[cfg(feature = "all-protocols")]
 mod full;
+#[cfg(feature = "histories")]
+mod history;
 mod limits;
 mod seek;
 
@@ -20,6 +22,9 @@ pub use bugs::*;
 pub use compat::*;
 #[cfg(feature = "all-protocols")]
 pub use full::*;
+#[cfg(feature = "histories")]
+#[doc(hidden)]
+pub use history::JudgedHistory;
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;

@@ -18,7 +18,7 @@ test('a linearizable history has an order, and a bar leads to its moment', { tag
   await expect(page.locator('.verdict')).toContainText('the same 2 answers');
   await expect(bars).toHaveCount(2);
   await expect(bars.first(), 'it stays chosen').toHaveAttribute('aria-pressed', 'true');
-  await expect(bars.nth(1).locator('circle.effect')).toHaveCount(1);
+  await expect(bars.nth(1).locator('rect.effect')).toHaveCount(1);
   await expect(page.locator('.bar.contradiction')).toHaveCount(0);
   await expectAccessible(page, { include: '.panel-history' });
   await bars.first().focus();
@@ -46,7 +46,7 @@ test('a stale read is marked as a contradiction', async ({ page }) => {
   const contradicting = page.locator('.bar.contradiction');
   await expect(contradicting).toHaveCount(2);
   await expect(contradicting.last()).toContainText('get x');
-  await expect(page.locator('.history circle.effect')).toHaveCount(0);
+  await expect(page.locator('.history rect.effect')).toHaveCount(0);
   await expectAccessible(page, { include: '.panel-history' });
   await contradicting.last().click();
   await expect(contradicting.last()).toHaveAttribute('aria-pressed', 'true');

@@ -8,13 +8,19 @@ import { LAYERS } from './picture.js';
 
 const [TEXT, LINE] = [13, 18];
 
-/** @param {string} text @param {number} width */
-function breakLines(text, width) {
+/** A word in parts that fit into a line. @param {string} word @param {number} width @param {number} size */
+const splitWord = (word, width, size) =>
+  textWidth(word, size) <= width
+    ? [word]
+    : (word.match(new RegExp(`.{1,${Math.max(1, Math.floor(width / size))}}`, 'gu')) ?? []);
+
+/** @param {string} text @param {number} width @param {number} [size] of the letters */
+export function breakLines(text, width, size = TEXT) {
   const lines = [''];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`.trim();
-    if (textWidth(longer, TEXT) <= width) lines[lines.length - 1] = longer;
-    else lines.push(word);
+    if (textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    else lines.push(...splitWord(word, width, size));
   }
   return lines.filter(Boolean);
 }

@@ -1,4 +1,4 @@
-// Scenario files on the user's computer: their names, and reading one that was chosen or dropped.
+// Files on the user's computer: their names, and reading one that was chosen or dropped.
 
 import { MAX_BYTES, TOO_LARGE, isTooLarge } from '../app/scenario-file.js';
 import { readPastedText } from '../app/share-link.js';
@@ -36,6 +36,30 @@ export async function readScenarioFile(file) {
   if (text === undefined) return { error: `${name} is not a text file.` };
   // The file may contain a link.
   return readPastedText(text);
+}
+
+/** A log of Jepsen can have this many bytes before its first request. */
+const HISTORY_SAMPLE = 2 ** 18;
+
+/**
+ * What was dropped, if it is a history and no scenario. The content decides, and else the name.
+ *
+ * @param {import('../ui/drop.js').Dropped} dropped
+ * @returns {Promise<File | undefined>}
+ */
+export async function findHistory({ files, text }) {
+  if (files.length > 1) return undefined;
+  const file = files[0] ?? new File([text], 'dropped text');
+  const sample = await file
+    .slice(0, HISTORY_SAMPLE)
+    .text()
+    .catch(() => '');
+  // This is enough to read ASCII in UTF-16.
+  const start = sample.replaceAll('\0', '').replaceAll('\ufffd', '').trimStart();
+  const hasData = /^(;|([[(]\s*)?(\{|;|#jepsen\.\S+\{))/.test(start);
+  const hasSetting = /^[ \t]*[\w.]+ *=/m.test(start);
+  const isLikely = /\s:invoke\s/.test(start) || /\.(edn|jsonl?|ndjson|log)$/i.test(file.name);
+  return hasData || (isLikely && !hasSetting) ? file : undefined;
 }
 
 /**

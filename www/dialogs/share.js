@@ -6,7 +6,7 @@ import { errorMessage, formatCount, formatMoment } from '../model/format.js';
 import { copyText } from '../ui/clipboard.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { saveFile } from '../ui/save-file.js';
-import { fileName, readScenarioFile } from './files.js';
+import { fileName, findHistory, readScenarioFile } from './files.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/share-link.js').TextOrError} TextOrError */
@@ -175,10 +175,12 @@ function openForm(app, body, draw, showsDraft) {
     if (draft.trim() === '') fail('Paste a scenario or a link first.');
     else open(await readPastedText(draft));
   };
+  const check = (/** @type {object} */ request) => (closeDialog(body), app.show('check', request));
   const readChosenFile = async (/** @type {Event} */ event) => {
     const input = /** @type {HTMLInputElement} */ (event.currentTarget);
     const file = input.files?.[0];
     if (!file) return;
+    if (await findHistory({ files: [file], text: '' })) return check({ file });
     const result = await readScenarioFile(file);
     // Otherwise the browser ignores the same file after a correction.
     input.value = '';
@@ -219,6 +221,7 @@ function openForm(app, body, draw, showsDraft) {
           @change=${readChosenFile}
         />
         <span class="note">This replaces the current run.</span>
+        <button type="button" @click=${() => check({})}>Check a history…</button>
       </div>
       <div id="share-open-error" role="alert">
         <p class="error">${error}</p>

@@ -1,4 +1,4 @@
-// The chart of the panel "History": the requests of all clients as bars, and the order in which they took effect.
+// The chart of a history, of the run or from a file: requests as bars, and the order in which they took effect.
 //
 // Calls, answers and effects stand in their order, not to scale. Linearizability depends on the order alone, and so
 // each bar is wide enough for its text.
@@ -8,6 +8,7 @@ import { formatCount, formatMoment } from './format.js';
 /** @typedef {import('./types.js').LinearizabilityReport} LinearizabilityReport */
 /** @typedef {import('./types.js').KeyReport} KeyReport */
 /** @typedef {import('./types.js').ClientRequest} ClientRequest */
+/** @typedef {{ client: string, call: number, returned?: number }} Interval a request between its call and its answer */
 
 /**
  * A request in the chart. Lengths are in sixteenths of the font size.
@@ -21,6 +22,7 @@ import { formatCount, formatMoment } from './format.js';
  * @property {'ordered' | 'contradiction' | 'plain'} kind
  * @property {string} label
  * @property {string} description
+ * @property {string} [place] in a file: `line 12`
  * @property {{ x: number, number: number }} [effect] when it took effect, and its place in the order
  */
 
@@ -31,8 +33,9 @@ import { formatCount, formatMoment } from './format.js';
  * @property {{ label: string, y: number, height: number }[]} lanes one for each client
  * @property {Bar[]} bars in the order of the calls
  * @property {{ x: number, text: string }[]} times
- * @property {{ x: number, steps: number }[]} moments how many steps the run had at each call and answer
  */
+
+/** @typedef {{ x: number, steps: number }[]} Moments how many steps the run had at each call and answer */
 
 /** The requests on one page. */
 export const PAGE_SIZE = 40;
@@ -42,7 +45,7 @@ export const BAR = { top: 22, height: 26 };
 /** The smallest distance between two events. */
 const EVENT_GAP = 24;
 const PADDING = 14;
-const LETTER_WIDTH = 8;
+const [LETTER_WIDTH, BOLD_WIDTH] = [8, 9];
 const LABEL_PADDING = 18;
 /** A bar without an end continues this far behind its text. */
 const OPEN_END = 26;
@@ -75,7 +78,7 @@ export function describeRequest({ client, text, answer, returned, asked, ended }
  * Positions at which the requests of an order can take effect: between call and answer, and after the request before.
  * A position is the number of a call or an answer, or lies between two of them.
  *
- * @param {ClientRequest[]} requests
+ * @param {Interval[]} requests
  * @param {number[]} order indexes of requests
  * @param {number} end a number above all others
  * @returns {number[]}
@@ -95,13 +98,37 @@ export function effectPositions(requests, order, end) {
  * @param {LinearizabilityReport} history
  * @param {KeyReport} report
  * @param {number} [from] the first request on the page, of those for this key
- * @returns {RequestChart}
+ * @returns {RequestChart & { moments: Moments }}
  */
 export function layoutRequests({ requests }, report, from = 0) {
+  const numbers = new Map(report.order.map((index, at) => [index, at + 1]));
   const shown = report.requests.slice(from, from + PAGE_SIZE);
-  const label = (/** @type {number} */ index) => `${requests[index].text} → ${shortAnswer(requests[index])}`;
-  const labelWidth = (/** @type {number} */ index) => label(index).length * LETTER_WIDTH + LABEL_PADDING;
-  const events = listEvents(requests, report, shown);
+  const { events, xs, ...chart } = layoutBars(requests, shown, report.order, (index) => ({
+    kind: report.conflict.includes(index) ? 'contradiction' : report.verdict === 'linearizable' ? 'ordered' : 'plain',
+    label: `${requests[index].text} → ${shortAnswer(requests[index])}`,
+    description: describeRequest(requests[index], numbers.get(index), report),
+    number: numbers.get(index),
+  }));
+  const { moments, times } = layoutTimes(requests, events, xs);
+  return { ...chart, width: Math.max(chart.width, ...times.map(({ x }) => x + TIME_WIDTH)), times, moments };
+}
+
+/**
+ * Some requests as bars, without times.
+ *
+ * @param {Interval[]} requests
+ * @param {number[]} shown indexes, in the order of the calls
+ * @param {number[]} order indexes of the requests that took effect
+ * @param {(index: number) => Pick<Bar, 'kind' | 'label' | 'description' | 'place'> & { number?: number }} describe
+ */
+export function layoutBars(requests, shown, order, describe) {
+  const labelWidth = (/** @type {number} */ index) => {
+    const { label, kind, place = '' } = describe(index);
+    // Wide letters, such as Chinese ones, count twice.
+    const length = label.replace(/[MWmw\u2e80-\ud7ff]/g, '..').length;
+    return Math.max(length, place.length + 1) * (kind === 'contradiction' ? BOLD_WIDTH : LETTER_WIDTH) + LABEL_PADDING;
+  };
+  const events = listEvents(requests, order, shown);
 
   /** @type {Record<'call' | 'effect' | 'end', Map<number, number>>} the position of each event */
   const xs = { call: new Map(), effect: new Map(), end: new Map() };
@@ -133,51 +160,45 @@ export function layoutRequests({ requests }, report, from = 0) {
     return lane;
   });
   const laneTop = new Map(lanes.map((lane) => [lane.label, lane.y]));
-  const numbers = new Map(report.order.map((index, at) => [index, at + 1]));
   const bars = placed.map(({ index, left, right, row }) => {
-    const [number, effect] = [numbers.get(index), xs.effect.get(index)];
-    const isOrdered = report.verdict === 'linearizable';
+    const [{ number, ...words }, effect] = [describe(index), xs.effect.get(index)];
     return {
+      ...words,
       index,
       x: left,
       width: right - left,
       y: (laneTop.get(requests[index].client) ?? 0) + row * ROW_HEIGHT + BAR.top,
       isOpen: requests[index].returned === undefined,
-      kind: /** @type {Bar['kind']} */ (
-        report.conflict.includes(index) ? 'contradiction' : isOrdered ? 'ordered' : 'plain'
-      ),
-      label: label(index),
-      description: describeRequest(requests[index], number, report),
       effect: number !== undefined && effect !== undefined ? { x: effect, number } : undefined,
     };
   });
 
-  const { moments, times } = layoutTimes(requests, events, xs);
-  const right = Math.max(0, ...placed.map((bar) => bar.right), ...times.map((time) => time.x + TIME_WIDTH - PADDING));
-  return { width: right + PADDING, height: y, lanes, bars, times, moments };
+  const width = Math.max(0, ...placed.map((bar) => bar.right)) + PADDING;
+  return { width, height: y, lanes, bars, times: [], events, xs };
 }
 
 /** @typedef {{ at: number, rank: number, index: number, kind: 'call' | 'effect' | 'end' }} ChartEvent */
 
 /**
- * The calls, effects and answers of some requests, in order.
+ * The calls, effects and answers of some requests, in order. At the same time, calls are first and answers last: such
+ * requests overlap.
  *
- * @param {ClientRequest[]} requests
- * @param {KeyReport} report
+ * @param {Interval[]} requests
+ * @param {number[]} order
  * @param {number[]} shown
  * @returns {ChartEvent[]}
  */
-function listEvents(requests, report, shown) {
+function listEvents(requests, order, shown) {
   /** @type {ChartEvent[]} */
   const events = [];
   for (const index of shown) {
     const { call, returned } = requests[index];
     events.push({ at: call, rank: 0, index, kind: 'call' });
-    if (returned !== undefined) events.push({ at: returned, rank: 0, index, kind: 'end' });
+    if (returned !== undefined) events.push({ at: returned, rank: order.length + 1, index, kind: 'end' });
   }
   const end = 1 + Math.max(0, ...requests.map(({ call, returned }) => Math.max(call, returned ?? 0)));
-  const positions = effectPositions(requests, report.order, end);
-  report.order.forEach((index, at) => {
+  const positions = effectPositions(requests, order, end);
+  order.forEach((index, at) => {
     if (shown.includes(index)) events.push({ at: positions[at], rank: at + 1, index, kind: 'effect' });
   });
   return events.sort((one, other) => one.at - other.at || one.rank - other.rank);
@@ -191,7 +212,7 @@ function listEvents(requests, report, shown) {
  * @param {Record<ChartEvent['kind'], Map<number, number>>} xs
  */
 function layoutTimes(requests, events, xs) {
-  /** @type {RequestChart['moments']} */
+  /** @type {Moments} */
   const moments = [];
   /** @type {RequestChart['times']} */
   const times = [];
@@ -209,7 +230,7 @@ function layoutTimes(requests, events, xs) {
 /**
  * The position of a moment; undefined if it is after everything in the chart.
  *
- * @param {RequestChart} chart
+ * @param {{ moments: Moments }} chart
  * @param {number} steps
  */
 export function nowPosition({ moments }, steps) {

@@ -10,8 +10,8 @@ const PROPERTIES = [
   ...['opacity', 'visibility', 'font-family', 'font-size', 'font-weight', 'text-anchor'],
 ];
 
-/** @param {Element} from @param {Element} to */
-function copyStyles(from, to) {
+/** Turns the styles of a picture into attributes of its copy. @param {Element} from @param {Element} to */
+export function copyStyles(from, to) {
   const style = getComputedStyle(from);
   for (const name of PROPERTIES) {
     const value = style.getPropertyValue(name);

@@ -5,19 +5,12 @@
 import { html, nothing, render, svg } from 'lit-html';
 import { WorkerJob } from '../../app/job.js';
 import { parseScenario } from '../../app/scenario-file.js';
+import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars.js';
 import { formatMoment } from '../../model/format.js';
-import {
-  BAR,
-  PAGE_SIZE,
-  describeVerdict,
-  firstOnPage,
-  layoutRequests,
-  nowPosition,
-} from '../../model/request-chart.js';
+import { PAGE_SIZE, describeVerdict, firstOnPage, layoutRequests, nowPosition } from '../../model/request-chart.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/request-chart.js').Bar} Bar */
-/** @typedef {import('../../model/request-chart.js').RequestChart} RequestChart */
 /** @typedef {import('../../model/types.js').LinearizabilityReport} LinearizabilityReport */
 /** @typedef {import('../../model/types.js').KeyReport} KeyReport */
 
@@ -25,8 +18,6 @@ import {
 const CHECK_EVERY = 1000;
 /** The pause between two checks is at least this many times as long as a check. */
 const PAUSE_FACTOR = 4;
-/** The height of the times below the chart, in sixteenths of a rem. */
-const TIMES_HEIGHT = 22;
 
 const VERDICTS = {
   linearizable: { mark: '✓', name: 'linearizable' },
@@ -116,7 +107,8 @@ export class HistoryPanel {
     const report = this.#result?.report;
     render(
       html`${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
-      ${report ? this.#template(report) : html`<p class="muted">${error ? '' : 'Checking the history…'}</p>`}`,
+      ${report ? this.#template(report) : html`<p class="muted">${error ? '' : 'Checking the history…'}</p>`}
+      ${this.#app.canShow('check') ? html`<p><button type="button" class="link" @click=${() => this.#app.show('check')}>Check the history of a real system…</button></p>` : nothing}`,
       this.#host,
     );
     this.#scrollIntoView();
@@ -177,20 +169,9 @@ export class HistoryPanel {
     const now = nowPosition(chart, this.#app.session.view.steps);
     const chosen = chart.bars.find(({ index }) => index === this.#chosenRequest);
     const tabStop = (chosen ?? chart.bars[0])?.index;
-    const rem = (/** @type {number} */ length) => `${length / 16}rem`;
-    const height = chart.height + TIMES_HEIGHT;
+    const bars = chart.bars.map((bar) => this.#bar(bar, bar.index === tabStop));
     return html`${shown.requests.length > PAGE_SIZE ? this.#pageButtons(from, shown.requests.length) : nothing}
-      <div class="history">
-        <ul class="lanes" aria-hidden="true">
-          ${chart.lanes.map((lane) => html`<li .style="height: ${rem(lane.height)}">${lane.label}</li>`)}
-        </ul>
-        <div class="scroll" role="group" aria-label="Requests for ${shown.key}, in order" @keydown=${this.#handleKey}>
-          <svg viewBox="0 0 ${chart.width} ${height}" .style="width: ${rem(chart.width)}; height: ${rem(height)}">
-            <g aria-hidden="true">${chartBackground(chart, now)}</g>
-            ${chart.bars.map((bar) => this.#bar(bar, bar.index === tabStop))}
-          </svg>
-        </div>
-      </div>`;
+    ${chartTemplate(chart, bars, { label: `Requests for ${shown.key}, in order`, now, onKey: this.#handleKey })}`;
   }
 
   /** @param {number} from @param {number} total */
@@ -214,13 +195,10 @@ export class HistoryPanel {
   }
 
   /** @param {Bar} bar @param {boolean} isTabStop */
-  #bar({ x, y, width, isOpen, kind, label, description, effect, index }, isTabStop) {
-    const bottom = y + BAR.height;
-    const outline = isOpen
-      ? `M ${x + width} ${y} H ${x} V ${bottom} H ${x + width}`
-      : `M ${x} ${y} H ${x + width} V ${bottom} H ${x} Z`;
+  #bar(bar, isTabStop) {
+    const { description, index } = bar;
     return svg`<g
-      class="bar ${kind} ${isOpen ? 'open' : ''}"
+      class=${barClasses(bar)}
       role="button"
       tabindex=${isTabStop ? 0 : -1}
       aria-label=${description}
@@ -228,17 +206,7 @@ export class HistoryPanel {
       data-index=${index}
       @click=${() => this.#goTo(index)}
     >
-      <title>${description}</title>
-      <path d=${outline} />
-      <text x=${x + 9} y=${y + 18}>${label}</text>
-      ${
-        effect
-          ? svg`<line class="effect" x1=${effect.x} x2=${effect.x} y1=${y - 5} y2=${bottom} />
-              <circle class="effect" cx=${effect.x} cy=${y - 11} r="9.5" />
-              <text class="effect" x=${effect.x} y=${y - 6.5}>${effect.number}</text>`
-          : nothing
-      }
-      ${kind === 'contradiction' ? svg`<text class="cross" x=${x + 2} y=${y - 5}>✗</text>` : nothing}
+      ${barShapes(bar)}
     </g>`;
   }
 
@@ -301,18 +269,4 @@ export class HistoryPanel {
     if (bar) scroll.scrollLeft += bar.getBoundingClientRect().left - scroll.getBoundingClientRect().left - 24;
     else if (this.#chosenRequest === undefined || isFirst) scroll.scrollLeft = scroll.scrollWidth;
   }
-}
-
-/** @param {RequestChart} chart @param {number | undefined} now */
-function chartBackground({ lanes, times, width, height }, now) {
-  return svg`${lanes.map((lane) => {
-    const bottom = lane.y + lane.height;
-    return svg`<line class="lane" x1="0" x2=${width} y1=${bottom} y2=${bottom} />`;
-  })}
-  ${times.map(
-    ({ x, text }) =>
-      svg`<line class="tick" x1=${x} x2=${x} y1=${height} y2=${height + 5} />
-        <text class="tick" x=${x} y=${height + 18}>${text}</text>`,
-  )}
-  ${now === undefined ? nothing : svg`<line class="now" x1=${now} x2=${now} y1="0" y2=${height} />`}`;
 }

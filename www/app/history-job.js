@@ -1,0 +1,45 @@
+// The worker's side of the dialog "Check a history". The history stays open from one job to the next.
+
+import { decodeText } from '../model/decode-text.js';
+
+/** The bytes, the text and its copy in wasm must fit into a tab, and a text ends at 512 MB in Chrome. */
+const MAX_MEGABYTES = 256;
+
+/**
+ * A job opens a file, searches for the conflict, or neither. Its status is the `report` of src/wasm/history.rs.
+ *
+ * @param {new (name: string, text: string, model: string | undefined, effort: number) => any} JudgedHistory
+ * @param {(file: File) => ArrayBuffer} readBytes
+ * @returns {(options: any) => import('./job-runner.js').Job}
+ */
+export function historyJobs(JudgedHistory, readBytes) {
+  /** @type {any} */
+  let history;
+  return ({ open, findsConflict, key, from, size, all = false }) => {
+    try {
+      if (open) history = new JudgedHistory(open.file.name, readText(open.file, readBytes), open.model, open.effort);
+      if (findsConflict) history.find_conflict();
+    } catch (cause) {
+      if (!(cause instanceof WebAssembly.RuntimeError || cause instanceof RangeError)) throw cause;
+      throw new Error('The check has stopped, probably for lack of memory: try `raft-playground check`.', { cause });
+    }
+    return { advance: () => false, status: () => history.report(key, from, size, all) };
+  };
+}
+
+/** @param {File} file @param {(file: File) => ArrayBuffer} readBytes */
+function readText(file, readBytes) {
+  const name = `“${file.name}”`;
+  if (file.size > MAX_MEGABYTES * 2 ** 20) {
+    throw new Error(`${name} is larger than ${MAX_MEGABYTES} MB: put some of the keys into another file.`);
+  }
+  let bytes;
+  try {
+    bytes = readBytes(file);
+  } catch (cause) {
+    throw new Error(`${name} cannot be read. It may be a folder, or have changed: open it again.`, { cause });
+  }
+  const text = decodeText(bytes);
+  if (text === undefined) throw new Error(`${name} is not a text file. If it is compressed, unpack it first.`);
+  return text;
+}

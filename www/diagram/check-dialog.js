@@ -1,0 +1,245 @@
+// The dialog "Check a history": the verdict on a file from a real system, and a chart of its requests.
+//
+// A worker reads and keeps the file, and hands out a window of it. Each check has its own worker, because only ending a
+// worker stops a search and frees its memory.
+
+import { html, nothing, render, svg } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { WorkerJob } from '../app/job.js';
+import { titleAsName } from '../dialogs/files.js';
+import { capitalize, errorMessage } from '../model/format.js';
+import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from '../model/history-window.js';
+import { toPng } from '../stage/export.js';
+import { openDialog } from '../ui/dialog.js';
+import { saveFile } from '../ui/save-file.js';
+import { historyPicture } from './history-picture.js';
+import { barClasses, barShapes, chartTemplate } from './request-bars.js';
+
+/** @typedef {import('../model/history-window.js').FileReport} FileReport */
+/** @typedef {{ file: File, model?: string, effort: number }} Input `effort` multiplies the limit of steps */
+
+const MODELS = ['register', 'kv', 'create'];
+const MARKS = { linearizable: '✓', not_linearizable: '✗', undecided: '?' };
+
+/** A stale read, in Jepsen's format. */
+const EXAMPLE = `{:process 1, :type :invoke, :f :write, :value 1}
+{:process 1, :type :ok, :f :write, :value 1}
+{:process 2, :type :invoke, :f :write, :value 2}
+{:process 3, :type :invoke, :f :read, :value nil}
+{:process 3, :type :ok, :f :read, :value 2}
+{:process 1, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :read, :value 1}
+{:process 2, :type :ok, :f :write, :value 2}
+{:process 3, :type :invoke, :f :cas, :value [2 3]}
+`;
+
+/** @type {CheckDialog | undefined} */
+let current;
+
+/** @param {HTMLElement} host @param {{ file?: File, isExample?: boolean }} [request] */
+export function openCheck(host, { file, isExample } = {}) {
+  current ??= new CheckDialog(host);
+  if (file || isExample) current.open(file);
+}
+
+/** @param {string} label @param {() => unknown} action */
+const button = (label, action, isOff = false) =>
+  // Unlike `disabled`, this leaves the focus where it is.
+  html`<button type="button" aria-disabled=${isOff} @click=${() => isOff || action()}>${label}</button>`;
+
+const isNarrow = () => innerWidth < 600;
+
+/** @param {(value: string) => void} action */
+const withValue = (action) => (/** @type {Event} */ event) =>
+  action(/** @type {HTMLInputElement} */ (event.target).value);
+
+class CheckDialog {
+  #body;
+  /** @type {WorkerJob<FileReport>} */
+  #job = new WorkerJob(() => this.#handleReport());
+  /** @type {Input | undefined} */
+  #input;
+  /** @type {FileReport | undefined} */
+  #report;
+  /** What the worker does, while that may take long. */
+  #work = '';
+  #message = '';
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.#body = openDialog(host, 'Check a history', 'check', () => {
+      this.#job.terminate();
+      current = undefined;
+    });
+    this.#render();
+    this.#body.querySelector('button')?.focus();
+  }
+
+  open(file = new File([EXAMPLE], 'example.edn')) {
+    this.#check({ file, effort: 1 });
+  }
+
+  /** @param {Input} input */
+  #check(input) {
+    this.#job.terminate();
+    [this.#input, this.#report] = [input, undefined];
+    this.#ask({ open: input }, 'Checking…');
+  }
+
+  /** @param {object} request see app/history-job.js */
+  #ask(request, work = '') {
+    [this.#work, this.#message] = [work, ''];
+    this.#job.start('historyFile', { size: WINDOW_SIZE, ...request });
+  }
+
+  #handleReport() {
+    const { status, isRunning } = this.#job;
+    if (!isRunning) this.#work = '';
+    this.#report = status ?? this.#report;
+    if (status?.verdict === 'not_linearizable' && status.why === undefined) {
+      return this.#ask({ findsConflict: true }, 'Looking for the requests that contradict each other…');
+    }
+    this.#render();
+    const [scroll, bar] = ['.scroll', '.bar.contradiction'].map((selector) => this.#body.querySelector(selector));
+    if (!status || !scroll) return;
+    scroll.scrollLeft = 0;
+    if (bar) scroll.scrollLeft = bar.getBoundingClientRect().left - scroll.getBoundingClientRect().left - 24;
+  }
+
+  #cancel() {
+    this.#job.terminate();
+    [this.#work, this.#message] = ['', 'Cancelled.'];
+    this.#render();
+  }
+
+  /** @param {'svg' | 'png'} type @param {FileReport} report */
+  async #save(type, report) {
+    const { name = '' } = this.#input?.file ?? {};
+    const picture = historyPicture(
+      this.#body.closest('dialog') ?? this.#body,
+      name,
+      report,
+      layoutWindow(report, isNarrow()),
+    );
+    const saved = `${titleAsName(name.replace(/\.\w+$/, ''))}.${type}`;
+    try {
+      saveFile(saved, type === 'png' ? await toPng(picture) : new Blob([picture.text], { type: 'image/svg+xml' }));
+      this.#message = `Saved as ${saved}.`;
+    } catch (error) {
+      this.#message = `The picture could not be saved: ${errorMessage(error)}.`;
+    }
+    this.#render();
+  }
+
+  #render() {
+    const [input, report] = [this.#input, this.#report];
+    const choose = (/** @type {Event} */ event) => {
+      const picker = /** @type {HTMLInputElement} */ (event.target);
+      if (picker.files?.[0]) this.open(picker.files[0]);
+      // Otherwise the browser ignores the same file after a correction.
+      picker.value = '';
+    };
+    const { verdict = '' } = report ?? {};
+    render(
+      html`<div class="row">
+          ${button('Open a file…', () => this.#body.querySelector('input')?.click())}
+          <input type="file" hidden aria-label="A history" @change=${choose} />
+          ${input ? this.#inputTemplate(input) : button('Try an example', () => this.open())}
+        </div>
+        <div role="status">
+          ${report ? html`<p class="judgement ${verdict}">${MARKS[report.verdict]} ${capitalize(report.sentence)}</p>` : nothing}
+          <p class="muted">${this.#work}</p>
+        </div>
+        <p class="error" role="alert">${this.#job.error.replace(/use --model (\w+)$/, 'choose the model $1')}</p>
+        ${report && !this.#work && !this.#isCancelled && !this.#job.error ? this.#windowTemplate(report) : nothing}
+        ${report?.notes.map((note) => html`<p>${note}</p>`)}
+        <p class="muted" role="status">${this.#message}</p>
+        <p class="muted" ?hidden=${Boolean(report)}>
+          Drop a history here to see whether it is linearizable: Jepsen’s EDN, JSON or log, Porcupine’s EDN, or our JSON
+          lines. The file stays on this device; nothing is uploaded.
+          <a href="docs/histories.html" target="_blank">Formats and models</a>
+        </p>`,
+      this.#body,
+    );
+  }
+
+  get #isCancelled() {
+    return this.#message === 'Cancelled.';
+  }
+
+  /** @param {Input} input */
+  #inputTemplate(input) {
+    const model = this.#report?.model ?? input.model ?? '';
+    return html`<b>${cutMiddle(input.file.name, 40)}</b>
+      <label>
+        Model
+        <select @change=${withValue((name) => this.#check({ ...input, model: name }))}>
+          ${['', ...MODELS].map((name) => html`<option ?hidden=${!name} .selected=${live(name === model)}>${name}</option>`)}
+        </select>
+      </label>
+      ${this.#nextStep(input)}`;
+  }
+
+  /** @param {Input} input */
+  #nextStep(input) {
+    const { verdict, fits } = this.#report ?? {};
+    if (this.#work) return button('Cancel', () => this.#cancel());
+    if (this.#isCancelled) return button('Check again', () => this.#check(input));
+    if (fits) return button(`Check by the model ${fits}`, () => this.#check({ ...input, model: fits }));
+    const more = { ...input, effort: input.effort * 10 };
+    return verdict === 'undecided' ? button('Try ten times as many steps', () => this.#check(more)) : nothing;
+  }
+
+  /** @param {FileReport} report */
+  #windowTemplate(report) {
+    const { key, keys, from, total, isConflict, heading, why, requests } = report;
+    if (requests.length === 0 && key === '') return nothing;
+    const chart = layoutWindow(report, isNarrow());
+    const bars = chart.bars.map((bar) => svg`<g class=${barClasses(bar)}>${barShapes(bar)}</g>`);
+    const moveTo = (/** @type {number} */ start) => this.#ask({ key, from: Math.max(0, start), all: !isConflict });
+    const chooseKey = withValue((chosen) => this.#ask({ key: chosen }));
+    const keyMenu = html`<select @change=${chooseKey}>
+      ${keys.map((each) => html`<option value=${each} .selected=${live(each === key)}>${cutMiddle(each, 40)}</option>`)}
+    </select>`;
+    const keyField = html`<input .value=${key} @change=${chooseKey} autocapitalize="off" />`;
+    const lines = html`<ul class="request-lines">
+      ${chart.bars.map(({ description }) => html`<li>${description}</li>`)}
+    </ul>`;
+    const last = total - requests.length;
+    const width = chart.width + 8 + 10 * Math.max(0, ...chart.lanes.map(({ label }) => label.length));
+    return html`<div class="row">
+        ${keys.length === 1 ? nothing : html`<label>Key ${keys.length > 0 ? keyMenu : keyField}</label>`}
+        ${why === undefined ? nothing : button(isConflict ? 'Show all requests' : 'Show the contradiction', () => this.#ask({ all: isConflict }))}
+        ${
+          last > 0
+            ? html`${button('Earlier', () => moveTo(from - requests.length), from === 0)}
+                ${button('Later', () => moveTo(from + requests.length), from >= last)}
+                <input
+                  type="range"
+                  aria-label="First request in view"
+                  min="1"
+                  max=${last + 1}
+                  .value=${live(`${from + 1}`)}
+                  @change=${withValue((first) => moveTo(Number(first) - 1))}
+                />`
+            : nothing
+        }
+        ${button('Save as SVG', () => this.#save('svg', report))}
+        ${button('Save as PNG', () => this.#save('png', report))}
+      </div>
+      <div .style="--chart-width: ${width}; --smallest: ${isConflict ? 0.4 : 0.65}rem">
+        ${chartTemplate(chart, bars, { label: 'The requests as bars' })}
+      </div>
+      <p class="muted window" role="status">${describeWindow(report)}</p>
+      ${
+        isConflict
+          ? html`<p>${heading}</p>
+              ${lines}
+              <p><b>${why}</b></p>`
+          : html`<details>
+              <summary>These requests as text</summary>
+              ${lines}
+            </details>`
+      }`;
+  }
+}
