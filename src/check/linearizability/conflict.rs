@@ -180,7 +180,7 @@ pub(super) fn remove_needless(
 
 /// The least count for which `is_true` holds. It must hold for `most` and every count above the least. The steps away from
 /// the guess double until they pass that count; the rest is a binary search.
-fn least_count(most: usize, mut guess: usize, is_true: impl Fn(usize) -> bool) -> usize {
+pub(super) fn least_count(most: usize, mut guess: usize, mut is_true: impl FnMut(usize) -> bool) -> usize {
     let (mut low, mut high, mut step) = (0, most, 1_usize);
     guess = guess.min(most.saturating_sub(1));
     while low < high {

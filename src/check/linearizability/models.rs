@@ -51,6 +51,7 @@ const IMPOSSIBLE: Effect = (Before::Ask, After::Same);
 pub struct Register;
 
 impl Register {
+    #[inline]
     fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
         match (action, outcome) {
             (Action::Get, None) => (Before::Any, After::Same),
@@ -71,6 +72,7 @@ impl Register {
 pub struct Create;
 
 impl Create {
+    #[inline]
     fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
         match (action, outcome) {
             (Action::Get, _) => Register.rule(action, outcome),
@@ -94,6 +96,7 @@ pub struct Kv {
 }
 
 impl Kv {
+    #[inline]
     fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
         let stored = |value: Value| value.filter(|value| self.strict || !value.is_empty());
         let (before, after) = match (action, outcome) {

@@ -6,11 +6,13 @@
 
 use super::problem::{Problem, Role};
 use super::search::{Progress, Search};
-use crate::check::linearizability::conflict::remove_needless;
+use crate::check::linearizability::conflict::{least_count, remove_needless};
 use crate::check::linearizability::model::{After, Before, Model, Operation};
 
 /// A local conflict grows by at most so many earlier writes to become one that holds whatever the others did.
 const MAX_SOURCES: usize = 4;
+/// Of the requests that return at the same time as the one at which the search has stopped, so many get their own test.
+const SUSPECTS: usize = 8;
 
 /// Requests whose answers no order explains.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,28 +49,50 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
 
     /// A local conflict of the requests that return around the one at which the search has stopped.
     pub(super) fn find_local(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        let request = &self.history[blocked];
-        // Often it contradicts the last ones before it. That test is easy, however many others overlap.
-        let before = self.answered.partition_point(|at| end(&self.history[*at]) < request.call);
-        let shows_state = |at: &usize| matches!(self.effect(*at), (Before::Is(_), _) | (Before::Any, After::Is(_)));
-        let last = self.answered[before.saturating_sub(100)..before].iter().copied().rev().filter(shows_state);
-        let mut few: Vec<usize> = [blocked].into_iter().chain(last.take(3)).collect();
-        few.reverse();
-        if self.is_conflict(&few, self.places, true) {
+        let time = end(&self.history[blocked]);
+        let (at, count) = (self.answered.partition_point(|at| end(&self.history[*at]) <= time), self.answered.len());
+        // Often one contradicts the last ones before its call. That test is easy, however many others overlap.
+        let ties = self.answered[..at].iter().rev().take_while(|at| end(&self.history[**at]) == time).take(SUSPECTS);
+        let mut tests: Vec<Vec<usize>> = ties.map(|suspect| self.with_predecessors(*suspect)).collect();
+        // It may also need a request with an unknown outcome that an earlier one has needed, too.
+        for test in 0..tests.len() {
+            let need =
+                tests[test].last().map(|suspect| self.effect(*suspect).0).filter(|it| matches!(it, Before::Is(_)));
+            let earlier = self.answered[..at].iter().find(|at| Some(self.effect(**at).0) == need);
+            if let Some(earlier) =
+                earlier.filter(|earlier| end(&self.history[**earlier]) < self.history[tests[test][0]].call)
+            {
+                tests.push([self.with_predecessors(*earlier), tests[test].clone()].concat());
+            }
+        }
+        if let Some(few) = tests.into_iter().find(|few| self.is_conflict(few, self.places, true)) {
             return Some(few);
         }
-        let at = self.answered.partition_point(|at| end(&self.history[*at]) <= end(request));
-        let count = self.answered.len();
         let mut reach = 8;
         loop {
             let window = self.answered[at.saturating_sub(reach)..count.min(at + reach / 4)].to_vec();
-            if self.is_conflict(&window, self.places, true) {
+            // A request that only excludes a state rarely matters, and has very many explanations.
+            let is_exact = |at: &usize| !matches!(self.effect(*at).0, Before::IsNot(_));
+            let exact: Vec<usize> = window.iter().copied().filter(is_exact).collect();
+            if exact.len() < window.len() && self.is_conflict(&exact, self.places, true) {
+                return Some(exact);
+            } else if self.is_conflict(&window, self.places, true) {
                 return Some(window);
             } else if window.len() == count || self.steps_left == 0 {
                 return None;
             }
             reach *= 2;
         }
+    }
+
+    /// A request after the last two that had shown or set the state before its call.
+    fn with_predecessors(&self, place: usize) -> Vec<usize> {
+        let before = self.answered.partition_point(|at| end(&self.history[*at]) < self.history[place].call);
+        let shows_state = |at: &usize| matches!(self.effect(*at), (Before::Is(_), _) | (Before::Any, After::Is(_)));
+        let last = self.answered[before.saturating_sub(100)..before].iter().copied().rev().filter(shows_state);
+        let mut few: Vec<usize> = [place].into_iter().chain(last.take(2)).collect();
+        few.reverse();
+        few
     }
 
     /// `known`: a local conflict, if the search has found one.
@@ -83,8 +107,12 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         whole.map(|whole| self.minimize(whole, false)).filter(|whole| whole.is_minimal).unwrap_or(local)
     }
 
-    fn minimize(&mut self, conflict: Vec<usize>, is_local: bool) -> Conflict {
+    fn minimize(&mut self, mut conflict: Vec<usize>, is_local: bool) -> Conflict {
         let places: Vec<usize> = self.roles(&conflict, self.places, is_local).iter().map(|(place, _)| *place).collect();
+        // The first answer that cannot be explained is the wrong one. Later ones may only contradict it.
+        conflict.sort_by_key(|place| end(&self.history[*place]));
+        let count = conflict.len();
+        conflict.truncate(least_count(count, count, |count| self.is_conflict(&conflict[..count], &places, is_local)));
         self.gave_up = false;
         let mut requests = remove_needless(conflict, &mut |fewer| {
             self.gave_up |= self.steps_left == 0;

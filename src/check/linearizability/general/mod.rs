@@ -118,21 +118,25 @@ fn judge_key<M: Model + ?Sized>(
 ) -> KeyResult {
     let roles = places.iter().map(|place| (*place, Role::Answered));
     let mut search = Search::new(Problem::new(model, history, roles, false));
-    let (mut patience, mut reducer) = (FIRST_PATIENCE + 2 * places.len() as u64, None);
+    let first_patience = FIRST_PATIENCE + 2 * places.len() as u64;
+    let (mut budget, mut last_blocked, mut reducer) = (first_patience, None, None);
     loop {
-        match search.run(max_steps, patience) {
+        match search.run(max_steps, budget) {
             Progress::Found => return Ok(search.order()),
             Progress::Exhausted => return Err(Some((search.blocked, None))),
             Progress::Paused if search.steps() > max_steps => return Err(None),
             Progress::Paused => {}
         }
+        if last_blocked.replace(search.blocked) != Some(search.blocked) {
+            budget = first_patience;
+        }
         let reducer = reducer.get_or_insert_with(|| Reducer::new(model, history, places));
-        let budget = (2 * patience).min((max_steps - search.steps()) / 2);
-        reducer.steps_left = budget;
+        let granted = budget.min((max_steps - search.steps()) / 2);
+        reducer.steps_left = granted;
         if let Some(conflict) = reducer.find_local(search.blocked) {
             return Err(Some((search.blocked, Some(conflict))));
         }
-        max_steps -= budget - reducer.steps_left;
-        patience = patience.saturating_mul(4).min(u64::MAX / 2);
+        max_steps -= granted - reducer.steps_left;
+        budget = budget.saturating_mul(3);
     }
 }

@@ -9,9 +9,8 @@ use std::collections::HashSet;
 use foldhash::fast::FixedState;
 
 use super::problem::{Problem, Request, Role, State, narrow};
-use super::search::Position;
 use super::spent::Spent;
-use crate::check::linearizability::model::{After, Before, Model};
+use crate::check::linearizability::model::{Before, Model};
 
 /// A step from one position to the next.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +33,16 @@ pub(super) enum Scope {
     All,
 }
 
+/// What the moves from a position depend on, besides its open requests.
+#[derive(Clone, Copy)]
+pub(super) struct Point {
+    /// How many of the timed requests were called.
+    pub(super) called: u32,
+    pub(super) state: u32,
+    /// Open requests below this index that fit every state may be left out.
+    pub(super) hidden: u32,
+}
+
 pub(super) struct Choice {
     pub(super) how: Move,
     pub(super) state: u32,
@@ -50,7 +59,7 @@ pub(super) struct Moves {
     classes: Vec<usize>,
 }
 
-fn may_leave_out<M: Model + ?Sized>(problem: &Problem<'_, M>, position: &Position, index: u32) -> bool {
+fn may_leave_out<M: Model + ?Sized>(problem: &Problem<'_, M>, position: Point, index: u32) -> bool {
     let request = &problem.timed[index as usize];
     request.role == Role::Optional || !request.is_conditional() && index < position.hidden
 }
@@ -60,7 +69,7 @@ impl Moves {
     pub(super) fn find<M: Model + ?Sized>(
         &mut self,
         problem: &mut Problem<'_, M>,
-        position: &Position,
+        position: Point,
         open: &[u32],
         spent: Option<(&Spent, Scope)>,
     ) -> bool {
@@ -110,7 +119,7 @@ impl Moves {
     fn list_wants<M: Model + ?Sized>(
         &mut self,
         problem: &mut Problem<'_, M>,
-        position: &Position,
+        position: Point,
         open: &[u32],
         looks_ahead: bool,
     ) -> (usize, u64) {
@@ -157,10 +166,10 @@ impl Moves {
             has_more |= problem.classes_for(condition, (scope == Scope::Likely).then_some(now), &mut self.classes);
             has_more |= scope == Scope::Likely && problem.computes;
             for class in self.classes.iter().copied() {
-                problem.steps += 1;
+                problem.steps += 1 + u64::from(problem.computes);
                 let left = &problem.unknown[problem.classes[class].clone()][spent.count(class)..];
                 let Some(request) = left.first().copied().filter(|request| request.call <= limit) else { continue };
-                if matches!(request.after, After::Is(next) if !problem.serves(state, next as State, condition)) {
+                if !problem.may_serve(state, &request, condition) {
                     continue;
                 }
                 problem.steps += self.wants.len() as u64 / 4;
@@ -173,6 +182,7 @@ impl Moves {
                         problem.timed[*index as usize].effect() == request.effect() && request.before != Before::Ask
                     })
                     && let Some(next) = problem.step(state, &request)
+                    && (next != state || request.overwrites())
                     && problem.serves(state, next, condition)
                     && offered.insert(class)
                 {
@@ -187,7 +197,7 @@ impl Moves {
     }
 
     /// Whether a choice has the same effect as a request that returns later, and can change places with it.
-    fn has_equal<M: Model + ?Sized>(&self, problem: &Problem<'_, M>, position: &Position, index: u32) -> bool {
+    fn has_equal<M: Model + ?Sized>(&self, problem: &Problem<'_, M>, position: Point, index: u32) -> bool {
         let request = &problem.timed[index as usize];
         let is_equal = |other: u32| {
             problem.timed[other as usize].effect() == request.effect()

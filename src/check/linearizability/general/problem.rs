@@ -1,6 +1,7 @@
 //! Requests about one key, prepared for the search: states are numbers, and so most steps need no call of the model.
 
 use std::collections::HashMap;
+use std::hash::Hash;
 use std::ops::Range;
 
 use foldhash::fast::FixedState;
@@ -16,6 +17,8 @@ pub(super) const ANYTHING: State = u32::MAX as State;
 
 /// Most requests with an unknown outcome take effect soon or never, so the search first tries so many of the latest.
 const RECENT: usize = 24;
+const FEW_STATES: usize = 8;
+const ROUNDS: usize = 8;
 
 /// How much of a request the search must explain.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,11 +47,13 @@ pub(super) struct Request {
 }
 
 impl Request {
+    #[inline]
     pub(super) fn is_conditional(&self) -> bool {
         self.before != Before::Any
     }
 
     /// Whether it hides all that came before it.
+    #[inline]
     pub(super) fn overwrites(&self) -> bool {
         matches!((self.before, self.after), (Before::Any | Before::IsNot(_), After::Is(_)))
     }
@@ -65,6 +70,7 @@ pub(super) struct Users {
     pub(super) readers_end: u32,
     pub(super) writers_end: u32,
     pub(super) has_unknown_writer: bool,
+    is_seen: bool,
 }
 
 pub(super) struct Problem<'a, M: Model + ?Sized> {
@@ -81,13 +87,39 @@ pub(super) struct Problem<'a, M: Model + ?Sized> {
     /// Whether requests compute their state from the one before, as an append does.
     pub(super) computes: bool,
     pub(super) users: Vec<Users>,
-    numbers: HashMap<M::State, u32, FixedState>,
-    /// The states by their numbers, from 1 on. Empty if the model is never asked.
-    states: Vec<M::State>,
+    /// Empty if the model is never asked.
+    states: States<M::State>,
     pub(super) steps: u64,
 }
 
+/// Numbers the states from 1 on.
+struct States<S> {
+    all: Vec<S>,
+    /// Empty while there are few.
+    numbers: HashMap<S, u32, FixedState>,
+}
+
+impl<S: Clone + Eq + Hash> States<S> {
+    #[inline]
+    fn number(&mut self, state: S) -> u32 {
+        if self.numbers.is_empty() {
+            if let Some(at) = self.all.iter().position(|known| *known == state) {
+                return narrow(at + 1);
+            } else if self.all.len() < FEW_STATES {
+                self.all.push(state);
+                return narrow(self.all.len());
+            }
+            self.numbers.extend(self.all.iter().cloned().zip(1..));
+        }
+        *self.numbers.entry(state).or_insert_with_key(|state| {
+            self.all.push(state.clone());
+            narrow(self.all.len())
+        })
+    }
+}
+
 /// The search numbers its things with 32 bits, to save memory.
+#[inline]
 pub(super) fn narrow(number: usize) -> u32 {
     u32::try_from(number).expect("the memory ends before the numbers do")
 }
@@ -99,16 +131,13 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         requests: impl Iterator<Item = (usize, Role)>,
         starts_with_anything: bool,
     ) -> Self {
-        let mut numbers = HashMap::with_hasher(FixedState::default());
-        let mut number = |state| {
-            let next = narrow(numbers.len() + 1);
-            *numbers.entry(state).or_insert(next)
-        };
+        let mut states = States { all: Vec::with_capacity(FEW_STATES), numbers: HashMap::default() };
+        let mut number = |state| states.number(state);
         let (initial, mut ops) = (number(model.initial()), HashMap::with_hasher(FixedState::default()));
         let (mut timed, mut unknown) = (Vec::with_capacity(requests.size_hint().0), Vec::new());
         let (mut asks, mut computes, mut steps) = (false, false, 0);
         for (place, role) in requests {
-            steps += 4;
+            steps += 8;
             let Operation { op, call, returned, .. } = &history[place];
             let (before, after) = match returned {
                 Some((_, answer)) if role == Role::Answered => model.effect(op, Some(answer)),
@@ -139,15 +168,11 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
             if role == Role::Unknown { unknown.push(request) } else { timed.push(request) }
         }
         let start = if starts_with_anything { ANYTHING } else { initial as State };
-        let (classes, calls, states) = (Vec::new(), Vec::new(), Vec::new());
-        let users = vec![Users::default(); numbers.len() + 1];
+        let (classes, calls, users) = (Vec::new(), Vec::new(), vec![Users::default(); states.all.len() + 1]);
         let mut problem =
-            Problem { model, history, timed, unknown, classes, calls, start, computes, users, numbers, states, steps };
-        if asks || computes {
-            problem.states = vec![model.initial(); problem.numbers.len()];
-            problem.numbers.iter().for_each(|(state, number)| problem.states[*number as usize - 1] = state.clone());
-        } else {
-            problem.numbers = HashMap::default();
+            Problem { model, history, timed, unknown, classes, calls, start, computes, users, states, steps };
+        if !asks && !computes {
+            problem.states = States { all: Vec::new(), numbers: HashMap::default() };
             problem.merge_unseen_states();
         }
         problem.index_timed();
@@ -155,19 +180,39 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         problem
     }
 
-    /// No answer can tell apart two states that no request names as its condition.
+    /// Makes the states that no answer depends on equal. Unless an answer only excludes a state, a request that leads to
+    /// one of them explains nothing, and goes if it may.
     fn merge_unseen_states(&mut self) {
-        for request in self.timed.iter().chain(&self.unknown) {
-            if let Before::Is(state) | Before::IsNot(state) = request.before {
-                self.users[state as usize].has_unknown_writer = true;
+        let requests = || self.timed.iter().rev().chain(self.unknown.iter().rev());
+        let excludes = requests().any(|request| matches!(request.before, Before::IsNot(_)));
+        let matters = |users: &[Users], request: &Request| {
+            excludes
+                || request.role == Role::Answered
+                || matches!(request.after, After::Is(state) if users[state as usize].is_seen)
+        };
+        // What matters makes the state before it matter. A chain that is still growing after a few rounds may be anywhere.
+        for round in 0..=ROUNDS {
+            let mut has_grown = false;
+            for request in requests() {
+                if let Before::Is(state) | Before::IsNot(state) = request.before
+                    && (round == ROUNDS || matters(&self.users, request))
+                {
+                    has_grown |= !std::mem::replace(&mut self.users[state as usize].is_seen, true);
+                }
+            }
+            if !has_grown || excludes {
+                break;
             }
         }
-        for request in self.timed.iter_mut().chain(&mut self.unknown) {
-            if matches!(request.after, After::Is(state) if !self.users[state as usize].has_unknown_writer) {
-                request.after = After::Is(narrow(OTHER));
-            }
+        for requests in [&mut self.timed, &mut self.unknown] {
+            requests.retain_mut(|request| {
+                let stays = matters(&self.users, request);
+                if matches!(request.after, After::Is(state) if !self.users[state as usize].is_seen) {
+                    request.after = After::Is(narrow(OTHER));
+                }
+                stays
+            });
         }
-        self.users.fill(Users::default());
     }
 
     fn index_timed(&mut self) {
@@ -209,6 +254,12 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         }
     }
 
+    /// Whether a class has more requests than any order needs, so that the search need not count them.
+    pub(super) fn is_plentiful(&self, class: u32) -> bool {
+        let enough = self.unknown[self.classes[class as usize].clone()].get(2 * self.timed.len() + 2);
+        enough.is_some_and(|last| last.call <= self.timed[0].call && last.after != After::Ask)
+    }
+
     /// The state after a request, if it fits.
     #[inline]
     pub(super) fn step(&mut self, state: State, request: &Request) -> Option<State> {
@@ -231,15 +282,11 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         let Operation { op, returned, .. } = &self.history[request.place];
         let answer = returned.as_ref().filter(|_| request.role == Role::Answered).map(|(_, answer)| answer);
         self.steps += 2;
-        let next = self.model.step(&self.states[state - 1], op, answer)?;
+        let next = self.model.step(&self.states.all[state - 1], op, answer)?;
         let size = self.model.size(&next) as u64;
-        self.steps += size / 64;
-        let number = self.numbers.entry(next).or_insert_with_key(|next| {
-            self.steps += 16 + size / 4;
-            self.states.push(next.clone());
-            narrow(self.states.len())
-        });
-        Some(*number as State)
+        let (known, number) = (self.states.all.len(), self.states.number(next) as State);
+        self.steps += if number > known { 16 + size / 4 } else { size / 64 };
+        Some(number)
     }
 
     /// Whether requests that fit every state and overwrite nothing may lead from `state` to `goal`.
@@ -247,7 +294,7 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
     fn may_become(&self, state: State, goal: u32) -> bool {
         state == goal as State
             || state == ANYTHING
-            || self.computes && self.model.may_become(&self.states[state - 1], &self.states[goal as usize - 1])
+            || self.computes && self.model.may_become(&self.states.all[state - 1], &self.states.all[goal as usize - 1])
     }
 
     /// Whether a later request with this condition may depend on a step from `state` to `next`.
@@ -260,6 +307,19 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
             }
             Before::IsNot(excluded) => state == excluded as State && next != state,
             Before::Any | Before::Ask => true,
+        }
+    }
+
+    /// Whether a request with an unknown outcome may lead towards a condition, now or later. It numbers no new state.
+    pub(super) fn may_serve(&self, state: State, request: &Request, condition: Before<u32>) -> bool {
+        match (request.before, request.after, condition) {
+            (_, After::Is(next), _) => self.serves(state, next as State, condition),
+            (Before::Any, _, Before::Is(goal)) if state != ANYTHING => {
+                let [value, goal] = [state, goal as State].map(|number| &self.states.all[number - 1]);
+                let next = || self.model.step(value, &self.history[request.place].op, None);
+                self.model.may_become(value, goal) && next().is_some_and(|next| self.model.may_become(&next, goal))
+            }
+            _ => true,
         }
     }
 

@@ -16,7 +16,7 @@ use std::hash::BuildHasher;
 
 use foldhash::fast::FixedState;
 
-use super::moves::{Choice, Move, Moves, Scope};
+use super::moves::{Choice, Move, Moves, Point, Scope};
 use super::problem::{ANYTHING, Problem, Request, Role, State, narrow};
 use super::spent::{Set, Spent};
 use crate::check::linearizability::model::{After, Before, Model};
@@ -32,13 +32,12 @@ const STEPS_PER_POSITION: u64 = 20;
 const NONE: u32 = u32::MAX;
 
 #[derive(Clone, Copy)]
-pub(super) struct Position {
-    /// How many of the timed requests were called.
-    pub(super) called: u32,
-    pub(super) state: u32,
-    /// Open requests below this index that fit every state may be left out.
-    pub(super) hidden: u32,
-    pub(super) spent: Set,
+struct Position {
+    // These three are those of `Point`.
+    called: u32,
+    state: u32,
+    hidden: u32,
+    spent: Set,
     /// Where its open requests begin in `Search::lists`.
     list: u32,
     /// Lowers the priority for each request that was spent without progress so far.
@@ -154,7 +153,10 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         match how {
             Move::Apply(index) | Move::LeaveOut(index) => gone = index,
             Move::Spend(class) => {
-                (position.spent, position.debt) = (self.spent.with(position.spent, class), position.debt + THRIFT);
+                position.debt += THRIFT;
+                if !self.problem.is_plentiful(class) {
+                    position.spent = self.spent.with(position.spent, class);
+                }
             }
             Move::Start | Move::Consider(_) => {}
         }
@@ -227,7 +229,7 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         }
         let hash = FixedState::default().hash_one((position.called, position.state, open));
         // While there is only one way, no other can lead here.
-        if !self.untried.is_empty() {
+        if !self.untried.is_empty() || matches!(position.reached_by, Move::Spend(_)) {
             let last = self.by_hash.entry(hash).or_insert(NONE);
             position.twin = *last;
             let mut twin = position.twin;
@@ -262,7 +264,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         if scope.is_some() {
             self.problem.steps += self.spent.move_to(position.spent);
         }
-        if self.moves.find(&mut self.problem, &position, open, scope.map(|scope| (&self.spent, scope))) {
+        let point = Point { called: position.called, state: position.state, hidden: position.hidden };
+        if self.moves.find(&mut self.problem, point, open, scope.map(|scope| (&self.spent, scope))) {
             let first = self.problem.timed[open[0] as usize].before;
             let is_only_way = matches!(first, Before::Is(state) if self.problem.users[state as usize].writers_end == 0);
             let (thrift, wider) = match scope {

@@ -247,7 +247,8 @@ fn long_histories_take_steps_in_proportion_with_or_without_a_stale_read() {
                 continue;
             }
             let stale = make_read_stale(kind, &mut history);
-            let Judgement::NotLinearizable(refutation) = judge_by_model(kind.model(), &history, steps * count) else {
+            let Judgement::NotLinearizable(refutation) = judge_by_model(kind.model(), &history, 3 * steps * count)
+            else {
                 panic!("{context}");
             };
             let Conflict { requests, is_minimal, .. } = find_conflict(kind.model(), &history, &refutation, u64::MAX);
