@@ -1,15 +1,16 @@
-//! A linearizability checker for histories of the key-value store (Herlihy and Wing, 1990).
+//! A linearizability checker for histories of clients (Herlihy and Wing, 1990).
 //!
 //! A history lists the requests of all clients with their answers, and the times of both. It is linearizable if one
 //! server could have given these answers: each request takes effect at one moment between its call and its return. A
 //! request with an unknown outcome may take effect at any time after its call, or never.
 //!
-//! [`check_history`] judges by the default store, which refuses a put of a key that has a value.
-//! [`check_overwriting_history`] judges by a store in which every put succeeds.
+//! The keys are checked one by one, because a history is linearizable exactly if its part for each key is. There are
+//! two searches, both after Wing and Gong (1993) and Lowe (2017):
 //!
-//! The keys are checked one by one, because a history is linearizable exactly if its part for each key is. `search.rs`
-//! implements the algorithm of Wing and Gong (1993) with the improvements of Lowe (2017). If it finds no valid order,
-//! `conflict.rs` reduces the history to a few requests that contradict each other.
+//! - [`judge_by_model`] and [`find_conflict`] take any [`Model`]: [`Register`], [`Kv`], [`Create`], or your own.
+//! - [`check_history`] knows only the default store of the playground, which refuses a put of a key that has a value,
+//!   and [`check_overwriting_history`] only the one in which every put succeeds. This search is small enough for the
+//!   package that the page loads to run a cluster.
 //!
 //! ```
 //! use raft_playground::check::linearizability::{Answer, History, Op, Request, Verdict, check_history};

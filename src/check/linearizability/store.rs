@@ -117,7 +117,11 @@ impl Store {
             answered.max_by_key(|(at, (end, answer))| (*answer != Outcome::Done, is_conditional(*at, answer), *end));
         let Some((place, (_, answer))) = last else { return "No order explains these answers.".to_string() };
         let Operation { key, op, .. } = &history[place];
-        let key = if key.is_empty() { "the register".into() } else { excerpt(key) };
+        let key = match key.chars().next() {
+            None => "the register".to_string(),
+            Some(first) if first.is_alphabetic() => excerpt(key).into_owned(),
+            Some(_) => format!("key {}", excerpt(key)),
+        };
         let had_always = format!("{key} had a value all the time");
         let (result, problem) = match (op, answer) {
             (_, Outcome::Exists) if self != Store::Create => {
@@ -137,7 +141,10 @@ impl Store {
             (_, Outcome::Mismatch) => ("failed".to_string(), format!("{key} was as it expected all the time")),
             _ => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
         };
-        format!("{} {result}, but {problem}, {}.", name(place), wherever(places, place, &name))
+        let other = |other: usize| {
+            if name(other) == name(place) { name(other).replacen("'s `", "'s other `", 1) } else { name(other) }
+        };
+        format!("{} {result}, but {problem}, {}.", name(place), wherever(places, place, &other))
     }
 
     /// The history for the search that knows only puts, gets and deletes, if that is the one to use. Its conflicts are

@@ -9,8 +9,8 @@ use super::search::{Progress, Search};
 use crate::check::linearizability::conflict::{least_count, remove_needless};
 use crate::check::linearizability::model::{After, Before, Model, Operation};
 
-/// A local conflict grows by at most so many earlier writes to become one that holds whatever the others did.
-const MAX_SOURCES: usize = 4;
+/// So many earlier writes are tried for a conflict that holds whatever the others did.
+const MAX_SOURCES: usize = 3;
 /// Of the requests that return at the same time as the one at which the search has stopped, so many get their own test.
 const SUSPECTS: usize = 8;
 
@@ -104,7 +104,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         let Some(window) = window else { return self.minimize(self.answered.clone(), false) };
         let local = self.minimize(window, true);
         let whole = self.with_sources(&local.requests).filter(|more| self.is_conflict(more, self.places, false));
-        whole.map(|whole| self.minimize(whole, false)).filter(|whole| whole.is_minimal).unwrap_or(local)
+        let whole = whole.map(|whole| self.minimize(whole, false));
+        whole.filter(|whole| whole.is_minimal && whole.requests.len() <= local.requests.len() + 1).unwrap_or(local)
     }
 
     fn minimize(&mut self, mut conflict: Vec<usize>, is_local: bool) -> Conflict {

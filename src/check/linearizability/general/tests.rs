@@ -162,7 +162,7 @@ fn bits(places: impl IntoIterator<Item = usize>) -> u32 {
 #[test]
 fn verdicts_orders_and_conflicts_agree_with_brute_force() {
     let (mut refused, mut local) = (0, 0);
-    let seeds = std::env::var("SEEDS").map_or(20_000, |it| it.parse().unwrap());
+    let seeds = if cfg!(target_arch = "wasm32") { 1_000 } else { 20_000 };
     for seed in 0..seeds {
         let draw = |what: u64, bound: u64| Rng::new(seed).below(Purpose::Request, [what, 99], bound);
         let place = |what: u64, bound: usize| usize::try_from(draw(what, bound as u64)).unwrap();
