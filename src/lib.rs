@@ -76,6 +76,8 @@ pub mod drive;
 pub mod exercise;
 #[cfg(feature = "histories")]
 #[doc(hidden)]
+// Only the command and the page put a verdict into words.
+#[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), allow(dead_code, unused_imports))]
 pub mod history;
 pub mod kv;
 #[doc(hidden)]

@@ -33,7 +33,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let peer = peer::prepare(file.model(), &file.operations);
         assert_eq!(ours(), peer(), "the verdicts on {path} differ");
         let (mut best, started) = ([f64::INFINITY; 2], Instant::now());
-        while started.elapsed() < Duration::from_millis(500) {
+        while started.elapsed() < Duration::from_secs(1) {
             best = [best[0].min(microseconds(&ours)), best[1].min(microseconds(&peer))];
         }
         let (name, answer) = (path.rsplit('/').next().unwrap_or(path), if ours() { "yes" } else { "no" });
@@ -46,6 +46,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
 /// Repeats what is too short for the clock.
 fn microseconds(judge: &dyn Fn() -> bool) -> f64 {
+    // The first call pays for the memory that the other checker has just freed.
+    judge();
     let mut count = 1;
     loop {
         let started = Instant::now();

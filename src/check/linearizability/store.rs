@@ -83,11 +83,11 @@ impl Store {
         let is_register = self == Store::Register;
         let (name, values) = match &request.op {
             Action::Get => (if is_register { "read" } else { "get" }, String::new()),
-            Action::Put(value) => (if is_register { "write" } else { "put" }, shown(value)),
+            Action::Put(value) => (if is_register { "write" } else { "put" }, quoted(value)),
             Action::Delete => ("delete", String::new()),
-            Action::Append(value) => ("append", shown(value)),
+            Action::Append(value) => ("append", quoted(value)),
             Action::CompareAndSet { from, to } => {
-                ("cas", format!("{} to {}", from.as_deref().map_or("nothing".to_string(), shown), shown(to)))
+                ("cas", format!("{} to {}", from.as_deref().map_or("nothing".to_string(), quoted), quoted(to)))
             }
         };
         let words = [name, &excerpt(&request.key), &values].map(str::to_string);
@@ -109,12 +109,15 @@ impl Store {
             return count;
         }
         let name = |place: usize| format!("{}'s `{}`", client(place), self.command_text(&history[place]));
-        // As in `explain_conflict`, the sentence is about the last request that changed nothing, if there is one.
-        let answered = places.iter().filter_map(|place| history[*place].returned.as_ref().map(|it| (*place, it)));
-        let is_conditional =
-            |place: usize, answer| self.model().effect(&history[place].op, Some(answer)).0 != Before::Any;
-        let last =
-            answered.max_by_key(|(at, (end, answer))| (*answer != Outcome::Done, is_conditional(*at, answer), *end));
+        let answered = || places.iter().filter_map(|place| history[*place].returned.as_ref().map(|it| (*place, it)));
+        let earlier = |place: usize| answered().filter(move |(_, (end, _))| *end < history[place].call);
+        let latest_call = places.iter().copied().max_by_key(|place| history[*place].call);
+        let alone = latest_call.filter(|place| earlier(*place).count() + 1 == places.len());
+        // The sentence is about a request on which no other answer depends: it is the last one, or it changed nothing.
+        let last = answered().max_by_key(|(place, (end, answer))| {
+            let is_conditional = self.model().effect(&history[*place].op, Some(answer)).0 != Before::Any;
+            (is_conditional, alone == Some(*place), *answer != Outcome::Done, *end)
+        });
         let Some((place, (_, answer))) = last else { return "No order explains these answers.".to_string() };
         let Operation { key, op, .. } = &history[place];
         let key = match key.chars().next() {
@@ -129,22 +132,33 @@ impl Store {
             }
             (_, Outcome::Value(value)) => {
                 let lacks = places.iter().find_map(|other| match &history[*other].op {
-                    Action::Append(text) if !value.contains(&**text) => Some(format!(", which lacks {}", shown(text))),
+                    Action::Append(text) if !value.contains(&**text) => Some(format!(", which lacks {}", quoted(text))),
                     _ => None,
                 });
-                let found = format!("found {}{}", shown(value), lacks.unwrap_or_default());
+                let found = format!("found {}{}", quoted(value), lacks.unwrap_or_default());
                 (found, format!("{key} never had that value while it ran"))
             }
             (Action::Get, _) => ("found nothing".to_string(), had_always),
             (_, Outcome::NotFound) => ("was refused".to_string(), had_always),
             (_, Outcome::Exists) => ("was refused".to_string(), format!("{key} had no value while it ran")),
             (_, Outcome::Mismatch) => ("failed".to_string(), format!("{key} was as it expected all the time")),
-            _ => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
+            _ if alone != Some(place) => ("succeeded".into(), "no moment while it ran fits all these answers".into()),
+            (Action::CompareAndSet { from: Some(from), .. }, _) => {
+                ("succeeded".to_string(), format!("{key} never had the value {} while it ran", quoted(from)))
+            }
+            (Action::Delete, _) => ("succeeded".to_string(), format!("{key} had no value while it ran")),
+            _ => ("succeeded".to_string(), had_always),
         };
         let other = |other: usize| {
             if name(other) == name(place) { name(other).replacen("'s `", "'s other `", 1) } else { name(other) }
         };
-        format!("{} {result}, but {problem}, {}.", name(place), wherever(places, place, &other))
+        let seen = match earlier(place).max_by_key(|(_, (end, _))| *end) {
+            Some((read, (_, Outcome::Value(value)))) => {
+                format!(" Before it began, {} had found {}.", other(read), quoted(value))
+            }
+            _ => String::new(),
+        };
+        format!("{} {result}, but {problem}, {}.{seen}", name(place), wherever(places, place, &other))
     }
 
     /// The history for the search that knows only puts, gets and deletes, if that is the one to use. Its conflicts are
@@ -177,6 +191,11 @@ impl Store {
     }
 }
 
+/// With quotation marks if it has several words.
+fn quoted(value: &str) -> String {
+    if value.contains(char::is_whitespace) { format!("\"{}\"", shown(value)) } else { shown(value) }
+}
+
 /// A value for a sentence. A long one loses its middle, because values that grow by appends differ at their ends.
 pub(crate) fn shown(value: &str) -> String {
     let starts = || value.char_indices().map(|(at, _)| at);
@@ -184,5 +203,53 @@ pub(crate) fn shown(value: &str) -> String {
         _ if value.is_empty() => "\"\"".to_string(),
         (Some(head), Some(tail)) if head + 10 < tail => format!("{}…{}", &value[..head], &value[tail..]),
         _ => value.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sentence_is_about_the_answer_that_is_wrong() {
+        let (put, found) = (|value: &str| Action::Put(value.into()), |value: &str| Outcome::Value(value.into()));
+        let cas = |to: &str| Action::CompareAndSet { from: Some("1".into()), to: to.into() };
+        let (get, done) = (Action::Get, Outcome::Done);
+        for (store, requests, sentence) in [
+            (
+                Store::Create,
+                vec![(put("0"), 1, 2, done.clone()), (put("2"), 5, 6, done.clone())],
+                "c1's `put 7 2` succeeded, but key 7 had a value all the time, wherever c0's `put 7 0` is placed.",
+            ),
+            (
+                Store::Register,
+                vec![
+                    (put("1"), 1, 20, done.clone()),
+                    (get.clone(), 2, 3, found("1")),
+                    (get.clone(), 4, 5, Outcome::NotFound),
+                ],
+                "c2's `read 7` found nothing, but key 7 had a value all the time, wherever c1's `read 7` is placed. \
+                 Before it began, c1's `read 7` had found 1.",
+            ),
+            (
+                Store::Register,
+                vec![(put("1"), 1, 2, done.clone()), (cas("2"), 3, 6, done.clone()), (cas("3"), 4, 7, done.clone())],
+                "c2's `cas 7 1 to 3` succeeded, but no moment while it ran fits all these answers, wherever \
+                 c1's `cas 7 1 to 2` is placed.",
+            ),
+            (
+                Store::Kv,
+                vec![(Action::Append("a b".into()), 1, 2, done), (get, 3, 4, found(""))],
+                "c1's `get 7` found \"\", which lacks \"a b\", but key 7 never had that value while it ran, wherever \
+                 c0's `append 7 \"a b\"` is placed.",
+            ),
+        ] {
+            let request =
+                |(op, call, end, answer)| Operation { key: "7".into(), op, call, returned: Some((end, answer)) };
+            let history: Vec<_> = requests.into_iter().map(request).collect();
+            let Judgement::NotLinearizable(refutation) = store.judge(&history, 100_000) else { panic!("{sentence}") };
+            let conflict = store.conflict(&history, &refutation, 100_000);
+            assert_eq!(store.explain(&history, &conflict, &|place| format!("c{place}")), sentence);
+        }
     }
 }

@@ -106,7 +106,7 @@ fn keys_come_from_tuples_or_from_their_own_field() {
     let file = parse(&text);
     assert_eq!(
         (file.format, file.model(), &*requests(&file)),
-        ("porcupine", "kv", "get a: \"\"; append a x 0: OK; put a é: ?")
+        ("porcupine", "kv", "get a: \"\"; append a \"x 0\": OK; put a é: ?")
     );
     assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
 }
