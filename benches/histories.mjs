@@ -2,8 +2,8 @@
 //
 //   node benches/histories.mjs [program] [requests] [part of a name]
 //
-// A simulated store answers each request at one moment between its call and its return. Of the requests without an
-// answer, half take effect. Memory is read from /proc, so this needs Linux.
+// A simulated store answers each request at one moment between its call and its return. One request in 100 gets no
+// answer, and half of these take effect. Memory is read from /proc, so this needs Linux.
 import { spawn } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,8 +15,8 @@ process.on('exit', () => rmSync(folder, { recursive: true }));
 const FILE = join(folder, 'history');
 
 const LOADS = [
-  { name: '30 clients, 1000 keys', clients: 30, keys: 1000, lostOf100: 1 },
-  { name: '3 clients, 1 key', clients: 3, keys: 1, lostOf100: 0 },
+  { name: '30 clients, 1000 keys', clients: 30, keys: 1000 },
+  { name: '3 clients, 1 key', clients: 3, keys: 1 },
 ];
 const REGISTER = { model: 'register', ops: ['read', 'write', 'cas'], values: Infinity, asEvents: false };
 const STORES = [
@@ -49,7 +49,7 @@ function event({ client, op, key, value, from, result }, type, time) {
 }
 
 /** Writes the file. @param {typeof LOADS[0]} load @param {typeof STORES[0]} store @param {boolean} isStale */
-function generate({ clients, keys, lostOf100 }, { model, ops, values, asEvents }, isStale) {
+function generate({ clients, keys }, { model, ops, values, asEvents }, isStale) {
   let seed = 1;
   const random = (/** @type {number} */ below) => (seed = (seed * 48271) % 2147483647) % below;
   /** @type {Map<string, string>} */
@@ -85,7 +85,7 @@ function generate({ clients, keys, lostOf100 }, { model, ops, values, asEvents }
         : String(values < Infinity ? random(values) : started);
       const from = op === 'cas' ? (random(2) ? (state.get(key) ?? null) : String(random(5))) : undefined;
       const next = { client, op, key, value, from, call: time };
-      running.set(client, { request: next, isLost: random(100) < lostOf100 });
+      running.set(client, { request: next, isLost: random(100) === 0 });
       start(next);
       started += 1;
     }

@@ -86,6 +86,10 @@ impl HistoryFile<'_> {
                 "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.",
             ),
             (
+                self.format.starts_with("jepsen") && conflict.requests.len() == 1,
+                "A key has no value at the start here. If yours has one, begin the history with a write of it.",
+            ),
+            (
                 self.store != Store::Create && has(Outcome::Exists),
                 "If that write failed without effect, leave it out of the file.",
             ),
