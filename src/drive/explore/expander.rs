@@ -4,8 +4,6 @@
 //! usually begins in the same way, so only its end is new. The state itself is rebuilt in the same manner, but only if
 //! the [`Memo`] does not know one of its moves.
 
-use crate::types::Gather;
-
 use super::bounds::SearchSpace;
 use super::memo::{Memo, Recalled};
 use super::moves::Move;
@@ -43,7 +41,7 @@ pub(super) struct Expansions {
 }
 
 /// A state on the present path.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 struct Frame {
     id: u32,
     /// The index of the move that led here.
@@ -171,7 +169,10 @@ impl Expander {
             }
             Err(MoveError::Impossible) => None,
             Err(MoveError::Broken(_)) => {
-                let mut path: Vec<Move> = (1..self.len).map(|depth| self.move_to(depth)).gather();
+                let mut path = Vec::new();
+                for depth in 1..self.len {
+                    path.push(self.move_to(depth));
+                }
                 path.push(next);
                 return Err(Failure::Broken(path));
             }

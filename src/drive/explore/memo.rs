@@ -17,7 +17,7 @@ use crate::rng::StableHasher;
 use crate::types::Gather;
 
 use super::moves::Move;
-use super::outline::{Core, Message, Outline};
+use super::outline::{Core, Message, Outline, mix};
 
 #[derive(Debug)]
 enum Fact {
@@ -53,13 +53,13 @@ pub(super) struct Memo {
 }
 
 fn transition_key(from: &Outline, next: Move) -> u64 {
-    let core = from.core.key();
-    match next {
-        Move::Deliver(place) => StableHasher::of(&(core, u8::MAX, from.messages[place].key)),
-        Move::Duplicate(place) => StableHasher::of(&(core, u8::MAX - 1, from.messages[place].key)),
-        Move::Drop(place) => StableHasher::of(&(core, u8::MAX - 2, from.messages[place].key)),
-        _ => StableHasher::of(&(core, next)),
-    }
+    let key = match next {
+        Move::Deliver(place) => from.messages[place].key,
+        Move::Duplicate(place) => mix(from.messages[place].key, 1),
+        Move::Drop(place) => mix(from.messages[place].key, 2),
+        _ => StableHasher::of(&next),
+    };
+    mix(from.core.key(), key)
 }
 
 /// The key of the fact whether a message is ignored from now on. `None` if its receiver has not changed.
@@ -122,7 +122,9 @@ impl Memo {
         let core = if let Some(Fact::Core(core)) = self.get(to.core.key()) {
             core.clone()
         } else {
-            let core = Arc::new(to.core.clone());
+            let mut core = Core::default();
+            core.copy_from(&to.core);
+            let core = Arc::new(core);
             let lists = size_of_val(&*core.hashes) + size_of_val(&*core.receivers) + size_of_val(&*core.moves);
             self.insert(core.key(), Fact::Core(core.clone()), size_of::<Core>() + lists);
             core
@@ -132,7 +134,8 @@ impl Memo {
 
     /// Makes room for the facts from so many more states. Forgets all facts if they need too much memory.
     pub(super) fn reserve(&mut self, states: usize, visited_bytes: u64) {
-        let wanted = |len: usize| (2 * len + 4 * states).next_power_of_two().max(256);
+        // A large batch of states seldom doubles the facts.
+        let wanted = |len: usize| (2 * len + (4 * states).min(len + 4_096)).next_power_of_two().max(256);
         let mut slots = wanted(*self.len.get_mut()).max(self.slots.len());
         let is_too_large =
             (slots * size_of::<Slot>() + *self.bytes.get_mut()) as u64 > self.min_bytes.max(visited_bytes);
@@ -144,7 +147,11 @@ impl Memo {
             (old, slots, *self.bytes.get_mut()) = (Vec::new(), wanted(0), 0);
         }
         (self.slots, *self.len.get_mut()) = ((0..slots).map(|_| Slot::new()).gather(), 0);
-        old.into_iter().filter_map(Slot::into_inner).for_each(|(key, fact)| self.insert(key, fact, 0));
+        for slot in &mut old {
+            if let Some((key, fact)) = slot.take() {
+                self.insert(key, fact, 0);
+            }
+        }
     }
 
     /// The slot with this key, or the free slot for it.

@@ -9,7 +9,7 @@
 //! only in the ids of their nodes.
 
 use crate::rng::StableHasher;
-use crate::types::{ClientId, Gather, MAX_CLIENTS, MAX_NODES, NodeId, Process, PushAll, Renaming};
+use crate::types::{MAX_CLIENTS, MAX_NODES, NodeId, Process, PushAll, Renaming};
 
 use super::bounds::SearchSpace;
 use super::moves::Move;
@@ -27,17 +27,26 @@ pub(super) fn number(process: Process) -> u8 {
     }
 }
 
+/// A hash of two numbers.
+pub(super) fn mix(one: u64, other: u64) -> u64 {
+    StableHasher::of(&(one, other))
+}
+
+/// A number for the link between two processes, which are given by their [`number`].
+fn link(from: u8, to: u8) -> u16 {
+    u16::from(from) * u16::from(MAX_PROCESSES) + u16::from(to)
+}
+
 /// For each link and each renaming, an odd random number that stands for the renamed link.
 pub(super) fn link_factors(renamings: &[Renaming]) -> Vec<u64> {
-    let renamed = |number: u8, names: &Renaming| match number.checked_sub(MAX_NODES) {
-        None => Process::Node(names.of(NodeId(number + 1))),
-        Some(client) => Process::Client(ClientId(client + 1)),
-    };
     let mut factors = Vec::new();
     for from in 0..MAX_PROCESSES {
         for to in 0..MAX_PROCESSES {
-            let factor = |names| StableHasher::of(&(renamed(from, names), renamed(to, names))) | 1;
-            factors.push_all(renamings.iter().map(factor));
+            for names in renamings {
+                // A renaming leaves the numbers of clients alone.
+                let renamed = |number| names.of(NodeId(number + 1)).0 - 1;
+                factors.push(mix(1, link(renamed(from), renamed(to)).into()) | 1);
+            }
         }
     }
     factors
@@ -59,11 +68,11 @@ pub(super) struct Message {
 impl Message {
     pub(super) fn new(from: Process, to: Process, content: u64) -> Message {
         let (from, to) = (number(from), number(to));
-        Message { key: StableHasher::of(&(content, from, to)), content, from, to }
+        Message { key: mix(content, link(from, to).into()), content, from, to }
     }
 
     fn link(&self) -> usize {
-        usize::from(self.from) * usize::from(MAX_PROCESSES) + usize::from(self.to)
+        link(self.from, self.to).into()
     }
 }
 
@@ -77,7 +86,7 @@ pub(super) struct Receiver {
 }
 
 /// A state without its messages.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub(super) struct Core {
     /// Its hash for each renaming.
     pub hashes: Vec<u64>,
@@ -94,7 +103,7 @@ impl Core {
         self.hashes[0]
     }
 
-    /// Like `clone_from`, without allocating.
+    /// Makes this core equal to another one, and reuses its memory.
     pub(super) fn copy_from(&mut self, other: &Core) {
         self.hashes.clone_from(&other.hashes);
         self.receivers.clone_from(&other.receivers);
@@ -111,19 +120,19 @@ impl Core {
             let mut content = message.content;
             if space.bounds.in_order {
                 let position = messages[..place].iter().filter(|other| other.link() == message.link()).count();
-                content = StableHasher::of(&(content, position));
+                content = mix(content, position as u64);
             }
             for (sum, factor) in sums.iter_mut().zip(&space.link_factors[message.link() * width..]) {
                 *sum = sum.wrapping_add(content.wrapping_mul(*factor));
             }
         }
         // The least of several hashes is often small. Hashing it again spreads it evenly.
-        StableHasher::of(&sums.iter().copied().least())
+        mix(sums.iter().copied().fold(u64::MAX, u64::min), 0)
     }
 }
 
 /// The outline of a state.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub(super) struct Outline {
     pub core: Core,
     /// In the order in which they were sent. All are for nodes, because answers arrive at once.
