@@ -4,10 +4,9 @@ use crate::kv::Command;
 use crate::protocol::TimerName;
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::sim::Step;
-use crate::types::{ClientId, NodeId};
+use crate::types::{ClientId, MessageId, NodeId};
 
 use super::bounds::{SearchSpace, Usage};
-use super::state::InFlight;
 
 /// Something that can happen next. A message is given by its place among those in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -47,10 +46,10 @@ impl Move {
         self,
         space: &SearchSpace,
         used: &Usage,
-        messages: &[InFlight],
+        id_at: impl Fn(usize) -> Option<MessageId>,
     ) -> Option<Vec<Step>> {
         Some(match self {
-            Move::Deliver(place) => vec![Step::Deliver(messages.get(place)?.id)],
+            Move::Deliver(place) => vec![Step::Deliver(id_at(place)?)],
             Move::Flush(node) => vec![Step::Flush(node)],
             Move::Timeout(node, place) => vec![Step::Timeout(node, P::Timer::ALL[place].name())],
             Move::Request(client, node) => {
@@ -67,8 +66,8 @@ impl Move {
             Move::Reboot(node) => vec![Step::Crash(node), Step::Restart(node)],
             Move::Restart(node) => vec![Step::Restart(node)],
             Move::Retry(client) => vec![Step::Wake(client)],
-            Move::Duplicate(place) => vec![Step::Duplicate(messages.get(place)?.id)],
-            Move::Drop(place) => vec![Step::Drop(messages.get(place)?.id)],
+            Move::Duplicate(place) => vec![Step::Duplicate(id_at(place)?)],
+            Move::Drop(place) => vec![Step::Drop(id_at(place)?)],
             Move::Extra(place) => vec![space.bounds.extra_steps[place].clone()],
         })
     }

@@ -18,8 +18,8 @@ use super::outline::{Core, MAX_RENAMINGS, Message, Outline, Receiver, number};
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct InFlight {
-    pub id: MessageId,
+struct InFlight {
+    id: MessageId,
     message: Message,
     /// Whether the present move sent it.
     is_new: bool,
@@ -135,7 +135,8 @@ impl<P: Explorable> State<P> {
             let all = NodeSet::first(self.checked.cluster.count());
             (self.changed, self.dirty_nodes, self.dirty_clients) = (all, all, true);
         }
-        for step in next.steps::<P>(space, &self.used, &self.messages).ok_or(MoveError::Impossible)? {
+        let steps = next.steps::<P>(space, &self.used, |place| self.messages.get(place).map(|message| message.id));
+        for step in steps.ok_or(MoveError::Impossible)? {
             self.step(step, trace)?;
         }
         if let Move::Request(client, node) | Move::Read(client, node) = next {
