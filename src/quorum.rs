@@ -10,7 +10,7 @@
 //! Two majorities of the same nodes always have a node in common. Every consensus protocol relies on this: a new leader
 //! that asks a majority reaches at least one node that knows what an earlier majority decided.
 
-use crate::types::{Gather, NodeSet};
+use crate::types::NodeSet;
 
 #[doc(hidden)]
 pub use crate::compat::quorum::*;
@@ -31,8 +31,15 @@ pub fn reached_by_majority<T: Ord + Copy + Default>(reached: &[T]) -> T {
 /// The highest value that at least `needed` voters have reached, or zero if there are fewer voters.
 pub fn reached_by<T: Ord + Copy + Default>(needed: usize, reached: &[T]) -> T {
     // There are only a few voters, so counting for each value is faster than sorting.
-    let enough_have = |value: &&T| reached.iter().filter(|other| other >= value).count() >= needed;
-    reached.iter().filter(enough_have).greatest().copied().unwrap_or_default()
+    let mut highest: Option<&T> = None;
+    for value in reached {
+        if highest.is_none_or(|highest| value > highest)
+            && reached.iter().filter(|other| *other >= value).count() >= needed
+        {
+            highest = Some(value);
+        }
+    }
+    highest.copied().unwrap_or_default()
 }
 
 /// The result of a vote so far.

@@ -3,7 +3,8 @@
 use crate::check::liveness::{LivenessCheck, LivenessStatus};
 use crate::check::{InvariantChecker, Violation};
 use crate::protocol::{Protocol, Refusal};
-use crate::sim::{Cluster, Setup, Step, schedule};
+use crate::sim::schedule::Agenda;
+use crate::sim::{Cluster, Setup, Step};
 use crate::types::Time;
 
 /// A cluster with the checker that has seen all its steps.
@@ -50,7 +51,11 @@ impl<P: Protocol> CheckedCluster<P> {
 
     /// Carries out and checks the next step of the schedule. Returns false if none is due by `until`.
     pub(crate) fn step_until(&mut self, until: Time) -> bool {
-        let is_due = schedule::step_until(&mut self.cluster, until).expect("the schedule offers only valid steps");
+        self.step_by(&mut Agenda::new(&self.cluster), until)
+    }
+
+    fn step_by(&mut self, agenda: &mut Agenda, until: Time) -> bool {
+        let is_due = agenda.step_until(&mut self.cluster, until).expect("the schedule offers only valid steps");
         if is_due {
             self.check();
         }
@@ -60,8 +65,9 @@ impl<P: Protocol> CheckedCluster<P> {
     /// Runs the schedule up to this time. Returns false if it stops before, because an invariant is broken or the run has
     /// `max_steps` steps.
     pub(crate) fn run_until(&mut self, until: Time, max_steps: u64, after_step: &mut dyn FnMut(&Cluster<P>)) -> bool {
+        let mut agenda = Agenda::new(&self.cluster);
         while self.violations.is_empty() && self.cluster.steps() < max_steps {
-            if !self.step_until(until) {
+            if !self.step_by(&mut agenda, until) {
                 if self.cluster.now() < until {
                     self.cluster.apply(&Step::Until(until)).expect("no event is due before");
                 }

@@ -33,7 +33,8 @@ pub(super) struct ClientChecker {
     pending: SortedMap<ClientId, (u64, u64)>,
     last_id: u64,
     checks: u64,
-    started: bool,
+    /// The number of steps at the last check. None before the first one.
+    seen_steps: Option<u64>,
     /// Whether linearizability is not guaranteed, or was not at an earlier step.
     disabled: bool,
 }
@@ -63,11 +64,16 @@ impl ClientChecker {
     /// # Errors
     ///
     /// One sentence about the first answer that is not linearizable.
+    #[inline]
     pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>, gaps: &mut Gaps) -> Result<(), String> {
-        if self.disabled {
+        let seen_steps = self.seen_steps.replace(cluster.steps());
+        if self.disabled || cluster.is_routine_step() && seen_steps.is_some_and(|seen| seen + 1 == cluster.steps()) {
             return Ok(());
         }
-        let is_start = !std::mem::replace(&mut self.started, true);
+        self.check_step(cluster, seen_steps.is_none(), gaps)
+    }
+
+    fn check_step<P: Protocol>(&mut self, cluster: &Cluster<P>, is_start: bool, gaps: &mut Gaps) -> Result<(), String> {
         if let Some(why) = cluster.why_not_linearizable() {
             self.disable(Gap::NOT_PROMISED, is_start, why, gaps);
             return Ok(());
@@ -97,7 +103,7 @@ impl ClientChecker {
     }
 
     fn disable(&mut self, cause: &'static str, is_start: bool, why: &str, gaps: &mut Gaps) {
-        *self = ClientChecker { started: true, disabled: true, ..ClientChecker::default() };
+        *self = ClientChecker { disabled: true, ..ClientChecker::default() };
         let when = if is_start { "" } else { " after a change of the options" };
         gaps.add(LINEARIZABILITY, cause, &format!("Linearizability is not checked{when}, because {why}."));
     }

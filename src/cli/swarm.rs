@@ -87,6 +87,9 @@ pub(crate) struct Swarm {
 
 impl Swarm {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        // With the allocator's huge pages, a swarm would take three times the memory, and the time to clear it.
+        #[cfg(all(target_os = "linux", feature = "room"))]
+        let _ = nix::sys::prctl::set_thp_disable(true);
         let seeds = Seeds::parse(&self.seeds, self.shard.as_deref())?;
         let span: Span = self.span.parse()?;
         let mut settings = self.settings.settings()?;

@@ -146,7 +146,8 @@ pub struct FaultRun<P: Protocol> {
 impl<P: Protocol> FaultRun<P> {
     /// Starts a cluster with clients that send requests all the time.
     pub fn new(setup: Setup<P>, plan: FaultPlan) -> Self {
-        let checked = CheckedCluster::new(Setup { traffic: true, ..setup });
+        let mut checked = CheckedCluster::new(Setup { traffic: true, ..setup });
+        checked.cluster.skip_unchecked_events();
         FaultRun {
             checked,
             plan,

@@ -189,9 +189,11 @@ fn expected_names(typed: &str) -> String {
 
 /// The name that was typed, perhaps in another spelling such as `Multi-Paxos`, or else `otherwise`.
 fn known_name(otherwise: &str, typed: &str, names: &[&str]) -> String {
+    if names.contains(&typed) {
+        return typed.to_string();
+    }
     let folded = fold_name(typed);
-    let same = names.iter().copied().filter(|name| fold_name(name) == folded);
-    same.least_by(|name| *name != typed).unwrap_or(otherwise).to_string()
+    names.iter().copied().find(|name| fold_name(name) == folded).unwrap_or(otherwise).to_string()
 }
 
 fn protocol_names() -> Vec<&'static str> {

@@ -81,11 +81,13 @@ impl Log {
 
     /// The digest of all entries up to `index`. Two logs are equal up to an index exactly if their digests there are
     /// equal.
+    #[inline]
     pub fn digest_at(&self, index: LogIndex) -> Option<u64> {
         if index == self.base.index { Some(self.base.digest) } else { self.digests.get(self.position(index)?).copied() }
     }
 
     /// The digest of all entries.
+    #[inline]
     pub fn last_digest(&self) -> u64 {
         self.digests.last().copied().unwrap_or(self.base.digest)
     }
@@ -155,8 +157,8 @@ impl Log {
     pub fn compact(&mut self, to: LogIndex) {
         let Some(base) = self.base_at(to) else { return };
         let rest = self.position(to.next()).unwrap_or(0);
-        self.entries = self.entries.range(rest).cloned().collect();
-        self.digests = self.digests.range(rest).copied().collect();
+        self.entries.remove_first(rest);
+        self.digests.remove_first(rest);
         self.base = base;
     }
 

@@ -85,7 +85,7 @@ impl Hash for Snapshot {
 impl StateMachine {
     /// Encodes the state machine. Numbers are little-endian; texts and lists begin with their length.
     pub fn encode(&self) -> Arc<[u8]> {
-        let mut bytes = Writer(Vec::new());
+        let mut bytes = Writer(Vec::with_capacity(256));
         bytes.count(self.store.iter().len());
         for (key, value) in self.store.iter() {
             bytes.text(key);

@@ -101,7 +101,10 @@ impl Timers {
         let cause = [u64::from(node.0) << 8 | index as u64, self.starts[index]];
         let span = self.drift.stretch(rng.within(Purpose::Timer, cause, within));
         self.running[index] = Some(RunningTimer { started: now, due: now + span });
-        self.find_first();
+        match self.first {
+            Some((due, first)) if first != index && due < now + span => {}
+            _ => self.find_first(),
+        }
     }
 
     /// Stops a timer. Returns it if it was running.

@@ -7,12 +7,13 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::protocol::{Effects, FullBuild, Protocol, Refusal, StepActivity, StepContext, TimerName};
+use crate::protocol::{Durable, Effects, FullBuild, Protocol, Refusal, StepActivity, StepContext, TimerName};
 use crate::rng::{Rng, StableHasher};
 use crate::sim::clients::ClientContext;
 use crate::sim::event::EventSummary;
+use crate::sim::flights::Slot;
 use crate::sim::{Client, Disk, Flight, Network, Payload, Refused, Setup, SimEvent, Step, StepEvent, Timers};
-use crate::types::{ClientId, Gather, MAX_CLIENTS, MAX_NODES, NodeId, NodeSet, Process, Time};
+use crate::types::{ClientId, Gather, MAX_CLIENTS, MAX_NODES, MessageId, NodeId, NodeSet, Process, Time};
 
 /// The machine that a node runs on. It exists while the node is down, too.
 #[derive(Clone, Debug)]
@@ -54,17 +55,24 @@ pub struct Cluster<P: Protocol> {
     pub(super) events: Vec<StepEvent<P>>,
     /// Which kinds of events the last step produced.
     pub(super) summary: EventSummary,
+    /// The messages that nodes sent in the last step, unless `summary` says that there are none.
+    pub(super) sent: Vec<(MessageId, Slot)>,
     /// The nodes that the last step changed.
     pub(super) changed: NodeSet,
     /// Whether to keep `last_step` and the events that only traces need.
     pub(super) recorded: bool,
+    /// False after [`Cluster::skip_unchecked_events`].
+    pub(super) reports_messages: bool,
     /// The last step, except for [`Step::Until`].
     pub(super) last_step: Option<Step>,
     /// The events of the previous step while `apply` runs, in case the new step is refused. Otherwise empty.
     previous_events: Vec<StepEvent<P>>,
-    /// An empty list that nodes fill with effects. Kept to reuse its memory.
-    pub(super) effects: Effects<P>,
+    /// Kept to reuse its memory. Boxed, so that it is cheap to take out for each input.
+    pub(super) buffers: Option<Box<Buffers<P>>>,
 }
+
+/// Empty lists for the effects of a node, and for the receipts of its writes that are flushed at once.
+pub(super) type Buffers<P> = (Effects<P>, Vec<<<P as Protocol>::Durable as Durable>::Receipt>);
 
 impl<P: Protocol> Host<P> {
     pub(super) fn new(id: NodeId, setup: &Setup<P>) -> Self {
@@ -104,9 +112,11 @@ impl<P: Protocol> Cluster<P> {
             summary: EventSummary::default(),
             changed: NodeSet::EMPTY,
             recorded: false,
+            reports_messages: true,
+            sent: Vec::new(),
             last_step: None,
             previous_events: Vec::new(),
-            effects: Effects::default(),
+            buffers: None,
             client_context: context,
             config: Arc::new(setup.protocol.clone()),
             setup: Arc::new(setup),
@@ -139,9 +149,11 @@ impl<P: Protocol> Cluster<P> {
             summary: EventSummary::default(),
             changed: NodeSet::EMPTY,
             recorded: self.recorded,
+            reports_messages: self.reports_messages,
+            sent: Vec::new(),
             last_step: None,
             previous_events: Vec::new(),
-            effects: Effects::default(),
+            buffers: None,
         }
     }
 
@@ -161,17 +173,26 @@ impl<P: Protocol> Cluster<P> {
     /// A [`Refusal`], which also has a kind and values.
     pub fn try_apply(&mut self, step: &Step) -> Result<(), Refusal> {
         std::mem::swap(&mut self.events, &mut self.previous_events);
-        self.events.clear();
-        let (changed, summary) = (std::mem::take(&mut self.changed), std::mem::take(&mut self.summary));
-        let result = self.execute(step);
+        let (changed, summary) = (self.changed, self.summary);
+        let result = self.apply_valid(step);
         if result.is_err() {
             std::mem::swap(&mut self.events, &mut self.previous_events);
             (self.changed, self.summary) = (changed, summary);
         }
         self.previous_events.clear();
+        result
+    }
+
+    /// Like [`Cluster::try_apply`], but faster: if the step is refused after all, the events of the last one are lost.
+    pub(super) fn apply_valid(&mut self, step: &Step) -> Result<(), Refusal> {
+        self.events.clear();
+        (self.changed, self.summary) = Default::default();
+        self.summary.is_scheduled =
+            matches!(step, Step::Deliver(_) | Step::Drop(_) | Step::Timeout(..) | Step::Flush(_) | Step::Wake(_));
+        self.execute(step)?;
         // Time that passes is not part of the hash. Otherwise the hash would depend on how often a user looks at the
         // run.
-        if result.is_ok() && !matches!(step, Step::Until(_)) {
+        if !matches!(step, Step::Until(_)) {
             self.steps += 1;
             if self.recorded {
                 self.last_step = Some(step.clone());
@@ -179,7 +200,7 @@ impl<P: Protocol> Cluster<P> {
             self.trace.fold(self.now.0);
             step.hash(&mut self.trace);
         }
-        result
+        Ok(())
     }
 
     /// The number of nodes, including those that are down.
@@ -252,6 +273,11 @@ impl<P: Protocol> Cluster<P> {
         self.summary.requested || self.summary.answered
     }
 
+    /// Whether the last step has changed no configuration, and has no events of clients.
+    pub(crate) fn is_routine_step(&self) -> bool {
+        self.summary.is_scheduled && !self.has_client_events()
+    }
+
     /// The nodes that the last step changed, including those that crashed.
     pub fn changed_nodes(&self) -> NodeSet {
         self.changed
@@ -261,6 +287,11 @@ impl<P: Protocol> Cluster<P> {
     /// [`StepEvent::Outgoing`].
     pub fn record(&mut self) {
         self.recorded = true;
+    }
+
+    /// Leaves out [`StepEvent::Delivered`] and [`SimEvent::Sent`] from now on. They are frequent, and no check reads them.
+    pub(crate) fn skip_unchecked_events(&mut self) {
+        self.reports_messages = false;
     }
 
     /// Whether [`Cluster::record`] was called.
@@ -275,7 +306,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// See [`Effects::take_rules`].
     pub(crate) fn take_rules(&mut self, rules: &mut Vec<u64>) {
-        self.effects.take_rules(rules);
+        self.buffers.get_or_insert_default().0.take_rules(rules);
     }
 
     /// Saves memory before a copy of the cluster is kept, see [`Protocol::share`].
@@ -312,11 +343,12 @@ impl<P: Protocol> StepContext<P> for Cluster<P> {
     }
 
     fn sent(&self, node: NodeId, each: &mut dyn FnMut(NodeId, &P::Message)) {
-        for event in self.events() {
-            let StepEvent::Sim(SimEvent::Sent(id)) = event else { continue };
-            let (Process::Node(from), Process::Node(to)) = (id.from, id.to) else { continue };
-            let flight = if from == node { self.network().flight(*id) } else { None };
-            if let Some(Flight { payload: Payload::Protocol(message), .. }) = flight {
+        let sent = if self.summary.sent.contains(node) { &self.sent[..] } else { &[] };
+        for (id, slot) in sent {
+            if let Process::Node(to) = id.to
+                && id.from == node.into()
+                && let Some(Flight { payload: Payload::Protocol(message), .. }) = self.network.flight_in(*slot, *id)
+            {
                 each(to, message);
             }
         }

@@ -110,4 +110,6 @@ pub(super) struct EventSummary {
     pub(super) requested: bool,
     /// Whether a client got an answer.
     pub(super) answered: bool,
+    /// Whether the step is one of those that happen by themselves. They change no configuration.
+    pub(super) is_scheduled: bool,
 }

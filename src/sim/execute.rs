@@ -8,6 +8,7 @@ use std::hash::Hash;
 use crate::panics;
 use crate::protocol::{Answer, Effect, Effects, FullBuild, Input, Protocol, Refusal, TimerName, refusal};
 use crate::sim::clients::ClientAction;
+use crate::sim::cluster::Buffers;
 use crate::sim::{ClientState, Cluster, Flight, LossReason, Payload, SimEvent, Step, StepEvent, schedule};
 use crate::types::{ClientId, MessageId, NodeId, Process, PushAll, Time};
 
@@ -53,18 +54,24 @@ impl<P: Protocol> Cluster<P> {
 
     /// Finds a message that has arrived at a paused node. Returns the node and the index in
     /// [`Host::held`](super::Host::held).
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn find_held(&self, id: MessageId) -> Option<(NodeId, usize)> {
         let Process::Node(node) = id.to else { return None };
         let held = &self.hosts.get(node.index())?.held;
+        // The next message is not there, which saves a search among thousands.
+        if held.is_empty() || self.network.next().is_some_and(|next| next.id == id) {
+            return None;
+        }
         Some((node, held.iter().position(|flight| flight.id == id)?))
     }
 
     /// Removes a message that is in flight or has arrived at a paused node.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn take_message(&mut self, id: MessageId) -> Result<Flight<P::Message>, Refusal> {
-        self.network.take(id).or_else(|why| {
-            let (node, index) = self.find_held(id).ok_or(why)?;
-            Ok(self.hosts[node.index()].held.remove(index).expect("the message was just found"))
-        })
+        match self.find_held(id) {
+            Some((node, index)) => Ok(self.hosts[node.index()].held.remove(index).expect("it was just found")),
+            None => self.network.take(id),
+        }
     }
 
     /// Fails if a message has already arrived at a paused node.
@@ -80,7 +87,7 @@ impl<P: Protocol> Cluster<P> {
     fn deliver(&mut self, id: MessageId) -> Result<(), Refusal> {
         let paused =
             matches!(id.to, Process::Node(node) if self.hosts.get(node.index()).is_some_and(|host| host.paused));
-        if paused && self.network.flight(id).is_none() {
+        if paused {
             self.check_not_held(id)?;
         }
         let flight = self.take_message(id)?;
@@ -95,17 +102,15 @@ impl<P: Protocol> Cluster<P> {
                 return Ok(());
             }
         }
-        match (flight.payload.clone(), id.from, id.to) {
+        if self.reports_messages {
+            self.events.push(StepEvent::Delivered(flight.clone()));
+        }
+        match (flight.payload, id.from, id.to) {
             (Payload::Protocol(message), Process::Node(from), Process::Node(to)) => {
-                self.events.push(StepEvent::Delivered(flight));
                 self.handle(to, Input::Deliver { from, message });
             }
-            (Payload::Request(request), _, Process::Node(to)) => {
-                self.events.push(StepEvent::Delivered(flight));
-                self.handle(to, Input::Request(request));
-            }
+            (Payload::Request(request), _, Process::Node(to)) => self.handle(to, Input::Request(request)),
             (Payload::Answer(seq, answer), Process::Node(from), Process::Client(to)) => {
-                self.events.push(StepEvent::Delivered(flight));
                 self.answer_client(to, from, seq, &answer);
             }
             (_, from, to) => unreachable!("{from} never sends such a message to {to}"),
@@ -114,9 +119,9 @@ impl<P: Protocol> Cluster<P> {
     }
 
     fn drop_message(&mut self, id: MessageId) -> Result<(), Refusal> {
-        let was_held = self.network.flight(id).is_none();
+        let was_held = self.find_held(id).is_some();
         let flight = self.take_message(id)?;
-        let is_cut = !was_held && self.network.links.get(id.from, id.to).cut;
+        let is_cut = !was_held && self.network.links.is_cut(id.from, id.to);
         let reason = match flight.lost {
             Some((time, reason)) if time <= self.now => reason,
             _ if is_cut => LossReason::Cut,
@@ -165,16 +170,16 @@ impl<P: Protocol> Cluster<P> {
 
     /// Starts a node from its disk.
     pub(super) fn start_node(&mut self, id: NodeId) {
-        let mut effects = std::mem::take(&mut self.effects);
+        let mut buffers = self.buffers.take().unwrap_or_default();
         self.changed.insert(id);
         let host = &mut self.hosts[id.index()];
         host.disk.start_node();
         let config = host.own_config.as_ref().map_or(&self.config, |own| &own.0);
-        match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut effects)) {
+        match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut buffers.0)) {
             Ok(state) => self.states[id.index()] = Some(state),
             Err(text) => return self.crash_after_panic(id, text),
         }
-        self.apply_effects(id, effects);
+        self.apply_effects(id, buffers);
     }
 
     /// The state with which a node would start from its disk. None if it would panic.
@@ -194,20 +199,20 @@ impl<P: Protocol> Cluster<P> {
 
     /// Lets a node handle an input, and applies the effects. Does nothing if the node is down.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<P>) {
-        let mut effects = std::mem::take(&mut self.effects);
+        let mut buffers = self.buffers.take().unwrap_or_default();
         let Some(state) = &mut self.states[id.index()] else { return };
         self.changed.insert(id);
         let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
-        match call_node::<P, _>(|| state.handle(config, input, &mut effects)) {
-            Ok(()) => self.apply_effects(id, effects),
+        match call_node::<P, _>(|| state.handle(config, input, &mut buffers.0)) {
+            Ok(()) => self.apply_effects(id, buffers),
             Err(text) => self.crash_after_panic(id, text),
         }
     }
 
     /// Applies the effects of a node, in order. If writes are flushed at once, the node handles that, too.
-    fn apply_effects(&mut self, id: NodeId, mut effects: Effects<P>) {
+    fn apply_effects(&mut self, id: NodeId, mut buffers: Box<Buffers<P>>) {
+        let (effects, receipts) = &mut *buffers;
         loop {
-            let mut receipts = Vec::new();
             for effect in effects.drain() {
                 let host = &mut self.hosts[id.index()];
                 match effect {
@@ -243,19 +248,18 @@ impl<P: Protocol> Cluster<P> {
             }
             let Some(state) = self.states[id.index()].as_mut().filter(|_| !receipts.is_empty()) else { break };
             let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
-            for receipt in receipts {
-                if let Err(text) = call_node::<P, _>(|| state.handle(config, Input::Flushed(receipt), &mut effects)) {
+            for receipt in receipts.drain(..) {
+                if let Err(text) = call_node::<P, _>(|| state.handle(config, Input::Flushed(receipt), effects)) {
                     return self.crash_after_panic(id, text);
                 }
             }
         }
-        self.effects = effects;
+        self.buffers = Some(buffers);
     }
 
     /// Adds an event to the current step.
     pub(super) fn emit(&mut self, event: SimEvent) {
         match &event {
-            SimEvent::Sent(MessageId { from: Process::Node(node), .. }) => drop(self.summary.sent.insert(*node)),
             SimEvent::RequestSent { .. } => self.summary.requested = true,
             SimEvent::RequestAnswered(..) => self.summary.answered = true,
             _ => {}
@@ -271,8 +275,17 @@ impl<P: Protocol> Cluster<P> {
         } else {
             payload.hash(&mut self.trace);
         }
-        let (id, copy) = self.network.send(self.rng, self.now, from, to, payload);
-        self.emit(SimEvent::Sent(id));
+        let (id, slot, copy) = self.network.send(self.rng, self.now, from, to, payload);
+        if let Process::Node(node) = from {
+            if self.summary.sent.is_empty() {
+                self.sent.clear();
+            }
+            self.summary.sent.insert(node);
+            self.sent.push((id, slot));
+        }
+        if self.reports_messages {
+            self.emit(SimEvent::Sent(id));
+        }
         copy.into_iter().for_each(|copy| self.emit(SimEvent::Duplicated { copy, forced: false }));
     }
 

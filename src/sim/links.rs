@@ -97,6 +97,7 @@ struct LinkState {
     /// The number of messages sent so far.
     sent: u32,
     cut: bool,
+    has_rules: bool,
 }
 
 /// The links that a step changes.
@@ -180,7 +181,11 @@ impl LinkTable {
 
     /// The link from one process to another.
     pub fn get(&self, from: Process, to: Process) -> Link {
-        Link { cut: self.links[self.index(from, to)].cut, rules: self.own_rules(from, to) }
+        Link { cut: self.is_cut(from, to), rules: self.own_rules(from, to) }
+    }
+
+    pub(super) fn is_cut(&self, from: Process, to: Process) -> bool {
+        self.links[self.index(from, to)].cut
     }
 
     fn own_rules(&self, from: Process, to: Process) -> Option<LinkRules> {
@@ -242,7 +247,7 @@ impl LinkTable {
         };
         let back = matches!(links, Links::Both(..)).then_some((to, from));
         for link in [(from, to)].into_iter().chain(back) {
-            if self.own_rules(link.0, link.1).is_none() {
+            if !std::mem::replace(&mut self.get_mut(link.0, link.1).has_rules, true) {
                 self.own.push((link, self.ordinary));
             }
             self.own.iter_mut().filter(|(own, _)| *own == link).for_each(|(_, rules)| rules.set(rule));
@@ -273,39 +278,12 @@ impl LinkTable {
         self.links.iter().for_each(|link| hasher.fold(u64::from(link.cut)));
     }
 
-    /// The ID for the next message on a link. If the network duplicates the message, also the ID of the copy.
-    pub(super) fn next_id(&mut self, rng: Rng, from: Process, to: Process) -> (MessageId, Option<MessageId>) {
-        let duplication = self.own_rules(from, to).unwrap_or(self.ordinary).duplication;
-        let link = self.get_mut(from, to);
-        link.sent += 1;
-        let id = MessageId { from, to, serial: link.sent, copy: 0 };
-        let copy = rng.happens(Purpose::Duplication, cause(id), duplication).then_some(MessageId { copy: 2, ..id });
-        (id, copy)
-    }
-
-    /// Decides what happens to a message that is sent now.
-    pub(super) fn draw_fate(&mut self, rng: Rng, now: Time, id: MessageId) -> Fate {
-        let cause = cause(id);
-        let rules = self.own_rules(id.from, id.to).unwrap_or(self.ordinary);
-        let link = self.get_mut(id.from, id.to);
-        let mut arrives = now + rng.within(Purpose::Latency, cause, rules.latency);
-        let reordered = rng.happens(Purpose::Reordering, cause, rules.reordering);
-        if reordered {
-            let longest = Span(rules.latency.max.0.saturating_mul(3));
-            arrives = arrives + rng.within(Purpose::Overtaking, cause, Spread { min: Span::ZERO, max: longest });
-        } else {
-            arrives = arrives.max(link.last_arrival);
-        }
-        let why = if link.cut {
-            Some(LossReason::Cut)
-        } else {
-            rng.happens(Purpose::Loss, cause, rules.loss).then_some(LossReason::Random)
-        };
-        // Later messages do not wait for a lost message or for a copy.
-        if !reordered && id.copy == 0 && why.is_none() {
-            link.last_arrival = arrives;
-        }
-        Fate { arrives, lost: why.map(|why| (now + Span(arrives.since(now).0 / 2), why)) }
+    /// A link, to send on it.
+    pub(super) fn open(&mut self, from: Process, to: Process) -> OpenLink<'_> {
+        let index = self.index(from, to);
+        let state = &mut self.links[index];
+        let own = if state.has_rules { self.own.iter().find(|(link, _)| *link == (from, to)) } else { None };
+        OpenLink { from, to, state, rules: own.map_or(&self.ordinary, |(_, rules)| rules) }
     }
 
     /// Fails if the cluster has no such node.
@@ -340,6 +318,48 @@ impl LinkTable {
             )),
             _ => Ok(()),
         }
+    }
+}
+
+/// A link with the rules that it follows.
+pub(super) struct OpenLink<'a> {
+    from: Process,
+    to: Process,
+    state: &'a mut LinkState,
+    rules: &'a LinkRules,
+}
+
+impl OpenLink<'_> {
+    /// The ID for the next message on a link. If the network duplicates the message, also the ID of the copy.
+    pub(super) fn next_id(&mut self, rng: Rng) -> (MessageId, Option<MessageId>) {
+        self.state.sent += 1;
+        let id = MessageId { from: self.from, to: self.to, serial: self.state.sent, copy: 0 };
+        let is_copied = rng.happens(Purpose::Duplication, cause(id), self.rules.duplication);
+        (id, is_copied.then_some(MessageId { copy: 2, ..id }))
+    }
+
+    /// Decides what happens to a message that is sent now.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(super) fn draw_fate(&mut self, rng: Rng, now: Time, id: MessageId) -> Fate {
+        let (cause, rules, link) = (cause(id), self.rules, &mut *self.state);
+        let mut arrives = now + rng.within(Purpose::Latency, cause, rules.latency);
+        let reordered = rng.happens(Purpose::Reordering, cause, rules.reordering);
+        if reordered {
+            let longest = Span(rules.latency.max.0.saturating_mul(3));
+            arrives = arrives + rng.within(Purpose::Overtaking, cause, Spread { min: Span::ZERO, max: longest });
+        } else {
+            arrives = arrives.max(link.last_arrival);
+        }
+        let why = if link.cut {
+            Some(LossReason::Cut)
+        } else {
+            rng.happens(Purpose::Loss, cause, rules.loss).then_some(LossReason::Random)
+        };
+        // Later messages do not wait for a lost message or for a copy.
+        if !reordered && id.copy == 0 && why.is_none() {
+            link.last_arrival = arrives;
+        }
+        Fate { arrives, lost: why.map(|why| (now + Span(arrives.since(now).0 / 2), why)) }
     }
 }
 

@@ -18,6 +18,7 @@ mod event_text;
 mod execute;
 #[doc(hidden)]
 pub mod faults;
+mod flights;
 mod links;
 mod messages;
 mod network;
@@ -28,6 +29,8 @@ mod roles;
 #[doc(hidden)]
 pub mod schedule;
 mod setup;
+#[cfg(test)]
+mod shortcut_tests;
 mod snapshot;
 mod step;
 mod step_text;
@@ -43,9 +46,10 @@ pub use {
     cluster::{Cluster, Host},
     disk::Disk,
     event::{SimEvent, StepEvent},
+    flights::Flight,
     links::{Link, LinkRules, LinkTable, Links, LossReason, Rule},
     messages::{MAX_SETTLED_MESSAGES, MessageOp, message_kind},
-    network::{Flight, FlightView, Network},
+    network::{FlightView, Network},
     payload::Payload,
     roles::Roles,
     setup::Setup,

@@ -6,35 +6,10 @@
 use crate::protocol::view::{DescribeMessage, MessageView};
 use crate::protocol::{Refusal, refusal};
 use crate::rng::Rng;
-use crate::sim::{LinkRules, LinkTable, LossReason, Payload};
+use crate::sim::flights::{Flight, Flights, Slot};
+use crate::sim::links::Fate;
+use crate::sim::{LinkRules, LinkTable, Payload};
 use crate::types::{MessageId, Process, Span, Time};
-
-/// A message in flight.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Flight<M> {
-    /// Its ID.
-    pub id: MessageId,
-    /// When it was sent.
-    pub sent: Time,
-    /// When it arrives, or would arrive if it were not lost.
-    pub arrives: Time,
-    /// When and why it will be lost, if it will be.
-    pub lost: Option<(Time, LossReason)>,
-    /// Its content.
-    pub payload: Payload<M>,
-}
-
-impl<M> Flight<M> {
-    /// When it arrives or is lost.
-    pub fn due(&self) -> Time {
-        self.lost.map_or(self.arrives, |(time, _)| time)
-    }
-
-    /// The order in which messages arrive or are lost.
-    fn rank(&self) -> (Time, MessageId) {
-        (self.due(), self.id)
-    }
-}
 
 impl<M: DescribeMessage> Flight<M> {
     /// The message as the page shows it.
@@ -61,16 +36,20 @@ pub struct FlightView {
 pub struct Network<M> {
     /// The links.
     pub links: LinkTable,
-    /// Sorted by rank, with the next message last. There are only a few dozen, so a vector is faster than a tree.
-    flights: Vec<Flight<M>>,
+    flights: Flights<M>,
+}
+
+#[cold]
+fn unknown_message(id: MessageId) -> Refusal {
+    refusal!("unknown-message"(id), "no message {id} is on its way")
 }
 
 impl<M: Clone + Eq> Network<M> {
     pub(super) fn new(nodes: u8, clients: u8, ordinary: LinkRules) -> Self {
-        Network { links: LinkTable::new(nodes, clients, ordinary), flights: Vec::new() }
+        Network { links: LinkTable::new(nodes, clients, ordinary), flights: Flights::new() }
     }
 
-    /// Sends a message. Returns its ID, and the ID of the copy if the network duplicates it.
+    /// Sends a message. Returns its ID, its slot, and the ID of the copy if the network duplicates it.
     pub(super) fn send(
         &mut self,
         rng: Rng,
@@ -78,18 +57,21 @@ impl<M: Clone + Eq> Network<M> {
         from: Process,
         to: Process,
         payload: Payload<M>,
-    ) -> (MessageId, Option<MessageId>) {
-        let (id, copy) = self.links.next_id(rng, from, to);
-        for id in [id].into_iter().chain(copy) {
-            let fate = self.links.draw_fate(rng, now, id);
-            self.insert(Flight { id, sent: now, arrives: fate.arrives, lost: fate.lost, payload: payload.clone() });
+    ) -> (MessageId, Slot, Option<MessageId>) {
+        let mut link = self.links.open(from, to);
+        let (id, copy) = link.next_id(rng);
+        let copied = copy.map(|copy| (copy, payload.clone()));
+        let Fate { arrives, lost } = link.draw_fate(rng, now, id);
+        let slot = self.flights.insert(Flight { id, sent: now, arrives, lost, payload });
+        if let Some((id, payload)) = copied {
+            let Fate { arrives, lost } = link.draw_fate(rng, now, id);
+            self.insert(Flight { id, sent: now, arrives, lost, payload });
         }
-        (id, copy)
+        (id, slot, copy)
     }
 
     pub(super) fn insert(&mut self, flight: Flight<M>) {
-        let index = self.flights.partition_point(|other| other.rank() > flight.rank());
-        self.flights.insert(index, flight);
+        self.flights.insert(flight);
     }
 
     /// Adds a copy of a message, which arrives half the minimum latency later. Returns its ID.
@@ -100,9 +82,9 @@ impl<M: Clone + Eq> Network<M> {
         id: MessageId,
         held: impl Iterator<Item = MessageId> + Clone,
     ) -> Result<MessageId, Refusal> {
-        let original = self.flights[self.find(id)?].clone();
-        let used = self.flights.iter().map(|flight| flight.id).chain(held);
-        let copy = (2..=u8::MAX).find(|copy| used.clone().all(|other| other != MessageId { copy: *copy, ..id }));
+        let original = self.flight(id).ok_or_else(|| unknown_message(id))?.clone();
+        let used = || self.flights.iter().map(|flight| flight.id).chain(held.clone());
+        let copy = (2..=u8::MAX).find(|copy| used().all(|other| other != MessageId { copy: *copy, ..id }));
         let copy = copy.ok_or_else(|| refusal!("too-many-copies"(id), "this message has too many copies already"))?;
         let copy = MessageId { copy, ..id };
         let later = Span(self.links.ordinary.latency.min.0 / 2);
@@ -112,48 +94,34 @@ impl<M: Clone + Eq> Network<M> {
 
     /// The message that arrives or is lost next.
     pub fn next(&self) -> Option<&Flight<M>> {
-        self.flights.last()
-    }
-
-    fn find(&self, id: MessageId) -> Result<usize, Refusal> {
-        // Searches from the end, because most callers look for the next message.
-        let found = self.flights.iter().rposition(|flight| flight.id == id);
-        found.ok_or_else(|| refusal!("unknown-message"(id), "no message {id} is on its way"))
+        self.flights.iter().next()
     }
 
     /// Removes a message that is in flight.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn take(&mut self, id: MessageId) -> Result<Flight<M>, Refusal> {
-        let index = self.find(id)?;
-        Ok(self.flights.remove(index))
+        self.flights.remove(id).ok_or_else(|| unknown_message(id))
     }
 
     /// Makes this network equal to another one. Leaves messages alone that both have.
     pub(super) fn restore(&mut self, other: &Self) {
         self.links.restore(&other.links);
-        let mut index = 0;
-        for flight in &other.flights {
-            // Both lists are sorted by descending rank, so the other one does not have messages with a higher rank.
-            while self.flights.get(index).is_some_and(|own| own.rank() > flight.rank()) {
-                self.flights.remove(index);
-            }
-            match self.flights.get_mut(index) {
-                Some(own) if own == flight => {}
-                Some(own) if own.rank() == flight.rank() => own.clone_from(flight),
-                _ => self.flights.insert(index, flight.clone()),
-            }
-            index += 1;
-        }
-        self.flights.truncate(index);
+        self.flights.restore(&other.flights);
     }
 
     /// The message with this ID, if it is in flight.
     pub fn flight(&self, id: MessageId) -> Option<&Flight<M>> {
-        // Searches from the start, because most callers look for a message that was just sent.
-        self.flights.iter().find(|flight| flight.id == id)
+        // Searches from the last one, because most callers look for a message that was just sent.
+        self.flights.iter().rfind(|flight| flight.id == id)
+    }
+
+    /// Like [`Network::flight`], but needs no search if the message is in this slot. In a clone it may be in another one.
+    pub(super) fn flight_in(&self, slot: Slot, id: MessageId) -> Option<&Flight<M>> {
+        self.flights.get(slot).filter(|flight| flight.id == id).or_else(|| self.flight(id))
     }
 
     /// All messages in flight, in the order in which they arrive or are lost.
     pub fn flights(&self) -> impl ExactSizeIterator<Item = &Flight<M>> {
-        self.flights.iter().rev()
+        self.flights.iter()
     }
 }

@@ -46,10 +46,15 @@ impl<T> PersistentVec<T> {
     }
 
     /// The value at an index.
+    #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
-        if let Some(index) = index.checked_sub(self.tail_start()) {
-            return self.tail.get(index);
-        }
+        let start = self.tail_start();
+        if index >= start { self.tail.get(index - start) } else { self.get_shared(index) }
+    }
+
+    /// The value at an index before the tail. Apart from this rare case, [`Self::get`] is short enough to be inlined.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(never))]
+    fn get_shared(&self, index: usize) -> Option<&T> {
         let chunk = index / SIZE;
         match self.blocks.get(chunk / SIZE) {
             Some(block) => block[chunk % SIZE].get(index % SIZE),
@@ -129,6 +134,16 @@ impl<T: Clone> PersistentVec<T> {
                 self.reopen_last_chunk();
             }
             self.tail.truncate(len.saturating_sub(self.tail_start()));
+        }
+    }
+
+    /// Removes the first `count` values.
+    pub(crate) fn remove_first(&mut self, count: usize) {
+        // The shortcut only saves allocations, and is not worth its size in wasm.
+        if !cfg!(target_arch = "wasm32") && self.tail_start() == 0 {
+            self.tail.drain(..count.min(self.tail.len()));
+        } else {
+            *self = self.range(count).cloned().collect();
         }
     }
 
@@ -241,6 +256,17 @@ mod tests {
             }
         }
         assert_eq!(PersistentVec::<u8>::default().pop(), None);
+    }
+
+    #[test]
+    fn any_number_of_values_can_be_removed_from_its_start() {
+        for len in LENGTHS {
+            for count in LENGTHS {
+                let mut values = counted(len);
+                values.remove_first(count);
+                assert!(values.iter().copied().eq(count..len), "{count} of {len}");
+            }
+        }
     }
 
     #[test]
