@@ -107,6 +107,7 @@ fn failure(error: Json<'_>, op: &Action, key: &str) -> Result<Option<Outcome>, S
 
 /// Reads `key not found: x`, `NOT_FOUND` and `no such key`, but not `leader not found`. `text` is in lower case.
 fn refusal_named(text: &str, op: &Action, key: &str) -> Option<Outcome> {
+    let text = text.trim_start_matches("etcdserver: ");
     let named = |text: &str| match letters(text).replace("key", "").replace("error", "").trim_start_matches("err") {
         "alreadyexists" | "exists" | "eexist" | "duplicate" => Some(Outcome::Exists),
         "notfound" | "doesnotexist" | "nosuch" | "enoent" | "missing" => Some(Outcome::NotFound),

@@ -2,7 +2,7 @@
 
 use super::json::Json;
 use super::{HistoryFile, events};
-use crate::check::linearizability::{Conflict, Judgement, Outcome, Refutation, Store, value_text};
+use crate::check::linearizability::{Action, Conflict, Judgement, Outcome, Refutation, Store, value_text};
 use crate::types::excerpt;
 
 /// Why a history is not linearizable.
@@ -90,12 +90,22 @@ impl HistoryFile<'_> {
                 "A key has no value at the start here. If yours has one, begin the history with a write of it.",
             ),
             (
+                self.store == Store::Overwriting
+                    && self.has_deletion(&conflict)
+                    && self.has(|op, outcome| (op, outcome) == (&Action::Delete, &Outcome::NotFound)),
+                "This store refuses some deletes, so one that succeeds must have found a value.",
+            ),
+            (
                 self.store != Store::Create && has(Outcome::Exists),
                 "If that write failed without effect, leave it out of the file.",
             ),
         ];
         let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
         Refusal { other_model: self.other_model(&conflict, max_steps), conflict, heading, why, notes }
+    }
+
+    fn has_deletion(&self, conflict: &Conflict) -> bool {
+        conflict.requests.iter().any(|place| self.operations[*place].op == Action::Delete)
     }
 
     fn other_model(&self, conflict: &Conflict, max_steps: u64) -> Option<OtherModel> {
@@ -116,6 +126,9 @@ impl HistoryFile<'_> {
         };
         let difference = match (self.store, other) {
             _ if other == self.store || self.lacked_by(other).is_some() => return None,
+            (Store::Create, Store::Kv) if self.has_deletion(conflict) => {
+                "where a put overwrites, and a key without a value can be deleted"
+            }
             (Store::Create, _) => "where a put overwrites; in create it succeeds only if the key has no value",
             (_, Store::Create) => "where a put is refused if the key has a value",
             _ => "where a key without a value can be deleted, and can be read as an empty text",
@@ -158,7 +171,7 @@ impl HistoryFile<'_> {
             Outcome::Value(value) => format!("\"{}\"", value_text(value)),
             Outcome::Mismatch => "mismatch".to_string(),
             Outcome::NotFound if self.store == Store::Register || request.key.is_empty() => "no value".to_string(),
-            Outcome::Exists if self.store == Store::Register => "refused".to_string(),
+            Outcome::Exists if self.store != Store::Create => "refused".to_string(),
             Outcome::Exists => format!("key already exists: {}", excerpt(&request.key)),
             Outcome::NotFound => format!("key not found: {}", excerpt(&request.key)),
         })

@@ -46,6 +46,7 @@ fn other_spellings_give_the_requests_of_the_clean_file() {
         changed("true", r#"true,"error":"","index":4"#),
         changed("false", r#"false,"error":"key already exists: timeout""#),
         changed("false", r#"false,"error":"Key '7' already exists""#),
+        changed("false", r#"false,"error":"etcdserver: key already exists""#),
         changed("false", r#"false,"err":"ALREADY_EXISTS","timeout":"5s""#),
         changed(":7}", r#":7,"return":8,"result":{"ok":false,"error":"timeout"}}"#),
         changed(":7}", r#":7,"result":{"error":"rpc error: DeadlineExceeded"}}"#),

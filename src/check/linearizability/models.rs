@@ -90,17 +90,18 @@ impl Create {
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct Kv {
-    /// Whether a delete succeeds only if the key has a value, and an empty value differs from none. Many stores promise
-    /// neither, so the default is false.
+    /// Whether a delete succeeds only if the key has a value. Many stores do not tell, so the default is false.
     pub strict: bool,
+    /// Whether an empty value is the same as none, as in the tests of Porcupine.
+    pub empty_is_missing: bool,
 }
 
 impl Kv {
     #[inline]
     fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
-        let stored = |value: Value| value.filter(|value| self.strict || !value.is_empty());
+        let stored = |value: Value| value.filter(|value| !(self.empty_is_missing && value.is_empty()));
         let (before, after) = match (action, outcome) {
-            (Action::Append(text), None | Some(Outcome::Done)) if text.is_empty() && !self.strict => {
+            (Action::Append(text), None | Some(Outcome::Done)) if text.is_empty() && self.empty_is_missing => {
                 (Before::Any, After::Same)
             }
             (Action::Append(_), None | Some(Outcome::Done)) => (Before::Any, After::Ask),

@@ -33,12 +33,21 @@ impl Store {
         }
     }
 
-    fn model(self) -> &'static dyn Model<State = Option<Text>, Op = Action, Answer = Outcome> {
+    fn model(
+        self,
+        history: &[StoreOperation],
+    ) -> &'static dyn Model<State = Option<Text>, Op = Action, Answer = Outcome> {
+        let writes_empty = |request: &StoreOperation| match &request.op {
+            Action::Put(value) | Action::Append(value) | Action::CompareAndSet { to: value, .. } => value.is_empty(),
+            Action::Get | Action::Delete => false,
+        };
         match self {
             Store::Create => &Create,
             Store::Register => &Register,
-            Store::Kv => &Kv { strict: false },
-            Store::Overwriting => &Kv { strict: true },
+            Store::Kv if history.iter().any(writes_empty) => &Kv { strict: false, empty_is_missing: false },
+            // An empty value that nobody has written can only stand for none.
+            Store::Kv => &Kv { strict: false, empty_is_missing: true },
+            Store::Overwriting => &Kv { strict: true, empty_is_missing: false },
         }
     }
 
@@ -52,7 +61,9 @@ impl Store {
     }
 
     pub(crate) fn judge(self, history: &[StoreOperation], max_steps: u64) -> Judgement {
-        let Some(history) = self.as_history(history) else { return judge_by_model(self.model(), history, max_steps) };
+        let Some(history) = self.as_history(history) else {
+            return judge_by_model(self.model(history), history, max_steps);
+        };
         let mut orders = Vec::new();
         for (key, places) in places_by_key(&history) {
             match self.search_key(&history, &places, max_steps).0 {
@@ -75,7 +86,7 @@ impl Store {
             let (requests, is_minimal) = find_minimal(&history, self == Store::Overwriting, &places, blocked_at, steps);
             return Conflict { requests, is_minimal, is_local: false };
         }
-        find_conflict(self.model(), history, refutation, max_steps)
+        find_conflict(self.model(history), history, refutation, max_steps)
     }
 
     /// `put a 1`, with long texts cut.
@@ -114,8 +125,9 @@ impl Store {
         let latest_call = places.iter().copied().max_by_key(|place| history[*place].call);
         let alone = latest_call.filter(|place| earlier(*place).count() + 1 == places.len());
         // The sentence is about a request on which no other answer depends: it is the last one, or it changed nothing.
+        let model = self.model(history);
         let last = answered().max_by_key(|(place, (end, answer))| {
-            let is_conditional = self.model().effect(&history[*place].op, Some(answer)).0 != Before::Any;
+            let is_conditional = model.effect(&history[*place].op, Some(answer)).0 != Before::Any;
             (is_conditional, alone == Some(*place), *answer != Outcome::Done, *end)
         });
         let Some((place, (_, answer))) = last else { return "No order explains these answers.".to_string() };
@@ -158,7 +170,8 @@ impl Store {
             }
             _ => String::new(),
         };
-        format!("{} {result}, but {problem}, {}.{seen}", name(place), wherever(places, place, &other))
+        let others = if places.len() == 1 { "whatever the others did".into() } else { wherever(places, place, &other) };
+        format!("{} {result}, but {problem}, {others}.{seen}", name(place))
     }
 
     /// The history for the search that knows only puts, gets and deletes, if that is the one to use. Its conflicts are
@@ -209,6 +222,24 @@ pub(crate) fn shown(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_empty_value_stands_for_none_only_if_nobody_writes_one() {
+        let lock = Action::CompareAndSet { from: None, to: "".into() };
+        for (requests, expected) in [
+            (vec![(Action::Get, Outcome::Value("".into()))], true),
+            (vec![(lock.clone(), Outcome::Done), (lock.clone(), Outcome::Mismatch)], true),
+            (vec![(lock.clone(), Outcome::Done), (lock, Outcome::Done)], false),
+            (vec![(Action::Put("".into()), Outcome::Done), (Action::Get, Outcome::NotFound)], false),
+        ] {
+            let history: Vec<_> = (0_u64..)
+                .zip(requests)
+                .map(|(call, (op, answer))| Operation { key: "x".into(), op, call, returned: Some((call, answer)) })
+                .collect();
+            let judgement = Store::Kv.judge(&history, 100_000);
+            assert_eq!(matches!(judgement, Judgement::Linearizable { .. }), expected, "{history:?}");
+        }
+    }
 
     #[test]
     fn the_sentence_is_about_the_answer_that_is_wrong() {

@@ -22,8 +22,8 @@ impl Kind {
         match self {
             Kind::Create => &Create,
             Kind::Register => &Register,
-            Kind::Kv => &Kv { strict: false },
-            Kind::StrictKv => &Kv { strict: true },
+            Kind::Kv => &Kv { strict: false, empty_is_missing: true },
+            Kind::StrictKv => &Kv { strict: true, empty_is_missing: false },
         }
     }
 
@@ -283,7 +283,8 @@ fn a_conflict_is_local_only_if_it_would_have_to_list_many_earlier_writes() {
 #[test]
 fn only_a_strict_store_minds_a_delete_of_nothing_or_an_empty_value() {
     for request in [(Action::Delete, Outcome::Done), (Action::Get, Outcome::Value("".into()))] {
-        let fits = |strict| Kv { strict }.step(&None, &request.0, Some(&request.1)).is_some();
+        let fits =
+            |strict| Kv { strict, empty_is_missing: !strict }.step(&None, &request.0, Some(&request.1)).is_some();
         assert_eq!((fits(false), fits(true)), (true, false), "{request:?}");
     }
 }
