@@ -255,6 +255,7 @@ bench)
   cargo bench --locked -p peer
   cargo build --locked --release
   node benches/growth.mjs "$TARGET_DIR/release/raft-playground"
+  node benches/histories.mjs "$TARGET_DIR/release/raft-playground"
   say "wasm, compared with native"
   build
   node benches/wasm.mjs events www/pkg/raft
