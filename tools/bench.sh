@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# `./build.sh bench`: runs the benchmarks in benches/. docs/performance.md has their results.
+
+# Sets ETCD, unless the user has an etcd. Its package is only unpacked, because installing it would start a service.
+need_etcd() {
+  export ETCD=${ETCD:-$(command -v etcd || echo "$CACHE/etcd/usr/bin/etcd")}
+  if [[ $ETCD = "$CACHE"/* && ! -x $ETCD ]]; then
+    apt_update etcd
+    installing "etcd (apt-get download)" unpack_etcd || die "apt-get could not download etcd-server: install etcd yourself."
+  fi
+  "$ETCD" --version >/dev/null || die "$ETCD does not run: set ETCD to the program of etcd."
+}
+
+unpack_etcd() (
+  mkdir -p "$CACHE/etcd" && cd "$CACHE/etcd" || exit
+  apt-get download etcd-server && dpkg-deb --extract etcd-server_*.deb . && rm etcd-server_*.deb
+)
+
+run_benchmarks() {
+  local name program=$TARGET_DIR/release/raft-playground
+  # All that may be missing comes first, because the benchmarks take twenty minutes.
+  [ "$(uname)" = Linux ] || die "The benchmarks read the memory of processes from /proc, so they need Linux."
+  need_rust
+  need_npm all
+  need_browsers chromium firefox
+  need_etcd
+  build
+  say "native"
+  cargo bench --locked --bench events --bench explore --bench linearizability --bench travel
+  cargo bench --locked -p peer
+  cargo build --locked --release
+  node benches/growth.mjs "$program"
+  node benches/histories.mjs "$program"
+  say "wasm, compared with native"
+  node benches/wasm.mjs events www/pkg/raft
+  node benches/wasm.mjs explore www/pkg/fast
+  node benches/wasm.mjs swarm www/pkg/fast "$program"
+  say "frames, in Chromium"
+  for name in load frame lecture embed seek cores; do guard 300 node "benches/$name.mjs" dist; done
+  guard 300 node benches/seek.mjs dist firefox
+  guard 300 node benches/diagram.mjs
+  say "a room with 500 participants"
+  guard 300 node benches/room.mjs "$program"
+  say "a real cluster, compared with etcd"
+  cargo run --locked --release -p against-etcd --example against-etcd -- "$program"
+}
