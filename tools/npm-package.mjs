@@ -1,12 +1,13 @@
-// Makes the npm package `raft-playground`: the element with everything that it loads, and `raft-playground/sim`.
+// Makes the npm package `raft-playground` from dist/: the site with its element and `raft-playground/sim`, and a server for
+// `npx raft-playground`.
 //
 //   node tools/npm-package.mjs [folder]
 //
 // The list of attributes in custom-elements.json comes from docs/embedding.md, and the version from Cargo.toml.
-import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { build } from 'esbuild';
+import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'smol-toml';
-import { bundleElement } from './bundle.mjs';
 
 const folder = process.argv[2] ?? 'target/npm';
 const cargo = /** @type {{ package: Record<string, string> }} */ (
@@ -31,8 +32,15 @@ function readTable(text, heading) {
 }
 
 await rm(folder, { recursive: true, force: true });
-await mkdir(folder, { recursive: true });
-await bundleElement('www', folder, undefined, { sourcemap: false });
+await cp('dist', folder, { recursive: true, filter: (path) => !path.endsWith('.map') });
+// Bundlers would warn that the source maps are missing.
+for (const name of (await readdir(folder, { recursive: true })).filter((name) => /\.(js|css)$/.test(name))) {
+  const text = await readFile(join(folder, name), 'utf8');
+  await writeFile(join(folder, name), text.replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
+}
+await cp('tools/npx.mjs', join(folder, 'bin/npx.mjs'));
+const server = { entryPoints: ['tools/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };
+await build({ ...server, bundle: true, platform: 'node', format: 'esm' });
 const guide = await readFile('docs/embedding.md', 'utf8');
 const manifest = {
   schemaVersion: '1.0.0',
@@ -71,6 +79,7 @@ const description = {
   repository: { type: 'git', url: `git+${cargo.repository}.git` },
   keywords: ['raft', 'consensus', 'web-component', 'custom-element', 'teaching'],
   type: 'module',
+  bin: { [cargo.name]: 'bin/npx.mjs' },
   exports: {
     '.': { types: './raft-playground.d.ts', default: './raft-playground.js' },
     './sim': { types: './sim.d.ts', default: './sim.js' },
@@ -85,10 +94,10 @@ const write = (/** @type {string} */ name, /** @type {unknown} */ content) =>
 await write('package.json', description);
 await write('custom-elements.json', manifest);
 await cp('tools/npm', folder, { recursive: true });
-await writeFile(
-  join(folder, 'sim.d.ts'),
-  (await readFile('tools/npm/sim.d.ts', 'utf8')).replace(/\.\.\/\.\.\/src\/wasm(\/wasm)?/g, './wasm'),
-);
+for (const name of ['raft-playground.d.ts', 'sim.d.ts']) {
+  const types = await readFile(join('tools/npm', name), 'utf8');
+  await writeFile(join(folder, name), types.replace(/\.\.\/\.\.\/src\/wasm(\/wasm)?/g, './wasm'));
+}
 await cp('src/wasm/wasm.d.ts', join(folder, 'wasm.d.ts'));
 await cp('src/wasm/input.d.ts', join(folder, 'wasm/input.d.ts'));
 for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) await cp(name, join(folder, name));
