@@ -82,8 +82,9 @@ impl Cluster {
                 processes.start(*id, &folder.join(id.to_string()), &shared)?;
             }
             let first = &addresses[&NodeId(1)];
-            let curl = if secret.exists() { "curl -H 'Authorization: Bearer SECRET'" } else { "curl" };
-            println!("Write with: {curl} -X PUT {first}/v1/keys/x -d '{{\"value\":\"7\"}}'");
+            let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
+            let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
+            println!("Write with: {curl} -X PUT {first}/v1/keys/x -d {body}");
             println!("Read with:  {curl} {first}/v1/keys/x");
         }
         println!("Watch at http://{page}/cluster/");

@@ -46,10 +46,26 @@ pub(in crate::cli) fn shortened(text: &str) -> Cow<'_, str> {
     text.split('\n').map(shorten).collect::<Vec<_>>().join("\n").into()
 }
 
-/// One word of a command, as a POSIX shell reads it.
+/// One word of a command, as the shell of this system reads it.
 pub(in crate::cli) fn quoted(word: impl AsRef<OsStr>) -> String {
-    let word = word.as_ref();
-    let is_plain = |letter: char| letter.is_alphanumeric() || "_-./=:,+@%".contains(letter);
+    if cfg!(windows) { quoted_for_windows(&word.as_ref().to_string_lossy()) } else { quoted_for_posix(word.as_ref()) }
+}
+
+fn is_plain(letter: char) -> bool {
+    letter.is_alphanumeric() || "_-./=:,+@%".contains(letter)
+}
+
+/// The Command Prompt knows no single quotes, and a backslash is special only before a double quote.
+fn quoted_for_windows(word: &str) -> String {
+    if !word.is_empty() && word.chars().all(|letter| is_plain(letter) || letter == '\\') {
+        return word.to_string();
+    }
+    let double_last_backslashes = |part: &str| [part, &part[part.trim_end_matches('\\').len()..]].concat();
+    let parts: Vec<String> = word.split('"').map(double_last_backslashes).collect();
+    format!("\"{}\"", parts.join("\\\""))
+}
+
+fn quoted_for_posix(word: &OsStr) -> String {
     match word.to_str() {
         Some(text) if !text.is_empty() && text.chars().all(is_plain) => text.to_string(),
         Some(text) if !text.contains(|letter| is_command(letter) || letter == '\t') => {
@@ -93,6 +109,13 @@ mod tests {
         let kept = "ü".repeat(KEPT - 1);
         let expected = format!("{longest}\n<{kept}[… 1602 characters …]{kept}>\n");
         assert_eq!(shortened(&format!("{longest}\n<{longest}>\n")), expected);
+    }
+
+    #[test]
+    fn a_word_for_windows_keeps_its_backslashes_and_quotes() {
+        let words = [r"C:\lab\a.toml", "", r"C:\my lab\", r#"{"value":"7"}"#, r#"a\"b"#];
+        let expected = [r"C:\lab\a.toml", r#""""#, r#""C:\my lab\\""#, r#""{\"value\":\"7\"}""#, r#""a\\\"b""#];
+        assert_eq!(words.map(quoted_for_windows), expected);
     }
 
     #[test]

@@ -70,6 +70,11 @@ fn build(folder: &Path) -> Result<(), Refused> {
         Command::new("bash").args(["build.sh", "build"]).current_dir(folder).stdout(output::stderr_of_child()).status();
     match status {
         Ok(status) if status.success() => Ok(()),
+        // There `bash` is missing, or starts WSL, which has neither the Rust nor the Node of Windows.
+        _ if cfg!(windows) => {
+            let advice = "install the program in WSL, or from an archive or a packed crate, which contain the page";
+            Err(Refused(format!("the page could not be built on Windows: {advice}")))
+        }
         Ok(_) => Err(Refused("the page could not be built: see the message above".to_string())),
         Err(error) => Err(Refused(format!("building the page needs bash ({error}): install it, and run this again"))),
     }
