@@ -209,10 +209,10 @@ const sharedOptions = (outdir, options) => ({
  *
  * @param {string} from
  * @param {string} to
- * @param {string[]} [wasm]
- * @param {import('esbuild').BuildOptions} [options]
+ * @param {string[]} wasm
+ * @param {import('esbuild').BuildOptions} options
  */
-export async function bundleElement(from, to, wasm = WASM.map((path) => join(from, path)), options = {}) {
+async function bundleElement(from, to, wasm, options) {
   const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
   const view = join(from, 'element/view.js');
   const hashed = { ...shared, entryNames: '[name]-[hash]' };

@@ -1,13 +1,13 @@
 // Installs the npm package from its tarball, and does what docs/sim.md says.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { staticServer } from '../../tools/serve.mjs';
-import { cleanups, expect, HOME, newPage } from './user.js';
+import { cleanups, expect, HOME, newPage, seeLeader, serve } from './user.js';
 
 /** @param {string} command @param {...string} args */
 const run = (command, ...args) => execFileSync(command, args, { cwd: HOME, encoding: 'utf8' });
@@ -77,4 +77,34 @@ test('the element shows a leader', async () => {
   const page = await newPage('firefox');
   await page.goto(`${url}figure.html`);
   await expect(page.getByRole('button', { name: /^n\d, leader/i })).toBeVisible();
+});
+
+test('npx serves the whole site', async () => {
+  // npx starts the server as a further process, so the whole group has to end.
+  const { url, server } = await serve(['npx', '--offline', 'raft-playground'], { detached: true });
+  cleanups.push(() => process.kill(-server.pid, 'SIGKILL'));
+  const page = await newPage();
+  const missing = [];
+  page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
+  await seeLeader(page, url);
+  for (const path of ['learn/', 'docs/install.html', '?lecture=ten_minutes']) await page.goto(url + path);
+  await expect(page.locator('.lecture-card')).toBeVisible();
+  assert.deepEqual(missing, []);
+  assert.doesNotMatch(await (await fetch(`${url}raft-playground.js`)).text(), /sourceMappingURL/);
+});
+
+test('npx refuses what only the full program can do, and a wrong port', () => {
+  const refusals = {
+    'run partition': /For "run partition", install the full program/,
+    'serve my_story.toml': /install the full program/,
+    '--listen': /install the full program/,
+    '--port': /--port needs a number/,
+    '--port 80a': /"80a" is not a port/,
+  };
+  for (const [args, sentence] of Object.entries(refusals)) {
+    const options = { encoding: 'utf8', timeout: 60_000 };
+    const { status, stderr } = spawnSync(join(HOME, 'node_modules/.bin/raft-playground'), args.split(' '), options);
+    assert.match(stderr, sentence);
+    assert.equal(status, 2);
+  }
 });
