@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Builds, serves, tests and measures the Raft Playground. `./build.sh help` lists the commands.
-# tools/install.sh installs missing tools and has their versions. tools/test.sh has the stages of the tests, and
-# tools/fuzz.sh the fuzzing.
+# tools/install.sh installs missing tools and has their versions. tools/test.sh has the stages of the tests,
+# tools/fuzz.sh the fuzzing and tools/bench.sh the benchmarks.
+# `serve` and `build` also run on macOS, which has bash 3.2 and lacks GNU's tools, such as sha256sum and flock.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
@@ -16,8 +17,8 @@ usage: ./build.sh COMMAND
   site [folder] [--url https://...]
                    make the page ready for a host, in target/site/; see docs/hosting.md
   test [STAGE...]  run all checks and tests, two stages at a time; or only these stages, one after another:
-                     fmt workflows shell native clippy clippy-wasm doc wasm-firefox wasm-chrome wasm-node
-                     build sizes tsc eslint prettier unit webkit crates e2e
+                     fmt workflows shellcheck shell native clippy clippy-wasm doc wasm-firefox wasm-chrome wasm-node
+                     build sizes tsc eslint prettier unit webkit crates smoke e2e
                    and only by name, before a release:
                      hosts    follows the recipes in docs/embedding/ with the tools that they are for
                      git      installs the last commit with `cargo install --git`, and serves the page from it
@@ -27,7 +28,8 @@ usage: ./build.sh COMMAND
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
                    Stateright), of time travel, of Raft (also compared with TiKV's), of the page, of a room and of
                    a real cluster (also compared with etcd), and how time and memory grow with the input
-  package [TAG]    make and check what a release publishes, but publish nothing. TAG must fit the version.
+  package [TAG]    make and check what a release publishes, but publish nothing: the crate, an archive with the program
+                   for this system in target/archives/, the npm package and the site. TAG must fit the version.
   release PART     publish the `crate` or the `npm` package, unless this version is published. With --dry-run, only check it.
   setup            install everything that the tests need
   env              print the environment for a shell: eval "$(./build.sh env)"; wasm-pack test --headless --firefox
@@ -54,6 +56,8 @@ die() {
 . tools/test.sh
 # shellcheck source=tools/fuzz.sh
 . tools/fuzz.sh
+# shellcheck source=tools/bench.sh
+. tools/bench.sh
 
 TARGET_DIR=${CARGO_TARGET_DIR:-target}
 readonly TARGET_DIR
@@ -69,7 +73,7 @@ wasm_package() {
   # are not reused, and all control flow is rebuilt in one way.
   local optimise=(-Oz --flatten --rereloop -Oz -Oz --reorder-functions --low-memory-unused
     --one-caller-inline-max-function-size=0 --skip-pass=local-cse --skip-pass=merge-similar-functions)
-  stamp="$(cat "$wasm" tools/function-order.mjs | sha256sum | cut -c 1-32) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]}"
+  stamp="$(cat "$wasm" tools/function-order.mjs | cksum) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]}"
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
     note "wasm-bindgen -> $folder"
     fresh=$(mktemp -d target/pkg-XXXXXX)
@@ -150,6 +154,23 @@ site() {
 
 # ---------------------------------------------------------------------------------------------- releases
 
+pack_crate() {
+  build
+  cargo package --locked --allow-dirty --no-verify
+}
+
+# Makes the archive for this system from the packed crate, and tries it.
+archive() {
+  local target
+  target=$(rustc --print host-tuple)
+  # With musl the program is static, so it runs on every distribution.
+  target=${target/linux-gnu/linux-musl}
+  [[ $target != *musl ]] || need_command musl-gcc musl-tools
+  need_target "$target"
+  node tools/archive.mjs "$target"
+  node tests/crates/archive.test.js "$target"
+}
+
 npm_package() {
   build
   node tools/npm-package.mjs target/npm
@@ -198,13 +219,14 @@ package() {
   [ "$(grep -m 1 '^## ' CHANGELOG.md)" = "## $version" ] || die "CHANGELOG.md must begin with $version, the version in Cargo.toml."
   [ "${1:-v$version}" = "v$version" ] || die "The tag $1 does not fit the version in Cargo.toml, $version."
   say "crate"
-  build
-  cargo package --locked --allow-dirty
+  pack_crate
   # The examples of README.md and of the documentation, as programs that depend on the packed crate.
   unpacked=$(mktemp -d)
   tar --extract --file "$TARGET_DIR/package/raft-playground-$version.crate" --directory "$unpacked"
   cargo test --locked --doc --manifest-path "$unpacked/raft-playground-$version/Cargo.toml" --target-dir "$TARGET_DIR"
   rm -r "$unpacked"
+  say "archive"
+  archive
   say "npm package"
   release npm --dry-run
   say "site"
@@ -224,10 +246,7 @@ command=${1:-help}
 case $command in
 help | -h | --help) usage ;;
 build) build ;;
-crate)
-  build
-  cargo package --locked --allow-dirty --no-verify
-  ;;
+crate) pack_crate ;;
 npm)
   npm_package
   npm pack --loglevel=warn --pack-destination target ./target/npm
@@ -249,29 +268,7 @@ dev)
 test) run_tests "$@" ;;
 --stage) "stage_$1" ;;
 fuzz) run_fuzzers "$@" ;;
-bench)
-  say "native"
-  cargo bench --locked --bench events --bench explore --bench linearizability --bench travel
-  cargo bench --locked -p peer
-  cargo build --locked --release
-  node benches/growth.mjs "$TARGET_DIR/release/raft-playground"
-  node benches/histories.mjs "$TARGET_DIR/release/raft-playground"
-  say "wasm, compared with native"
-  build
-  node benches/wasm.mjs events www/pkg/raft
-  node benches/wasm.mjs explore www/pkg/fast
-  node benches/wasm.mjs swarm www/pkg/fast "$TARGET_DIR/release/raft-playground"
-  say "frames, in Chromium"
-  need_npm all
-  need_browsers chromium firefox
-  for name in load frame lecture embed seek cores; do guard 300 node "benches/$name.mjs" dist; done
-  guard 300 node benches/seek.mjs dist firefox
-  guard 300 node benches/diagram.mjs
-  say "a room with 500 participants"
-  guard 300 node benches/room.mjs "$TARGET_DIR/release/raft-playground"
-  say "a real cluster, compared with etcd"
-  cargo run --locked --release -p against-etcd -- "$TARGET_DIR/release/raft-playground"
-  ;;
+bench) run_benchmarks ;;
 package)
   [ $# -le 1 ] || unknown "package takes one argument, the tag"
   package "$@"

@@ -31,7 +31,7 @@ export CARGO_NET_RETRY=3
 # Firefox refuses to start as root if HOME belongs to another user, as under sudo. So HOME changes to the home of this
 # user, but Rust stays where it was.
 export CARGO_HOME=${CARGO_HOME:-$HOME/.cargo} RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}
-[ -O "$HOME" ] || HOME=$(getent passwd "$(id -u)" | cut -d : -f 6)
+[ -O "$HOME" ] || ! command -v getent >/dev/null || HOME=$(getent passwd "$(id -u)" | cut -d : -f 6)
 # install-browsers.sh installs the browsers.
 export PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1
 
@@ -93,10 +93,12 @@ need_component() { # need_component COMMAND COMPONENT
   cargo "$1" --version >/dev/null 2>&1 || rustup_add component "$2"
 }
 
-need_wasm_target() {
+need_target() {
   need_rust
-  [ -d "$(rustc --print sysroot)/lib/rustlib/$WASM_TARGET/lib" ] || rustup_add target "$WASM_TARGET"
+  [ -d "$(rustc --print sysroot)/lib/rustlib/$1/lib" ] || rustup_add target "$1"
 }
+
+need_wasm_target() { need_target "$WASM_TARGET"; }
 
 # has COMMAND VERSION: whether a command has this version.
 has() { [[ " $("$1" --version 2>/dev/null | head -n 1) " == *" $2 "* ]]; }
@@ -159,7 +161,7 @@ need_node() {
 need_npm() {
   need_node
   local want stamp=node_modules/.installed have='' packages=--include=dev
-  want=$(sha256sum package-lock.json .npmrc | sha256sum | cut -c 1-16)
+  want=$(cat package-lock.json .npmrc | cksum)
   [ -f "$stamp" ] && have=$(<"$stamp")
   [ "$have" = "$want all" ] && return
   [ "$have $1" = "$want serve serve" ] && return
@@ -177,6 +179,8 @@ need_download_tools() {
 
 # The tests of `steer` run it in a real terminal.
 need_tmux() { need_command tmux tmux; }
+
+need_shellcheck() { need_command shellcheck shellcheck; }
 
 need_geckodriver() { need_tool geckodriver "$GECKODRIVER_VERSION" from_conda_or_cargo; }
 
@@ -216,6 +220,9 @@ need_everything() {
   need_node
   need_download_tools
   need_tmux
+  need_shellcheck
+  # One of the packages that clippy checks builds libFuzzer.
+  need_command c++ g++
   local need job jobs=()
   for need in 'need_browsers chromium chromedriver firefox webkit' 'need_npm all' need_wasm_bindgen; do
     $need &

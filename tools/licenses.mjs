@@ -2,11 +2,16 @@
 //
 //   node tools/licenses.mjs
 //
-// Run it after a change of dependencies. www/test/licenses.test.js fails if one is missing.
+// Run it after a change of dependencies. www/test/licenses.test.js fails if one is missing. The notices of the program differ
+// from system to system, so archive.mjs asks for them when it needs them.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+
+const WASM = 'wasm32-unknown-unknown';
+/** The name of a file with notices. */
+const NOTICE = /^(licen[cs]e|copying|notice)/i;
 
 /** @param {string} command with its arguments */
 function run(command) {
@@ -22,19 +27,19 @@ export function listPackages() {
   return [...new Set(sources.flatMap((path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []))].sort();
 }
 
-/** The crates in the wasm, besides ours and the standard library, each with its version. */
-export function listCrates() {
-  const tree = run('cargo tree --locked --target wasm32-unknown-unknown --edges normal,no-proc-macro --prefix none');
+/** The crates in the wasm or in a program, besides ours and the standard library, each with its version. */
+export function listCrates(target = WASM) {
+  const tree = run(`cargo tree --locked --target ${target} --edges normal,no-proc-macro --prefix none`);
   const crates = tree
     .split('\n')
     .slice(1)
     .map((line) => line.split(' '));
-  return [...new Map(crates.map(([name, version]) => [name, version.slice(1)]))].sort();
+  return [...new Map(crates.map(([name, version]) => [name + version, [name, version.slice(1)]])).values()].sort();
 }
 
 /** The notices of a package. Where it offers a choice, this is the MIT licence. @param {string} folder */
 function readNotice(folder) {
-  const all = readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name));
+  const all = readdirSync(folder).filter((name) => NOTICE.test(name));
   const names = all.filter((name) => !/apache/i.test(name) || all.length === 1);
   if (names.length === 0) throw new Error(`${folder} has no licence file.`);
   return names.map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n');
@@ -49,25 +54,52 @@ Alex Crichton (dlmalloc, cfg-if, rustc-demangle), Amanieu d'Antras (hashbrown)`;
   return `${mit}\nIts tables of Unicode characters:\n\n${readFileSync(join(folder, 'Unicode-3.0.txt'), 'utf8')}`.trim();
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  /** @type {{ packages: { name: string, version: string, manifest_path: string }[] }} */
-  const { packages } = JSON.parse(
-    run('cargo metadata --locked --format-version 1 --filter-platform wasm32-unknown-unknown'),
-  );
-  const folderOf = (/** @type {string[]} */ [name, version]) =>
-    dirname(packages.find((each) => each.name === name && each.version === version)?.manifest_path ?? name);
-  const notices = [
-    ['Raft Playground (or, at your option, under the Apache License 2.0)', readFileSync('LICENSE-MIT', 'utf8').trim()],
-    ...listPackages().map((name) => [`${name} (npm)`, readNotice(join('node_modules', name))]),
-    ...listCrates().map((crate) => [`${crate[0]} (Rust)`, readNotice(folderOf(crate))]),
-    ['The standard library of Rust', readRustNotice()],
-  ];
+/** The crates of a target, with their folders and the names of their licences. @param {string} target */
+function findCrates(target) {
+  /** @type {{ packages: { name: string, version: string, license: string, manifest_path: string }[] }} */
+  const { packages } = JSON.parse(run(`cargo metadata --locked --format-version 1 --filter-platform ${target}`));
+  return listCrates(target)
+    .flatMap(([name, version]) => packages.filter((each) => each.name === name && each.version === version))
+    .map((crate) => ({ ...crate, folder: dirname(crate.manifest_path) }));
+}
+
+/** Prints each text once, below the names of all that have it. @param {string} introduction @param {string[][]} notices */
+function joinNotices(introduction, notices) {
   /** The headings of each text. @type {Map<string, string>} */
   const headings = new Map();
   for (const [name, text] of notices) headings.set(text, `${headings.get(text) ?? ''}== ${name}\n`);
   const sections = [...headings].map(([text, heading]) => `${heading}\n${text.replaceAll('\r', '')}\n`);
-  writeFileSync(
-    'www/LICENSES.txt',
-    ['The files in this folder contain the following software.\n', ...sections].join('\n\n'),
+  return [`${introduction}\n`, ...sections].join('\n\n');
+}
+
+/** The notices of the native code in the program for a target. @param {string} target */
+export function programNotices(target) {
+  const notices = findCrates(target).flatMap(({ name, version, license, folder }) => {
+    // A crate can contain C code with notices of its own.
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      NOTICE.test(basename(path)),
+    );
+    const texts = files.sort().map((path) => readFileSync(join(folder, path), 'utf8').trim());
+    const heading = `${name} ${version} (Rust; ${license})`;
+    return (texts.length > 0 ? texts : ['This crate names its licence, but has no copy of it.']).map((text) => [
+      heading,
+      text,
+    ]);
+  });
+  // The package musl-tools, which has the C compiler for this target, brings this file.
+  if (target.endsWith('musl')) notices.push(['musl', readFileSync('/usr/share/doc/musl/copyright', 'utf8').trim()]);
+  return joinNotices(
+    'The program also contains the following software. The source of each crate is on crates.io.',
+    notices,
   );
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  const notices = [
+    ['Raft Playground (or, at your option, under the Apache License 2.0)', readFileSync('LICENSE-MIT', 'utf8').trim()],
+    ...listPackages().map((name) => [`${name} (npm)`, readNotice(join('node_modules', name))]),
+    ...findCrates(WASM).map(({ name, folder }) => [`${name} (Rust)`, readNotice(folder)]),
+    ['The standard library of Rust', readRustNotice()],
+  ];
+  writeFileSync('www/LICENSES.txt', joinNotices('The files in this folder contain the following software.', notices));
 }

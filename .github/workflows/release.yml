@@ -1,5 +1,5 @@
 # Publishes a version when its tag is pushed. `./build.sh package` does the same without publishing.
-# What must be set up once is in docs/CONTRIBUTING.md.
+# test.yml deploys the hosted page. What must be set up once is in docs/CONTRIBUTING.md.
 name: Release
 on:
   push:
@@ -23,29 +23,29 @@ jobs:
       - run: ./build.sh test
       - run: ./build.sh test hosts git
 
-  site:
-    needs: test
+  programs:
+    uses: ./.github/workflows/programs.yml
+
+  # A system whose job has failed has no archive, and does not hold up the others.
+  archives:
+    needs: [test, programs]
+    if: ${{ !cancelled() && needs.test.result == 'success' }}
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
-    environment: github-pages
     permissions:
-      contents: read
-      pages: write
-      id-token: write
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
+      - uses: actions/download-artifact@v8
         with:
-          node-version: 24
-      - uses: actions/configure-pages@v6
-        id: pages
-      - run: ./build.sh site --url "$ADDRESS/"
-        env:
-          ADDRESS: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: target/site
-      - uses: actions/deploy-pages@v5
+          pattern: archive-*
+          merge-multiple: true
+      - run: sha256sum --check ./*.sha256
+      - run: >-
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag
+          --notes "CHANGELOG.md has the changes, and docs/install.md says which file to choose."
+      - run: gh release upload "$GITHUB_REF_NAME" --clobber raft-playground-*
 
   # npm and crates.io trust this workflow, so no password is stored. npm also records the commit that the package is from.
   npm:

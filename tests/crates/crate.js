@@ -1,8 +1,10 @@
 // The program as it is published, and the crates that it writes. Node does not work for any of them.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
+import { makeArchive } from '../../tools/archive.mjs';
+import { unpack } from './archive.js';
 import { HOME, TARGET } from './user.js';
 
 export const PROGRAM = join(HOME, 'bin/raft-playground');
@@ -23,23 +25,16 @@ export const env = {
 const BINDGEN = ['wasm-bindgen-cli-support', 'walrus', 'wasmparser', 'wasm-encoder', 'gimli'];
 const unoptimized = (/** @type {string} */ name) => `--config=profile.dev.package.${name}.opt-level=0`;
 
-/** Packs the crate, installs it, and deletes its source. */
+/** Packs the crate, makes an archive from it as a release does, and unpacks that. */
 export function installProgram() {
   execFileSync('cargo', ['package', '--quiet', '--locked', '--allow-dirty', '--no-verify']);
-  const version = execFileSync('cargo', ['pkgid'], { encoding: 'utf8' })
-    .trim()
-    .replace(/.*[#@]/, '');
-  mkdirSync(join(HOME, 'bin'));
-  for (const name of ['node', 'npm']) writeFileSync(join(HOME, 'bin', name), '#!/bin/sh\nexit 127\n', { mode: 0o755 });
-  const source = join(HOME, `raft-playground-${version}`);
-  execFileSync('tar', ['--extract', '--file', join(TARGET, `package/raft-playground-${version}.crate`)], { cwd: HOME });
-  const install = ['install', '--quiet', '--locked', '--debug', '--path', source, '--root', HOME];
+  const host = execFileSync('rustc', ['--print', 'host-tuple'], { encoding: 'utf8' }).trim();
+  const archive = join(HOME, 'program.tar.gz');
   // This program only writes and serves files.
-  execFileSync('cargo', [...install, unoptimized('raft-playground')], {
-    cwd: HOME,
-    env: { ...env, CARGO_INCREMENTAL: '0' },
-  });
-  rmSync(source, { recursive: true });
+  const flags = ['--quiet', '--debug', unoptimized('raft-playground')];
+  makeArchive(host, { archive, flags, env: { ...env, CARGO_INCREMENTAL: '0' } });
+  unpack(archive, join(HOME, 'bin'));
+  for (const name of ['node', 'npm']) writeFileSync(join(HOME, 'bin', name), '#!/bin/sh\nexit 127\n', { mode: 0o755 });
 }
 
 /** Runs the installed program. @param {...string} args */

@@ -1,11 +1,12 @@
-// Installs the packed crate, and does what docs/your-own-protocol.md and docs/lab.md say. They share one file, because the
-// first build takes minutes.
+// Unpacks an archive of the program, and does what docs/your-own-protocol.md and docs/lab.md say. They share one file,
+// because the first build takes minutes.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { openTab } from '../e2e/page.js';
+import { testServers } from './archive.js';
 import {
   cargo,
   cargoCommand,
@@ -28,6 +29,7 @@ const serveCrate = async (/** @type {string[]} */ ...args) =>
   (await serve(cargoCommand('run', '--', 'serve', ...args), { cwd: CRATE, env })).url;
 
 installProgram();
+testServers(PROGRAM);
 
 test('the installed program shows the stage, the Lab, the lessons and the element', async () => {
   const { url } = await serve([PROGRAM, 'serve'], { env: {} });

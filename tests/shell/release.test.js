@@ -1,6 +1,7 @@
-// `./build.sh release npm` with the real npm and a registry on this computer.
+// `./build.sh release npm` with the real npm and a registry on this computer, and `./build.sh package` without its builds.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -30,4 +31,29 @@ test('a version is published once, and after that a release and its dry run stil
   assert.equal(status, 0, stderr);
   assert.equal(uploads.length, 1);
   assert.equal(stderr.match(/Version 0.1.0 is published already/g).length, 2);
+});
+
+const [, VERSION] = /^version = "(.*)"/m.exec(readFileSync('Cargo.toml', 'utf8'));
+
+/** Runs `package` in this repository. What would take minutes only prints its command. */
+function runPackage(t, tag) {
+  const system = new System(t, { 'musl-tools': { 'musl-gcc': '' } });
+  const printing = (name) => [name, `echo ${name} "$@"`];
+  const rustc = 'echo x86_64-unknown-linux-gnu';
+  system.write('bin', { ...Object.fromEntries(['node', 'npm', 'rustup'].map(printing)), cc: '', chromium: '', rustc });
+  system.write('bin', { cargo: 'echo cargo "$@"; [ "$1" != info ]' });
+  return system.run(`build() { :; }; need_npm() { :; }; tar() { :; }; package ${tag}`);
+}
+
+test('package accepts the version and the changelog, and makes every part with a script that exists', async (t) => {
+  const { status, stdout, stderr } = await runPackage(t, `v${VERSION}`);
+  assert.equal(status, 0, stderr);
+  const parts = ['cargo package', 'cargo test', 'archive.mjs x86_64-unknown-linux-musl', 'npm publish', 'site.mjs'];
+  assert.match(stdout, new RegExp(parts.join('.*'), 's'));
+  assert.match(stdout, /npm publish .*--dry-run/);
+  for (const [, script] of stdout.matchAll(/^node (\S+)/gm)) assert.ok(existsSync(script), script);
+});
+
+test('package refuses the tag of another version', async (t) => {
+  assert.match((await runPackage(t, 'v0.1.0')).stderr, /The tag v0.1.0 does not fit/);
 });

@@ -1,0 +1,59 @@
+// `./build.sh build` and `serve` on macOS, which has bash 3.2 and lacks GNU's tools.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { System } from './system.js';
+
+const SCRIPTS = [
+  'build.sh',
+  ...readdirSync('tools')
+    .filter((name) => name.endsWith('.sh'))
+    .map((name) => `tools/${name}`),
+];
+const [, BINDGEN] = /^version = "(.*)"/m.exec(readFileSync('tools/wasm-bindgen/Cargo.toml', 'utf8'));
+
+/** They write empty files where the real ones write theirs. */
+const TOOLS = {
+  cargo: `out=$7/$\{11}/$9; mkdir -p "$out" "$7/$9"/{deps,build,.fingerprint} "$out"/{deps,build,.fingerprint}
+    : >"$out/raft_playground.wasm"`,
+  'wasm-bindgen': `[ "$1" != --version ] || { echo wasm-bindgen ${BINDGEN}; exit; }; : >"$4/$6_bg.wasm"`,
+  node: '[ "$1" = --version ] && echo v20.0.0 || echo node "$@"',
+  npm: 'mkdir -p node_modules',
+  ...{ 'wasm-opt': '', rustc: '', rustup: '', cc: '' },
+};
+
+test('serve needs only the tools of POSIX, and a second build reuses the first', async (t) => {
+  const system = new System(t);
+  for (const name of ['apt-get', 'apt-cache', 'readlink', 'xz']) rmSync(join(system.home, 'bin', name));
+  for (const path of execFileSync('bash', ['-c', 'type -P cksum gzip wc'], { encoding: 'utf8' }).trim().split('\n'))
+    symlinkSync(path, join(system.home, 'bin', path.split('/').at(-1)));
+  system.write('bin', TOOLS);
+  const others = [
+    'Cargo.lock',
+    'package-lock.json',
+    '.npmrc',
+    'tools/function-order.mjs',
+    'tools/wasm-bindgen/Cargo.toml',
+  ];
+  for (const file of [...SCRIPTS, ...others]) cpSync(file, join(system.home, 'clone', file));
+
+  const first = await system.run('bash ~/clone/build.sh serve');
+  assert.equal(first.status, 0, first.stderr);
+  assert.doesNotMatch(first.stderr, /not found/);
+  assert.match(first.stderr, /installing npm.*wasm-bindgen -> /s);
+  assert.match(first.stdout, /node tools\/serve.mjs dist 8080\n$/);
+  assert.doesNotMatch((await system.run('bash ~/clone/build.sh build')).stderr, /installing npm|wasm-bindgen -> /);
+});
+
+test('the scripts use nothing that came with bash 4', () => {
+  const newer =
+    /\b(mapfile|readarray|coproc|globstar|lastpipe)\b|\b(declare|local) -\w*[Anlug]|\$\{\w+(,|\^|@|\[-)|\|&|&>>|;&|\[ -v |\{\w+\}[<>]/;
+  // Bash 3.2 must parse all scripts, but `wait -n` is only in tools/test.sh, which it does not run.
+  for (const file of SCRIPTS) {
+    const text = readFileSync(file, 'utf8');
+    assert.doesNotMatch(text, newer, file);
+    if (file !== 'tools/test.sh') assert.doesNotMatch(text, /wait -n/, file);
+  }
+});
