@@ -1,6 +1,8 @@
 // Pages of the hosted site that chats and blogs read: a link to s/partition.html shows the title and a picture of this story,
 // and leads to it. Blogs can show the figure itself; see https://oembed.com. A host of static files ignores the query, so
 // each scene has such a page, too: s/partition-3.html.
+/* global addEventListener, window -- the browser runs the functions that note a refusal */
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sceneIds } from '../www/model/scene-ids.js';
@@ -27,11 +29,17 @@ const sceneOption = ({ scene }) => (scene ? `&amp;scene=${scene}` : '');
 const takePictures = (folder, stories) =>
   visit(staticServer(folder), async (browser, url) => {
     const page = await browser.newPage({ viewport: PICTURE, colorScheme: 'light', reducedMotion: 'reduce' });
+    await page.addInitScript(() => addEventListener('refused', () => (window.name = 'refused')));
     for (const { name } of stories) {
       const { scenes } = readStory(await readFile(join(folder, `scenarios/${name}.toml`), 'utf8'));
-      const last = sceneIds(scenes.map((scene) => scene.name)).at(-1);
+      // A figure leaves out the solution of a task, and so do the pictures of the build.
+      const isShown = (/** @type {string} */ id) => existsSync(join(folder, `pictures/${name}-${id}.svg`));
+      const last = sceneIds(scenes.map((scene) => scene.name))
+        .filter(isShown)
+        .at(-1);
       await page.goto(`${url}frame.html?scenario=${name}&scene=${last}&controls=none`);
       await page.locator('.stage svg').waitFor();
+      if ((await page.evaluate(() => window.name)) === 'refused') throw new Error(`${page.url()} shows an error.`);
       await page.screenshot({ path: join(folder, FOLDER, `${name}.png`) });
     }
   });
