@@ -5,8 +5,8 @@ readonly LOGS=target/test-logs
 # A whole run has two lanes side by side, because many steps use only one core. The stages of a lane depend on the same
 # folder, target/debug/ or dist/. clippy-wasm and native come early, because crates reuses their macros and their
 # library. e2e comes last, so that its browsers have the computer to themselves.
-readonly RUST_STAGES=(fmt workflows shell clippy-wasm native clippy doc wasm-firefox wasm-chrome wasm-node)
-readonly PAGE_STAGES=(build sizes tsc eslint prettier unit webkit crates e2e)
+readonly RUST_STAGES=(fmt workflows shellcheck shell clippy-wasm native clippy doc wasm-firefox wasm-chrome wasm-node)
+readonly PAGE_STAGES=(build sizes tsc eslint prettier unit webkit crates smoke e2e)
 
 # ---------------------------------------------------------------------------------------------- processes
 
@@ -75,6 +75,20 @@ browser_tests() {
   guard "$1" node --test --test-reporter=spec "${@:2}"
 }
 
+# clippy_template NAME COMMAND...: checks the crate that a command writes, with its tests. It gets the library that this
+# clone has built, since cargo would check all dependencies again.
+clippy_template() {
+  local folder=$TEST_RUN/template_$1 debug crate
+  debug=$(cd "$TARGET_DIR/debug" && pwd)
+  (cd "$TEST_RUN" && "$debug/raft-playground" "${@:2}" "template_$1" >/dev/null)
+  crate=$(sed -n '/^name = /{s/^name = "\(.*\)"/\1/p;q;}' "$folder/Cargo.toml")
+  local clippy=(clippy-driver --edition 2024 --emit metadata -D warnings --out-dir "$folder" -L "$debug/deps"
+    --extern "raft_playground=$debug/deps/libraft_playground.rlib")
+  "${clippy[@]}" --test "$folder/src/lib.rs"
+  "${clippy[@]}" --crate-type lib --crate-name "$crate" "$folder/src/lib.rs"
+  "${clippy[@]}" --extern "$crate=$folder/lib$crate.rmeta" "$folder/src/main.rs"
+}
+
 stage_fmt() {
   need_component fmt rustfmt
   cargo fmt --all --check
@@ -82,8 +96,14 @@ stage_fmt() {
 }
 stage_workflows() {
   need_actionlint
-  # Without the programs that it would call if they are installed, so that it finds the same everywhere.
-  actionlint -shellcheck= -pyflakes= .github/workflows/*.yml
+  need_shellcheck
+  # Without pyflakes, which it would call only where that is installed.
+  actionlint -pyflakes= .github/workflows/*.yml
+}
+stage_shellcheck() {
+  need_shellcheck
+  # It reads the scripts in tools/ as parts of build.sh, and so knows their variables.
+  shellcheck --check-sourced build.sh .ci/run
 }
 stage_shell() {
   need_npm all
@@ -92,7 +112,12 @@ stage_shell() {
 }
 stage_clippy() {
   need_component clippy clippy
-  cargo clippy --locked --all-targets --features serve -- -D warnings
+  need_command c++ g++
+  cargo clippy --locked --workspace --all-targets --features serve -- -D warnings
+  need_program
+  clippy_template protocol new-protocol
+  clippy_template lab new-lab
+  clippy_template solution new-lab --solution
 }
 stage_clippy-wasm() {
   need_component clippy clippy
@@ -115,8 +140,9 @@ stage_native() {
   need_tmux
   cargo test --locked
 }
+# The stage native runs the same tests, with each kind of fault but few of them.
 stage_faults() {
-  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture faults:: peers::
+  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture
 }
 stage_wasm-firefox() {
   need_browsers firefox
@@ -175,6 +201,13 @@ stage_crates() {
   # The first build of a new crate prints nothing.
   browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,serve}.test.js
 }
+# The README's commands, and a short form of what otherwise runs only by name.
+stage_smoke() {
+  need_browsers chromium firefox
+  need_page
+  need_program
+  browser_tests 700 --test-concurrency=2 tests/smoke/*.test.js
+}
 stage_git() {
   need_npm all
   need_browsers chromium
@@ -202,7 +235,7 @@ count() {
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;
-  shell | unit | webkit | crates | hosts | git) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
+  shell | unit | webkit | crates | smoke | hosts | git) awk '/^[^ ]+ pass [0-9]+$/ { p = $3 } /^[^ ]+ (fail|cancelled) [0-9]+$/ { f += $3 } END { print p + 0, f + 0 }' "$log" ;;
   e2e) awk '/^  [0-9]+ passed/ { p = $1 } /^  [0-9]+ (failed|flaky|interrupted|did not run)/ { f += $1 } END { print p + 0, f + 0 }' "$log" ;;
   esac
 }
