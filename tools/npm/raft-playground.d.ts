@@ -1,3 +1,8 @@
+import type { BranchCard, CheckCard, LoggedEvent, Metrics, View } from '../../src/wasm/wasm.js';
+import type { Operation, SeekTarget, Settings } from '../../src/wasm/input.js';
+
+export type { LoggedEvent, Settings, View };
+
 /** A scene of a story. */
 export interface Scene {
   /** From 1. */
@@ -22,14 +27,90 @@ export interface FigureAttributes {
   panels?: string;
   protocol?: string;
   nodes?: string | number;
+  clients?: string | number;
+  acceptors?: string | number;
+  leaders?: string | number;
+  replicas?: string | number;
+  servers?: string | number;
+  num_nodes?: string | number;
+  num_clients?: string | number;
+  num_acceptors?: string | number;
+  num_leaders?: string | number;
+  num_replicas?: string | number;
+  num_servers?: string | number;
+  bug?: string;
   seed?: string | number;
   traffic?: 'on' | 'off';
   overwrite?: 'on' | 'off';
   speed?: string | number;
 }
 
+/** What the reader can select in the Lab. */
+export type Selected = { kind: 'node' | 'client' | 'message'; id: string } | { kind: 'link'; from: string; to: string };
+
+/** The events. They bubble, also out of a shadow root. */
+export interface FigureEventMap {
+  /** The content is visible. */
+  ready: CustomEvent<null>;
+  /** Another scene began. */
+  scene: CustomEvent<Scene>;
+  /** The reader has answered a question. */
+  answered: CustomEvent<{ question: string; isRight: boolean }>;
+  /** An attribute has a wrong value. */
+  refused: CustomEvent<string>;
+  /** In the Lab: something happened in the cluster. */
+  'cluster-event': CustomEvent<LoggedEvent>;
+  /** In the Lab: the reader has selected something, or nothing. */
+  selected: CustomEvent<Selected | null>;
+  /** @deprecated Like `cluster-event`, but also from a live cluster on the stage. */
+  told: CustomEvent<Omit<LoggedEvent, 'weight'> & { weight: 'detail' | 'story' | 'turn' }>;
+}
+
+/** Why a call failed, as a sentence. Undefined if it worked, and empty if it was cancelled or had nowhere to go. */
+export type ErrorText = string | undefined;
+
+/** The live cluster of a figure. Times are in virtual microseconds. A long travel returns a promise, so await each. */
+export interface Session {
+  /** The cluster at the current moment. */
+  readonly view: View;
+  /** The latest events, oldest first. */
+  readonly events: readonly LoggedEvent[];
+  readonly settings: Settings;
+  /** Calls the listener after each change. Returns a function that removes it. */
+  subscribe(listener: () => void): () => void;
+  /** Starts another cluster. After an error the current run continues. */
+  start(settings: Settings): Promise<ErrorText>;
+  /** Opens the text of a scenario file. After an error the current run continues. */
+  open(text: string): Promise<ErrorText>;
+  /** Does one step, such as `crash n3`. In the past, this starts a new branch. */
+  apply(step: string): ErrorText;
+  /** A client, such as `c1`, sends a request. By default it chooses the node. */
+  submit(request: { client: string; operation: Operation; key: string; value?: string; to?: string }): ErrorText;
+  /** Takes back the last step of the user. */
+  undo(): ErrorText;
+  redo(): ErrorText;
+  /** Goes to another moment, such as the `next_key_event`. `steps`, `time` and `until` need the value. */
+  travel(goal: SeekTarget, value?: number): ErrorText | Promise<ErrorText>;
+  /** Goes to a time. If the run is shorter, it continues until then. */
+  seekTime(now: number): ErrorText | Promise<ErrorText>;
+  /** Goes to the moment after so many steps. */
+  seekStep(steps: number): ErrorText | Promise<ErrorText>;
+  branches(): BranchCard[];
+  switchBranch(id: number): ErrorText;
+  /** Every guarantee, and whether it holds. */
+  invariants(): CheckCard[];
+  metrics(): Metrics | undefined;
+  /** The current branch as a scenario file that opens at this moment. */
+  script(): string;
+}
+
+/** With the events of every element, such as `click`. */
+type AllEvents = Omit<HTMLElementEventMap, keyof FigureEventMap> & FigureEventMap;
+
 /** The element `<raft-playground>`. */
 export class RaftPlayground extends HTMLElement {
+  /** Undefined before `ready`, and while the recording of a chosen story plays. */
+  get session(): Session | undefined;
   play(): void;
   pause(): void;
   /** Goes forwards by so many scenes, or back with a negative number. */
@@ -38,18 +119,24 @@ export class RaftPlayground extends HTMLElement {
   goTo(scene: number | string): void;
   /** Shows another shipped story. */
   open(scenario: string, scene?: number | string): void;
+  addEventListener<Type extends keyof AllEvents>(
+    type: Type,
+    listener: (this: RaftPlayground, event: AllEvents[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(...parameters: Parameters<EventTarget['addEventListener']>): void;
+  removeEventListener<Type extends keyof AllEvents>(
+    type: Type,
+    listener: (this: RaftPlayground, event: AllEvents[Type]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener(...parameters: Parameters<EventTarget['removeEventListener']>): void;
 }
 
 declare global {
   interface HTMLElementTagNameMap {
     'raft-playground': RaftPlayground;
   }
-  interface GlobalEventHandlersEventMap {
-    /** Another scene began. */
-    scene: CustomEvent<Scene>;
-    /** The reader has answered a question. */
-    answered: CustomEvent<{ question: string; isRight: boolean }>;
-    /** An attribute has a wrong value. */
-    refused: CustomEvent<string>;
-  }
+  // Only these, because other libraries may declare a `ready` or a `selected` of another type.
+  interface GlobalEventHandlersEventMap extends Pick<FigureEventMap, 'scene' | 'answered' | 'refused'> {}
 }
