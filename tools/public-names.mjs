@@ -1,20 +1,26 @@
-// Lists what a build offers to JavaScript, one name a line, for the tests that no later release removes any of it.
+// Lists what a build offers to JavaScript and to links, one name a line, for the tests that no later release removes any of it.
 //
-//   ./build.sh build && node tools/public-names.mjs RELEASE [checkout]
+//   ./build.sh npm && node tools/public-names.mjs RELEASE [checkout]
 //
 // It writes tests/released/RELEASE/js/names.txt, and never replaces one.
 /* global HTMLElement, customElements, location, window -- listMembers runs in the page */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
-import { browsers } from './browsers.js';
 import { releasedFiles } from '../www/test/released-files.js';
+import { listObserved, observeElement } from './element-names.mjs';
 import { staticServer } from './serve.mjs';
-import { loadSimulation, settingNames } from './simulation.mjs';
+import { loadSimulation } from './simulation.mjs';
 
 const RELEASED = 'tests/released';
-const PACKAGES = ['raft', 'all_protocols'];
+const PACKAGES = ['raft', 'fast', 'all_protocols'];
+/** The files that others link to, import or load. Only our own pages name the other scripts and styles. */
+const PUBLIC_FILES = [
+  /\.(html|wasm|toml|svg|d\.ts)$/,
+  new RegExp(`^(raft-playground|sim|${PACKAGES.join('|')})\\.js$`),
+  /^(style\.css|LICENSES\.txt|custom-elements\.json|scenarios\/index\.json)$/,
+];
 
 /**
  * The names that a release had and that are gone.
@@ -33,7 +39,7 @@ export function findMissing(kinds, names) {
   return released.filter(({ name }) => !names.includes(name)).map(({ release, name }) => `${release}: ${name}`);
 }
 
-/** Both wasm packages by their names. @returns {Promise<Record<string, any>>} */
+/** The wasm packages by their names. @returns {Promise<Record<string, any>>} */
 export async function loadPackages(checkout = '.') {
   const load = async (/** @type {string} */ name) => [
     name,
@@ -52,14 +58,13 @@ export const listExports = (packages) =>
     }),
   );
 
-/** The declared types with their fields: `type View.now`. Both packages declare the same. */
-export function listTypes(checkout = '.') {
-  const path = join(checkout, 'www/pkg/raft/raft.d.ts');
+/** The types that a file declares, with their fields: `View.now`. @param {string} path */
+function listDeclared(path) {
   const program = ts.createProgram([path], { lib: ['lib.es5.d.ts'], types: [] });
   const checker = program.getTypeChecker();
   const module = checker.getSymbolAtLocation(/** @type {ts.SourceFile} */ (program.getSourceFile(path)));
   const isType = (/** @type {ts.Symbol} */ { name, flags }) =>
-    flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias) && !name.includes('Init');
+    flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias | ts.SymbolFlags.Alias) && !name.includes('Init');
   return checker
     .getExportsOfModule(/** @type {ts.Symbol} */ (module))
     .filter(isType)
@@ -67,20 +72,41 @@ export function listTypes(checkout = '.') {
       const type = checker.getDeclaredTypeOfSymbol(symbol);
       const hasFields = (type.isIntersection() || type.flags & ts.TypeFlags.Object) && !checker.isArrayLikeType(type);
       const fields = hasFields ? type.getProperties().map(({ name }) => `${symbol.name}.${name}`) : [];
-      return [symbol.name, ...fields].map((name) => `type ${name}`);
+      return [symbol.name, ...fields];
     });
 }
 
-/** The attributes and events that docs/embedding.md promises. @param {Record<string, any>} packages */
-export function listDocumented(packages, checkout = '.') {
-  const path = join(checkout, 'docs/embedding.md');
-  const guide = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  const namesIn = (/** @type {string} */ head) => {
-    const table = guide.split(`\n| ${head} |`)[1]?.split('\n\n')[0] ?? '';
-    return table.match(/^\|[^|]*/gm)?.flatMap((cell) => cell.match(/(?<=`)[\w-]+(?=`)/g) ?? []) ?? [];
-  };
-  const attributes = [...namesIn('attribute'), ...settingNames(packages.all_protocols.protocols())];
-  return [...attributes.map((name) => `attribute ${name}`), ...namesIn('event').map((name) => `event ${name}`)];
+/** The types of the wasm packages, which all declare the same, and of the npm package: `type View.now`, `npm-type sim Cluster`. */
+export const listTypes = (checkout = '.') => [
+  ...listDeclared(join(checkout, 'www/pkg/raft/raft.d.ts')).map((name) => `type ${name}`),
+  ...['raft-playground', 'sim'].flatMap((file) =>
+    listDeclared(join(checkout, `tools/npm/${file}.d.ts`)).map((name) => `npm-type ${file} ${name}`),
+  ),
+];
+
+/** The module `raft-playground/sim`, as it is built. */
+export const loadSim = (checkout = '.') => import(pathToFileURL(resolve(checkout, 'dist/sim.js')).href);
+
+/** Its exports, and the calls of a cluster: `sim cluster.step`. @param {any} sim */
+export async function listSim(sim) {
+  const calls = Object.keys(await sim.createCluster()).map((name) => `cluster.${name}`);
+  return [...Object.keys(sim), ...calls].map((name) => `sim ${name}`);
+}
+
+/** @param {string} folder */
+const listPublicFiles = (folder) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((name) => name.replaceAll('\\', '/'))
+    .filter((name) => PUBLIC_FILES.some((pattern) => pattern.test(name)));
+
+export const listSite = (checkout = '.') => listPublicFiles(join(checkout, 'dist')).map((name) => `site-file ${name}`);
+
+/** Its files, and what programs can import: `npm-entry ./sim`. */
+export function listNpmPackage(checkout = '.') {
+  const folder = join(checkout, 'target/npm');
+  const { exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const entries = Object.keys(exports).map((name) => `npm-entry ${name}`);
+  return [...entries, ...listPublicFiles(folder).map((name) => `npm-file ${name}`)];
 }
 
 /**
@@ -104,18 +130,15 @@ export async function listMembers() {
 
 /** @param {string} checkout */
 async function listInBrowser(checkout) {
-  const { chromium } = await import('@playwright/test');
-  const server = staticServer(join(checkout, 'dist'), false).listen(0, '127.0.0.1');
-  const browser = await chromium.launch(browsers.chromium.launchOptions);
-  try {
+  // Tests in Node import this file, and need no browser.
+  const { visit } = await import('./visit.mjs');
+  return visit(staticServer(join(checkout, 'dist'), false), async (browser, url) => {
     const page = await browser.newPage();
-    await page.goto(`http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`);
+    await page.goto(url);
     await page.waitForSelector('html[data-ready]');
-    return await page.evaluate(listMembers);
-  } finally {
-    await browser.close();
-    server.close();
-  }
+    const members = await page.evaluate(listMembers);
+    return [...members, ...listObserved(await observeElement(page, url))];
+  });
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
@@ -126,9 +149,14 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
     console.error(release ? `${path} exists, and is never changed.` : 'usage: public-names.mjs RELEASE [checkout]');
     process.exit(2);
   }
-  const packages = await loadPackages(checkout);
-  const names = [listExports(packages), listTypes(checkout), listDocumented(packages, checkout)].flat();
-  names.push(...(await listInBrowser(checkout)));
+  const names = [
+    listExports(await loadPackages(checkout)),
+    listTypes(checkout),
+    await listSim(await loadSim(checkout)),
+    listSite(checkout),
+    listNpmPackage(checkout),
+    await listInBrowser(checkout),
+  ].flat();
   mkdirSync(folder, { recursive: true });
   writeFileSync(path, `${[...new Set(names)].sort().join('\n')}\n`);
   console.log(path);

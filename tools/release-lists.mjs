@@ -1,12 +1,14 @@
-// Writes what a release offers into tests/released/RELEASE/: its Rust items, its flags and its JSON fields. The tests in
-// tests/native/released/ then fail if one of them disappears.
+// Writes what a release offers into tests/released/RELEASE/: its Rust items, its flags, its routes and its JSON fields. The
+// tests in tests/native/released/ and tests/crates/released.test.js then fail if one of them disappears.
 //
-//   node tools/release-lists.mjs RELEASE                    builds the sources in this folder
-//   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC    takes a program and rustdoc's JSON that were built elsewhere
+//   ./build.sh build && node tools/release-lists.mjs RELEASE     builds the sources in this folder
+//   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC SITE    takes a program, rustdoc's JSON and a dist/ from elsewhere
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { listFields } from './json-fields.mjs';
+import { SERVERS, listAnswers } from './routes.mjs';
 import { rustApi } from './rust-api.mjs';
 
 /** The input of the commands below. The lists keep a copy, so they do not depend on the shipped scenarios. */
@@ -44,6 +46,20 @@ settle
   'stale.jsonl': `{"client":1,"op":"put","key":"a","value":"1","call":1,"return":2,"result":{"ok":true}}
 {"client":1,"op":"get","key":"a","call":3,"return":4,"result":{"ok":true,"value":"2"}}
 `,
+  'register.edn': `{:process 0, :type :invoke, :f :write, :value 1}
+{:process 0, :type :ok, :f :write, :value 1}
+{:process 1, :type :invoke, :f :cas, :value [1 2]}
+{:process 1, :type :ok, :f :cas, :value [1 2]}
+{:process 2, :type :invoke, :f :read, :value nil}
+{:process 2, :type :ok, :f :read, :value 1}
+`,
+  'register.json': `[{"process":0,"type":"invoke","f":"write","value":1},{"process":0,"type":"ok","f":"write","value":1}]\n`,
+  'jepsen.log': `INFO  jepsen.util - 0 :invoke :write 1\nINFO  jepsen.util - 0 :ok :write 1\n`,
+  'porcupine.txt': `{:process 0, :type :invoke, :f :append, :key "a", :value "x"}
+{:process 0, :type :ok, :f :append, :key "a", :value "x"}
+{:process 1, :type :invoke, :f :get, :key "a", :value nil}
+{:process 1, :type :ok, :f :get, :key "a", :value "x"}
+`,
 };
 
 /** Everything that writes JSON: into the file `out.jsonl` if the command names it, otherwise to standard output. */
@@ -55,7 +71,14 @@ const COMMANDS = [
   'run election.toml --tla out.jsonl',
   'check history.jsonl --json',
   'check stale.jsonl --json',
+  'check history.jsonl --overwrite --json',
+  ...['register', 'kv'].map((model) => `check register.edn --model ${model} --json`),
+  'check stale.jsonl --model create --json',
+  ...['register.json', 'jepsen.log', 'porcupine.txt'].map((file) => `check ${file} --json`),
+  'list --json',
+  'watch --set traffic=true --json --all --metrics',
   'why election.toml entry 2 --json',
+  'why election.toml leader --json',
   'explore --set num_nodes=3 --set bug=ignore_voted_for --terms 1 --requests 0 --threads 1 --json',
   'swarm --bug no_sessions --seeds 1..4 --for 10s --keep-going --json',
   'shrink bug.toml --json',
@@ -64,34 +87,22 @@ const COMMANDS = [
   ...['commit-index', 'linearizable'].map((kind) => `exercise ${kind} --json`),
 ];
 
-/** Fields with a few fixed words, which programs compare. Their values are listed too. */
-const WORDS = ['verdict', 'status', 'weight', 'op', 'lost.why', 'name', 'breaks', 'needs'];
-/** Objects whose keys are data, such as the names of nodes. */
-const MAPS = ['changed', 'orders', 'with', 'state.match'];
-
-/** Adds the fields of a value: `nodes.timers.due`, `weight=detail`. @param {unknown} value @param {string} path @param {Set<string>} fields */
-function addFields(value, path, fields) {
-  if (Array.isArray(value)) value.forEach((element) => addFields(element, path, fields));
-  else if (typeof value === 'string' && WORDS.includes(path)) fields.add(`${path}=${value}`);
-  else if (typeof value === 'object' && value !== null) {
-    for (const [key, inner] of Object.entries(value)) {
-      const field = path ? `${path}.${MAPS.includes(path) ? '*' : key}` : key;
-      addFields(inner, field, fields.add(field));
-    }
-  }
-}
-
 /** @param {string} program @param {string} folder @param {string} command */
 function fieldsOf(program, folder, command) {
   const { stdout, stderr, status } = spawnSync(program, command.split(' '), { cwd: folder, maxBuffer: 2 ** 28 });
   if (status !== 0 && status !== 1) throw new Error(`${command}: ${stderr}`);
   const text = String(command.includes('out.jsonl') ? readFileSync(join(folder, 'out.jsonl')) : stdout).trim();
-  const fields = new Set();
-  for (const json of text.startsWith('[') ? [text] : text.split('\n')) addFields(JSON.parse(json), '', fields);
-  return [...fields].sort();
+  const values = (text.startsWith('[') ? [text] : text.split('\n')).map((json) => JSON.parse(json));
+  return [...new Set(listFields(values))].sort();
 }
 
-/** The commands in the help, and each with its flags and their possible values. @param {string} program */
+/** @param {string} help of an option or an argument */
+function possibleValues(help) {
+  const list = help.replace(/\s+/g, ' ').match(/\[possible values: (.*?)\]/)?.[1];
+  return list?.match(/[\w-]+/g) ?? [];
+}
+
+/** The commands in the help, and each with its flags and the possible values of flags and arguments. @param {string} program */
 function flagsOf(program) {
   const help = (/** @type {string[]} */ ...command) => String(execFileSync(program, [...command, '-h']));
   const commands = [
@@ -100,13 +111,12 @@ function flagsOf(program) {
       .matchAll(/^ {2}(?!help)([a-z-]+) /gm),
   ].map(([, name]) => name);
   return commands.flatMap((command) => {
-    const options = help(command).split(/^ +(?=-\w, --|--\w)/m);
-    const flags = options.slice(1).flatMap((option) => {
+    const [usage, ...options] = help(command).split(/^ +(?=-\w, --|--\w)/m);
+    const flags = options.flatMap((option) => {
       const names = option.match(/^(-\w, )?[\w-]+/)?.[0].split(', ') ?? [];
-      const values = option.replace(/\s+/g, ' ').match(/\[possible values: (.*?)\]/)?.[1] ?? '';
-      return [...names, ...(values.match(/[\w-]+/g) ?? []).map((value) => `${names.at(-1)} ${value}`)];
+      return [...names, ...possibleValues(option).map((value) => `${names.at(-1)} ${value}`)];
     });
-    return [command, ...flags.map((flag) => `${command} ${flag}`)];
+    return [command, ...[...possibleValues(usage), ...flags].map((words) => `${command} ${words}`)];
   });
 }
 
@@ -118,7 +128,7 @@ function build() {
   const target = process.env.CARGO_TARGET_DIR ?? 'target';
   const env = { ...process.env, RUSTC_BOOTSTRAP: '1', CARGO_TARGET_DIR: join(target, 'api') };
   execFileSync('cargo', ['rustdoc', '--locked', '--lib', '--', ...json], { stdio: 'inherit', env });
-  return [join(target, 'debug/raft-playground'), join(target, 'api/doc/raft_playground.json')];
+  return [join(target, 'debug/raft-playground'), join(target, 'api/doc/raft_playground.json'), 'dist'];
 }
 
 const [release, ...built] = process.argv.slice(2);
@@ -127,7 +137,7 @@ if (!release || existsSync(join(out, 'rust-api.txt'))) {
   console.error('Name a release that has no lists yet, as in: node tools/release-lists.mjs v0.2.0');
   process.exit(2);
 }
-const [program, rustdoc] = (built.length > 0 ? built : build()).map((path) => resolve(path));
+const [program, rustdoc, site] = (built.length > 0 ? built : build()).map((path) => resolve(path));
 
 const flags = flagsOf(program);
 const folder = mkdtempSync(join(tmpdir(), 'release-lists-'));
@@ -135,11 +145,17 @@ for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, nam
 const commands = COMMANDS.filter((command) => flags.includes(command.split(' ')[0]));
 const outputs = commands.map((command) => ({ command, fields: fieldsOf(program, folder, command) }));
 rmSync(folder, { recursive: true });
+/** @type {Record<string, Record<string, string[]>>} */
+const routes = {};
+for (const [name, { requests }] of Object.entries(SERVERS))
+  routes[name] = await listAnswers(program, name, requests, site);
+const examples = [...commands, ...Object.values(SERVERS).flatMap(({ requests }) => requests)];
 const unlisted = flags.filter((flag) => flag.endsWith(' --json')).map((flag) => flag.replace('--json', ''));
-const missing = unlisted.find((start) => !commands.some((command) => command.startsWith(start)));
+const missing = unlisted.find((start) => !examples.some((command) => command.startsWith(start)));
 if (missing) throw new Error(`COMMANDS in tools/release-lists.mjs has no example of ${missing}--json`);
 
 mkdirSync(out, { recursive: true });
 writeFileSync(join(out, 'command-line.json'), `${JSON.stringify({ flags, files: FILES, outputs }, null, 1)}\n`);
+writeFileSync(join(out, 'routes.json'), `${JSON.stringify(routes, null, 1)}\n`);
 writeFileSync(join(out, 'rust-api.txt'), rustApi(JSON.parse(readFileSync(rustdoc, 'utf8'))));
-console.log(`Wrote command-line.json and rust-api.txt in ${out}.`);
+console.log(`Wrote command-line.json, routes.json and rust-api.txt in ${out}.`);

@@ -240,20 +240,15 @@ function* typeLines(item, path, outside) {
   if (named.length > 0) yield [`${path}: traits`, `() where ${path}: ${named.sort().join(' + ')} {}`];
 }
 
-/** @param {Json} item a trait @param {string} path @param {Writer} writer @returns {Generator<string[]>} */
-function* traitLines(item, path, writer) {
+/** An `impl` with all required members. @param {Json} item a trait @param {string} trait @param {Writer} writer */
+function implementation(item, trait, writer) {
   const { generics, bounds, items } = item.inner.trait;
-  const trait = path + angled(parameterNames(generics));
-  /** @type {Json[]} */
-  const members = items.map((/** @type {number} */ id) => writer.doc.index[id]);
   const required = [];
   const where = [`Self: ${writer.bounds(bounds)}`];
-  for (const member of members) {
+  for (const member of items.map((/** @type {number} */ id) => writer.doc.index[id])) {
     const [kind, it] = variantOf(member.inner);
-    const qualified = `<Any as ${trait}>::${member.name}`;
-    const name = `${path}::${member.name}${kind === 'function' ? '()' : ''}`;
-    yield [name, writer.within('Any').use(member, qualified, [generics], [`Any: ${trait}`])];
     if (kind === 'assoc_type') {
+      const qualified = `<Any as ${trait}>::${member.name}`;
       required.push(`type ${member.name} = ${qualified};`);
       where.push(`${qualified}: ${writer.bounds(it.bounds)}`);
     } else if (kind === 'assoc_const' && !it.value) {
@@ -269,8 +264,20 @@ function* traitLines(item, path, writer) {
   }
   // The new type borrows its associated types from any other implementation, so none need be made up.
   const parameters = writer.head([generics], [], [`Any: ${trait}`]).replace(/\(\)( where .*)?$/, '');
-  const block = `impl${parameters} ${trait} for Own<Any> where ${where.join(', ')} { ${required.join(' ')} }`;
-  yield [`${path} {..}`, `() { struct Own<Any>(Any); ${block} }`];
+  return `impl${parameters} ${trait} for Own<Any> where ${where.join(', ')} { ${required.join(' ')} }`;
+}
+
+/** @param {Json} item a trait @param {string} path @param {Writer} writer @returns {Generator<string[]>} */
+function* traitLines(item, path, writer) {
+  const { generics, items } = item.inner.trait;
+  const trait = path + angled(parameterNames(generics));
+  for (const member of items.map((/** @type {number} */ id) => writer.doc.index[id])) {
+    const name = `${path}::${member.name}${member.inner.function ? '()' : ''}`;
+    yield [name, writer.within('Any').use(member, `<Any as ${trait}>::${member.name}`, [generics], [`Any: ${trait}`])];
+  }
+  // No user can implement a trait whose required members name a private type.
+  const block = attempt(() => implementation(item, trait, writer), '');
+  if (block) yield [`${path} {..}`, `() { struct Own<Any>(Any); ${block} }`];
 }
 
 /** @param {Json} doc the output of `rustdoc --output-format json --document-hidden-items` @returns {string} */

@@ -1,5 +1,9 @@
 // The pages and scripts of each release in tests/released/ still work. www/test/released.test.js has the rest.
 
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import ts from 'typescript';
+import { listObserved, observeElement } from '../../tools/element-names.mjs';
 import { findMissing, listMembers } from '../../tools/public-names.mjs';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
@@ -13,6 +17,33 @@ test('no member of the element or of window.raftPlayground is gone, and old scri
   const kinds = ['element', 'page', 'session', 'player', 'engine'];
   expect(findMissing(kinds, await page.evaluate(listMembers))).toEqual([]);
   for (const { text } of releasedFiles('console.js', 'js')) await page.evaluate(text);
+});
+
+/** The names in the first column of a table of the guide. */
+function listDocumented(head) {
+  const table = readFileSync('docs/embedding.md', 'utf8').split(`\n| ${head} |`)[1].split('\n\n')[0];
+  return table.match(/^\|[^|]*/gm).flatMap((cell) => cell.match(/(?<=`)[\w-]+(?=`)/g) ?? []);
+}
+
+/** TypeScript refuses a literal that lacks a declared field, and one with a field that is not declared. */
+function findTypeErrors({ attributes, details }, file) {
+  const types = JSON.stringify(resolve('tools/npm/raft-playground.js'));
+  writeFileSync(
+    file,
+    `import type { FigureAttributes, FigureEventMap } from ${types};
+    const attributes: Record<keyof FigureAttributes, 1> = { ${attributes.map((name) => `'${name}': 1`)} };
+    const details: { [Type in keyof FigureEventMap]: FigureEventMap[Type]['detail'][] } = ${JSON.stringify(details)};`,
+  );
+  const program = ts.createProgram([file], { strict: true, skipLibCheck: true, types: [] });
+  return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
+}
+
+test('the element has the attributes and events of each release, of its guide and of its types', async ({ page }) => {
+  const observed = await observeElement(page, '/');
+  expect.soft(findMissing(['attribute', 'event', 'detail'], listObserved(observed))).toEqual([]);
+  expect.soft(listDocumented('attribute').sort()).toEqual(observed.attributes.sort());
+  expect.soft(listDocumented('event').sort()).toEqual(Object.keys(observed.details).sort());
+  expect.soft(findTypeErrors(observed, test.info().outputPath('observed.ts'))).toEqual([]);
 });
 
 for (const { release, path } of releasedFiles('element.html', 'js')) {

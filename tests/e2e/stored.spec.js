@@ -32,6 +32,44 @@ test('the last session survives the home page, and comes back whole after other 
   expect(await readView(page, 'hash')).toBe(meant.session.hash);
 });
 
+for (const { release, path, text } of releasedFiles('recorded-story.toml', 'stored')) {
+  test(`the recorder continues the story of ${release}, from the browser's storage and from its file`, async ({
+    page,
+  }) => {
+    const button = (name) => page.getByRole('button', { name, exact: true }).last();
+    // Only our own captions may change.
+    const linesOf = (story) => story.split('\n').filter((line) => !/^(format|title|say) /.test(line));
+    const { storage } = JSON.parse(releasedFiles('storage.json').find((file) => file.release === release).text);
+    const { scenes } = JSON.parse(storage['raft-playground.story']);
+    const expectStory = async () => {
+      await expect(page.locator('.card')).toHaveCount(scenes.length);
+      await button('Done').click();
+      const file = await page.getByRole('textbox', { name: 'Scenario file', exact: true }).inputValue();
+      expect(linesOf(file)).toEqual(linesOf(text));
+      expect(file).toContain(scenes.find(({ caption }) => caption).caption.text);
+    };
+    await store(page, storage);
+    await openPage(page, '?record');
+    await expectStory();
+
+    await page.goto('/learn/');
+    await page.evaluate(() => [localStorage, sessionStorage].forEach((each) => each.clear()));
+    await openPage(page, '?record');
+    await button('New').click();
+    await page.getByRole('dialog').locator('input[type=file]').setInputFiles(path);
+    await expectStory();
+  });
+}
+
+for (const { release, text } of releasedFiles('recorded-story-link.txt', 'stored')) {
+  test(`a link to a story that was recorded with ${release} opens as it did`, async ({ page }) => {
+    const { search, hash } = new URL(text);
+    await openPage(page, search + hash);
+    const opened = releasedFiles('opened.txt', 'stored').find((file) => file.release === release).text;
+    expect(opened).toContain(`recorded-story-link.txt ${await readView(page, 'hash')}`);
+  });
+}
+
 test('a link to a scene of each release shows this scene, also after a reload', async ({ page }) => {
   for (const { scene } of releasedFiles('links.json').map(({ text }) => JSON.parse(text))) {
     if (!scene) continue;

@@ -1,13 +1,16 @@
-// Links, branches and saved runs of each release open in the page as the runs that this release showed.
+// Links, branches, sessions and saved runs of each release open in the page as the runs that this release showed.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { AutosaveStore } from '../app/autosave-store.js';
 import { parseScenario } from '../app/scenario-file.js';
 import { Session } from '../app/session.js';
 import { encodeLink, readPastedText } from '../app/share-link.js';
 import { Wasm } from '../app/wasm.js';
+import { useStorage } from './fake-storage.js';
 import { Playground, fullPackage } from './packages.js';
+import { releasedFiles } from './released-files.js';
 
 const RELEASED = new URL('../../tests/released/', import.meta.url);
 const FOLDERS = readdirSync(RELEASED)
@@ -48,10 +51,14 @@ test('the rest of the script in a link plays under the rules of its release', as
   for (const folder of FOLDERS) {
     const core = Playground.open(parseScenario((await open(read(`${folder}link-in-a-script.txt`))).script()));
     while (core.continue_seek(1000) === undefined);
-    core.start_seek('scene', 0);
-    while (core.continue_seek(1000) === undefined);
+    const { lines } = core.story();
+    // No script has more scenes than lines.
+    for (let scene = 0; scene < lines.length && core.script_position().next < lines.length; scene += 1) {
+      core.start_seek('scene', 0);
+      while (core.continue_seek(1000) === undefined);
+    }
     const { next, failed } = core.script_position();
-    assert.deepEqual([next, failed], [core.story().lines.length, undefined], folder);
+    assert.deepEqual([next, failed], [lines.length, undefined], folder);
   }
 });
 
@@ -62,6 +69,17 @@ test('a branch without a hash gets the rules of the run that it joins', async ()
     assert.equal(error, undefined);
     const { text } = session.exportBranches().branches[1];
     assert.equal((await open(text)).view.hash, openedHashes(folder)['branch-other.toml'], folder);
+  }
+});
+
+test('the last session of each release has its branches, and opens as the same run', async () => {
+  for (const { release, text } of releasedFiles('storage.json')) {
+    const { storage, meant } = JSON.parse(text);
+    useStorage(storage);
+    const { branches, current } = new AutosaveStore().load().session;
+    const { hash } = (await open(branches[current].text)).view;
+    const found = { branches: branches.map(({ name }) => name), current: branches[current].name, hash };
+    assert.deepEqual(found, meant.session, release);
   }
 });
 

@@ -1,10 +1,18 @@
 // What each release offered to JavaScript still works: its programs run, and its names exist. Both are in tests/released/.
-// tests/e2e/released.spec.js has what needs a browser.
+// tests/e2e/released.spec.js has what needs a browser, and tests/crates/released.test.js what needs the program or npm.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { findMissing, listDocumented, listExports, listTypes, loadPackages } from '../../tools/public-names.mjs';
+import {
+  findMissing,
+  listExports,
+  listSim,
+  listSite,
+  listTypes,
+  loadPackages,
+  loadSim,
+} from '../../tools/public-names.mjs';
 import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
 import { sendTold } from '../compat.js';
@@ -12,20 +20,27 @@ import { createFakeWasm } from './fake-wasm.js';
 import { releasedFiles } from './released-files.js';
 
 const packages = await loadPackages();
+const sim = await loadSim();
 const createSession = () => new Session(new Wasm(packages.raft, async () => packages.all_protocols), {});
 
-for (const [name, argument] of Object.entries({ 'wasm.js': () => packages, 'session.js': createSession })) {
+const programArguments = { 'wasm.js': () => packages, 'sim.js': () => sim, 'session.js': createSession };
+
+for (const [name, argument] of Object.entries(programArguments)) {
   for (const { release, path } of releasedFiles(name, 'js')) {
     test(`${name} of ${release} runs`, async () => (await import(pathToFileURL(path).href)).default(argument()));
   }
 }
 
 test('no wasm export, type or field of a release is gone', () => {
-  assert.deepEqual(findMissing(['export', 'type'], [...listExports(packages), ...listTypes()]), []);
+  assert.deepEqual(findMissing(['export', 'type', 'npm-type'], [...listExports(packages), ...listTypes()]), []);
 });
 
-test('no attribute or event of a release is gone from the guide', () => {
-  assert.deepEqual(findMissing(['attribute', 'event'], listDocumented(packages)), []);
+test('no export or call of `raft-playground/sim` of a release is gone', async () => {
+  assert.deepEqual(findMissing(['sim'], await listSim(sim)), []);
+});
+
+test('no public file of the site of a release is gone', () => {
+  assert.deepEqual(findMissing(['site-file'], listSite()), []);
 });
 
 for (const isStage of [false, true]) {

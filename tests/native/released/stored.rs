@@ -87,7 +87,7 @@ fn a_stored_branch_gets_the_rules_of_the_run_that_it_joins() {
         let expected = |name: &str| &opened.iter().find(|row| row[0] == name).expect("a result")[1];
         let mut run = open_run(&scenario(&read(&folder.join("branch-shown.toml"))));
         assert_eq!((&hash(&run), run.replay_check()), (expected("branch-shown.toml"), Some(ReplayCheck::Same)));
-        let other = read(&folder.join("branch-other.toml"));
+        let other = read(&folder.join("branch-other.toml")).replace("format = ", "# format = ");
         // Whichever rules the branch seems to have.
         for format in [1, 2, 3, 4] {
             let mut branch = start(&scenario(&format!("format = {format}\n{other}")));
