@@ -36,6 +36,7 @@ write_seeds() {
 # The words of the documented grammar, the names of the settings in use, and fuzz/words.dict.
 print_dictionary() {
   {
+    # shellcheck disable=SC2016 # the backticks are those of Markdown
     sed -n '/^```grammar/,/^```$/p' docs/scenarios.md | grep -oE '"[a-z-]+"' | sed 's/"$/ "/'
     sed -nE 's/^([a-z_.0-9]+ = |\[[a-z_.0-9]+\]).*/"\1"/p' www/scenarios/*.toml docs/scenarios.md
   } | sort -u
