@@ -6,9 +6,10 @@
 // browser claims to have one core. Both take turns, and the medians are compared.
 import { staticServer } from '../tools/serve.mjs';
 import { visit } from '../tools/visit.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
-const ROUNDS = 3;
-const MILLISECONDS = 3000;
+const ROUNDS = IS_SMOKE ? 1 : 3;
+const MILLISECONDS = IS_SMOKE ? 100 : 3000;
 
 /** @param {import('@playwright/test').Browser} browser @param {string} url @param {boolean} hasOneCore */
 async function measure(browser, url, hasOneCore) {
@@ -19,13 +20,16 @@ async function measure(browser, url, hasOneCore) {
   await page.evaluate(() => /** @type {any} */ (window).raftPlayground.player.pause());
   await page.getByRole('tab', { name: 'Find bugs' }).click();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  const readLater = async () => {
+  const readLater = async (before = 0) => {
     await page.waitForTimeout(MILLISECONDS);
-    const text = await page.locator('p:has(.cluster-count)').innerText();
+    // On a busy computer, the workers may not have reported anything new yet.
+    const hasNotText = `, ${before.toLocaleString('en')} events`;
+    const text = await page.locator('p:has(.cluster-count)', { hasNotText }).innerText();
     return { events: Number(/([\d,]+) events/.exec(text)?.[1].replaceAll(',', '')), at: performance.now() };
   };
   // By the first reading, the workers have started and V8 has compiled the important functions.
-  const [first, second] = [await readLater(), await readLater()];
+  const first = await readLater();
+  const second = await readLater(first.events);
   await page.close();
   return Math.round(((second.events - first.events) * 1000) / (second.at - first.at));
 }

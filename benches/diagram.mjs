@@ -13,9 +13,11 @@
 import { chromium } from '@playwright/test';
 import { browsers } from '../tools/browsers.js';
 import { staticServer } from '../tools/serve.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const BUDGET = 1000 / 60;
-const [folder = 'dist', minutes = '60'] = process.argv.slice(2);
+const COUNTS = IS_SMOKE ? { frames: 5, jumps: 1 } : { frames: 200, jumps: 20 };
+const [folder = 'dist', minutes = IS_SMOKE ? '0.1' : '60'] = process.argv.slice(2);
 
 const server = staticServer(folder);
 await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined)));
@@ -27,7 +29,7 @@ try {
   await page.waitForSelector('html[data-ready]');
   await page.getByRole('tab', { name: 'Diagram' }).click();
   await page.waitForSelector('.diagram-figure .bar', { state: 'attached' });
-  const { events, ...kinds } = await page.evaluate(measure, { end: Number(minutes) * 60e6, frames: 200, jumps: 20 });
+  const { events, ...kinds } = await page.evaluate(measure, { end: Number(minutes) * 60e6, ...COUNTS });
   console.error(`${minutes} minutes, ${events} events`);
   for (const [kind, times] of Object.entries(kinds)) {
     times.sort((a, b) => a - b);

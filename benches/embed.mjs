@@ -8,10 +8,12 @@
 import { gzipSync } from 'node:zlib';
 import { staticServer } from '../tools/serve.mjs';
 import { visit } from '../tools/visit.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const FIGURE = '<raft-playground scenario="figure_8_overwritten" scene="3" controls="full"></raft-playground>';
-const ROUNDS = 5;
-const PLAYED_SECONDS = 3;
+const ROUNDS = IS_SMOKE ? 1 : 5;
+const PLAYED_SECONDS = IS_SMOKE ? 0.1 : 3;
+const COUNTS = IS_SMOKE ? [1] : [1, 5];
 
 /** @param {number[]} values */
 const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -73,7 +75,7 @@ async function measureOften(...what) {
 
 await visit(staticServer(process.argv[2] ?? 'dist'), async (browser, url) => {
   const empty = await measureOften(browser, url, 0);
-  for (const count of [1, 5]) {
+  for (const count of COUNTS) {
     const { requests, bytes, visible, playing, live } = await measureOften(browser, url, count);
     console.log(
       `figures: ${count}, ${requests} requests, ${(bytes / 1000).toFixed(0)} KB with gzip; main thread: ` +

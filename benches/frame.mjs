@@ -13,9 +13,10 @@
 import { chromium } from '@playwright/test';
 import { browsers } from '../tools/browsers.js';
 import { staticServer } from '../tools/serve.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const BUDGET = 1000 / 60;
-const FRAMES = 300;
+const FRAMES = IS_SMOKE ? 5 : 300;
 const MIN_IN_FLIGHT = 200;
 const QUERY = '?nodes=9&clients=9&seed=1&traffic=on&speed=1/1000';
 
@@ -39,7 +40,7 @@ try {
   const messages = page.locator('.stage-figure .message');
   await messages.nth(100).waitFor({ state: 'attached' });
   console.error(`the stage shows ${await messages.count()} messages`);
-  report('stage', await page.evaluate(measureStage));
+  report('stage', await page.evaluate(measureStage, IS_SMOKE));
 } finally {
   await browser.close();
   server.close();
@@ -111,8 +112,8 @@ async function measure(frames) {
   return { inFlight, ...times };
 }
 
-/** Runs in the page, and plays the next scene. @returns {Promise<number[]>} */
-async function measureStage() {
+/** Runs in the page, and plays the next scene. @param {boolean} onlyStarts @returns {Promise<number[]>} */
+async function measureStage(onlyStarts) {
   /** @type {number[]} */
   const times = [];
   const requestFrame = window.requestAnimationFrame.bind(window);
@@ -124,6 +125,7 @@ async function measureStage() {
     });
   /** @type {HTMLElement} */ (document.querySelector('.stage-steps button:last-of-type')).click();
   while (times.length === 0) await new Promise((done) => setTimeout(done, 50));
+  if (onlyStarts) return times;
   // The scene is over when no frame has come for a while.
   for (let seen = -1; seen < times.length; await new Promise((done) => setTimeout(done, 500))) seen = times.length;
   return times;

@@ -8,9 +8,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { measure, median } from './measure.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const PROGRAM = process.argv[2] ?? 'target/release/raft-playground';
-const RUNS = 3;
+const RUNS = IS_SMOKE ? 1 : 3;
+const DIVISOR = IS_SMOKE ? 200 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
@@ -59,7 +61,7 @@ const CASES = [
 for (const [name, small, status, argsOf] of CASES) {
   /** @type {{ seconds: number, megabytes: number }[]} */
   const costs = [];
-  for (const size of [small, 10 * small]) {
+  for (const size of [small / DIVISOR, (10 * small) / DIVISOR]) {
     const args = argsOf(size);
     const runs = [];
     for (let run = 0; run < RUNS; run += 1) runs.push(await measure(PROGRAM, args, status));

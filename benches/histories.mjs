@@ -8,8 +8,10 @@ import { spawn } from 'node:child_process';
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { IS_SMOKE } from './smoke.mjs';
 
-const [PROGRAM = 'target/release/raft-playground', SIZE = '1000000', FILTER = ''] = process.argv.slice(2);
+const DEFAULT_SIZE = IS_SMOKE ? 100 : 1_000_000;
+const [PROGRAM = 'target/release/raft-playground', SIZE = DEFAULT_SIZE, FILTER = ''] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 const FILE = join(folder, 'history');

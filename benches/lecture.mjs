@@ -4,6 +4,7 @@
 //   node benches/lecture.mjs dist
 import { staticServer } from '../tools/serve.mjs';
 import { visit } from '../tools/visit.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const [folder = 'dist'] = process.argv.slice(2);
 const SIZE = { width: 1024, height: 768 };
@@ -20,20 +21,24 @@ function measureTexts() {
 }
 
 await visit(staticServer(folder), async (browser, url) => {
-  const page = await browser.newPage({ viewport: SIZE });
+  const page = await browser.newPage({ viewport: SIZE, reducedMotion: IS_SMOKE ? 'reduce' : 'no-preference' });
   await page.goto(`${url}?lecture=ten_minutes`);
   await page.waitForSelector('html[data-ready]');
+  const card = page.locator('.stage-page[data-card]');
+  await card.waitFor();
   const readPlace = () => page.evaluate(() => /** @type {any} */ (window).raftPlayground.session.scenario.title);
-  const isMoving = () => page.evaluate(() => /** @type {any} */ (window).raftPlayground.stage.isMoving);
+  const isStill = () => /** @type {any} */ (window).raftPlayground.stage.isMoving === false;
   /** @type {Map<string, { presses: number, seconds: number, sentence: number, figure: number }>} */
   const parts = new Map();
-  for (;;) {
+  do {
     await page.keyboard.press('PageDown');
     const start = Date.now();
+    // The title page is a card like the last page, and stays until the first part has loaded.
+    if (parts.size === 0) await card.waitFor({ state: 'detached' });
     await page.waitForTimeout(60);
-    while (await isMoving()) await page.waitForTimeout(20);
+    await page.waitForFunction(isStill, undefined, { polling: 20, timeout: 120_000 });
     const seconds = (Date.now() - start) / 1000;
-    if (await page.locator('.stage-page[data-card]').count()) break;
+    if (await card.count()) break;
     const title = await readPlace();
     const { sentence, figure } = await page.evaluate(measureTexts);
     const part = parts.get(title) ?? { presses: 0, seconds: 0, sentence: 1, figure: 1 };
@@ -43,7 +48,7 @@ await visit(staticServer(folder), async (browser, url) => {
       sentence: Math.min(part.sentence, sentence),
       figure: Math.min(part.figure, figure),
     });
-  }
+  } while (!IS_SMOKE);
   const percent = (/** @type {number} */ share) => `${(share * 100).toFixed(1)} %`;
   console.log('presses  seconds  sentence  smallest text  part');
   for (const [title, { presses, seconds, sentence, figure }] of parts) {

@@ -13,11 +13,12 @@ import { extname, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { TYPES, fileFor } from '../tools/serve.mjs';
 import { visit } from '../tools/visit.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
-const VISITS = Number(process.argv[3] ?? 5);
+const VISITS = Number(process.argv[3] ?? (IS_SMOKE ? 1 : 5));
 const NETWORK = { offline: false, latency: 562.5, downloadThroughput: 180_000, uploadThroughput: 84_375 };
 const SLOWDOWN = 4;
-const IS_SLOW = process.argv[4] !== 'fast';
+const IS_SLOW = process.argv[4] !== 'fast' && !IS_SMOKE;
 const GOALS = { first_moving_picture: 1.5, first_action: 4, second_leader: 15 };
 
 /** @typedef {keyof typeof GOALS} Goal */

@@ -13,16 +13,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { WebSocketServer } from 'ws';
 import { Client, Master, openSocket, parse } from '../tests/e2e/master.js';
+import { IS_SMOKE } from './smoke.mjs';
 
 const [PROGRAM = 'target/release/raft-playground', ...counts] = process.argv.slice(2);
-const [PARTICIPANTS = 500, WRITES = 300] = counts.map(Number);
+const [PARTICIPANTS = IS_SMOKE ? 2 : 500, WRITES = IS_SMOKE ? 6 : 300] = counts.map(Number);
 /** Milliseconds between two steps, in which the participants read the rest of the last one. */
-const PAUSE = 30;
+const PAUSE = IS_SMOKE ? 0 : 30;
 const TIME_LIMIT = 30_000;
 /** The master drops a stalled participant after 20 seconds, so a new one comes before that. */
 const STALL = 19_000;
 /** A participant may send 50 messages at once: the answers stay below that, and a flood does not. */
-const [ROUNDS_OF_ANSWERS, FLOOD] = [20, 1000];
+const [ROUNDS_OF_ANSWERS, FLOOD] = [IS_SMOKE ? 1 : 20, 1000];
 
 /** @typedef {import('ws').WebSocket} WebSocket */
 /** The messages that a participant got for one step. @typedef {{ data: Buffer, isBinary: boolean }[]} Messages */
@@ -60,7 +61,7 @@ class Hall {
       await once(socket, 'message');
       this.seats.push(seat);
     }
-    await sleep(500);
+    await sleep(IS_SMOKE ? 0 : 500);
     return this;
   }
 
@@ -173,6 +174,7 @@ async function playRoom(master, lecture, hasTrouble) {
     while (latest.room.poll.phase !== 'revealed') await presenter.send({ do: 'ask' });
     await sleep(PAUSE);
     bytesOfAnswers += hall.bytes;
+    if (IS_SMOKE) break;
   }
   const entries = lecture ? 0 : await longestLog(master, code);
   await presenter.send({ do: 'stop' });

@@ -6,15 +6,18 @@
 // `--large` adds one exploration of ten million states, without a peer.
 import assert from 'node:assert/strict';
 import { measure, median } from './measure.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
 const [ours, older, flag] = process.argv.slice(2);
 if (!older || ![undefined, '--large'].includes(flag)) {
   console.error('usage: node benches/searches.mjs PROGRAM OLDER_PROGRAM [--large]');
   process.exit(2);
 }
-const RUNS = Number(process.env.RUNS ?? 5);
-const EXPLORE = 'explore --set num_nodes=3 --terms 2 --requests 1 --log 2';
-const LARGE = 'explore --set num_nodes=3 --terms 3 --requests 2 --log 2 --crashes 1 --max-states 10000000';
+const RUNS = Number(process.env.RUNS ?? (IS_SMOKE ? 1 : 5));
+const EXPLORE = `explore --set num_nodes=3 --terms ${IS_SMOKE ? 1 : 2} --requests 1 --log 2`;
+const MAX_STATES = IS_SMOKE ? 1000 : 10_000_000;
+const LARGE = `explore --set num_nodes=3 --terms 3 --requests 2 --log 2 --crashes 1 --max-states ${MAX_STATES}`;
+const SWARM = `swarm --seeds 1..${IS_SMOKE ? 4 : 301}`;
 
 /** @param {string} program @param {string} command */
 async function run(program, command) {
@@ -60,8 +63,8 @@ console.log(
   `two threads to one: ours ${(double[0] / single[0]).toFixed(2)}, older ${(double[1] / single[1]).toFixed(2)}`,
 );
 
-const [swarm] = await takeTurns(['swarm --seeds 1..301']);
-compare('swarm --seeds 1..301, steps per processor second', swarm, (run) => run.result.steps / run.processorSeconds);
+const [swarm] = await takeTurns([SWARM]);
+compare(`${SWARM}, steps per processor second`, swarm, (run) => run.result.steps / run.processorSeconds);
 
 if (flag) {
   const { result, seconds, megabytes } = await run(ours, LARGE);

@@ -7,9 +7,10 @@
 import { chromium, firefox } from '@playwright/test';
 import { browsers } from '../tools/browsers.js';
 import { staticServer } from '../tools/serve.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
-const HOUR = 3600;
-const SEEKS = 1000;
+const SECONDS = IS_SMOKE ? 10 : 3600;
+const SEEKS = IS_SMOKE ? 2 : 1000;
 
 const server = staticServer(process.argv[2] ?? 'dist');
 await new Promise((done) => server.listen(0, '127.0.0.1', () => done(undefined)));
@@ -25,7 +26,7 @@ try {
     const page = await browser.newPage();
     await page.goto(`http://127.0.0.1:${port}/?speed=1/1000`);
     await page.waitForSelector('html[data-ready]');
-    const { megabytes, times, events } = await page.evaluate(measure, { traffic, seconds: HOUR, seeks: SEEKS });
+    const { megabytes, times, events } = await page.evaluate(measure, { traffic, seconds: SECONDS, seeks: SEEKS });
     times.sort((a, b) => a - b);
     const at = (/** @type {number} */ share) => times[Math.min(times.length - 1, Math.floor(times.length * share))];
     report(`history_${kind}_wasm MB`, megabytes, maxMegabytes);

@@ -8,9 +8,12 @@
 import { execFileSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { loadSimulation } from '../tools/simulation.mjs';
+import { IS_SMOKE } from './smoke.mjs';
 
-const ROUNDS = 5;
-const SEEDS = 300;
+const ROUNDS = IS_SMOKE ? 1 : 5;
+const SEEDS = IS_SMOKE ? 1 : 300;
+const EVENTS = IS_SMOKE ? 1000 : 1_000_000;
+const STATES = IS_SMOKE ? 1000 : 150_000;
 const [kind, folder, program, protocol = 'raft'] = process.argv.slice(2);
 
 /** @param {() => number} run returns how much it has done @returns {number} per second */
@@ -56,14 +59,14 @@ const WORKLOADS = {
   events: {
     name: 'events_per_second_wasm',
     unit: 'events/s',
-    wasm: () => playground.bench_events(1, 1_000_000),
-    native: () => cargoBench('events', 'events_per_second_native', { EVENTS: '1000000', ROUNDS: '1' }),
+    wasm: () => playground.bench_events(1, EVENTS),
+    native: () => cargoBench('events', 'events_per_second_native', { EVENTS, ROUNDS: 1 }),
   },
   explore: {
     name: 'explore_states_wasm',
     unit: 'states/s',
-    wasm: () => playground.bench_explore(150_000),
-    native: () => cargoBench('explore', 'explore_native', { STATES: '150000' }),
+    wasm: () => playground.bench_explore(STATES),
+    native: () => cargoBench('explore', 'explore_native', { STATES }),
   },
   swarm: { name: 'swarm_steps_wasm', unit: 'steps/s', wasm: swarmInWasm, native: () => measure(swarmNatively) },
 };
@@ -86,7 +89,8 @@ const ours = [];
 const peer = [];
 for (let round = 1; round <= ROUNDS; round += 1) {
   ours.push(measure(workload.wasm));
-  peer.push(workload.native());
+  // cargo would take minutes to build a native benchmark, so the smallest form compares wasm with itself.
+  peer.push(IS_SMOKE && kind !== 'swarm' ? measure(workload.wasm) : workload.native());
   const [a, b] = [Math.round(ours[round - 1]), Math.round(peer[round - 1])];
   console.error(`round ${round}: wasm ${a}, native ${b} ${workload.unit}`);
 }
