@@ -199,7 +199,7 @@ stage_crates() {
   # With the lock of cargo, because the other lane may be building there.
   { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
   # The first build of a new crate prints nothing.
-  browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,serve}.test.js
+  browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,released,serve}.test.js
 }
 # The README's commands, and a short form of what otherwise runs only by name.
 stage_smoke() {

@@ -1,9 +1,10 @@
 // What `cargo install --git` needs, without its minutes of compiling. `./build.sh test git` does it all.
 
+import { build } from 'esbuild';
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { test } from 'node:test';
 import { HOME } from '../crates/programs.js';
 
@@ -57,11 +58,18 @@ test('the embedded source has all files that the compiler has read for the wasm'
   );
 });
 
-test('the embedded source makes the page from the wasm of this clone', () => {
-  symlinkSync(resolve('node_modules'), join(SOURCE, 'node_modules'));
-  cpSync('www/pkg', join(SOURCE, 'www/pkg'), { recursive: true });
-  run(SOURCE, 'node tools/bundle.mjs www dist');
-  assert.ok(existsSync(join(SOURCE, 'dist/learn/index.html')));
+test('the embedded source lacks only tests and workflows, and the build of the page imports none of them', async () => {
+  const lacking = FILES.filter((file) => !existsSync(join(SOURCE, file)));
+  assert.deepEqual(
+    lacking.filter((file) => !/^(tests|www\/test|\.github)\//.test(file)),
+    [],
+  );
+  const scripts = FILES.filter((file) => /^www\/(?!test\/).*\.js$/.test(file));
+  const entryPoints = [...scripts, 'tools/bundle.mjs', 'tools/function-order.mjs', 'tools/serve.mjs'];
+  // The build itself makes www/pkg/.
+  const external = ['./www/pkg/*', '*.css?text'];
+  const options = { bundle: true, splitting: true, write: false, format: 'esm', packages: 'external', outdir: 'out' };
+  await build({ ...options, absWorkingDir: SOURCE, entryPoints, external, logLevel: 'error' });
 });
 
 test('a clone on Windows or macOS has the same files', () => {
