@@ -18,6 +18,8 @@ pub(crate) const SHIPPED: [(&str, &str); 2] = [
 const FORMAT: u8 = 1;
 const MAX_PARTS: usize = 50;
 const MAX_UNKNOWN_KEYS: usize = 5;
+/// The first half of a split scene gets the letter, but these were released as second halves.
+const SECOND_HALVES: [(&str, &str); 1] = [("leader_crash", "7a")];
 
 type Value<'a> = Spanned<DeValue<'a>>;
 /// A sentence about some bytes of the file.
@@ -43,6 +45,9 @@ pub(super) struct LecturePart {
     skip: Vec<String>,
     say: Vec<(String, String)>,
     note: Vec<(String, String)>,
+    /// The lecture names neither its format nor an inserted scene, so its numbers mean scenes as they were before any
+    /// was split. `www/teach/lecture/origins.js` has the same rule.
+    predates_inserted_scenes: bool,
 }
 
 #[derive(PartialEq)]
@@ -77,13 +82,17 @@ impl Lecture {
             return Err((span, format!("This lecture has {} parts, the maximum is {MAX_PARTS}.", parts.len())));
         }
         let read = |(part, number)| LecturePart::parse(part, &format!("part {number}"), &mut warnings);
-        Ok(Lecture {
+        let mut lecture = Lecture {
             title: read_text(title, "`title`")?,
             subtitle: read_text(subtitle, "`subtitle`")?,
             end: read_text(end, "`end`")?,
             parts: parts.iter().zip(1..).map(read).collect::<Result<_, _>>()?,
             warnings,
-        })
+        };
+        if format.is_none() && !lecture.parts.iter().any(LecturePart::names_inserted_scene) {
+            lecture.parts.iter_mut().for_each(|part| part.predates_inserted_scenes = true);
+        }
+        Ok(lecture)
     }
 }
 
@@ -134,7 +143,26 @@ impl LecturePart {
             skip: scenes,
             say: read_texts(say, &format!("`say in {place}`"))?,
             note: read_texts(note, &format!("`note in {place}`"))?,
+            predates_inserted_scenes: false,
         })
+    }
+
+    fn names_inserted_scene(&self) -> bool {
+        let with_texts = self.say.iter().chain(&self.note).map(|(scene, _)| scene);
+        self.skip.iter().chain(with_texts).any(|scene| is_inserted(scene))
+    }
+
+    /// For each scene, the number of the one that it was split from: the next numbered scene, or else the last one. None
+    /// if each scene stands for itself, as in a story inside the lecture, which cannot have grown.
+    fn origins(&self, ids: &[String]) -> Option<Vec<String>> {
+        let Story::Named(story) = &self.story else { return None };
+        let (mut number, last) = (0, ids.iter().filter(|id| !is_inserted(id)).count());
+        let origin = |id: &String| {
+            number += usize::from(!is_inserted(id));
+            let is_first_half = is_inserted(id) && !SECOND_HALVES.contains(&(story, id));
+            if is_first_half { last.min(number + 1) } else { number }.to_string()
+        };
+        (self.predates_inserted_scenes && last > 0).then(|| ids.iter().map(origin).collect())
     }
 
     /// Whether the scenes are not those of the story, so that its translations do not fit.
@@ -149,18 +177,21 @@ impl LecturePart {
     /// Gives the scenario the sentences and notes of this part, and removes those of the scenes that it skips. Returns
     /// warnings about scenes that the scenario lacks.
     pub(super) fn edit(&self, scenario: &mut Scenario, place: &str) -> Vec<Remark> {
-        let (mut ids, mut number, mut keeps_notes) = (Vec::new(), 0, true);
+        let ids = scene_ids(scenario);
+        let origins = self.origins(&ids);
+        let (mut at, mut keeps_notes) = (0, true);
         for line in std::mem::take(&mut scenario.script) {
             match (&line.wait, &line.action) {
                 (None, Some(ScriptAction::Say { name, text })) => {
-                    // A scene that was inserted later has a name such as `2a`, and does not count.
-                    let inserted = name.clone().filter(|name| is_scene_id(name) && name.ends_with(char::is_alphabetic));
-                    number += usize::from(inserted.is_none());
-                    let id = inserted.unwrap_or_else(|| number.to_string());
+                    let id = &origins.as_ref().unwrap_or(&ids)[at];
                     let own = |texts: &[(String, String)]| {
-                        texts.iter().rfind(|(scene, _)| *scene == id).map(|(_, text)| text.clone())
+                        texts.iter().rfind(|(scene, _)| scene == id).map(|(_, text)| text.clone())
                     };
-                    let (note, is_shown) = (own(&self.note).filter(|note| !note.is_empty()), !self.skip.contains(&id));
+                    // The lecturer's sentence tells the whole origin, so it lasts through the later pieces.
+                    let is_later_piece = origins.as_ref().is_some_and(|origins| origins[..at].last() == Some(id));
+                    let is_told = is_later_piece && own(&self.say).is_some();
+                    let is_shown = !is_told && !self.skip.contains(id);
+                    let note = own(&self.note).filter(|note| !note.is_empty());
                     keeps_notes = is_shown && note.is_none();
                     if is_shown {
                         let one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -172,7 +203,7 @@ impl LecturePart {
                         let lines = actions.into_iter().filter(Option::is_some);
                         scenario.script.extend(lines.map(|action| Line { wait: None, action }));
                     }
-                    ids.push(id);
+                    at += 1;
                 }
                 (None, Some(ScriptAction::Note(_))) if !keeps_notes => {}
                 _ => scenario.script.push(line),
@@ -192,6 +223,23 @@ impl LecturePart {
         let named = [("skip", self.skip.clone()), ("say", scenes(&self.say)), ("note", scenes(&self.note))];
         named.into_iter().filter_map(warning).collect()
     }
+}
+
+/// A scene that was inserted later has a name such as `2a`, and does not count.
+fn scene_ids(scenario: &Scenario) -> Vec<String> {
+    let (mut ids, mut number) = (Vec::new(), 0);
+    for line in &scenario.script {
+        if let (None, Some(ScriptAction::Say { name, .. })) = (&line.wait, &line.action) {
+            let inserted = name.clone().filter(|name| is_scene_id(name) && is_inserted(name));
+            number += usize::from(inserted.is_none());
+            ids.push(inserted.unwrap_or_else(|| number.to_string()));
+        }
+    }
+    ids
+}
+
+fn is_inserted(id: &str) -> bool {
+    id.ends_with(char::is_alphabetic)
 }
 
 /// A name without `.toml`, and with ASCII in place of wide letters and of the ligatures that a PDF has.

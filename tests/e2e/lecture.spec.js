@@ -181,3 +181,35 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await expect(card(other)).toHaveCount(1);
   await expect(card(other)).toContainText('Raft in ten minutes');
 });
+
+test('a lecture from before the inserted scenes shows what it showed, also after the editor has saved it', async ({
+  page,
+}) => {
+  const old = `[[part]]
+scenario = "figure_8_overwritten"
+skip = [1, 2, 3, 4]
+say = { 5 = "Five.", 6 = "Six.", 7 = "Seven." }
+note = { 6 = "My note." }`;
+  await page.route('**/lectures/mine.toml', (route) => route.fulfill({ body: old }));
+  await openPage(page, '?view=stage&lecture=mine');
+  const presenter = await openPresenter(page);
+  const expectOldScenes = async () => {
+    await page.keyboard.press('PageDown');
+    await expect(sentence(page)).toContainText('Five.');
+    await expect(presenter.locator('.presenter-next')).toHaveText('Six.');
+    await stepScene(page);
+    for (const each of [page, presenter]) await expect(sentence(each)).toContainText('Six.');
+    await expect(presenter.locator('.presenter-notes')).toHaveText('My note.');
+    await expect(presenter.locator('.presenter-next')).toHaveText('Seven.');
+  };
+  await expectOldScenes();
+
+  await page.evaluate((text) => localStorage.setItem('raft-playground.lecture', text), old);
+  await page.keyboard.press('o');
+  await page.getByRole('button', { name: 'Prepare a lecture' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Title', { exact: true }).fill('Saved again');
+  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(card(page)).toContainText('Saved again');
+  await expectOldScenes();
+});

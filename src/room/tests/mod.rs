@@ -3,6 +3,7 @@
 mod class;
 mod lectures;
 mod restarts;
+mod stored_lectures;
 
 use serde_json::{Value, json};
 

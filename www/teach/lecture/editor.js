@@ -15,6 +15,7 @@ import { pageUrl } from '../../ui/page-url.js';
 import { isNewerPreference, readPreference, savePreference } from '../../ui/preferences.js';
 import { saveFile } from '../../ui/save-file.js';
 import { MAX_PARTS, isNewerLecture, parseLecture, readStory, writeLecture } from './lecture-file.js';
+import { followOrigins, predatesInsertedScenes } from './origins.js';
 import { fetchLecture } from './present.js';
 import { tellRun } from './told-run.js';
 
@@ -54,19 +55,25 @@ class LectureEditor {
   /** Opens the lecture of the last time, or the example. @param {string | null} saved */
   async open(saved) {
     this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved);
+    let isOld = false;
     try {
-      if (saved !== null) this.#lecture = parseLecture(saved);
+      if (saved !== null) {
+        this.#lecture = parseLecture(saved);
+        isOld = predatesInsertedScenes(saved);
+      }
     } catch {
       // It has no parts, or is of a newer version.
     }
-    await this.#loadParts();
+    await this.#loadParts(isOld);
   }
 
-  async #loadParts() {
+  /** @param {boolean} [isOld] whether the lecture predates inserted scenes. It is saved with a format, so it must name them. */
+  async #loadParts(isOld = false) {
     const { part } = this.#lecture;
     this.#parts = await Promise.all(
       part.map(async ({ scenario, text }) => readStory(text ?? (await fetchScenario(scenario ?? '')))),
     );
+    if (isOld) this.#lecture.part = part.map((each, at) => followOrigins(each, this.#parts[at].scenes));
     this.draw();
   }
 

@@ -5,6 +5,7 @@
 import { fetchScenario } from '../../app/shipped-scenarios.js';
 import { isRecorded } from '../../story/recorded-scenes.js';
 import { applyPart, findMissingScenes, isPlainStory, parseLecture, readStory } from './lecture-file.js';
+import { followOrigins, predatesInsertedScenes } from './origins.js';
 
 /** @typedef {import('./lecture-file.js').UnknownName} UnknownName */
 
@@ -24,7 +25,8 @@ export async function loadLecture(text, loadFull, fetchStory = fetchScenario) {
   try {
     file = parseLecture(text, unknown);
   } catch {
-    file = parseLecture((await loadRepairs())?.tidy_toml?.(text) ?? text, (unknown = []));
+    text = (await loadRepairs())?.tidy_toml?.(text) ?? text;
+    file = parseLecture(text, (unknown = []));
   }
   const { part, ...texts } = file;
   const stories = await Promise.all(
@@ -44,9 +46,10 @@ export async function loadLecture(text, loadFull, fetchStory = fetchScenario) {
       }
     }),
   );
+  const isOld = predatesInsertedScenes(text);
   const parts = part.map((each, at) => {
     unknown.push(...findMissingScenes(stories[at], each, `part ${at + 1}`));
-    const scenario = applyPart(stories[at], each);
+    const scenario = applyPart(stories[at], isOld ? followOrigins(each, readStory(stories[at]).scenes) : each);
     const { title, scenes } = readStory(scenario);
     const hasOwnScenes = Boolean(each.skip?.length) || Object.keys(each.say ?? {}).length > 0;
     const isChecked = isRecorded(each.scenario ?? '');
