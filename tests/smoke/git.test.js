@@ -37,7 +37,8 @@ test('only one package has a program, because cargo would not know which to inst
 });
 
 test('cargo accepts the embedded source with its lock file', () => {
-  assert.match(run(SOURCE, 'cargo tree --locked --target wasm32-unknown-unknown'), /wasm-bindgen/);
+  // Unlike `cargo tree`, this also refuses a target whose file is missing, as a build does.
+  run(SOURCE, 'cargo fetch --locked --target wasm32-unknown-unknown');
   run(join(SOURCE, 'tools/wasm-bindgen'), 'cargo metadata --no-deps --format-version 1');
 });
 
