@@ -36,7 +36,8 @@ run_benchmarks() {
   node benches/wasm.mjs explore www/pkg/fast
   node benches/wasm.mjs swarm www/pkg/fast "$program"
   say "frames, in Chromium"
-  for name in load frame lecture embed seek cores; do guard 300 node "benches/$name.mjs" dist; done
+  # lecture.mjs prints nothing for the four minutes in which its figures move.
+  for name in load frame lecture embed seek cores; do guard 600 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 300 node benches/diagram.mjs
   say "a room with 500 participants"
