@@ -15,6 +15,10 @@ fn main() {
     ] {
         fs::write(out.join(name), code).expect("the build folder can be written");
     }
+    // The `cdylib` is only for wasm, but cargo links it everywhere. MinGW would export all symbols, more than a DLL can have.
+    if env::var("TARGET").is_ok_and(|target| target.ends_with("windows-gnu")) {
+        println!("cargo::rustc-link-arg-cdylib=-Wl,--exclude-all-symbols");
+    }
 }
 
 /// Everything that list.toml names.

@@ -185,8 +185,8 @@ impl Files {
         if data.len() == length { Ok(Some(Snapshot::new(base, members, data.into()))) } else { Err(reader.damage()) }
     }
 
-    /// Replaces the log with one that has only what the snapshot lacks.
-    fn write_log(&self, disk: &Disk) -> io::Result<Writer> {
+    /// Writes a log that has only what the snapshot lacks, beside the old one.
+    fn prepare_log(&self, disk: &Disk) -> io::Result<Writer> {
         let (name, base) = (format!("{WAL}{PARTIAL}"), disk.snapshot().map(Snapshot::base).unwrap_or_default());
         let mut writer = Writer::create(&*self.folder, &name, WAL, &(&self.identity, base))?;
         writer.push(&vec![disk.term_and_vote()])?;
@@ -198,9 +198,13 @@ impl Files {
             after = last;
         }
         writer.push(&Vec::<Write>::new())?;
-        writer.file.sync()?;
-        self.folder.rename(&name, WAL)?;
-        self.folder.sync().map(|()| writer)
+        writer.file.sync().map(|()| writer)
+    }
+
+    /// Puts the prepared log in the place of the old one.
+    fn replace_log(&self) -> io::Result<()> {
+        self.folder.rename(&format!("{WAL}{PARTIAL}"), WAL)?;
+        self.folder.sync()
     }
 }
 
@@ -254,7 +258,8 @@ impl Storage {
         }
         names.iter().filter(|name| name.ends_with(PARTIAL)).try_for_each(|name| folder.remove(name)).map_err(failed)?;
         // What a killed process has written can be read, but need not be on the disk yet.
-        let wal = folder.sync().and_then(|()| files.write_log(&disk)).map_err(failed)?;
+        let wal = folder.sync().and_then(|()| files.prepare_log(&disk)).map_err(failed)?;
+        files.replace_log().map_err(failed)?;
         folder.create(HAS_WAL).map_err(failed)?;
         Ok((Storage { files, disk, wal, is_sealed: true }, warning))
     }
@@ -280,10 +285,12 @@ impl Storage {
             let folder = &*self.files.folder;
             let renamed = folder.rename(&partial_snapshot(snapshot.index), SNAPSHOT).and_then(|()| folder.sync());
             renamed.map_err(|error| cannot_write(folder, SNAPSHOT, &error))?;
-            let wal = self.files.write_log(&self.disk).map_err(|error| cannot_write(folder, WAL, &error))?;
+            let wal = self.files.prepare_log(&self.disk).map_err(|error| cannot_write(folder, WAL, &error))?;
+            // Not every file system of Windows can replace a file that is open, so there the old log is closed first.
+            let old_wal = cfg!(unix).then_some(std::mem::replace(&mut self.wal, wal));
+            self.files.replace_log().map_err(|error| cannot_write(folder, WAL, &error))?;
             // To free the old entries and the old file takes a while.
-            let old = (old, std::mem::replace(&mut self.wal, wal));
-            drop(std::thread::Builder::new().spawn(move || drop(old)));
+            drop(std::thread::Builder::new().spawn(move || drop((old, old_wal))));
         }
         if appended.is_empty() { Ok(receipts) } else { self.append(&appended).map(|()| receipts) }
     }

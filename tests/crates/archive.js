@@ -56,7 +56,7 @@ export function testServers(program) {
     t.after(cleanUp);
     const { url, output } = await start('cluster', '--snapshot-every', '5');
     await checkPage(url);
-    const [first, , last] = [...output.matchAll(/listens at (http\S+)/g)].map(([, node]) => `${node}v1/keys/x`);
+    const [first, , last] = [...output.matchAll(/listens at (http\S+)/g)].map(([, node]) => `${node}v1/keys/x?overwrite=true`);
     for (let value = 1; value <= 20; value += 1) {
       // On a busy computer a request can run out of time during an election.
       while ((await fetch(first, { method: 'PUT', body: `{"value":"${value}"}` })).status >= 500)
