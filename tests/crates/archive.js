@@ -26,6 +26,12 @@ async function fetchOk(url, options) {
   return response;
 }
 
+/** On a busy computer, a request can run out of time during an election. */
+async function askNode(url, options) {
+  const response = await fetch(url, options);
+  return response.status >= 500 ? askNode(url, options) : response.json();
+}
+
 /** The page comes with its wasm, and that compiles. */
 async function checkPage(url) {
   assert.match(await (await fetchOk(url)).text(), /^<!doctype html>/i);
@@ -56,12 +62,9 @@ export function testServers(program) {
     t.after(cleanUp);
     const { url, output } = await start('cluster', '--snapshot-every', '5');
     await checkPage(url);
-    const [first, , last] = [...output.matchAll(/listens at (http\S+)/g)].map(([, node]) => `${node}v1/keys/x?overwrite=true`);
-    for (let value = 1; value <= 20; value += 1) {
-      // On a busy computer a request can run out of time during an election.
-      while ((await fetch(first, { method: 'PUT', body: `{"value":"${value}"}` })).status >= 500)
-        t.signal.throwIfAborted();
-    }
-    assert.equal((await (await fetchOk(last)).json()).value, '20');
+    const [first, , last] = [...output.matchAll(/listens at (http\S+)/g)].map(([, node]) => `${node}v1/keys/x`);
+    for (let value = 1; value <= 20; value += 1)
+      assert.ok((await askNode(`${first}?overwrite=true`, { method: 'PUT', body: `{"value":"${value}"}` })).ok);
+    assert.equal((await askNode(last)).value, '20');
   });
 }
