@@ -41,11 +41,17 @@ pub(crate) struct Reserved {
 }
 
 pub(crate) fn reserve_port() -> Reserved {
+    reserve(0).unwrap()
+}
+
+/// None if another program has the port.
+pub(crate) fn reserve(port: u16) -> Option<Reserved> {
     let socket = tokio::net::TcpSocket::new_v4().unwrap();
+    // Set only after the bind, so that this fails for a port that another test has reserved.
+    socket.bind(([127, 0, 0, 1], port).into()).ok()?;
     socket.set_reuseaddr(true).unwrap();
-    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
     // Only Linux lets a second socket listen at the port.
-    Reserved { address: socket.local_addr().unwrap(), _socket: cfg!(target_os = "linux").then_some(socket) }
+    Some(Reserved { address: socket.local_addr().unwrap(), _socket: cfg!(target_os = "linux").then_some(socket) })
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -77,9 +83,16 @@ pub(crate) struct Process {
 
 impl Process {
     pub(crate) fn spawn(command: &mut Command) -> Process {
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-        let pipes: [Box<dyn Read + Send>; 2] =
-            [Box::new(child.stdout.take().unwrap()), Box::new(child.stderr.take().unwrap())];
+        Process::spawn_with(command, Stdio::piped(), Stdio::piped())
+    }
+
+    /// Collects only the output that is piped.
+    pub(crate) fn spawn_with(command: &mut Command, stdout: Stdio, stderr: Stdio) -> Process {
+        fn reader(pipe: Option<impl Read + Send + 'static>) -> Box<dyn Read + Send> {
+            if let Some(pipe) = pipe { Box::new(pipe) } else { Box::new(io::empty()) }
+        }
+        let mut child = command.stdin(Stdio::piped()).stdout(stdout).stderr(stderr).spawn().unwrap();
+        let pipes = [reader(child.stdout.take()), reader(child.stderr.take())];
         let printed = pipes.map(|pipe| {
             let (text, lines) = (Arc::<Mutex<String>>::default(), BufReader::new(pipe).lines().map_while(Result::ok));
             let shared = text.clone();

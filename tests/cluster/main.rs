@@ -7,6 +7,7 @@ mod common;
 mod disk;
 mod faults;
 mod guards;
+mod log;
 mod members;
 mod peers;
 mod proxy;

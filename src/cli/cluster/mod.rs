@@ -11,7 +11,7 @@ use clap::Args;
 use tokio::net::TcpSocket;
 
 use crate::cli::node::access::{self, Addresses, SecretArgs};
-use crate::cli::node::{self, Tuning, failed, number_in};
+use crate::cli::node::{self, Tuning, failed, log, number_in};
 use crate::cli::serve::page;
 use crate::cli::site::{Site, read_site};
 use crate::cli::{net, output};
@@ -84,11 +84,15 @@ impl Cluster {
             let first = &addresses[&NodeId(1)];
             let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
             let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
-            println!("Write with: {curl} -X PUT {first}/v1/keys/x -d {body}");
-            println!("Read with:  {curl} {first}/v1/keys/x");
+            log::plain(format!("Write with: {curl} -X PUT {first}/v1/keys/x -d {body}"));
+            log::plain(format!("Read with:  {curl} {first}/v1/keys/x"));
         }
-        println!("Watch at http://{page}/cluster/");
-        println!("Ctrl-C ends {}.", if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" });
+        log::plain(format!("Watch at http://{page}/cluster/"));
+        log::plain(format!(
+            "Ctrl-C ends {}.",
+            if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" }
+        ));
+        log::flush();
         // Nobody has learned the addresses. `main` turns the lost line into the status.
         if !output::is_stdout_lost() {
             tokio::select! {

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 
 use tokio::task::JoinSet;
 
-use crate::cli::node::failed;
+use crate::cli::node::{failed, log};
 use crate::cli::output;
 use crate::sim::Refused;
 use crate::types::NodeId;
@@ -42,9 +42,9 @@ impl Processes {
         let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines().map_while(Result::ok);
         let words: Vec<_> = [program.into_os_string()].iter().chain(&arguments).map(output::quoted).collect();
         self.children.insert(id, (child, words.join(" ")));
-        println!("{}", lines.next().ok_or_else(|| Refused(format!("{id} could not start: see the message above")))?);
+        log::plain(lines.next().ok_or_else(|| Refused(format!("{id} could not start: see the message above")))?);
         self.printers.spawn_blocking(move || {
-            lines.for_each(|line| println!("{line}"));
+            lines.for_each(log::plain);
             id
         });
         Ok(())
@@ -54,7 +54,7 @@ impl Processes {
         while let Some(Ok(id)) = self.printers.join_next().await {
             if let Some((mut child, command)) = self.children.remove(&id) {
                 let status = child.wait().map_or_else(|error| error.to_string(), |status| status.to_string());
-                println!("{id} has ended ({status}). Start it again with: {command}");
+                log::notice(format!("{id} has ended ({status}). Start it again with: {command}"));
             }
         }
         std::future::pending().await

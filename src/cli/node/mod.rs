@@ -3,6 +3,7 @@
 pub(super) mod access;
 mod folder;
 mod http;
+pub(super) mod log;
 mod peers;
 mod running;
 
@@ -19,7 +20,7 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
-use crate::cli::{net, output};
+use crate::cli::net;
 use crate::server::{Identity, Replica, Storage};
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
@@ -114,7 +115,10 @@ pub(super) fn block_on(server: impl Future<Output = Result<(), Refused>>) -> Res
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
     let result = runtime.block_on(server);
     runtime.shutdown_background();
-    result.map(|()| ExitCode::SUCCESS)
+    // `main` would print the error itself, and wait for ever if standard error is full.
+    let status = result.map_err(log::last).map_or(ExitCode::from(2), |()| ExitCode::SUCCESS);
+    log::flush();
+    Ok(status)
 }
 
 /// `option` is the one that chooses another address.
@@ -186,7 +190,7 @@ impl NodeCommand {
         let listener = listen(address, if self.listen.is_some() { "--listen" } else { "--peers" })?;
         let address = listener.local_addr().map_err(failed)?;
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
-        warning.into_iter().for_each(|warning| output::report(format!("warning: {warning}")));
+        warning.into_iter().for_each(|warning| log::warn(format!("warning: {warning}")));
         let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
         let (every, seed) = (self.tuning.snapshot_every, getrandom::u64().map_err(failed)?);
         let replica = Replica::new(&storage, election, every, seed, Instant::now());
@@ -195,9 +199,9 @@ impl NodeCommand {
         self.check_founders(storage.files.identity.founders, replica.members())?;
         let own = if own.ends_with(":0") { address.to_string() } else { own.clone() };
         let node = Arc::new(Node::new(replica, Peers::start(storage.files.identity.clone(), own, &self.peers, secret)));
-        println!("{id} listens at http://{address}/ as process {}", std::process::id());
+        log::plain(format!("{id} listens at http://{address}/ as process {}", std::process::id()));
         if !address.ip().is_loopback() {
-            println!("Nothing is encrypted: whoever can read the network gets the data and the secret.");
+            log::notice("Nothing is encrypted: whoever can read the network gets the data and the secret.");
         }
         let files = rlimit::increase_nofile_limit(CONNECTIONS + RESERVED_FILES).unwrap_or(u64::MAX);
         let connections =

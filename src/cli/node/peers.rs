@@ -20,8 +20,8 @@ use tokio::task::AbortHandle;
 use tokio::time::{sleep, timeout};
 
 use super::access::{Addresses, Secret, Unreachable, is_address};
+use super::log;
 use crate::cli::net::lock;
-use crate::cli::output;
 use crate::server::record::{self, HEADER_BYTES};
 use crate::server::{Frame, Identity};
 use crate::types::{NodeId, excerpt};
@@ -124,7 +124,7 @@ impl Peers {
                 _ => (missed >= 10).then(|| "it runs, but does not answer there: check --peers".to_string()),
             };
             if let Some(why) = why.filter(|why| *why != reported) {
-                output::report(format!("{} cannot talk to {to} at {address}: {why}", self.identity.node));
+                log::warn(format!("{} cannot talk to {to} at {address}: {why}", self.identity.node));
                 reported = why;
             }
             sleep(RECONNECT_TIME).await;

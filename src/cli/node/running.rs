@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::{Notify, mpsc};
 use tokio::task::JoinSet;
 
+use super::log;
 use super::peers::Peers;
 use crate::server::{DiskWrites, Flushed, Replica, Storage};
 
@@ -51,7 +52,7 @@ impl Node {
             if let Some(job) = output.snapshot {
                 snapshots.spawn_blocking(|| job.run());
             }
-            output.notices.iter().for_each(|notice| println!("{notice}"));
+            output.notices.iter().for_each(log::notice);
             if sleep.deadline() != next.into() {
                 sleep.as_mut().reset(next.into());
             }
