@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use crate::protocol::{Effect, Effects, Input, Protocol};
+use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::Role;
 use crate::raft::{Base, Config, Disk, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
 use crate::types::{LogIndex, NodeId, Term};
@@ -62,6 +63,35 @@ impl Hosted {
         if let Role::Leader(leader) = &self.node.role { leader.matched(id) } else { LogIndex::ZERO }
     }
 
+    fn progress(&self, id: NodeId) -> Option<&Progress> {
+        let Role::Leader(leader) = &self.node.role else { return None };
+        leader.progress.get(id.index()).filter(|_| self.node.replication_targets().any(|target| target == id))
+    }
+
+    /// The snapshot that this leader is sending to a follower.
+    pub(crate) fn snapshot_for(&self, id: NodeId) -> Option<&Snapshot> {
+        if let ProgressState::Snapshot { snapshot, .. } = &self.progress(id)?.state { Some(snapshot) } else { None }
+    }
+
+    /// The entry after which a follower of this leader needs the log, once it has what is being sent to it.
+    pub(crate) fn needs_after(&self, id: NodeId) -> Option<LogIndex> {
+        self.progress(id).map(|peer| match &peer.state {
+            ProgressState::Probe { .. } => peer.next.prev(),
+            ProgressState::Replicate(_) => peer.matched,
+            ProgressState::Snapshot { snapshot, .. } => snapshot.index,
+        })
+    }
+
+    pub(crate) fn has_committed_in_term(&self) -> bool {
+        self.node.has_committed_in_term()
+    }
+
+    /// The entry that defines the current members, or that of a later snapshot. Zero if the founders are all that the log
+    /// has ever had.
+    pub(crate) fn members_index(&self) -> LogIndex {
+        self.node.membership.last().0
+    }
+
     pub(crate) fn is_transferring(&self) -> bool {
         matches!(&self.node.role, Role::Leader(leader) if leader.transfer.is_some())
     }
@@ -89,6 +119,13 @@ impl Hosted {
         let is_newer = snapshot.index > self.node.snapshot_index();
         if is_newer {
             self.node.compact_to(snapshot, keep, &mut self.out);
+        }
+        // An old snapshot is of no use without the entries after it, so a follower that returns gets the new one at once.
+        let base = self.node.log.base().index;
+        for peer in self.node.as_leader().into_iter().flat_map(|leader| &mut leader.progress) {
+            if matches!(&peer.state, ProgressState::Snapshot { snapshot, .. } if snapshot.index < base) {
+                peer.start_probe();
+            }
         }
         is_newer
     }

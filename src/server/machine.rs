@@ -10,6 +10,7 @@ use std::sync::Arc;
 use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
+use super::identity::ID_KEY;
 use super::{Answer, Failure, WITH_ID};
 use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
@@ -26,7 +27,8 @@ pub(super) struct Machine {
     outcomes: Vec<Arc<VecDeque<Remembered>>>,
     /// How many writes with a request ID were executed.
     writes_with_id: u64,
-    pub keys: usize,
+    /// With the one of the cluster ID.
+    keys: usize,
 }
 
 /// The hash of a key, the key and its value. A shard is sorted by hash first, so a search reads no other key's text.
@@ -101,6 +103,11 @@ impl Machine {
             place += 1;
         }
         (hash, if order(place) == Some(Ordering::Equal) { Ok(place) } else { Err(place) })
+    }
+
+    /// How many keys the clients have written.
+    pub(super) fn keys(&self) -> usize {
+        self.keys - usize::from(self.find(&ID_KEY.into()).1.is_ok())
     }
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {

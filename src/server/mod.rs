@@ -4,34 +4,46 @@
 //! writes for the [`Storage`]. Any node serves clients. It hands a write to the leader and answers when it applies the
 //! entry itself; for a read, it asks the leader how far it must apply the log first.
 
+mod backlog;
+mod files;
 mod goals;
+mod identity;
+mod joining;
 mod machine;
+mod metrics;
 mod reads;
 pub(crate) mod record;
 mod replica;
+mod settings;
 mod snapshots;
 mod status;
 mod storage;
+mod synced;
 #[cfg(test)]
 mod tests;
+mod transfers;
 mod watch;
+mod wire;
 mod writes;
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
+pub(crate) use files::{File, Folder};
 pub(crate) use goals::Goal;
-pub(crate) use replica::{DiskWrites, Flushed, Replica};
-pub(crate) use storage::{File, Folder, Identity, Storage};
+pub(crate) use identity::Identity;
+pub(crate) use replica::{Flushed, Replica};
+pub(crate) use settings::Settings;
+pub(crate) use storage::{Batch, Storage};
+pub(crate) use wire::Packet;
 
 use crate::kv::KvError;
-use crate::raft::Message;
-use crate::types::{ClientId, LogIndex, Term, Text};
+use crate::types::{ClientId, Text};
 
 // docs/limits.md states these numbers.
 pub(crate) const KEY_BYTES: usize = 4 << 10;
 pub(crate) const VALUE_BYTES: usize = 256 << 10;
+/// After so long without a write, the log is sealed.
+pub(crate) const QUIET_TIME: Duration = Duration::from_millis(100);
 /// How long a node tries to serve a read or a write.
 pub(crate) const REQUEST_TIME: Duration = Duration::from_secs(5);
 
@@ -42,16 +54,8 @@ const WITH_ID: ClientId = ClientId(1);
 const WITHOUT_ID: ClientId = ClientId(2);
 /// The reads of one node that share a read index.
 const READS: ClientId = ClientId(3);
-
-/// What one node sends to another. A change needs a new version of the wire format.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Frame {
-    Raft(Message),
-    /// To the leader of this term.
-    Goal(Term, Goal),
-    /// From the leader of this term: the receiver has acknowledged this entry, but seems to lack it.
-    LogLost(Term, LogIndex),
-}
+/// A joining node's questions for its floor.
+const JOINING: ClientId = ClientId(4);
 
 /// Why a request has not succeeded.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -6,59 +6,44 @@ use std::time::{Duration, Instant};
 
 use sha2::{Digest, Sha256};
 
+use super::backlog::Backlog;
 use super::goals::{GOAL_TIME, Goal};
+use super::identity::{ClusterId, Facts};
+use super::joining::Questions;
 use super::machine::Machine;
 use super::reads::{self, Query, Reads};
+use super::settings::Settings;
 use super::snapshots::{SnapshotJob, Snapshots, TakenSnapshot};
 use super::status::Status;
-use super::storage::Storage;
+use super::storage::{Batch, Storage};
+use super::transfers::{self, Transfer};
 use super::watch::Watch;
+use super::wire::{Frame, Packet, Trailer};
 use super::writes::Writes;
-use super::{Frame, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
+use super::{KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
-use crate::protocol::{After, Answer, Effect, Input, Protocol, TimerName};
+use crate::protocol::{Answer, Effect, Input, Protocol, TimerName};
 use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
 use crate::rng::{Purpose, Rng};
-use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Span, Spread, Term, Text};
+use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Term, Text};
 
 /// How often a node looks for requests to send again, or to give up.
 const REVIEW_TIME: Duration = Duration::from_millis(50);
 
-/// The options of `preset = "practice"`, with sizes for a real network.
-fn config(founders: u8, election: Span) -> Config {
-    Config {
-        election: Spread { min: election, max: Span(election.0 * 3 / 2) },
-        heartbeat: Span(election.0 / 6),
-        batch: 4096,
-        batch_bytes: 1 << 20,
-        window: 64,
-        window_bytes: 8 << 20,
-        uncommitted_bytes: 512 << 20,
-        // An unanswered part is sent again at every second heartbeat, so it must take much less time than that.
-        chunk: 64 << 10,
-        // The server does these itself.
-        snapshot_every: 0,
-        sessions: false,
-        ..Config::in_practice(founders)
-    }
-}
-
 /// What the server must do next.
 #[derive(Default)]
 pub(crate) struct Output {
-    pub frames: Vec<(NodeId, Frame)>,
-    /// For the storage, in this order.
-    pub writes: DiskWrites,
+    pub packets: Vec<(NodeId, Packet)>,
+    pub batch: Batch,
     pub snapshot: Option<SnapshotJob>,
     /// For the operator.
     pub notices: Vec<String>,
+    pub warnings: Vec<String>,
     /// Why the node must stop.
     pub stop: Option<String>,
 }
 
-pub(crate) type DiskWrites = Vec<Write>;
-
-/// What [`Storage::write`] has returned, and how long it took.
+/// What [`Storage::store`] has returned, and how long it took.
 pub(crate) struct Flushed(pub Vec<Receipt>, pub Duration);
 
 #[derive(Clone, Copy, Default)]
@@ -68,12 +53,16 @@ struct Peer {
     awaits: LogIndex,
     /// The commit index that it was last sent.
     told: LogIndex,
+    transfer: Option<Transfer>,
 }
 
 pub(crate) struct Replica {
     id: NodeId,
-    core: Hosted,
-    machine: Machine,
+    pub(super) core: Hosted,
+    facts: Facts,
+    /// While a joining node has no floor.
+    questions: Option<Questions>,
+    pub(super) machine: Machine,
     /// The last entry that `machine` has applied.
     applied: LogIndex,
     applied_term: Term,
@@ -84,10 +73,9 @@ pub(crate) struct Replica {
     next_review: Instant,
     /// Begins at a random number, so that no two nodes and no two starts use the same one.
     counter: u64,
-    writes_begun: u64,
-    writes_flushed: u64,
-    /// Messages with the number of the write that they wait for.
-    held: Vec<(u64, NodeId, Message)>,
+    backlog: Backlog,
+    /// The last term in which this node has proposed a cluster ID.
+    proposed_id: Term,
     peers: [Peer; MAX_NODES as usize],
     /// Writes from followers, with the term in which they were sent.
     forwarded: Vec<(NodeId, Term, Arc<Request>)>,
@@ -99,22 +87,21 @@ pub(crate) struct Replica {
     snapshots: Snapshots,
     watch: Option<Watch>,
     status: Status,
+    frames: Vec<(NodeId, Frame)>,
     output: Output,
 }
 
 impl Replica {
-    /// `election` is the shortest election timeout, and `seed` a random number. None if the snapshot is unreadable.
-    pub(crate) fn new(
-        storage: &Storage,
-        election: Span,
-        snapshot_every: Option<u64>,
-        seed: u64,
-        now: Instant,
-    ) -> Option<Replica> {
-        let identity = &storage.files.identity;
-        let core = Hosted::start(identity.node, config(identity.founders, election), &storage.disk);
+    /// `seed` is a random number. None if the snapshot is unreadable.
+    pub(crate) fn new(storage: &Storage, settings: Settings, seed: u64, now: Instant) -> Option<Replica> {
+        let (identity, facts) = (&storage.files.identity, storage.facts);
+        let core = Hosted::start(identity.node, Config { nodes: identity.founders, ..settings.config }, &storage.disk);
+        // A node that has joined with an earlier release has a log, but no floor.
+        let is_joining = identity.founders == 0 && facts.floor.is_none() && core.log().last_index() == LogIndex::ZERO;
         let mut replica = Replica {
             id: identity.node,
+            facts,
+            questions: is_joining.then(|| Questions::new(seed)),
             machine: core.snapshot().map_or(Some(Machine::default()), |snapshot| Machine::decode(&snapshot.data))?,
             applied: core.commit(),
             applied_term: Term::default(),
@@ -123,18 +110,18 @@ impl Replica {
             timers: vec![None; Timer::ALL.len()],
             next_review: now,
             counter: seed,
-            writes_begun: 0,
-            writes_flushed: 0,
-            held: Vec::new(),
+            backlog: Backlog::default(),
+            proposed_id: Term::default(),
             peers: Default::default(),
             forwarded: Vec::new(),
             writes: Writes::default(),
             reads: Reads::default(),
             goals: Vec::new(),
             goals_seen: BTreeMap::new(),
-            snapshots: Snapshots::new(&core, storage.files.clone(), snapshot_every),
+            snapshots: Snapshots::new(&core, storage.files.clone(), settings.snapshot_every),
             watch: None,
             status: Status::new(identity.clone()),
+            frames: Vec::new(),
             output: Output::default(),
             core,
         };
@@ -162,10 +149,17 @@ impl Replica {
         self.snapshots.wanted.push((self.applied, reply));
     }
 
-    pub(crate) fn deliver(&mut self, from: NodeId, frame: Frame, now: Instant) {
-        (self.now, self.peers[from.index()].heard) = (now, Some(now));
+    pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer }: Packet, now: Instant) {
+        self.now = now;
+        let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
+        if self.is_foreign(from, cluster_id) || self.is_stalled() || !self.passes_floor(&frame, cluster_id) {
+            return;
+        }
+        self.peers[from.index()].heard = Some(now);
         let message = match frame {
             Frame::Raft(message) => message,
+            // The goal may have been reached and undone since. To take it up again could bring back a removed node.
+            Frame::Goal(..) if trailer.is_some_and(|trailer| trailer.commit < self.core.members_index()) => return,
             Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
             Frame::LogLost(term, index) if self.core.lacks_acknowledged(from, term, index) => {
                 let remedy = "start it with its old folder, or remove it from the cluster and add it again with --join";
@@ -188,7 +182,7 @@ impl Replica {
             Message::AppendEntriesReply { term, round, last, .. }
                 if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
             {
-                return self.output.frames.push((from, Frame::LogLost(*term, self.core.matched(from))));
+                return self.frames.push((from, Frame::LogLost(*term, self.core.matched(from))));
             }
             _ => {}
         }
@@ -199,8 +193,8 @@ impl Replica {
 
     pub(crate) fn flushed(&mut self, Flushed(receipts, took): Flushed, now: Instant) {
         self.now = now;
-        self.writes_flushed += receipts.len() as u64;
-        self.status.count_sync(took);
+        self.backlog.flush(receipts.len(), now);
+        self.status.syncs.add(took);
         for receipt in receipts {
             if let Receipt::Snapshot(index) = receipt {
                 self.snapshots.stored = index;
@@ -212,7 +206,8 @@ impl Replica {
 
     pub(crate) fn snapshot_taken(&mut self, snapshot: TakenSnapshot, now: Instant) {
         self.now = now;
-        self.snapshots.finish(&mut self.core, snapshot);
+        let running = self.heard_within(self.core.config.patience());
+        self.snapshots.finish(&mut self.core, snapshot, running);
         self.carry_out(None);
     }
 
@@ -221,8 +216,11 @@ impl Replica {
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
         self.now = now;
         for timer in Timer::ALL {
-            if self.timers[timer.index()].take_if(|due| *due <= now).is_some() {
-                self.handle(Input::Timeout(*timer));
+            if self.due(*timer).is_some_and(|due| due <= now) {
+                self.timers[timer.index()] = None;
+                if *timer != Timer::Election || self.facts.floor.unwrap_or_default().is_reached_by(self.core.log()) {
+                    self.handle(Input::Timeout(*timer));
+                }
             }
         }
         if now >= self.next_review {
@@ -237,23 +235,39 @@ impl Replica {
             }
         }
         self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
-        let is_silent =
-            |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + 2 * self.election_time());
+        let silence = 2 * self.core.config.election_time();
+        let is_silent = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + silence);
         self.status.silent = self.core.leader().filter(is_silent);
         self.output.notices.extend(self.status.news(&self.core));
-        (std::mem::take(&mut self.output), self.timers.iter().flatten().copied().fold(self.next_review, Instant::min))
+        self.output.notices.extend(self.backlog.news(self.id, now));
+        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
+        self.output.packets = self.frames.drain(..).map(|(to, frame)| (to, Packet { frame, trailer })).collect();
+        let next = Timer::ALL.iter().filter_map(|timer| self.due(*timer)).fold(self.next_review, Instant::min);
+        (std::mem::take(&mut self.output), next)
     }
 
-    pub(crate) fn members(&self) -> NodeSet {
-        self.core.members().all()
+    /// The founders, unless the members may have changed since.
+    pub(crate) fn first_members(&self) -> Option<NodeSet> {
+        (self.core.members_index() == LogIndex::ZERO).then(|| self.core.members().all())
     }
 
     pub(crate) fn status(&self) -> serde_json::Value {
-        self.status.json(&self.core, &self.machine)
+        let mut status = self.status.json(&self.core, &self.machine);
+        status["cluster_id"] = self.facts.cluster_id.map(|id| id.to_string()).into();
+        status
     }
 
-    pub(crate) fn metrics(&self) -> String {
-        self.status.metrics(&self.core, &self.machine)
+    pub(crate) fn metrics(&self, now: Instant) -> String {
+        self.status.metrics(&self.core, &self.machine, &self.backlog, now)
+    }
+
+    /// A client has got its answer.
+    pub(crate) fn count_request(&mut self, is_write: bool, took: Duration) {
+        if is_write { &mut self.status.writes } else { &mut self.status.reads }.add(took);
+    }
+
+    pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {
+        self.status.obstacle(&self.core, &self.backlog, now)
     }
 
     /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.
@@ -266,8 +280,53 @@ impl Replica {
         self.counter
     }
 
-    fn election_time(&self) -> Duration {
-        Duration::from_micros(self.core.config.election.min.0)
+    fn heard_within(&self, time: Duration) -> NodeSet {
+        let was_heard = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| self.now <= at + time);
+        NodeId::all(MAX_NODES).filter(was_heard).collect()
+    }
+
+    fn learn(&mut self, facts: Facts) {
+        (self.facts, self.output.batch.facts) = (facts, Some(facts));
+    }
+
+    fn is_foreign(&mut self, from: NodeId, theirs: Option<ClusterId>) -> bool {
+        let Some((own, theirs)) = self.facts.cluster_id.zip(theirs).filter(|(own, theirs)| own != theirs) else {
+            self.status.foreign = self.status.foreign.without(from);
+            return false;
+        };
+        if self.status.foreign.insert(from) {
+            let remedy =
+                "check --data and --peers, or remove the wrong node and add it again with --join and an empty folder";
+            let id = self.id;
+            let warning = format!("{id} ignores {from}, whose folder has the cluster ID {theirs}, not {own}: {remedy}");
+            self.output.warnings.push(warning);
+        }
+        true
+    }
+
+    fn passes_floor(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
+        let Frame::Raft(message) = frame else { return true };
+        let Some(questions) = &self.questions else {
+            return self.facts.floor.is_none_or(|floor| floor.admits(message, self.core.log()));
+        };
+        if let floor @ Some(_) = questions.floor_in(message) {
+            self.questions = None;
+            self.learn(Facts { floor, cluster_id });
+        }
+        false
+    }
+
+    /// A node whose disk hangs acts as if it was suspended. So nothing piles up in it, and another node takes the lead.
+    fn is_stalled(&self) -> bool {
+        self.backlog.wait(self.now) >= self.core.config.patience()
+    }
+
+    /// Each step of an election waits for a disk: the candidate's, the voter's, and that of the first entry. With slow
+    /// disks, a node that gave up at the usual time would only begin the next term.
+    fn due(&self, timer: Timer) -> Option<Instant> {
+        let due = self.timers[timer.index()].filter(|_| !self.is_stalled())?;
+        let awaits_disks = matches!(timer, Timer::Election | Timer::Quorum) && !self.core.has_committed_in_term();
+        Some(if awaits_disks { due + 3 * self.backlog.latency(self.now) } else { due })
     }
 
     fn review(&mut self) {
@@ -276,13 +335,17 @@ impl Replica {
         self.writes.review(self.applied_term, now);
         self.reads.review(now);
         self.watch.take_if(|watch| watch.is_abandoned(now));
+        if let Some(question) = self.questions.as_mut().map(Questions::ask) {
+            let others = NodeId::all(MAX_NODES).filter(|id| *id != self.id);
+            self.frames.extend(others.map(|to| (to, Frame::Raft(question.clone()))));
+        }
         for (goal, reply, arrived) in std::mem::take(&mut self.goals) {
             let is_late = now >= arrived + GOAL_TIME;
             if let Some(answer) = goal.answer(&self.core).or_else(|| is_late.then(|| Err(goal.unfinished()))) {
                 drop(reply.send(answer));
             } else if !reply.is_closed() {
                 match self.core.leader().filter(|leader| *leader != self.id) {
-                    Some(leader) => self.output.frames.push((leader, Frame::Goal(self.core.term(), goal))),
+                    Some(leader) => self.frames.push((leader, Frame::Goal(self.core.term(), goal))),
                     None => self.step_towards(goal),
                 }
                 self.goals.push((goal, reply, arrived));
@@ -293,7 +356,7 @@ impl Replica {
     /// The core ignores a command that it cannot carry out now, such as a second change of members.
     fn step_towards(&mut self, goal: Goal) {
         // A node that was killed a moment before the goal arrived must not count as running.
-        let (now, patience) = (self.now, self.election_time() + 2 * REVIEW_TIME);
+        let (now, patience) = (self.now, self.core.config.election_time() + 2 * REVIEW_TIME);
         self.goals_seen.retain(|_, since| now < *since + patience);
         let since = *self.goals_seen.entry(goal).or_insert(now);
         let was_heard = |id: &NodeId| self.peers[id.index()].heard > Some(since);
@@ -306,9 +369,26 @@ impl Replica {
     fn submit_requests(&mut self) {
         let (term, leads) = (self.core.term(), self.core.node.is_leader());
         self.forwarded.retain(|(_, sent, _)| leads && *sent == term);
-        if self.core.leader().is_none() {
+        if self.core.leader().is_none() || self.is_stalled() {
             return;
         }
+        if leads && self.facts.cluster_id.is_none() {
+            if std::mem::replace(&mut self.proposed_id, term) < term {
+                let id = ClusterId(Rng::new(self.unused_number()).draw(Purpose::Timer, [0, 0]));
+                self.handle(Input::Request(id.proposal()));
+            }
+        } else if !leads || self.backlog.bytes < self.core.config.backlog_bytes() {
+            self.submit_writes(term);
+        }
+        // The only voter of a cluster answers at once.
+        loop {
+            let (number, patience) = (self.unused_number(), self.core.config.election_time());
+            let Some(read) = self.reads.take_due(number, term, self.now, patience) else { break };
+            self.handle(Input::Request(read));
+        }
+    }
+
+    fn submit_writes(&mut self, term: Term) {
         // A removed node would never learn what has become of a write.
         let is_member = self.core.members().all().contains(self.id);
         let mut requests = if is_member { self.writes.take_due(term, self.now) } else { Vec::new() };
@@ -319,12 +399,6 @@ impl Replica {
         if !requests.is_empty() {
             self.handle(Input::Requests(requests));
         }
-        // The only voter of a cluster answers at once.
-        loop {
-            let (number, patience) = (self.unused_number(), self.election_time());
-            let Some(read) = self.reads.take_due(number, term, self.now, patience) else { break };
-            self.handle(Input::Request(read));
-        }
     }
 
     fn handle(&mut self, input: Input<Raft>) {
@@ -334,10 +408,8 @@ impl Replica {
 
     /// `received` names the message that has caused the effects, for those who watch.
     fn carry_out(&mut self, received: Option<String>) {
-        let (first_frame, mut confirmed) = (self.output.frames.len(), Vec::new());
-        for (_, to, message) in
-            self.held.extract_if(.., |(write, ..)| *write <= self.writes_flushed).collect::<Vec<_>>()
-        {
+        let (first_frame, mut confirmed) = (self.frames.len(), Vec::new());
+        for (to, message) in self.backlog.release() {
             self.send(to, message);
         }
         for effect in self.core.take_effects() {
@@ -349,14 +421,11 @@ impl Replica {
                         self.writes.lose_track();
                         self.output.notices.push(format!("{} installs a snapshot up to {}", self.id, snapshot.index));
                     }
-                    self.writes_begun += 1;
-                    self.output.writes.push(write);
+                    self.backlog.begin(&write, self.now);
+                    self.output.batch.writes.push(write);
                 }
                 Effect::Send { to, message, after } => {
-                    let write = if let After::Write(write) = after { write } else { self.writes_begun };
-                    if write > self.writes_flushed {
-                        self.held.push((write, to, message));
-                    } else {
+                    if let Some(message) = self.backlog.hold(to, message, after) {
                         self.send(to, message);
                     }
                 }
@@ -373,6 +442,11 @@ impl Replica {
             }
         }
         self.apply_committed();
+        if self.facts.cluster_id.is_none()
+            && let cluster_id @ Some(_) = ClusterId::of(&self.machine)
+        {
+            self.learn(Facts { cluster_id, ..self.facts });
+        }
         for reads::Waiting { query, reply, arrived } in confirmed {
             match query {
                 Query::Get(key) => drop(reply.send(self.machine.get(&key))),
@@ -380,7 +454,7 @@ impl Replica {
             }
         }
         if let Some(watch) = &mut self.watch {
-            watch.record(&self.core, received, &self.output.frames[first_frame..], self.now);
+            watch.record(&self.core, received, &self.frames[first_frame..], self.now);
         }
     }
 
@@ -393,9 +467,16 @@ impl Replica {
                 peer.told = if last == LogIndex::ZERO { append.commit } else { append.commit.min(last) };
             }
             Message::ReadIndexReply { index, .. } => peer.awaits = peer.awaits.max(*index),
+            Message::InstallSnapshot(next) => {
+                if let Some(snapshot) = self.core.snapshot_for(to).filter(|snapshot| snapshot.base() == next.base) {
+                    let parts = transfers::parts(&mut peer.transfer, next, &snapshot.data, &self.core.config, self.now);
+                    let messages = parts.into_iter().map(|part| Message::InstallSnapshot(Box::new(part)));
+                    return self.frames.extend(messages.map(|message| (to, Frame::Raft(message))));
+                }
+            }
             _ => {}
         }
-        self.output.frames.push((to, Frame::Raft(message)));
+        self.frames.push((to, Frame::Raft(message)));
     }
 
     fn apply_committed(&mut self) {

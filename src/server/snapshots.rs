@@ -6,7 +6,7 @@ use super::Reply;
 use super::machine::Machine;
 use super::storage::Files;
 use crate::raft::{Base, Entry, Hosted, Members, Snapshot};
-use crate::types::LogIndex;
+use crate::types::{LogIndex, NodeSet};
 
 /// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then snapshots
 /// cost each write the same, however large the store is (dissertation, §5.1.2).
@@ -78,12 +78,22 @@ impl Snapshots {
         })
     }
 
-    pub(super) fn finish(&mut self, core: &mut Hosted, TakenSnapshot(snapshot): TakenSnapshot) {
+    /// `running` has the followers that may still catch up with the log.
+    pub(super) fn finish(&mut self, core: &mut Hosted, TakenSnapshot(snapshot): TakenSnapshot, running: NodeSet) {
         self.is_running = false;
         // A quarter of its new entries stays in memory, for followers that are a little behind.
         let (index, keep) = (snapshot.index, snapshot.index.0.saturating_sub(last_index(core).0) / 4);
+        // So does what a follower needs next, or it would have to begin again with this snapshot. If the link is faster than
+        // the clients, it is never behind by more than a snapshot's worth of log, and what is written during its transfer.
+        let limit = 2 * snapshot.data.len() as u64 + core.config.backlog_bytes();
+        let is_within_limit = |after: &LogIndex| {
+            let sizes = (after.0 + 1..=index.0).map(|index| core.log().get(LogIndex(index)).map(Entry::bytes));
+            sizes.sum::<Option<u64>>().is_some_and(|bytes| bytes <= limit)
+        };
+        let needed = running.iter().filter_map(|id| core.needs_after(id)).filter(is_within_limit).min();
+        let keep = keep.min(KEPT_ENTRIES).max(needed.map_or(0, |after| index.0.saturating_sub(after.0)));
         let old = (core.log().clone(), core.snapshot().cloned());
-        if !core.compact(snapshot, keep.min(KEPT_ENTRIES)) {
+        if !core.compact(snapshot, keep) {
             self.files.discard_snapshot(index);
         }
         // To free a million entries takes about as long as an election timeout.

@@ -1,21 +1,26 @@
 //! What a node says about itself: to its terminal, as JSON, and to Prometheus.
 
-use std::time::Duration;
+use std::time::Instant;
 
 use serde_json::{Value, json};
 
+use super::backlog::Backlog;
+use super::identity::Identity;
 use super::machine::Machine;
-use super::storage::Identity;
+use super::metrics::{Histogram, Metrics};
 use super::watch::node_view;
 use crate::raft::{Hosted, Members};
-use crate::types::{NodeId, Term};
+use crate::types::{NodeId, NodeSet, Term};
 
 pub(super) struct Status {
     identity: Identity,
     /// A leader that is no longer heard. The core of a node that does not vote would name it for ever.
     pub silent: Option<NodeId>,
-    syncs: u64,
-    sync_time: Duration,
+    /// The peers whose last frame was from another cluster.
+    pub foreign: NodeSet,
+    pub syncs: Histogram,
+    pub reads: Histogram,
+    pub writes: Histogram,
     leader_changes: u64,
     /// What the terminal was last told.
     leader: Option<(NodeId, Term)>,
@@ -24,17 +29,12 @@ pub(super) struct Status {
 
 impl Status {
     pub(super) fn new(identity: Identity) -> Status {
-        let sync_time = Duration::ZERO;
-        Status { identity, silent: None, syncs: 0, sync_time, leader_changes: 0, leader: None, members: None }
+        let (silent, foreign, syncs, reads, writes, leader_changes, leader, members) = Default::default();
+        Status { identity, silent, foreign, syncs, reads, writes, leader_changes, leader, members }
     }
 
     fn leader(&self, core: &Hosted) -> Option<NodeId> {
         core.leader().filter(|leader| self.silent != Some(*leader))
-    }
-
-    pub(super) fn count_sync(&mut self, took: Duration) {
-        self.syncs += 1;
-        self.sync_time += took;
     }
 
     pub(super) fn news(&mut self, core: &Hosted) -> Vec<String> {
@@ -60,16 +60,15 @@ impl Status {
             "ok": true, "id": self.identity.node, "cluster": self.identity.cluster, "role": view.role,
             "term": core.term(), "leader": self.leader(core), "voters": members.voters, "learners": members.learners,
             "commit_index": core.commit(), "last_index": view.last_slot,
-            "snapshot_index": view.snapshot.map_or(0, |snapshot| snapshot.slot), "keys": machine.keys,
+            "snapshot_index": view.snapshot.map_or(0, |snapshot| snapshot.slot), "keys": machine.keys(),
         })
     }
 
-    /// In the text format of Prometheus.
-    pub(super) fn metrics(&self, core: &Hosted, machine: &Machine) -> String {
-        let (snapshot, leader) = (core.snapshot(), self.leader(core));
-        let metrics: [(&str, &str, Value); 12] = [
+    pub(super) fn metrics(&self, core: &Hosted, machine: &Machine, backlog: &Backlog, now: Instant) -> String {
+        let (id, snapshot, leader) = (self.identity.node, core.snapshot(), self.leader(core));
+        let numbers: [(&str, &str, Value); 14] = [
             ("term", "The current term.", core.term().0.into()),
-            ("is_leader", "1 if this node leads.", u8::from(leader == Some(self.identity.node)).into()),
+            ("is_leader", "1 if this node leads.", u8::from(leader == Some(id)).into()),
             ("has_leader", "1 if this node knows a leader.", u8::from(leader.is_some()).into()),
             ("leader_changes_total", "How often this node has learned of a leader.", self.leader_changes.into()),
             ("voters", "The members that vote.", core.members().voters.len().into()),
@@ -77,14 +76,42 @@ impl Status {
             ("commit_index", "The last entry that is committed and applied.", core.commit().0.into()),
             ("snapshot_index", "The last entry of the snapshot.", snapshot.map_or(0, |it| it.index.0).into()),
             ("snapshot_bytes", "The size of the snapshot.", snapshot.map_or(0, |it| it.data.len()).into()),
-            ("keys", "The keys of the store.", machine.keys.into()),
-            ("syncs_total", "Batches of writes that were synced to the disk.", self.syncs.into()),
-            ("sync_seconds_total", "The time that these batches took.", self.sync_time.as_secs_f64().into()),
+            ("keys", "The keys of the store.", machine.keys().into()),
+            ("syncs_total", "Batches of writes that were synced to the disk.", self.syncs.count().into()),
+            ("sync_seconds_total", "The time that these batches took.", self.syncs.sum.as_secs_f64().into()),
+            ("disk_queue_bytes", "The entries that wait for the disk.", backlog.bytes.into()),
+            ("disk_wait_seconds", "How long the oldest write has waited.", backlog.wait(now).as_secs_f64().into()),
         ];
-        let lines = metrics.map(|(name, help, value)| {
-            let kind = if name.ends_with("_total") { "counter" } else { "gauge" };
-            format!("# HELP raft_{name} {help}\n# TYPE raft_{name} {kind}\nraft_{name} {value}\n")
-        });
-        lines.concat()
+        let mut metrics = Metrics::default();
+        numbers.into_iter().for_each(|(name, help, value)| metrics.number(name, help, value));
+        metrics.describe(
+            "follower_lag_entries",
+            "gauge",
+            "On the leader, the entries that a member has not confirmed.",
+        );
+        for follower in core.members().all().without(id).iter().filter(|_| leader == Some(id)) {
+            let lag = core.log().last_index().0.saturating_sub(core.matched(follower).0);
+            metrics.sample(&format!("follower_lag_entries{{follower=\"{follower}\"}}"), lag);
+        }
+        metrics.histogram("sync_duration_seconds", "The time to write and sync a batch.", &self.syncs);
+        metrics.histogram("read_duration_seconds", "The time to answer a client's read.", &self.reads);
+        metrics.histogram("write_duration_seconds", "The time to answer a client's write.", &self.writes);
+        metrics.0
+    }
+
+    /// Why the node cannot serve clients, if it knows without asking the others.
+    pub(super) fn obstacle(&self, core: &Hosted, backlog: &Backlog, now: Instant) -> Option<String> {
+        let (id, members, wait) = (self.identity.node, core.members().all(), backlog.wait(now));
+        Some(if wait >= core.config.patience() || backlog.bytes >= core.config.backlog_bytes() {
+            format!("{id} has been waiting for its disk for {wait:.1?}")
+        } else if !self.foreign.is_empty() && self.leader(core).is_none() {
+            format!("the folder of {id} belongs to another cluster than that of {}", self.foreign)
+        } else if members.is_empty() {
+            format!("{id} is not a member of the cluster until PUT /v1/members/{id} at another node adds it")
+        } else if !members.contains(id) {
+            format!("{id} is not among the members {members}")
+        } else {
+            return None;
+        })
     }
 }

@@ -1,149 +1,36 @@
 //! The disk of a server: a write-ahead log, and the latest snapshot.
 //!
-//! Each file is a line with its format, followed by records. The first record says whose file it is and where it begins.
-//! In `wal`, each further record has the writes of one fsync; in `snapshot`, a part of the data. A new file is written
-//! beside the old one, synced and renamed. After each snapshot, and at each start, the log is written anew.
+//! The first record of a file says whose it is and where it begins. In `wal`, each further record has the writes of one
+//! fsync; in `snapshot`, a part of the data. A new file is written beside the old one, synced and renamed. After each
+//! snapshot, and at each start, the log is written anew, as its next generation.
 //!
 //! A record is appended only after the one before it is synced, so a crash can tear only the last one. A bad record with
-//! another behind it is damage. So is one before the first empty record, since the log had those before it got its name.
+//! another behind it is damage. So is one before the first empty record, since the log had those before it got its name,
+//! and one before the length in [`synced`].
 
-use std::io::{self, ErrorKind};
+use std::io;
 use std::sync::Arc;
+use std::time::Instant;
 
-use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
-
-use super::record::{self, HEADER_BYTES};
+use super::files::{Folder, Reader, Writer, cannot_write, lost};
+use super::identity::{Facts, Identity};
+use super::record;
+use super::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Members, Receipt, Snapshot, Write};
-use crate::types::{LogIndex, NodeId};
+use crate::types::LogIndex;
 
 const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
 /// An empty file. It tells a folder whose log was deleted from a new one.
 const HAS_WAL: &str = "has-wal";
-const FORMAT: u32 = 1;
 /// The end of the name of a file that is not in use yet.
 const PARTIAL: &str = ".raft-partial";
 /// A large file is written and synced in parts. Otherwise an fsync of the log could have to wait for all of it.
 const PART_BYTES: usize = 2 << 20;
 
-/// The files of one node. Tests put in a folder that loses what was not synced.
-pub(crate) trait Folder: Send + Sync {
-    /// For sentences.
-    fn path(&self, name: &str) -> String;
-    fn names(&self) -> io::Result<Vec<String>>;
-    fn read(&self, name: &str) -> io::Result<Vec<u8>>;
-    fn create(&self, name: &str) -> io::Result<Box<dyn File>>;
-    fn rename(&self, from: &str, to: &str) -> io::Result<()>;
-    fn remove(&self, name: &str) -> io::Result<()>;
-    /// Makes the names of the files last.
-    fn sync(&self) -> io::Result<()>;
-}
-
-pub(crate) trait File: io::Write + Send {
-    fn sync(&mut self) -> io::Result<()>;
-}
-
-/// Whose folder it is.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct Identity {
-    pub node: NodeId,
-    pub cluster: String,
-    /// The cluster began with the nodes from n1 to this number. Zero for a node that has joined it later.
-    pub founders: u8,
-}
-
-/// The first line of a file.
-fn format_line(name: &str) -> String {
-    format!("raft-playground {name} {FORMAT}\n")
-}
-
 fn partial_snapshot(index: LogIndex) -> String {
     format!("{SNAPSHOT}-{index}{PARTIAL}")
-}
-
-struct Writer {
-    file: Box<dyn File>,
-    position: u64,
-}
-
-impl Writer {
-    fn create(folder: &dyn Folder, name: &str, kind: &str, first: &impl Serialize) -> io::Result<Writer> {
-        let mut writer = Writer { file: folder.create(name)?, position: 0 };
-        writer.write(format_line(kind).as_bytes())?;
-        writer.push(first).map(|()| writer)
-    }
-
-    fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
-        self.position += bytes.len() as u64;
-        self.file.write_all(bytes)
-    }
-
-    fn push(&mut self, value: &impl Serialize) -> io::Result<()> {
-        let mut bytes = Vec::with_capacity(1 << 10);
-        record::push(&mut bytes, self.position, value);
-        self.write(&bytes)
-    }
-}
-
-struct Reader {
-    path: String,
-    bytes: Vec<u8>,
-    position: usize,
-}
-
-impl Reader {
-    /// None if the file does not exist.
-    fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
-        let (path, line) = (folder.path(name), format_line(name));
-        match folder.read(name) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(format!("{path} cannot be read ({error}): repair that, and start the node again")),
-            Ok(bytes) if bytes.starts_with(line.as_bytes()) => Ok(Some(Reader { path, bytes, position: line.len() })),
-            Ok(_) => Err(format!(
-                "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node",
-                line.trim_end()
-            )),
-        }
-    }
-
-    fn content(&mut self) -> Option<&[u8]> {
-        let content = record::content(&self.bytes[self.position..], self.position as u64)?;
-        self.position += HEADER_BYTES + content.len();
-        Some(content)
-    }
-
-    fn value<T: DeserializeOwned>(&mut self) -> Result<T, String> {
-        self.content().and_then(|content| postcard::from_bytes(content).ok()).ok_or_else(|| self.damage())
-    }
-
-    /// Whether the next record is incomplete or missing, and no other begins behind it.
-    fn is_at_end(&self) -> bool {
-        let is_header = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
-        let (rest, position) = (&self.bytes[self.position..], self.position as u64);
-        match record::length(rest, position) {
-            Some(length) => rest.len() - HEADER_BYTES <= length && record::content(rest, position).is_none(),
-            None => !(self.position + 1..self.bytes.len()).any(is_header),
-        }
-    }
-
-    fn damage(&self) -> String {
-        lost(&self.path, &format!("is damaged near byte {}", self.position))
-    }
-}
-
-fn lost(path: &str, what: &str) -> String {
-    format!("{path} {what}: remove this node from the cluster, and add it again with --join and an empty folder")
-}
-
-/// After a failed fsync, nobody knows what is on the disk, so the node must not try again.
-fn cannot_write(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
-    let remedy = match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => "make room",
-        _ => "check the disk",
-    };
-    format!("{} cannot be written ({error}), so the node stops: {remedy}, and start it again", folder.path(name))
 }
 
 /// A folder with its owner: all that another thread needs to write a snapshot.
@@ -186,9 +73,9 @@ impl Files {
     }
 
     /// Writes a log that has only what the snapshot lacks, beside the old one.
-    fn prepare_log(&self, disk: &Disk) -> io::Result<Writer> {
+    fn prepare_log(&self, disk: &Disk, generation: u64, facts: Facts) -> io::Result<Writer> {
         let (name, base) = (format!("{WAL}{PARTIAL}"), disk.snapshot().map(Snapshot::base).unwrap_or_default());
-        let mut writer = Writer::create(&*self.folder, &name, WAL, &(&self.identity, base))?;
+        let mut writer = Writer::create(&*self.folder, &name, WAL, &(&self.identity, base, generation, facts))?;
         writer.push(&vec![disk.term_and_vote()])?;
         let mut after = base.index;
         while after < disk.log().last_index() {
@@ -208,11 +95,33 @@ impl Files {
     }
 }
 
+/// What a replica has for its storage.
+#[derive(Default)]
+pub(crate) struct Batch {
+    /// They are stored first, so that no log has what was written in reliance on them, and lacks them.
+    pub facts: Option<Facts>,
+    pub writes: Vec<Write>,
+}
+
+impl Batch {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.facts.is_none() && self.writes.is_empty()
+    }
+
+    pub(crate) fn append(&mut self, later: Batch) {
+        self.facts = later.facts.or(self.facts);
+        self.writes.extend(later.writes);
+    }
+}
+
 pub(crate) struct Storage {
     pub files: Files,
     /// What the files contain. Its entries share their memory with those of the node.
     pub disk: Disk,
+    pub facts: Facts,
     wal: Writer,
+    generation: u64,
+    marker: Marker,
     /// Whether an empty record follows the last writes.
     is_sealed: bool,
 }
@@ -223,8 +132,10 @@ impl Storage {
         let (mut files, mut disk, mut warning) = (Files { folder: folder.clone(), identity }, Disk::default(), None);
         let failed = |error| cannot_write(&*folder, WAL, &error);
         let (names, mut announced) = (folder.names().map_err(failed)?, None);
+        let (mark, mut generation, mut facts) = (synced::read(&*folder), 0, Facts::default());
         if let Some(mut reader) = Reader::open(&*folder, WAL)? {
-            let (Identity { node, cluster, founders }, base) = reader.value()?;
+            let ((Identity { node, cluster, founders }, base), extension) = reader.extended_value()?;
+            (generation, facts) = extension.unwrap_or_default();
             if (node, &cluster) != (files.identity.node, &files.identity.cluster) {
                 let (path, remedy) = (reader.path, format!("--id {node} --cluster {cluster}, or another folder"));
                 return Err(format!("{path} belongs to {node} of the cluster `{cluster}`: expected {remedy}"));
@@ -241,7 +152,11 @@ impl Storage {
                     }
                 }
             }
-            let (path, torn) = (&reader.path, reader.bytes.len() - reader.position);
+            let (path, torn) = (&reader.path, reader.unread_bytes());
+            // An earlier release writes no generation, and leaves the mark as it was.
+            if extension.is_some() {
+                mark.check(Mark { generation, length: reader.position as u64 }).map_err(|what| lost(path, &what))?;
+            }
             warning =
                 (torn > 0).then(|| format!("{path} ended in an incomplete write of {torn} bytes, which is removed"));
         } else if names.iter().any(|name| name == SNAPSHOT || name == HAS_WAL) {
@@ -258,14 +173,36 @@ impl Storage {
         }
         names.iter().filter(|name| name.ends_with(PARTIAL)).try_for_each(|name| folder.remove(name)).map_err(failed)?;
         // What a killed process has written can be read, but need not be on the disk yet.
-        let wal = folder.sync().and_then(|()| files.prepare_log(&disk)).map_err(failed)?;
+        let generation = generation.max(mark.generation).wrapping_add(1);
+        let wal = folder.sync().and_then(|()| files.prepare_log(&disk, generation, facts)).map_err(failed)?;
         files.replace_log().map_err(failed)?;
         folder.create(HAS_WAL).map_err(failed)?;
-        Ok((Storage { files, disk, wal, is_sealed: true }, warning))
+        let marker = Marker::create(&*folder, Mark { generation, length: wal.position }).map_err(failed)?;
+        folder.sync().map_err(failed)?;
+        Ok((Storage { files, disk, facts, wal, generation, marker, is_sealed: true }, warning))
     }
 
-    /// Returns when all these writes are on the disk. After an error, the storage must not be used again.
-    pub(crate) fn write(&mut self, writes: &[Write]) -> Result<Vec<Receipt>, String> {
+    /// Returns when the batch is on the disk. After an error, the storage must not be used again.
+    pub(crate) fn store(&mut self, batch: &Batch, now: Instant) -> Result<Vec<Receipt>, String> {
+        if let Some(facts) = batch.facts {
+            self.facts = facts;
+            self.rewrite_log()?;
+        }
+        let receipts = self.write(&batch.writes)?;
+        self.marker.sync_if_due(now).map_err(|error| self.cannot_write(synced::NAME, &error))?;
+        self.check_presence().map(|()| receipts)
+    }
+
+    /// For a quiet moment: makes sure that damage to the last writes cannot pass for a torn end.
+    pub(crate) fn seal(&mut self) -> Result<(), String> {
+        if !self.is_sealed {
+            self.append(&[])?;
+            self.marker.sync().map_err(|error| self.cannot_write(synced::NAME, &error))?;
+        }
+        self.check_presence()
+    }
+
+    fn write(&mut self, writes: &[Write]) -> Result<Vec<Receipt>, String> {
         let (mut receipts, mut appended) = (Vec::with_capacity(writes.len()), Vec::new());
         for write in writes {
             let (Write::Compact { snapshot, .. } | Write::Install { snapshot, .. }) = write else {
@@ -285,24 +222,50 @@ impl Storage {
             let folder = &*self.files.folder;
             let renamed = folder.rename(&partial_snapshot(snapshot.index), SNAPSHOT).and_then(|()| folder.sync());
             renamed.map_err(|error| cannot_write(folder, SNAPSHOT, &error))?;
-            let wal = self.files.prepare_log(&self.disk).map_err(|error| cannot_write(folder, WAL, &error))?;
-            // Not every file system of Windows can replace a file that is open, so there the old log is closed first.
-            let old_wal = cfg!(unix).then_some(std::mem::replace(&mut self.wal, wal));
-            self.files.replace_log().map_err(|error| cannot_write(folder, WAL, &error))?;
+            let old_wal = self.rewrite_log()?;
             // To free the old entries and the old file takes a while.
             drop(std::thread::Builder::new().spawn(move || drop((old, old_wal))));
         }
         if appended.is_empty() { Ok(receipts) } else { self.append(&appended).map(|()| receipts) }
     }
 
-    /// For a quiet moment: appends an empty record, so that damage to the last writes cannot pass for a torn end.
-    pub(crate) fn seal(&mut self) -> Result<(), String> {
-        if self.is_sealed { Ok(()) } else { self.append(&[]) }
+    /// Returns the old log, if it is still open.
+    fn rewrite_log(&mut self) -> Result<Option<Writer>, String> {
+        (self.generation, self.is_sealed) = (self.generation.wrapping_add(1), false);
+        let wal = self.files.prepare_log(&self.disk, self.generation, self.facts);
+        let wal = wal.map_err(|error| self.cannot_write(WAL, &error))?;
+        // Not every file system of Windows can replace a file that is open, so there the old log is closed first.
+        let old = cfg!(unix).then_some(std::mem::replace(&mut self.wal, wal));
+        self.files.replace_log().map_err(|error| self.cannot_write(WAL, &error))?;
+        self.mark().map(|()| old)
     }
 
     fn append(&mut self, writes: &[Write]) -> Result<(), String> {
         self.is_sealed = writes.is_empty();
         let appended = self.wal.push(&writes).and_then(|()| self.wal.file.sync());
-        appended.map_err(|error| cannot_write(&*self.files.folder, WAL, &error))
+        appended.map_err(|error| self.cannot_write(WAL, &error))?;
+        self.mark()
+    }
+
+    fn mark(&mut self) -> Result<(), String> {
+        let mark = Mark { generation: self.generation, length: self.wal.position };
+        self.marker.write(mark).map_err(|error| self.cannot_write(synced::NAME, &error))
+    }
+
+    /// A file that somebody has deleted stays open, and takes writes that no later start will find.
+    fn check_presence(&self) -> Result<(), String> {
+        let folder = &*self.files.folder;
+        let name = if folder.size(WAL).ok() != Some(self.wal.position) {
+            WAL
+        } else if self.disk.snapshot().is_some() && folder.size(SNAPSHOT).is_err() {
+            SNAPSHOT
+        } else {
+            return Ok(());
+        };
+        Err(lost(&folder.path(name), "was deleted, moved or changed while the node ran"))
+    }
+
+    fn cannot_write(&self, name: &str, error: &io::Error) -> String {
+        cannot_write(&*self.files.folder, name, error)
     }
 }

@@ -8,8 +8,9 @@ use std::time::{Duration, Instant, SystemTime};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::Frame;
+use super::identity::ID_KEY;
 use super::machine::Machine;
+use super::wire::Frame;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;
 use crate::protocol::view::{DescribeMessage, MessageView, NodeView, Slot, Window};
@@ -165,15 +166,17 @@ impl Watch {
     pub(super) fn report(&mut self, core: &Hosted, machine: &Machine, after: u64, now: Instant) -> Value {
         self.asked = now;
         let mut node = node_view(core);
-        if machine.keys <= SHOWN.into() {
+        let keys = machine.keys();
+        if keys <= SHOWN.into() {
+            let pairs = machine.pairs().filter(|(key, _)| ***key != *ID_KEY);
             let mut pairs: Vec<_> =
-                machine.pairs().map(|(key, value)| (word(key).to_string(), word(value).to_string())).collect();
+                pairs.map(|(key, value)| (word(key).to_string(), word(value).to_string())).collect();
             pairs.sort();
             node.store = Some(pairs);
         }
         let time = self.next_time();
         let steps: Vec<_> = self.steps.iter().filter(|step| step.time > after).collect();
         let has_gaps = self.skipped > after || (1..self.began).contains(&after);
-        json!({ "id": self.id, "time": time, "node": node, "keys": machine.keys, "steps": steps, "has_gaps": has_gaps })
+        json!({ "id": self.id, "time": time, "node": node, "keys": keys, "steps": steps, "has_gaps": has_gaps })
     }
 }

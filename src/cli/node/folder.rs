@@ -1,7 +1,7 @@
 //! The folder of a node in the file system.
 
 use std::fs;
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Seek, Write};
 use std::path::{Path, PathBuf};
 
 use crate::cli::private_files::{self, Lock};
@@ -37,6 +37,10 @@ impl Folder for LockedFolder {
         fs::read(self.path.join(name))
     }
 
+    fn size(&self, name: &str) -> io::Result<u64> {
+        fs::metadata(self.path.join(name)).map(|file| file.len())
+    }
+
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
         let file = fs::File::create(self.path.join(name))?;
         // Some file systems have no permissions.
@@ -58,6 +62,11 @@ impl Folder for LockedFolder {
 }
 
 impl File for fs::File {
+    fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.rewind()?;
+        self.write_all(bytes)
+    }
+
     fn sync(&mut self) -> io::Result<()> {
         self.sync_data()
     }

@@ -135,7 +135,7 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
             Ok(json_response(&status))
         }
         (Method::GET, "/metrics") => {
-            Ok(([(CONTENT_TYPE, "text/plain; version=0.0.4")], node.replica().metrics()).into_response())
+            Ok(([(CONTENT_TYPE, "text/plain; version=0.0.4")], node.replica().metrics(Instant::now())).into_response())
         }
         (Method::GET, "/v1/watch") => {
             let [after] = parameters(query, ["after"])?;

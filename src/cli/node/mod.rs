@@ -21,7 +21,7 @@ use clap::Args;
 use tokio::net::TcpListener;
 
 use crate::cli::net;
-use crate::server::{Identity, Replica, Storage};
+use crate::server::{Identity, Replica, Settings, Storage};
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
 use access::{Addresses, NEEDS_SECRET, SecretArgs};
@@ -154,17 +154,21 @@ impl NodeCommand {
     }
 
     /// The first start decides the members, so the options of a later one must not seem to mean another cluster.
-    fn check_founders(&self, founders: u8, members: NodeSet) -> Result<(), Refused> {
-        let (folder, others) = (self.data.display(), self.peers.keys().copied().collect::<NodeSet>().minus(members));
-        let remedy = match (founders, self.join) {
-            (1.., true) => "leave out --join, or delete the folder if that was a mistake".to_string(),
-            // They could elect a leader of their own.
-            (1.., false) if 2 * others.len() as usize > self.peers.len() => {
-                format!("leave {others} out of --peers and add them with --join, or delete the folder to begin anew")
-            }
-            _ => return Ok(()),
-        };
-        Err(Refused(format!("{folder} has founded a cluster whose members are {members}: {remedy}")))
+    fn check_founders(&self, founders: u8, first_members: Option<NodeSet>) -> Result<(), Refused> {
+        let (folder, peers) = (self.data.display(), self.peers.keys().copied().collect::<NodeSet>());
+        if founders > 0 && self.join {
+            let remedy = "leave out --join, or give an empty folder with --data if the node was removed";
+            return Err(Refused(format!("{folder} has founded a cluster: {remedy}")));
+        }
+        // With more founders, or after a change, the other peers may have become members while this node was down.
+        let Some(members) = first_members.filter(|members| (1..=2).contains(&members.len())) else { return Ok(()) };
+        let others = peers.minus(members);
+        // They could elect a leader of their own.
+        if founders > 0 && 2 * others.len() > peers.len() {
+            let remedy = format!("leave {others} out of --peers and add them with --join, or choose another --data");
+            return Err(Refused(format!("{folder} has founded a cluster whose members are {members}: {remedy}")));
+        }
+        Ok(())
     }
 
     async fn serve(&self) -> Result<(), Refused> {
@@ -192,11 +196,11 @@ impl NodeCommand {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
         warning.into_iter().for_each(|warning| log::warn(format!("warning: {warning}")));
         let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
-        let (every, seed) = (self.tuning.snapshot_every, getrandom::u64().map_err(failed)?);
-        let replica = Replica::new(&storage, election, every, seed, Instant::now());
+        let (settings, seed) = (Settings::new(election, self.tuning.snapshot_every), getrandom::u64().map_err(failed)?);
+        let replica = Replica::new(&storage, settings, seed, Instant::now());
         let replica =
             replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;
-        self.check_founders(storage.files.identity.founders, replica.members())?;
+        self.check_founders(storage.files.identity.founders, replica.first_members())?;
         let own = if own.ends_with(":0") { address.to_string() } else { own.clone() };
         let node = Arc::new(Node::new(replica, Peers::start(storage.files.identity.clone(), own, &self.peers, secret)));
         log::plain(format!("{id} listens at http://{address}/ as process {}", std::process::id()));

@@ -23,8 +23,8 @@ use super::access::{Addresses, Secret, Unreachable, is_address};
 use super::log;
 use crate::cli::net::lock;
 use crate::server::record::{self, HEADER_BYTES};
-use crate::server::{Frame, Identity};
-use crate::types::{NodeId, excerpt};
+use crate::server::{Identity, Packet};
+use crate::types::NodeId;
 
 /// The version of the wire format.
 pub(super) const PROTOCOL: &str = "raft-playground/1";
@@ -51,7 +51,7 @@ struct Link {
     /// Whether the address is from `--peers`. Then no node can change it.
     is_given: bool,
     is_connected: bool,
-    queue: mpsc::Sender<Frame>,
+    queue: mpsc::Sender<Packet>,
     /// The peer's own connection.
     incoming: Option<AbortHandle>,
 }
@@ -95,14 +95,14 @@ impl Peers {
         lock(&self.links).iter().map(|(id, link)| (id.to_string(), describe(link))).collect()
     }
 
-    pub(super) fn send(&self, frames: Vec<(NodeId, Frame)>) {
+    pub(super) fn send(&self, frames: Vec<(NodeId, Packet)>) {
         let links = lock(&self.links);
         for (to, frame) in frames {
             drop(links.get(&to).filter(|link| link.is_connected).map(|link| link.queue.try_send(frame)));
         }
     }
 
-    async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Frame>) {
+    async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Packet>) {
         let (mut reported, mut missed) = (String::new(), 0);
         loop {
             let address = self.with_link(to, |link| link.address.clone());
@@ -145,23 +145,7 @@ impl Peers {
                 "this route is for nodes with the wire format {PROTOCOL}: run one release on all nodes"
             ));
         };
-        let Identity { node, cluster, founders } = &self.identity;
-        if from.cluster != *cluster {
-            return Err(format!(
-                "it belongs to the cluster `{cluster}`, not `{}`: check --cluster and --peers",
-                excerpt(&from.cluster)
-            ));
-        }
-        if to != *node || from.node == *node {
-            return Err(format!("that is the address of {node}: check --peers"));
-        }
-        if from.founders != *founders && from.founders.min(*founders) > 0 {
-            let remedy = "delete the folder of the one that began wrong; a node that is added later needs --join";
-            return Err(format!(
-                "{node} began in a cluster of {founders}, and {} in one of {}: {remedy}",
-                from.node, from.founders
-            ));
-        }
+        self.identity.admit(&from, to)?;
         addresses.iter().for_each(|(id, address)| self.add(*id, address, false));
         self.with_link(from.node, |link| {
             if !link.is_given {
@@ -178,7 +162,7 @@ impl Peers {
     }
 }
 
-async fn send_frames(mut stream: TcpStream, frames: &mut mpsc::Receiver<Frame>) -> io::Result<()> {
+async fn send_frames(mut stream: TcpStream, frames: &mut mpsc::Receiver<Packet>) -> io::Result<()> {
     let (mut pings, mut out) = stream.split();
     let listen = async {
         while timeout(SILENT_TIME, pings.read(&mut [0; 64])).await?? > 0 {}
@@ -189,7 +173,7 @@ async fn send_frames(mut stream: TcpStream, frames: &mut mpsc::Receiver<Frame>) 
         while let Some(first) = frames.recv().await {
             let mut next = Some(first);
             while let Some(frame) = next {
-                record::push(&mut bytes, 0, &frame);
+                frame.push_to(&mut bytes);
                 next = if bytes.len() < WRITE_BYTES { frames.try_recv().ok() } else { None };
             }
             out.write_all(&bytes).await?;
@@ -201,7 +185,7 @@ async fn send_frames(mut stream: TcpStream, frames: &mut mpsc::Receiver<Frame>) 
 }
 
 /// Ends at the first frame that is too large, damaged or unknown.
-pub(super) async fn receive_frames(stream: impl AsyncRead + AsyncWrite, deliver: impl Fn(Frame)) -> io::Result<()> {
+pub(super) async fn receive_frames(stream: impl AsyncRead + AsyncWrite, deliver: impl Fn(Packet)) -> io::Result<()> {
     let (frames, mut pings) = tokio::io::split(stream);
     let ping = async {
         loop {
@@ -216,8 +200,7 @@ pub(super) async fn receive_frames(stream: impl AsyncRead + AsyncWrite, deliver:
             let length = record::length(&bytes, 0).filter(|length| *length <= FRAME_BYTES);
             bytes.resize(HEADER_BYTES + length.ok_or(io::ErrorKind::InvalidData)?, 0);
             frames.read_exact(&mut bytes[HEADER_BYTES..]).await?;
-            let frame = record::content(&bytes, 0).and_then(|content| postcard::from_bytes(content).ok());
-            deliver(frame.ok_or(io::ErrorKind::InvalidData)?);
+            deliver(Packet::from_record(&bytes).ok_or(io::ErrorKind::InvalidData)?);
         }
     };
     tokio::select! { ended = ping => ended, ended = receive => ended }

@@ -9,10 +9,7 @@ use tokio::task::JoinSet;
 
 use super::log;
 use super::peers::Peers;
-use crate::server::{DiskWrites, Flushed, Replica, Storage};
-
-/// After so long without a write, the log is sealed.
-const QUIET_TIME: Duration = Duration::from_millis(100);
+use crate::server::{Batch, Flushed, QUIET_TIME, Replica, Storage};
 
 pub(super) struct Node {
     replica: Mutex<Replica>,
@@ -45,14 +42,15 @@ impl Node {
             if let Some(why) = output.stop {
                 return why;
             }
-            if !output.writes.is_empty() {
-                drop(to_disk.send(output.writes));
+            if !output.batch.is_empty() {
+                drop(to_disk.send(output.batch));
             }
-            self.peers.send(output.frames);
+            self.peers.send(output.packets);
             if let Some(job) = output.snapshot {
                 snapshots.spawn_blocking(|| job.run());
             }
             output.notices.iter().for_each(log::notice);
+            output.warnings.iter().for_each(log::warn);
             if sleep.deadline() != next.into() {
                 sleep.as_mut().reset(next.into());
             }
@@ -72,13 +70,13 @@ impl Node {
 }
 
 /// Group commit: all writes that arrive during one fsync share the next. Returns the first error.
-fn write_log(mut storage: Storage, writes: &Receiver<DiskWrites>, flushed: &mpsc::UnboundedSender<Flushed>) -> String {
+fn write_log(mut storage: Storage, writes: &Receiver<Batch>, flushed: &mpsc::UnboundedSender<Flushed>) -> String {
     loop {
         let written = match writes.recv_timeout(QUIET_TIME) {
             Ok(mut batch) => {
-                batch.extend(writes.try_iter().flatten());
+                writes.try_iter().for_each(|later| batch.append(later));
                 let began = Instant::now();
-                storage.write(&batch).map(|receipts| drop(flushed.send(Flushed(receipts, began.elapsed()))))
+                storage.store(&batch, began).map(|receipts| drop(flushed.send(Flushed(receipts, began.elapsed()))))
             }
             Err(RecvTimeoutError::Timeout) => storage.seal(),
             Err(RecvTimeoutError::Disconnected) => Err("the node has stopped".to_string()),

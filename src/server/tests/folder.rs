@@ -8,14 +8,22 @@ use super::Dice;
 use crate::server::{File, Folder, Identity, Storage};
 use crate::types::NodeId;
 
-/// Every fsync in storage.rs: of a file, or of the folder after another operation.
+/// Every fsync that keeps a write: of a file, or of the folder after another operation.
 pub(super) const SYNCS: [&str; 6] =
     ["wal", "new wal", "new snapshot", "folder after wal", "folder after snapshot", "folder after start"];
 
 #[derive(Clone, Default)]
+struct Content {
+    bytes: Vec<u8>,
+    /// How many of them are synced.
+    synced: usize,
+    /// The synced bytes, if they were overwritten since.
+    old: Option<Vec<u8>>,
+}
+
+#[derive(Clone, Default)]
 pub(super) struct State {
-    /// The bytes of each file, and how many of them are synced.
-    files: Vec<(Vec<u8>, usize)>,
+    files: Vec<Content>,
     names: BTreeMap<String, usize>,
     synced_names: BTreeMap<String, usize>,
     /// Since the last sync of the folder: a file, the name that it has lost, and the one that it has got.
@@ -25,6 +33,8 @@ pub(super) struct State {
     pub fails_after: Option<usize>,
     /// This kind of fsync does nothing, as if its line was removed.
     ignored: &'static str,
+    /// The files that `size` still finds, as if its callers did not ask.
+    pub unnoticed: BTreeMap<String, usize>,
     pub syncs: usize,
 }
 
@@ -35,7 +45,7 @@ impl State {
     }
 
     fn sync(&mut self, kind: String, make_last: impl FnOnce(&mut State)) -> io::Result<()> {
-        assert!(SYNCS.contains(&&*kind), "{kind}");
+        assert!(SYNCS.contains(&&*kind) || kind == "synced", "{kind}");
         self.syncs += 1;
         self.operate().map(|()| _ = (kind != self.ignored).then(|| make_last(self)))
     }
@@ -67,8 +77,8 @@ impl Memory {
         self.0.lock().unwrap()
     }
 
-    pub(super) fn open(&self, node: NodeId) -> Result<(Storage, Option<String>), String> {
-        Storage::open(Arc::new(self.clone()), Identity { node, cluster: "test".into(), founders: 3 })
+    pub(super) fn open(&self, node: NodeId, founders: u8) -> Result<(Storage, Option<String>), String> {
+        Storage::open(Arc::new(self.clone()), Identity { node, cluster: "test".into(), founders })
     }
 
     /// The system still has all that was written.
@@ -85,7 +95,15 @@ impl Memory {
             state.change(file, from.as_deref(), to.as_deref());
         }
         state.keep_names();
-        for (bytes, synced) in state.files.iter_mut().filter(|(bytes, synced)| *synced < bytes.len()) {
+        for Content { bytes, synced, old } in &mut state.files {
+            if let Some(old) = old.take() {
+                let torn = [&bytes[..bytes.len() / 2], old.get(bytes.len() / 2..).unwrap_or_default()].concat();
+                *bytes = dice.pick(&[old, torn, bytes.clone()]);
+                *synced = bytes.len();
+            }
+            if *synced == bytes.len() {
+                continue;
+            }
             let place = |from: usize| from + dice.below(bytes.len() - from + 1);
             let (hole, length) = (place(*synced), dice.pick(&[*synced, bytes.len(), place(*synced)]));
             let hole = dice.pick(&[0..0, *synced..hole, hole..place(hole)]);
@@ -100,8 +118,22 @@ impl Memory {
     pub(super) fn with(&self, name: &str, bytes: Option<&[u8]>) -> Memory {
         let memory = self.after_kill(None);
         drop(memory.remove(name));
-        bytes.inspect(|bytes| memory.create(name).unwrap().write_all(bytes).unwrap());
+        if let Some(bytes) = bytes {
+            memory.create(name).unwrap().write_all(bytes).unwrap();
+            let mut state = memory.state();
+            let file = state.find(name).unwrap();
+            state.files[file].synced = bytes.len();
+        }
+        memory.state().keep_names();
         memory
+    }
+
+    /// Somebody removes all files while a node has some open. Returns them.
+    pub(super) fn delete(&self) -> BTreeMap<String, usize> {
+        let mut state = self.state();
+        let names = std::mem::take(&mut state.names);
+        state.keep_names();
+        names
     }
 }
 
@@ -116,7 +148,13 @@ impl Folder for Memory {
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {
         let state = self.state();
-        Ok(state.files[state.find(name)?].0.clone())
+        Ok(state.files[state.find(name)?].bytes.clone())
+    }
+
+    fn size(&self, name: &str) -> io::Result<u64> {
+        let state = self.state();
+        let file = state.find(name).or_else(|error| state.unnoticed.get(name).copied().ok_or(error))?;
+        Ok(state.files[file].bytes.len() as u64)
     }
 
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
@@ -151,7 +189,7 @@ impl io::Write for Open {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut state = self.0.state();
         let written = state.operate().map(|()| bytes.len());
-        state.files[self.1].0.extend(&bytes[..*written.as_ref().unwrap_or(&(bytes.len() / 2))]);
+        state.files[self.1].bytes.extend(&bytes[..*written.as_ref().unwrap_or(&(bytes.len() / 2))]);
         written
     }
 
@@ -161,10 +199,22 @@ impl io::Write for Open {
 }
 
 impl File for Open {
+    fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()> {
+        let mut state = self.0.state();
+        state.operate()?;
+        let file = &mut state.files[self.1];
+        file.old.get_or_insert_with(|| file.bytes.clone());
+        file.bytes.splice(..bytes.len().min(file.bytes.len()), bytes.iter().copied());
+        Ok(())
+    }
+
     fn sync(&mut self) -> io::Result<()> {
         let mut state = self.0.state();
-        let name = state.names.iter().find(|(_, file)| **file == self.1).unwrap().0;
+        let Some((name, _)) = state.names.iter().find(|(_, file)| **file == self.1) else { return Ok(()) };
         let kind = name.split_once(['.', '-']).map_or(name.clone(), |(kind, _)| format!("new {kind}"));
-        state.sync(kind, |state| state.files[self.1].1 = state.files[self.1].0.len())
+        state.sync(kind, |state| {
+            let file = &mut state.files[self.1];
+            (file.synced, file.old) = (file.bytes.len(), None);
+        })
     }
 }

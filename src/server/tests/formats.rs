@@ -11,8 +11,10 @@ use crate::kv::{Command, Read, Request};
 use crate::raft::{
     AppendEntries, AppendResult, Base, Content, Entry, InstallSnapshot, Members, Message, RequestVote, Snapshot, Write,
 };
+use crate::server::identity::ClusterId;
 use crate::server::machine::Machine;
-use crate::server::{Frame, Goal, record};
+use crate::server::wire::{Frame, Trailer};
+use crate::server::{Goal, Packet};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Term};
 
 /// A frame of each kind, of this term, with other numbers from `n`.
@@ -81,9 +83,14 @@ fn wire_format_1_has_these_bytes() {
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n";
     let mut text = String::new();
     for frame in frames(Term(7), &Dice(1.into()), &|| counter.replace(counter.get() + 1)) {
-        let mut bytes = Vec::new();
-        record::push(&mut bytes, 0, &frame);
+        let (mut packet, mut bytes, mut longer) = (Packet { frame, trailer: None }, Vec::new(), Vec::new());
+        packet.push_to(&mut bytes);
         text += &hex(&bytes);
+        // The trailer follows the frame, where a release without one does not look.
+        packet.trailer = Some(Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) });
+        packet.push_to(&mut longer);
+        assert_eq!(longer[12..], [&bytes[12..], &[0xc1, 1, 2, 3, 0, 0, 0, 0, 0, 0, 4]].concat());
+        assert_eq!([bytes, longer].map(|it| Packet::from_record(&it).unwrap().trailer), [None, packet.trailer]);
     }
     // A new leader continues the transfer of a snapshot, so the order in it counts, too.
     [(9, "a"), (1 << 14, "b"), (3, "c"), (4, "a")].iter().for_each(|(id, key)| _ = machine.apply(&put(*id, key, "1")));

@@ -22,7 +22,7 @@ fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
     let (copy, bytes) = (machine.clone(), machine.encode());
     let mut decoded = Machine::decode(&bytes).unwrap();
     (100..200).for_each(|n| assert_eq!(answer(&mut machine, &request(n)), answer(&mut decoded, &request(n))));
-    assert_eq!((machine.encode(), machine.pairs().count()), (decoded.encode(), decoded.keys));
+    assert_eq!((machine.encode(), machine.pairs().count()), (decoded.encode(), decoded.keys()));
     assert!(copy.encode() == bytes && machine.encode() != bytes);
     assert!((0..bytes.len()).all(|cut| Machine::decode(&bytes[..cut]).is_none()));
 }
@@ -64,6 +64,6 @@ fn a_full_shard_answers_as_the_store_of_the_simulation() {
         let request = Request::new(WITHOUT_ID, n, command).for_store(kind % 3 == 1);
         assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(Failure::Store));
         keys.iter().for_each(|key| assert_eq!(machine.get(key), store.get(key).map_err(Failure::Store)));
-        assert_eq!(machine.keys, store.iter().len());
+        assert_eq!(machine.keys(), store.iter().len());
     }
 }

@@ -3,11 +3,12 @@
 mod folder;
 mod formats;
 mod machine;
-mod replicas;
+mod simulation;
 mod storage;
 
 use std::cell::Cell;
 use std::sync::Arc;
+use std::time::Duration;
 
 use crate::kv::{Command, Request};
 use crate::rng::{Purpose, Rng};
@@ -25,6 +26,20 @@ impl Dice {
 
     fn pick<T: Clone>(&self, choices: &[T]) -> T {
         choices[self.below(choices.len())].clone()
+    }
+
+    fn one_in(&self, count: usize) -> bool {
+        self.below(count) == 0
+    }
+
+    /// From a half of this time to all of it.
+    fn about(&self, time: Duration) -> Duration {
+        time / 2 + time * u32::try_from(self.below(501)).unwrap() / 1000
+    }
+
+    /// About one of these numbers of milliseconds.
+    fn millis(&self, choices: &[u64]) -> Duration {
+        self.about(Duration::from_millis(self.pick(choices)))
     }
 }
 

@@ -1,12 +1,13 @@
 //! Crashes at every operation, and damage at every byte.
 
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use super::folder::{Memory, SYNCS};
 use super::{Dice, put};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Entry, Members, Snapshot, Write};
-use crate::server::Folder;
+use crate::server::{Batch, Folder, Storage, record};
 use crate::types::{LogIndex, NodeId, Term};
 
 /// Batches of writes. An empty one stands for a quiet moment.
@@ -35,17 +36,21 @@ fn after(disk: &Disk, writes: &[Write]) -> Disk {
     disk
 }
 
+fn store(storage: &mut Storage, writes: &[Write], now: Instant) -> Result<(), String> {
+    storage.store(&Batch { facts: None, writes: writes.to_vec() }, now).map(drop)
+}
+
 /// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps more.
 fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
     let (mut disk, mut unfinished) = (Disk::default(), &[][..]);
-    let result = memory.open(NodeId(1)).and_then(|(mut storage, _)| {
+    let result = memory.open(NodeId(1), 3).and_then(|(mut storage, _)| {
         batches.iter().try_for_each(|batch| {
             unfinished = batch;
             batch.iter().try_for_each(|write| match write {
                 Write::Compact { snapshot, .. } => storage.files.prepare_snapshot(snapshot),
                 _ => Ok(()),
             })?;
-            if batch.is_empty() { storage.seal() } else { storage.write(batch).map(drop) }
+            if batch.is_empty() { storage.seal() } else { store(&mut storage, batch, Instant::now()) }
                 .map(|()| (disk, unfinished) = (after(&disk, batch), &[]))
         })
     });
@@ -67,12 +72,13 @@ fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
 fn loses_a_write(ignored: &'static str) -> bool {
     let (dice, batches) = (Dice(1.into()), workload());
     let loses = |memory: &Memory, allowed: &[Disk], times| {
-        (0..times).any(|_| !memory.after_power_cut(&dice).open(NodeId(1)).is_ok_and(|it| allowed.contains(&it.0.disk)))
+        (0..times)
+            .any(|_| !memory.after_power_cut(&dice).open(NodeId(1), 3).is_ok_and(|it| allowed.contains(&it.0.disk)))
     };
     let memories = (0..).map(|first| Memory::new(ignored, first)).map(|memory| (run(&memory, &batches), memory));
     memories.take_while(|(_, memory)| memory.state().fails_after.is_none()).any(|(allowed, memory)| {
         let mut starts = (0..).map(|second| memory.after_kill(Some(second)));
-        let lost = starts.find_map(|again| match again.open(NodeId(1)) {
+        let lost = starts.find_map(|again| match again.open(NodeId(1), 3) {
             // A node makes promises about all that it finds.
             Ok((storage, _)) => Some(!allowed.contains(&storage.disk) || loses(&again, &[storage.disk], 4)),
             Err(_) => loses(&again, &allowed, 3).then_some(true),
@@ -97,7 +103,7 @@ fn folder(count: usize) -> Memory {
 /// With this file: the content, and whether there was a warning. None after a refusal.
 fn opened(memory: &Memory, name: &str, bytes: Option<&[u8]>) -> Option<(Disk, bool)> {
     let is_clear = |why: &String| why.starts_with("data/") && (why.contains("--join") || why.contains("it is damaged"));
-    let opened = memory.with(name, bytes).open(NodeId(1)).inspect_err(|why| assert!(is_clear(why), "{why}"));
+    let opened = memory.with(name, bytes).open(NodeId(1), 3).inspect_err(|why| assert!(is_clear(why), "{why}"));
     opened.ok().map(|(storage, warning)| (storage.disk, warning.is_some()))
 }
 
@@ -106,7 +112,8 @@ fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
     // The log since it was written anew. Its last record is empty after 11 batches, and has writes after 12.
     let history = [12, 11, 10, 9].map(|count| folder(count).read("wal").unwrap());
     for (count, name, other) in [(11, "wal", "snapshot"), (12, "wal", "snapshot"), (12, "snapshot", "wal")] {
-        let (memory, intact) = (folder(count), history[13 - count].len());
+        // Without the mark, as in the folder of an earlier release.
+        let (memory, intact) = (folder(count).with("synced", None), history[13 - count].len());
         let bytes = memory.read(name).unwrap();
         for at in 0..bytes.len() {
             let earlier = history.iter().find(|wal| name == "wal" && wal.len() <= at);
@@ -122,14 +129,67 @@ fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
         }
     }
     let wiped_end = [&history[1][..history[1].len() - 20], &[0; 20]].concat();
-    assert_eq!((opened(&folder(11), "wal", Some(&wiped_end)), opened(&folder(2), "wal", None)), (None, None));
+    assert_eq!(opened(&folder(11).with("synced", None), "wal", Some(&wiped_end)), None);
+}
+
+#[test]
+fn no_damage_to_the_end_of_the_log_passes_for_a_crash() {
+    for memory in [2, 5, 11, 12].map(folder) {
+        let bytes = memory.read("wal").unwrap();
+        for (at, fill) in (0..bytes.len()).flat_map(|at| [None, Some(0), Some(0xa5)].map(|fill| (at, fill))) {
+            let damaged = [bytes[..at].to_vec(), fill.map_or(Vec::new(), |fill| vec![fill; bytes.len() - at])].concat();
+            assert!(damaged == bytes || opened(&memory, "wal", Some(&damaged)).is_none(), "{fill:?} from {at}");
+        }
+        let whole = opened(&memory, "wal", Some(&bytes));
+        for mark in [None, Some(&b"damaged"[..]), Some(&folder(1).read("synced").unwrap())] {
+            assert!(whole.is_some() && opened(&memory, "synced", mark) == whole, "{mark:?} demands nothing");
+        }
+    }
+    let (memory, old) = (folder(3), folder(3).read("wal").unwrap());
+    memory.open(NodeId(1), 3).unwrap();
+    assert_eq!(opened(&memory, "wal", Some(&old)), None, "an earlier generation");
+}
+
+#[test]
+fn after_a_power_cut_only_the_last_second_of_a_busy_log_can_be_cut_off_unnoticed() {
+    let (dice, began, memory) = (Dice(1.into()), Instant::now(), Memory::new("", 1000));
+    let (mut storage, mut logs) = (memory.open(NodeId(1), 3).unwrap().0, Vec::new());
+    // A power cut can also tear the mark, but real disks write a sector as a whole.
+    let misses = |log: Option<&[u8]>| {
+        let cuts = (0..20).map(|_| memory.after_power_cut(&dice));
+        let mut whole = cuts.filter(|cut| cut.read("synced").is_ok_and(|mark| record::content(&mark, 0).is_some()));
+        whole.any(|cut| opened(&cut, "wal", log).is_some())
+    };
+    assert!((0..20).all(|_| opened(&memory.after_power_cut(&dice), "wal", None).is_none()), "`has-wal` is synced");
+    for tenth in 0..35_u8 {
+        logs.push(memory.read("wal").unwrap());
+        let vote = Write::TermAndVote { term: Term(tenth.into()), vote: None };
+        store(&mut storage, &[vote], began + Duration::from_millis(100) * tenth.into()).unwrap();
+        assert!(tenth < 10 || !misses(Some(&logs[usize::from(tenth) - 10])), "{tenth}");
+    }
+    assert!(misses(Some(&logs[34])));
+    storage.seal().unwrap();
+    assert!(!misses(Some(&logs[34])));
+}
+
+#[test]
+fn a_storage_stops_when_its_files_are_gone() {
+    for name in ["wal", "snapshot"] {
+        let memory = folder(6);
+        let mut storage = memory.open(NodeId(1), 3).unwrap().0;
+        memory.remove(name).unwrap();
+        let vote = storage.disk.term_and_vote();
+        for why in [storage.seal(), store(&mut storage, &[vote], Instant::now())].map(Result::unwrap_err) {
+            assert!(why.starts_with(&format!("data/{name} was deleted")), "{why}");
+        }
+    }
 }
 
 #[test]
 fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
     let memory = Memory::new("", 1000);
     run(&memory, &[workload()[..3].concat(), vec![], vec![]]);
-    assert_eq!(memory.state().syncs, folder(0).state().syncs + 2, "one more for all quiet moments");
+    assert_eq!(memory.state().syncs, folder(0).state().syncs + 3, "the log and its mark, once for all quiet moments");
     assert!(folder(6).read("wal").unwrap().len() < memory.read("wal").unwrap().len() * 2 / 3);
-    assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "wal"]);
+    assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "synced", "wal"]);
 }

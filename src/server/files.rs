@@ -1,0 +1,133 @@
+//! The files of a node: each is a line with its format, followed by records.
+
+use std::io::{self, ErrorKind};
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::record::{self, HEADER_BYTES};
+
+const FORMAT: u32 = 1;
+
+/// The files of one node. Tests put in a folder that loses what was not synced.
+pub(crate) trait Folder: Send + Sync {
+    /// For sentences.
+    fn path(&self, name: &str) -> String;
+    fn names(&self) -> io::Result<Vec<String>>;
+    fn read(&self, name: &str) -> io::Result<Vec<u8>>;
+    fn size(&self, name: &str) -> io::Result<u64>;
+    fn create(&self, name: &str) -> io::Result<Box<dyn File>>;
+    fn rename(&self, from: &str, to: &str) -> io::Result<()>;
+    fn remove(&self, name: &str) -> io::Result<()>;
+    /// Makes the names of the files last.
+    fn sync(&self) -> io::Result<()>;
+}
+
+pub(crate) trait File: io::Write + Send {
+    /// Writes over the beginning of the file.
+    fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()>;
+    fn sync(&mut self) -> io::Result<()>;
+}
+
+/// The first line of a file.
+fn format_line(name: &str) -> String {
+    format!("raft-playground {name} {FORMAT}\n")
+}
+
+pub(super) struct Writer {
+    pub file: Box<dyn File>,
+    pub position: u64,
+}
+
+impl Writer {
+    pub(super) fn create(folder: &dyn Folder, name: &str, kind: &str, first: &impl Serialize) -> io::Result<Writer> {
+        let mut writer = Writer { file: folder.create(name)?, position: 0 };
+        writer.write(format_line(kind).as_bytes())?;
+        writer.push(first).map(|()| writer)
+    }
+
+    pub(super) fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.position += bytes.len() as u64;
+        self.file.write_all(bytes)
+    }
+
+    pub(super) fn push(&mut self, value: &impl Serialize) -> io::Result<()> {
+        let mut bytes = Vec::with_capacity(1 << 10);
+        record::push(&mut bytes, self.position, value);
+        self.write(&bytes)
+    }
+}
+
+pub(super) struct Reader {
+    pub path: String,
+    bytes: Vec<u8>,
+    pub position: usize,
+}
+
+impl Reader {
+    /// None if the file does not exist.
+    pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
+        let (path, line) = (folder.path(name), format_line(name));
+        match folder.read(name) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(format!("{path} cannot be read ({error}): repair that, and start the node again")),
+            Ok(bytes) if bytes.starts_with(line.as_bytes()) => Ok(Some(Reader { path, bytes, position: line.len() })),
+            Ok(_) => Err(format!(
+                "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node",
+                line.trim_end()
+            )),
+        }
+    }
+
+    pub(super) fn content(&mut self) -> Option<&[u8]> {
+        let content = record::content(&self.bytes[self.position..], self.position as u64)?;
+        self.position += HEADER_BYTES + content.len();
+        Some(content)
+    }
+
+    pub(super) fn value<T: DeserializeOwned>(&mut self) -> Result<T, String> {
+        self.content().and_then(|content| postcard::from_bytes(content).ok()).ok_or_else(|| self.damage())
+    }
+
+    /// A value, and what later releases write behind it in the same record. Earlier ones ignore that.
+    pub(super) fn extended_value<T, U>(&mut self) -> Result<(T, Option<U>), String>
+    where
+        T: DeserializeOwned,
+        U: DeserializeOwned,
+    {
+        let read = |content| postcard::take_from_bytes(content).ok();
+        let values = self.content().and_then(read).map(|(value, rest)| (value, postcard::from_bytes(rest).ok()));
+        values.ok_or_else(|| self.damage())
+    }
+
+    pub(super) fn unread_bytes(&self) -> usize {
+        self.bytes.len() - self.position
+    }
+
+    /// Whether the next record is incomplete or missing, and no other begins behind it.
+    pub(super) fn is_at_end(&self) -> bool {
+        let is_header = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
+        let (rest, position) = (&self.bytes[self.position..], self.position as u64);
+        match record::length(rest, position) {
+            Some(length) => rest.len() - HEADER_BYTES <= length && record::content(rest, position).is_none(),
+            None => !(self.position + 1..self.bytes.len()).any(is_header),
+        }
+    }
+
+    pub(super) fn damage(&self) -> String {
+        lost(&self.path, &format!("is damaged near byte {}", self.position))
+    }
+}
+
+pub(super) fn lost(path: &str, what: &str) -> String {
+    format!("{path} {what}: remove this node from the cluster, and add it again with --join and an empty folder")
+}
+
+/// After a failed fsync, nobody knows what is on the disk, so the node must not try again.
+pub(super) fn cannot_write(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
+    let remedy = match error.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => "make room",
+        _ => "check the disk",
+    };
+    format!("{} cannot be written ({error}), so the node stops: {remedy}, and start it again", folder.path(name))
+}

@@ -1,0 +1,77 @@
+//! Who a node is, and which cluster it belongs to.
+//!
+//! Two clusters often have the same name and the same founders, and then their logs also have the same terms and indexes.
+//! Raft takes such entries for equal. So the first leader proposes a random *cluster ID*, and takes no write before it
+//! knows the committed one, so that the followers learn it with the first write. From then on, each frame carries it.
+
+use std::fmt;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::joining::Floor;
+use super::machine::Machine;
+use crate::kv::{Command, Request};
+use crate::types::{NodeId, excerpt};
+
+/// Whose folder it is.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Identity {
+    pub node: NodeId,
+    pub cluster: String,
+    /// The cluster began with the nodes from n1 to this number. Zero for a node that has joined it later.
+    pub founders: u8,
+}
+
+impl Identity {
+    /// Why this node takes no frames from a caller that wants to reach `to`.
+    pub(crate) fn admit(&self, from: &Identity, to: NodeId) -> Result<(), String> {
+        let Identity { node, cluster, founders } = self;
+        if from.cluster != *cluster {
+            let other = excerpt(&from.cluster);
+            return Err(format!("it belongs to the cluster `{cluster}`, not `{other}`: check --cluster and --peers"));
+        }
+        if to != *node || from.node == *node {
+            return Err(format!("that is the address of {node}: check --peers"));
+        }
+        if from.founders != *founders && from.founders.min(*founders) > 0 {
+            let remedy = "a node that is added later needs --join, and another folder if it has begun without";
+            return Err(format!(
+                "{node} began in a cluster of {founders}, and {} in one of {}: {remedy}",
+                from.node, from.founders
+            ));
+        }
+        Ok(())
+    }
+}
+
+/// What a node learns once, and must remember besides the state of Raft.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Facts {
+    pub floor: Option<Floor>,
+    pub cluster_id: Option<ClusterId>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct ClusterId(#[serde(with = "postcard::fixint::le")] pub u64);
+
+/// The store has the ID under a key that no client can name. So the first proposal wins, as with any put, and the
+/// snapshots of earlier releases keep it, too.
+pub(super) const ID_KEY: &str = "";
+
+impl ClusterId {
+    pub(super) fn proposal(self) -> Arc<Request> {
+        Request::without_client(Command::Put { key: ID_KEY.into(), value: self.to_string().into() })
+    }
+
+    pub(super) fn of(machine: &Machine) -> Option<ClusterId> {
+        let text = machine.get(&ID_KEY.into()).ok()??;
+        Some(ClusterId(u64::from_str_radix(&text, 16).unwrap_or_default()))
+    }
+}
+
+impl fmt::Display for ClusterId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", self.0)
+    }
+}

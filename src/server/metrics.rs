@@ -1,0 +1,58 @@
+//! What a node tells Prometheus, in its text format.
+
+use std::fmt::{Display, Write};
+use std::time::Duration;
+
+/// The upper bounds of the buckets, in microseconds.
+const BOUNDS: [u64; 14] =
+    [250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000, 2_500_000, 5_000_000];
+
+#[derive(Default)]
+pub(super) struct Histogram {
+    /// The last one has the times above all bounds.
+    buckets: [u64; BOUNDS.len() + 1],
+    pub sum: Duration,
+}
+
+impl Histogram {
+    pub(super) fn add(&mut self, time: Duration) {
+        self.buckets[BOUNDS.partition_point(|bound| Duration::from_micros(*bound) < time)] += 1;
+        self.sum += time;
+    }
+
+    pub(super) fn count(&self) -> u64 {
+        self.buckets.iter().sum()
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Metrics(pub String);
+
+impl Metrics {
+    /// Begins the lines of a metric.
+    pub(super) fn describe(&mut self, name: &str, kind: &str, help: &str) {
+        let _ = writeln!(self.0, "# HELP raft_{name} {help}\n# TYPE raft_{name} {kind}");
+    }
+
+    /// `name` may end in labels.
+    pub(super) fn sample(&mut self, name: &str, value: impl Display) {
+        let _ = writeln!(self.0, "raft_{name} {value}");
+    }
+
+    pub(super) fn number(&mut self, name: &str, help: &str, value: impl Display) {
+        self.describe(name, if name.ends_with("_total") { "counter" } else { "gauge" }, help);
+        self.sample(name, value);
+    }
+
+    pub(super) fn histogram(&mut self, name: &str, help: &str, histogram: &Histogram) {
+        self.describe(name, "histogram", help);
+        let bounds = BOUNDS.map(|bound| Duration::from_micros(bound).as_secs_f64().to_string());
+        let mut count = 0;
+        for (bound, own) in bounds.iter().map(String::as_str).chain(["+Inf"]).zip(histogram.buckets) {
+            count += own;
+            self.sample(&format!("{name}_bucket{{le=\"{bound}\"}}"), count);
+        }
+        self.sample(&format!("{name}_sum"), histogram.sum.as_secs_f64());
+        self.sample(&format!("{name}_count"), count);
+    }
+}

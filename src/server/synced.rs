@@ -1,0 +1,75 @@
+//! The file `synced`, which says how much of the log is known to be on the disk.
+//!
+//! Damage to the end of a log looks exactly like a write that a crash has torn, so the log alone cannot tell whether the
+//! node has acknowledged what is missing. The mark is written after each fsync of the log, and is therefore a lower
+//! bound. It may lag after a power cut, and so needs an fsync of its own only now and then.
+
+use std::io;
+use std::time::{Duration, Instant};
+
+use serde::{Deserialize, Serialize};
+
+use super::files::{File, Folder};
+use super::record;
+
+pub(super) const NAME: &str = "synced";
+const FORMAT: u8 = 1;
+/// How far the mark on the disk lags under load. docs/real-cluster.md states it.
+const LAG: Duration = Duration::from_secs(1);
+
+/// A length of one generation of the log.
+#[derive(Clone, Copy, Default, Serialize, Deserialize)]
+pub(super) struct Mark {
+    pub generation: u64,
+    pub length: u64,
+}
+
+impl Mark {
+    /// What is wrong with a log that is intact up to `found`.
+    pub(super) fn check(self, found: Mark) -> Result<(), String> {
+        if found.generation < self.generation {
+            Err("is an old copy".to_string())
+        } else if found.generation == self.generation && found.length < self.length {
+            Err(format!("is damaged or cut off near byte {}, and had {} bytes", found.length, self.length))
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// A file that is missing or unreadable demands nothing: an earlier release has none, and a power cut can tear it.
+pub(super) fn read(folder: &dyn Folder) -> Mark {
+    let bytes = folder.read(NAME).unwrap_or_default();
+    match record::content(&bytes, 0).and_then(|content| postcard::from_bytes(content).ok()) {
+        Some((FORMAT, mark)) => mark,
+        _ => Mark::default(),
+    }
+}
+
+pub(super) struct Marker {
+    file: Box<dyn File>,
+    /// When the first mark was written that is not synced yet.
+    unsynced_since: Option<Instant>,
+}
+
+impl Marker {
+    pub(super) fn create(folder: &dyn Folder, mark: Mark) -> io::Result<Marker> {
+        let mut marker = Marker { file: folder.create(NAME)?, unsynced_since: None };
+        marker.write(mark).and_then(|()| marker.sync()).map(|()| marker)
+    }
+
+    pub(super) fn write(&mut self, mark: Mark) -> io::Result<()> {
+        let mut bytes = Vec::with_capacity(64);
+        record::push(&mut bytes, 0, &(FORMAT, mark));
+        self.file.overwrite(&bytes)
+    }
+
+    pub(super) fn sync_if_due(&mut self, now: Instant) -> io::Result<()> {
+        if now >= *self.unsynced_since.get_or_insert(now) + LAG { self.sync() } else { Ok(()) }
+    }
+
+    pub(super) fn sync(&mut self) -> io::Result<()> {
+        self.unsynced_since = None;
+        self.file.sync()
+    }
+}

@@ -1,0 +1,108 @@
+//! What must hold after every event. It sees the frames, the disks and the logs of all nodes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::world::{Checked, NODES};
+use crate::protocol::Durable;
+use crate::raft::{AppendResult, Disk, Hosted, Message, Write};
+use crate::server::wire::Frame;
+use crate::types::{LogIndex, NodeId, Term, Text};
+
+#[derive(Default)]
+pub(super) struct Checker {
+    leaders: BTreeMap<Term, NodeId>,
+    /// The digest of the log up to each committed entry.
+    committed: BTreeMap<LogIndex, u64>,
+    /// How often a put of each value is in the committed log.
+    pub puts: BTreeMap<Text, usize>,
+    /// What each node has stored. It has promised that, even if its folder is lost since.
+    disks: [Disk; NODES as usize],
+    /// What an interrupted batch may have left instead.
+    unfinished: [Vec<Disk>; NODES as usize],
+    pub frames: BTreeSet<&'static str>,
+}
+
+fn require(holds: bool, otherwise: impl FnOnce() -> String) -> Checked {
+    holds.then_some(()).ok_or_else(otherwise)
+}
+
+impl Checker {
+    pub(super) fn storing(&mut self, id: NodeId, writes: &[Write]) {
+        let mut disk = self.disks[id.index()].clone();
+        let states = writes.iter().map(|write| (disk.write(write), disk.clone()).1);
+        self.unfinished[id.index()] = states.collect();
+    }
+
+    pub(super) fn stored(&mut self, id: NodeId, disk: &Disk) {
+        (self.disks[id.index()], self.unfinished[id.index()]) = (disk.clone(), Vec::new());
+    }
+
+    /// A node finds what it has stored, unless it `may_forget`.
+    pub(super) fn started(&mut self, id: NodeId, found: &Disk, may_forget: bool) -> Checked {
+        let allowed = || self.unfinished[id.index()].iter().chain([&self.disks[id.index()]]);
+        let has_vote = allowed().any(|disk| disk.term_and_vote() == found.term_and_vote());
+        let has_log = allowed().any(|disk| disk.log().last_digest() == found.log().last_digest());
+        self.stored(id, found);
+        require(has_vote && has_log || may_forget, || format!("{id} starts without something that it has stored"))
+    }
+
+    /// A node's disk has what its frame promises, or a later term.
+    pub(super) fn sent(&mut self, from: NodeId, to: NodeId, frame: &Frame) -> Checked {
+        self.frames.insert(match frame {
+            Frame::Raft(Message::InstallSnapshot(part)) if part.offset > 0 => "later part of a snapshot",
+            Frame::Raft(message) => crate::protocol::view::DescribeMessage::kind(message),
+            Frame::Goal(..) => "Goal",
+            Frame::LogLost(..) => "LogLost",
+        });
+        let disk = &self.disks[from.index()];
+        let (Write::TermAndVote { term, vote }, Frame::Raft(message)) = (disk.term_and_vote(), frame) else {
+            return Ok(());
+        };
+        let is_stored = match message {
+            Message::RequestVote(request) if !request.pre => vote == Some(from),
+            Message::AppendEntries(_) | Message::InstallSnapshot(_) => vote == Some(from),
+            Message::RequestVoteReply { granted: true, pre: false, .. } => vote == Some(to),
+            Message::AppendEntriesReply { result: AppendResult::Matched(index), .. } => {
+                disk.log().last_index() >= *index
+            }
+            _ => return Ok(()),
+        };
+        let is_backed = term > message.term() || term == message.term() && is_stored;
+        require(is_backed, || format!("{from} sends {message:?}, which its disk does not back"))
+    }
+
+    pub(super) fn observe(&mut self, id: NodeId, core: &Hosted) -> Checked {
+        let (term, commit, log) = (core.term(), core.commit(), core.log());
+        let last = self.committed.last_key_value().map_or(LogIndex::ZERO, |(index, _)| *index);
+        if core.leader() == Some(id) && !self.leaders.contains_key(&term) {
+            // An election can end after a later one.
+            let is_complete = self.leaders.keys().any(|other| *other > term) || self.is_in(log, last);
+            require(is_complete, || format!("{id} leads term {term} without the committed entry {last}"))?;
+        }
+        if core.leader() == Some(id) {
+            let first = *self.leaders.entry(term).or_insert(id);
+            require(first == id, || format!("{first} and {id} both lead term {term}"))?;
+        }
+        let known = commit.min(last);
+        require(self.is_in(log, known), || format!("{id} has committed other entries up to {known}"))?;
+        if commit <= last {
+            return Ok(());
+        }
+        for index in (last.0 + 1..=commit.0).map(LogIndex) {
+            let entry =
+                log.get(index).ok_or_else(|| format!("{id} has a snapshot of the uncommitted entry {index}"))?;
+            self.committed.extend(log.digest_at(index).map(|digest| (index, digest)));
+            let value = entry.request().and_then(|request| request.command.value());
+            value.into_iter().for_each(|value| *self.puts.entry(value.clone()).or_default() += 1);
+        }
+        let voters = core.members().voters;
+        let copies = voters.iter().filter(|voter| self.is_in(self.disks[voter.index()].log(), commit)).count();
+        require(2 * copies > voters.len() as usize, || format!("{id} commits {commit} with {copies} disks of {voters}"))
+    }
+
+    /// Whether a log has the committed entries up to `index`.
+    fn is_in(&self, log: &crate::raft::Log, index: LogIndex) -> bool {
+        let index = index.max(log.base().index);
+        self.committed.get(&index).is_none_or(|digest| log.digest_at(index) == Some(*digest))
+    }
+}

@@ -1,0 +1,105 @@
+//! The ways in which a node loses what it has stored.
+
+use std::time::Duration;
+
+use super::clients::Clients;
+use super::world::{Checked, NODES, Without, World};
+use crate::server::Folder;
+use crate::server::tests::Dice;
+use crate::server::tests::folder::Memory;
+use crate::types::NodeId;
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Loss {
+    DamagedFile,
+    OldFile,
+    DeletedFolder,
+    ForeignFolder,
+    /// No node can tell this from a node that was down.
+    OldCopy,
+}
+
+/// Those that a cluster must survive.
+pub(super) const LOSSES: [Loss; 4] = [Loss::DamagedFile, Loss::OldFile, Loss::DeletedFolder, Loss::ForeignFolder];
+
+impl Loss {
+    /// Afterwards the node `is_lost`, unless it has come to no harm.
+    pub(super) fn inflict(self, world: &mut World, id: NodeId) -> Checked {
+        // After a crash, the mark may lag or be torn, and docs/real-cluster.md promises less.
+        let Some(process) = &world.node(id).process else { return Ok(()) };
+        let (founders, before) = (process.storage.files.identity.founders, world.node(id).folder.after_kill(None));
+        let folder = match self {
+            Loss::DamagedFile => damage(&before, &world.dice),
+            Loss::OldFile | Loss::OldCopy => {
+                world.run_for(world.dice.millis(&[50, 500]))?;
+                if world.replica(id).is_none() {
+                    return Ok(());
+                }
+                let name = world.dice.pick(&["wal", "snapshot", "synced"]);
+                let with_old_file = world.node(id).folder.with(name, before.read(name).ok().as_deref());
+                if self == Loss::OldCopy { before } else { with_old_file }
+            }
+            Loss::DeletedFolder => {
+                let (is_unnoticed, node) = (world.without == Without::PresenceCheck, world.node(id));
+                let names = node.folder.delete();
+                node.folder.state().unnoticed.extend(names.into_iter().filter(|_| is_unnoticed));
+                node.is_lost = true;
+                world.reach("DeletedFolder");
+                return Ok(());
+            }
+            // A node that does not know its cluster yet would follow any.
+            Loss::ForeignFolder if !all_know_their_cluster(world) => return Ok(()),
+            Loss::ForeignFolder => foreign_folder(world, id, founders)?,
+        };
+        world.reach(format!("{self:?}"));
+        let node = world.node(id);
+        (node.folder, node.is_lost, node.is_foreign) = (folder, true, self == Loss::ForeignFolder);
+        world.start(id)?;
+        let node = world.node(id);
+        node.is_lost = node.process.is_none() || matches!(self, Loss::ForeignFolder | Loss::OldCopy);
+        Ok(())
+    }
+}
+
+/// A bit flips, a sector or all from there on is overwritten, the end is cut off, or the file is gone.
+fn damage(folder: &Memory, dice: &Dice) -> Memory {
+    let name = dice.pick(&["wal", "wal", "wal", "snapshot", "synced", "has-wal"]);
+    let mut bytes = folder.read(name).unwrap_or_default();
+    if bytes.is_empty() || dice.one_in(8) {
+        return folder.with(name, None);
+    }
+    let (length, sector) = (bytes.len(), dice.pick(&[16, 64, 512]));
+    let at = dice.pick(&[dice.below(length), length - 1 - dice.below(length.min(200))]);
+    let (start, fill) = (at - at % sector, dice.pick(&[0, 0xa5]));
+    match dice.below(4) {
+        0 => bytes[at] ^= 1 << dice.below(8),
+        1 => bytes[start..length.min(start + sector)].fill(fill),
+        2 => bytes[start..].fill(fill),
+        _ => bytes.truncate(at),
+    }
+    folder.with(name, Some(&bytes))
+}
+
+fn all_know_their_cluster(world: &World) -> bool {
+    let knows = |id: NodeId| {
+        let node = &world.nodes[id.index()];
+        let opened = node.folder.after_kill(None).open(id, node.founders);
+        let is_unused = node.folder.names().unwrap().is_empty();
+        is_unused || opened.is_ok_and(|(storage, _)| storage.facts.cluster_id.is_some())
+    };
+    NodeId::all(NODES).all(knows)
+}
+
+/// The folder of this node in another cluster of the same name, which has had its own clients.
+fn foreign_folder(world: &World, id: NodeId, founders: u8) -> Checked<Memory> {
+    let dice = &world.dice;
+    let founders = dice.pick(&[founders, founders, NODES]).max(id.0).max(3);
+    let other_dice = Dice((dice.below(1 << 60) as u64).into());
+    let mut other = World::new(other_dice, founders, world.settings.clone(), Without::Nothing);
+    let (mut clients, end) = (Clients::default(), Duration::from_secs(1) + dice.millis(&[500, 3000]));
+    while other.now < end {
+        other.step(end)?;
+        clients.act(&mut other, Some(Duration::from_millis(50)))?;
+    }
+    Ok(other.node(id).folder.after_kill(None))
+}

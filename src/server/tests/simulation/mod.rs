@@ -1,0 +1,218 @@
+//! The code that ships, `Replica` and `Storage`, under deterministic simulation. A seed chooses the sizes, the clients, the
+//! operator's plans and the faults. docs/CONTRIBUTING.md says how to run more seeds.
+
+mod checker;
+mod clients;
+mod faults;
+mod losses;
+mod network;
+mod operator;
+mod staged;
+mod world;
+
+use std::collections::BTreeSet;
+use std::hash::Hasher;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::{Duration, Instant};
+
+use super::Dice;
+use super::folder::SYNCS;
+use crate::kv::Command;
+use crate::protocol::Protocol;
+use crate::raft::Raft;
+use crate::rng::StableHasher;
+use crate::server::{Failure, Settings};
+use crate::types::{NodeId, Span};
+use clients::{Clients, KEYS};
+use faults::{FAULTS, Faults};
+use losses::LOSSES;
+use operator::Operator;
+use world::{Checked, MILLISECOND, NODES, Without, World};
+
+const FAULT_TIME: Duration = Duration::from_secs(20);
+const RECOVERY_TIME: Duration = Duration::from_secs(120);
+
+/// With the sizes of a real server, no snapshot would have two parts, and no window would be full.
+fn draw_settings(dice: &Dice, without: Without) -> Settings {
+    let every = dice.pick(&[None, Some(3), Some(12), Some(60)]);
+    let mut settings = Settings::new(Span::millis(dice.pick(&[120, 300])), every);
+    let config = &mut settings.config;
+    for (size, tiny) in [
+        (&mut config.batch, [1, 4]),
+        (&mut config.batch_bytes, [1, 200]),
+        (&mut config.window, [1, 3]),
+        (&mut config.window_bytes, [20, 1000]),
+        (&mut config.chunk, [100, 500]),
+    ] {
+        *size = dice.pick(&[*size, tiny[0], tiny[1]]);
+    }
+    if let Without::Option(name) = without {
+        let option = Raft::options().iter().find(|option| option.name == name).unwrap();
+        (option.set)(config, "false").unwrap();
+    }
+    settings
+}
+
+fn run(seed: u64, without: Without) -> Checked<World> {
+    let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
+    let (settings, founders) = (draw_settings(&dice, without), dice.pick(&[1, 2, 3, 3, 3, 3, 5]));
+    let (mut faults, mut operator) = (Faults::new(&dice), Operator::new(&dice, founders));
+    let (mut clients, pause) = (Clients::default(), dice.millis(&[30, 200, 1000]));
+    let mut world = World::new(dice, founders, settings, without);
+    let (dice, network) = (&world.dice, &mut world.network);
+    (network.latency, network.lost, network.held) =
+        (dice.millis(&[1, 5, 30]), dice.pick(&[0, 0, 10, 100]), dice.pick(&[0, 10, 100]));
+    let mut simulate = || {
+        while world.now < FAULT_TIME {
+            world.step(10 * MILLISECOND)?;
+            clients.act(&mut world, Some(pause))?;
+            operator.act(&mut world, true)?;
+            faults.act(&mut world, operator.wanted)?;
+        }
+        recover(&mut world, &mut clients, &mut operator)?;
+        clients.judge(&world)
+    };
+    let result = catch_unwind(AssertUnwindSafe(&mut simulate)).unwrap_or(Err("a panic".to_string()));
+    let story = || world.printed[world.printed.len().saturating_sub(30)..].join("\n");
+    result.map_err(|why| format!("seed {seed}, at {:?}: {why}\n{}", world.now, story())).map(|()| world)
+}
+
+/// Without faults, the operator's change ends, all members come to the same state, and each serves without delay.
+fn recover(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
+    faults::repair(world);
+    let mut calm_since = world.now;
+    // So long can a frame be held.
+    while world.now < calm_since + Duration::from_secs(3) {
+        for id in operator.wanted.iter().filter(|id| world.replica(*id).is_none()).collect::<Vec<_>>() {
+            world.start(id)?;
+        }
+        world.run_for(10 * MILLISECOND)?;
+        clients.act(world, None)?;
+        operator.act(world, false)?;
+        let is_busy = |until: &Duration| *until > world.now + MILLISECOND;
+        let waits = world.network.busy_until.values().chain(world.nodes.iter().map(|it| &it.paused_until)).any(is_busy);
+        let obstacle = disagreement(world, operator);
+        if waits || !clients.are_idle() || !operator.is_idle() || obstacle.is_some() {
+            calm_since = world.now;
+        }
+        if world.now > FAULT_TIME + RECOVERY_TIME {
+            let states = NodeId::all(NODES).filter_map(|id| world.replica(id)).map(|it| format!("\n{}", it.status()));
+            let (obstacle, states) = (obstacle.unwrap_or_default(), states.collect::<String>());
+            return Err(format!("the cluster does not recover: {obstacle}; to do: {:?}{states}", operator.tasks));
+        }
+    }
+    let members = operator.voters.or(operator.learners);
+    for id in members.iter() {
+        let gets = KEYS.map(|key| Command::Get { key: key.into() });
+        let put = Command::Put { key: world.dice.pick(&KEYS).into(), value: id.to_string().into() };
+        for command in gets.into_iter().chain([put]) {
+            let (began, answer) = (world.now, clients.call(world, id, command.clone())?);
+            // It must not wait for a heartbeat or a review.
+            if matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) || world.now > began + 12 * MILLISECOND {
+                return Err(format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began));
+            }
+        }
+    }
+    world.run_for(Duration::from_secs(1))?;
+    let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode())).collect();
+    if states.len() == 1 { Ok(()) } else { Err("the members have different stores".to_string()) }
+}
+
+/// How a member differs from the leader, or the leader from what the operator was told.
+fn disagreement(world: &World, operator: &Operator) -> Option<String> {
+    let Some(leader) = world.leader().and_then(|id| world.replica(id)) else { return Some("no leader".into()) };
+    let (members, last) = (leader.core.members(), leader.core.log().last_index());
+    if (members.voters, members.learners) != (operator.voters, operator.learners) {
+        return Some(format!("the members are {members}, not {} and {}", operator.voters, operator.learners));
+    }
+    let agrees = |id: &NodeId| {
+        let node = &world.nodes[id.index()];
+        world.replica(*id).is_some_and(|replica| {
+            let is_current = (replica.core.commit(), replica.core.leader()) == (last, leader.core.leader());
+            is_current && replica.obstacle(node.clock + world.now).is_none()
+        })
+    };
+    members.all().iter().find(|id| !agrees(id)).map(|id| format!("{id} lags"))
+}
+
+fn variable(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
+}
+
+#[test]
+fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
+    let mut reached = BTreeSet::new();
+    for seed in 0..60 {
+        let world = run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
+        reached.extend(world.checker.unwrap().frames.into_iter().map(String::from).chain(world.reached));
+        let notices = ["installs a snapshot", "has a slow disk", "waiting for its disk", "the cluster ID"];
+        reached.extend(
+            notices.into_iter().filter(|it| world.printed.iter().any(|line| line.contains(it))).map(Into::into),
+        );
+    }
+    let expected = "PreVote, PreVoteReply, RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, \
+        later part of a snapshot, InstallSnapshotReply, TimeoutNow, Forward, ReadIndex, ReadIndexReply, Goal, \
+        answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
+        answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
+        operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: cut off, \
+        stop: is missing, stop: old copy, stop: was deleted, installs a snapshot, has a slow disk, waiting for its disk, \
+        the cluster ID";
+    let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
+    let expected: BTreeSet<_> = expected.split(", ").map(String::from).chain(kinds).collect();
+    assert_eq!(reached.symmetric_difference(&expected).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn equal_seeds_give_equal_runs() {
+    let hashes = [1, 2, 1, 2].map(|seed| run(seed, Without::Nothing).unwrap().hash.finish());
+    assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
+}
+
+/// Each safeguard, and how a run goes wrong without it.
+fn safeguards() -> Vec<Without> {
+    let own = [
+        Without::Floor,
+        Without::Mark,
+        Without::ClusterId,
+        Without::PresenceCheck,
+        Without::AgeOfGoals,
+        Without::Care,
+        Without::Option("ignore_old_refusals"),
+    ];
+    own.into_iter().chain(SYNCS.map(Without::Fsync)).collect()
+}
+
+/// `SEED` is the first seed.
+#[test]
+#[ignore = "a measurement"]
+fn time_until_each_missing_safeguard_is_found() {
+    for without in safeguards() {
+        let (began, first) = (Instant::now(), variable("SEED").unwrap_or(0));
+        let found = (first..first + variable("SEEDS").unwrap_or(1000)).find_map(|seed| run(seed, without).err());
+        println!(
+            "{without:?}, {:.1?}: {:.200}",
+            began.elapsed(),
+            found.unwrap_or("not found".into()).lines().next().unwrap()
+        );
+    }
+}
+
+/// `./build.sh test simulation`
+#[test]
+#[ignore = "it takes ten minutes"]
+fn many_seeds() {
+    let (began, first) = (Instant::now(), variable("SEED").unwrap_or(1000));
+    let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
+    for seed in first.. {
+        if let Err(why) = run(seed, Without::Nothing) {
+            if variable("ALL").is_some() {
+                println!("{:.300}", why.lines().next().unwrap());
+                continue;
+            }
+            panic!("{why}");
+        }
+        if began.elapsed() >= time {
+            return println!("The seeds {first} to {seed} have passed.");
+        }
+    }
+}

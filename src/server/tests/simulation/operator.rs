@@ -1,0 +1,156 @@
+//! An operator who follows docs/real-cluster.md: one change at a time, asked for at any node until it is done.
+//!
+//! The loss of a folder is planned here, too. It hits one voter of at least three while no change is under way, since no
+//! cluster survives the loss of a majority.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use tokio::sync::oneshot::{self, error::TryRecvError};
+
+use super::clients::kind;
+use super::losses::{LOSSES, Loss};
+use super::world::{Checked, NODES, Without, World};
+use crate::server::tests::Dice;
+use crate::server::{Answer, Failure, Goal};
+use crate::types::{NodeId, NodeSet};
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Task {
+    Reach(Goal),
+    /// Asks only once, and takes any answer.
+    Try(Goal),
+    Snapshot(NodeId),
+    Join(NodeId),
+    End(NodeId),
+    Lose(NodeId, Loss),
+    /// Replaces the node, unless its loss has turned out to be harmless.
+    Repair(NodeId),
+}
+
+pub(super) struct Operator {
+    pub voters: NodeSet,
+    pub learners: NodeSet,
+    /// The nodes to start again after a crash. Some are no members.
+    pub wanted: NodeSet,
+    pub tasks: VecDeque<Task>,
+    losses: Vec<Loss>,
+    answer: Option<oneshot::Receiver<Answer>>,
+    pause: Duration,
+    /// When the next task begins, or the answer is given up.
+    due: Duration,
+}
+
+impl Operator {
+    pub(super) fn new(dice: &Dice, founders: u8) -> Operator {
+        let (voters, pause) = (NodeSet::first(founders), dice.millis(&[5, 100, 1000, 10_000]));
+        let losses = LOSSES.into_iter().filter(|_| dice.one_in(2)).collect();
+        let (learners, tasks, answer) = Default::default();
+        Operator { voters, learners, wanted: voters, tasks, losses, answer, pause, due: dice.about(pause) }
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.tasks.is_empty()
+    }
+
+    /// Without `has_ideas`, it only finishes what it has begun.
+    pub(super) fn act(&mut self, world: &mut World, has_ideas: bool) -> Checked {
+        let is_due = world.now >= self.due;
+        match self.answer.as_mut().map(oneshot::Receiver::try_recv) {
+            None | Some(Err(TryRecvError::Empty)) if !is_due => return Ok(()),
+            Some(answer) => self.finish(world, &answer.unwrap_or(Err(Failure::Unknown)))?,
+            None if self.tasks.is_empty() => self.tasks.extend(self.plan(world).into_iter().filter(|_| has_ideas)),
+            None => self.begin(world)?,
+        }
+        let pause = if has_ideas { self.pause } else { Duration::from_millis(100) };
+        self.due =
+            world.now + self.answer.as_ref().map_or(world.dice.about(pause), |_| world.dice.millis(&[1000, 20_000]));
+        Ok(())
+    }
+
+    fn plan(&self, world: &World) -> Vec<Task> {
+        let dice = &world.dice;
+        let id = dice.pick(&NodeId::all(NODES).collect::<Vec<_>>());
+        let is_member = self.voters.or(self.learners).contains(id);
+        match dice.below(8) {
+            0 => vec![Task::Try(Goal::Leader(id))],
+            1 => vec![Task::Snapshot(id)],
+            // A node that was removed may come back with its folder.
+            _ if !is_member => {
+                let start = (!self.wanted.contains(id) || dice.one_in(2)).then_some(Task::Join(id));
+                let goal = dice.pick(&[Goal::Voter(id), Goal::Voter(id), Goal::Learner(id)]);
+                start.into_iter().chain([Task::Reach(goal)]).collect()
+            }
+            _ if self.learners.contains(id) => vec![Task::Reach(dice.pick(&[Goal::Voter(id), Goal::Removed(id)]))],
+            _ if self.voters.len() == 1 => vec![Task::Try(Goal::Removed(id))],
+            2 => vec![Task::Reach(dice.pick(&[Goal::Learner(id), Goal::Removed(id)]))],
+            3 => vec![Task::Reach(Goal::Removed(id)), Task::End(id)],
+            4 | 5 if self.voters.len() >= 3 && world.without == Without::Care => vec![Task::Lose(id, Loss::OldCopy)],
+            4 | 5 if self.voters.len() >= 3 && !self.losses.is_empty() => {
+                vec![Task::Lose(id, dice.pick(&self.losses)), Task::Repair(id)]
+            }
+            _ => replacement(id).into(),
+        }
+    }
+
+    fn begin(&mut self, world: &mut World) -> Checked {
+        let task = self.tasks[0];
+        let running: Vec<_> = NodeId::all(NODES).filter(|id| world.replica(*id).is_some()).collect();
+        let members: Vec<_> = running.iter().copied().filter(|id| self.voters.contains(*id)).collect();
+        let choices = if members.is_empty() || world.dice.one_in(8) { running } else { members };
+        match task {
+            Task::Reach(_) | Task::Try(_) if choices.is_empty() => return Ok(()),
+            Task::Reach(goal) | Task::Try(goal) => {
+                let node = world.dice.pick(&choices);
+                self.answer = Some(world.ask(node, move |replica, reply, now| replica.pursue(goal, reply, now)));
+                return Ok(());
+            }
+            Task::Snapshot(id) => {
+                self.answer = Some(world.ask(id, |replica, reply, _| replica.take_snapshot(reply)));
+                return Ok(());
+            }
+            Task::Join(id) => {
+                self.wanted = self.wanted.with(id);
+                world.join(id)?;
+            }
+            Task::End(id) => {
+                self.wanted = self.wanted.without(id);
+                world.kill(id);
+            }
+            Task::Lose(id, loss) => {
+                loss.inflict(world, id)?;
+                if world.node(id).is_lost && loss != Loss::OldCopy {
+                    self.wanted = self.wanted.without(id);
+                }
+            }
+            Task::Repair(id) if world.node(id).is_lost => self.tasks.extend(replacement(id)),
+            Task::Repair(_) => {}
+        }
+        self.tasks.pop_front();
+        Ok(())
+    }
+
+    fn finish(&mut self, world: &mut World, answer: &Answer) -> Checked {
+        world.reach(format!("operator: {}", kind(answer)));
+        self.answer = None;
+        match (self.tasks[0], answer) {
+            (Task::Reach(goal), Ok(_)) => {
+                (self.voters, self.learners) = match goal {
+                    Goal::Voter(id) => (self.voters.with(id), self.learners.without(id)),
+                    Goal::Learner(id) => (self.voters.without(id), self.learners.with(id)),
+                    Goal::Removed(id) | Goal::Leader(id) => (self.voters.without(id), self.learners.without(id)),
+                };
+            }
+            (Task::Reach(goal), Err(Failure::Refused(why))) => return Err(format!("{goal:?} is refused: {why}")),
+            (Task::Reach(_), _) => return Ok(()),
+            (Task::Try(Goal::Removed(id)), Ok(_)) => return Err(format!("the last voter {id} is removed")),
+            _ => {}
+        }
+        self.tasks.pop_front();
+        Ok(())
+    }
+}
+
+fn replacement(id: NodeId) -> [Task; 3] {
+    [Task::Reach(Goal::Removed(id)), Task::Join(id), Task::Reach(Goal::Voter(id))]
+}

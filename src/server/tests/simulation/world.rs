@@ -1,0 +1,334 @@
+//! Five machines with their clocks and disks, and the network between them. This takes the place of `cli/node/`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use tokio::sync::oneshot;
+
+use super::checker::Checker;
+use super::network::Network;
+use crate::raft::Disk;
+use crate::rng::StableHasher;
+use crate::server::identity::Facts;
+use crate::server::joining::Floor;
+use crate::server::snapshots::{SnapshotJob, TakenSnapshot};
+use crate::server::tests::Dice;
+use crate::server::tests::folder::Memory;
+use crate::server::{Answer, Batch, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage};
+use crate::types::{LogIndex, NodeId};
+
+pub(super) const NODES: u8 = 5;
+pub(super) const MILLISECOND: Duration = Duration::from_millis(1);
+
+/// A sentence about what has gone wrong.
+pub(super) type Checked<T = ()> = Result<T, String>;
+
+/// A safeguard that a run goes without, to show that the simulation needs it.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Without {
+    Nothing,
+    Floor,
+    Mark,
+    ClusterId,
+    PresenceCheck,
+    AgeOfGoals,
+    Fsync(&'static str),
+    Option(&'static str),
+    /// The operator starts a member with an old copy of its folder.
+    Care,
+}
+
+pub(super) struct Process {
+    pub storage: Storage,
+    pub replica: Replica,
+    /// What waits while the disk is busy.
+    queue: Batch,
+    is_writing: bool,
+    last_write: Duration,
+    /// When the replica advances next, if nothing else happens.
+    wake: Option<Duration>,
+}
+
+pub(super) struct Node {
+    pub folder: Memory,
+    /// For an empty folder. Zero stands for `--join`.
+    pub founders: u8,
+    pub process: Option<Process>,
+    /// Counts the starts, so that no event of an earlier process happens to this one.
+    starts: u64,
+    /// Why the last process has ended by itself, or has not started.
+    pub stopped: Option<String>,
+    /// Whether its folder is damaged, deleted, old or foreign. Only then may the node refuse to go on.
+    pub is_lost: bool,
+    pub is_foreign: bool,
+    /// What its clock shows at the time zero.
+    pub clock: Instant,
+    pub paused_until: Duration,
+    pub sync_time: Duration,
+}
+
+enum Event {
+    Frame(Identity, Vec<u8>),
+    Input(Box<dyn FnOnce(&mut Replica, Instant)>),
+    Wake,
+    Store(Batch, Instant),
+    Flushed(Flushed),
+    Seal,
+    Snapshot(SnapshotJob),
+    Taken(TakenSnapshot),
+}
+
+pub(super) struct World {
+    pub dice: Dice,
+    pub without: Without,
+    pub settings: Settings,
+    pub now: Duration,
+    pub nodes: Vec<Node>,
+    pub network: Network,
+    /// None if a test forges frames.
+    pub checker: Option<Checker>,
+    /// By time and number: the node, its start unless any will do, and what happens.
+    events: BTreeMap<(Duration, u64), (NodeId, Option<u64>, Event)>,
+    scheduled: u64,
+    /// A hash of all frames with their times.
+    pub hash: StableHasher,
+    /// What the nodes have told their operator.
+    pub printed: Vec<String>,
+    /// The kinds of things that have happened.
+    pub reached: BTreeSet<String>,
+}
+
+impl World {
+    /// The founders run, and the other machines are idle.
+    pub(super) fn new(dice: Dice, founders: u8, settings: Settings, without: Without) -> World {
+        // A clock that is frozen falls behind, and must not begin before its epoch.
+        let clock = Instant::now() + Duration::from_secs(3600);
+        let node = |_| Node {
+            folder: empty_folder(without),
+            founders,
+            process: None,
+            starts: 0,
+            stopped: None,
+            is_lost: false,
+            is_foreign: false,
+            clock,
+            paused_until: Duration::ZERO,
+            sync_time: MILLISECOND,
+        };
+        let (nodes, checker) = (NodeId::all(NODES).map(node).collect(), Some(Checker::default()));
+        let (now, network, events, scheduled, hash, printed, reached) = Default::default();
+        let mut world =
+            World { dice, without, settings, now, nodes, network, checker, events, scheduled, hash, printed, reached };
+        NodeId::all(founders).for_each(|id| world.start(id).unwrap());
+        world
+    }
+
+    pub(super) fn node(&mut self, id: NodeId) -> &mut Node {
+        &mut self.nodes[id.index()]
+    }
+
+    pub(super) fn replica(&self, id: NodeId) -> Option<&Replica> {
+        self.nodes[id.index()].process.as_ref().map(|process| &process.replica)
+    }
+
+    /// The leader of the latest term.
+    pub(super) fn leader(&self) -> Option<NodeId> {
+        let term = |id| self.replica(id).filter(|it| it.core.leader() == Some(id)).map(|it| (it.core.term(), id));
+        NodeId::all(NODES).filter_map(term).max().map(|(_, id)| id)
+    }
+
+    pub(super) fn reach(&mut self, what: impl Into<String>) {
+        self.reached.insert(what.into());
+    }
+
+    pub(super) fn start(&mut self, id: NodeId) -> Checked {
+        self.kill(id);
+        let (seed, node) = (self.dice.below(usize::MAX) as u64, &mut self.nodes[id.index()]);
+        if self.without == Without::Mark {
+            node.folder = node.folder.with("synced", None);
+        }
+        let (mut storage, warning) = match node.folder.open(id, node.founders) {
+            Ok(opened) => opened,
+            Err(why) => return self.stop(id, why),
+        };
+        if self.without == Without::Floor {
+            storage.facts = Facts { floor: Some(Floor::default()), ..storage.facts };
+        }
+        let replica = Replica::new(&storage, self.settings.clone(), seed, node.clock + self.now).unwrap();
+        if let Some(checker) = self.checker.as_mut().filter(|_| !node.is_foreign) {
+            checker.started(id, &storage.disk, self.without == Without::Care)?;
+        }
+        let (queue, is_writing, last_write, wake) = Default::default();
+        (node.process, node.stopped) = (Some(Process { storage, replica, queue, is_writing, last_write, wake }), None);
+        self.reached.extend(warning.map(|_| "torn write".to_string()));
+        self.advance(id)
+    }
+
+    pub(super) fn kill(&mut self, id: NodeId) {
+        let node = &mut self.nodes[id.index()];
+        (node.process, node.starts, node.paused_until) = (None, node.starts + 1, Duration::ZERO);
+    }
+
+    pub(super) fn cut_power(&mut self, id: NodeId) {
+        self.kill(id);
+        self.nodes[id.index()].folder = self.nodes[id.index()].folder.after_power_cut(&self.dice);
+    }
+
+    /// Starts a node with `--join` and an empty folder.
+    pub(super) fn join(&mut self, id: NodeId) -> Checked {
+        let node = &mut self.nodes[id.index()];
+        (node.folder, node.founders, node.is_lost, node.is_foreign) = (empty_folder(self.without), 0, false, false);
+        self.checker.iter_mut().for_each(|checker| checker.stored(id, &Disk::default()));
+        self.start(id)
+    }
+
+    /// A request of a client or an operator. If the node is down, the answer never comes.
+    pub(super) fn ask(
+        &mut self,
+        id: NodeId,
+        give: impl FnOnce(&mut Replica, Reply, Instant) + 'static,
+    ) -> oneshot::Receiver<Answer> {
+        let (reply, answer) = oneshot::channel();
+        self.schedule(id, Duration::ZERO, Event::Input(Box::new(|replica, now| give(replica, reply, now))));
+        answer
+    }
+
+    fn stop(&mut self, id: NodeId, why: String) -> Checked {
+        self.kill(id);
+        let is_expected = why.contains("no storage space") || self.node(id).is_lost || self.checker.is_none();
+        let kinds = ["no storage space", "is damaged", "cut off", "is missing", "old copy", "was deleted", "lacks"];
+        self.reached.extend(kinds.iter().filter(|kind| why.contains(*kind)).map(|kind| format!("stop: {kind}")));
+        self.node(id).stopped = Some(why.clone());
+        if is_expected { Ok(()) } else { Err(format!("{id} stops without a reason: {why}")) }
+    }
+
+    fn schedule(&mut self, id: NodeId, after: Duration, event: Event) {
+        // A frame can outlive both processes, which is more than TCP allows.
+        let start = (!matches!(event, Event::Frame(..))).then_some(self.nodes[id.index()].starts);
+        self.scheduled += 1;
+        self.events.insert((self.now + after, self.scheduled), (id, start, event));
+    }
+
+    pub(super) fn run_for(&mut self, time: Duration) -> Checked {
+        let end = self.now + time;
+        while self.now < end {
+            self.step(end - self.now)?;
+        }
+        Ok(())
+    }
+
+    /// Goes on to the next event, but no further than `limit`.
+    pub(super) fn step(&mut self, limit: Duration) -> Checked {
+        let Some(next) = self.events.first_entry().filter(|next| next.key().0 <= self.now + limit) else {
+            self.now += limit;
+            return Ok(());
+        };
+        let ((time, _), (id, start, event)) = next.remove_entry();
+        self.now = time;
+        let node = &self.nodes[id.index()];
+        if node.process.is_none() || start.is_some_and(|start| start != node.starts) {
+            return Ok(());
+        }
+        if node.paused_until > time {
+            self.schedule(id, node.paused_until - time, event);
+            return Ok(());
+        }
+        // A real node takes all inputs that are ready before it advances.
+        let is_batched = !matches!(event, Event::Wake) && self.dice.one_in(4);
+        if let Err(why) = self.handle(id, event) {
+            return self.stop(id, why);
+        }
+        self.observe(id)?;
+        if is_batched {
+            self.schedule(id, MILLISECOND / 10, Event::Wake);
+            return Ok(());
+        }
+        self.advance(id)
+    }
+
+    /// Returns why the node stops.
+    fn handle(&mut self, id: NodeId, event: Event) -> Result<(), String> {
+        let node = &mut self.nodes[id.index()];
+        let (now, process) = (node.clock + self.now, node.process.as_mut().unwrap());
+        match event {
+            Event::Frame(from, bytes) if process.storage.files.identity.admit(&from, id).is_ok() => {
+                let mut packet = Packet::from_record(&bytes).unwrap();
+                match (self.without, &mut packet.trailer) {
+                    (Without::ClusterId, Some(trailer)) => trailer.cluster_id = None,
+                    (Without::AgeOfGoals, Some(trailer)) => trailer.commit = LogIndex(u64::MAX),
+                    _ => {}
+                }
+                process.replica.deliver(from.node, packet, now);
+            }
+            Event::Frame(..) => self.reach("refused greeting"),
+            Event::Input(give) => give(&mut process.replica, now),
+            Event::Wake => _ = process.wake.take_if(|wake| *wake <= self.now),
+            Event::Store(batch, began) => {
+                let mut checker = self.checker.as_mut().filter(|_| !node.is_foreign);
+                checker.iter_mut().for_each(|checker| checker.storing(id, &batch.writes));
+                let flushed = Flushed(process.storage.store(&batch, now)?, now - began);
+                // What goes to a deleted file is not stored.
+                if node.folder.state().unnoticed.is_empty() {
+                    checker.iter_mut().for_each(|checker| checker.stored(id, &process.storage.disk));
+                }
+                (process.is_writing, process.last_write) = (false, self.now);
+                self.schedule(id, MILLISECOND / 20, Event::Flushed(flushed));
+                self.schedule(id, QUIET_TIME, Event::Seal);
+            }
+            Event::Flushed(flushed) => process.replica.flushed(flushed, now),
+            Event::Seal if process.is_writing || self.now < process.last_write + QUIET_TIME => {}
+            Event::Seal => process.storage.seal()?,
+            Event::Snapshot(job) => self.schedule(id, self.dice.millis(&[1, 20]), Event::Taken(job.run()?)),
+            Event::Taken(snapshot) => process.replica.snapshot_taken(snapshot, now),
+        }
+        Ok(())
+    }
+
+    fn observe(&mut self, id: NodeId) -> Checked {
+        let node = &self.nodes[id.index()];
+        let checker = self.checker.as_mut().filter(|_| !node.is_foreign);
+        checker.map_or(Ok(()), |checker| checker.observe(id, &node.process.as_ref().unwrap().replica.core))
+    }
+
+    fn advance(&mut self, id: NodeId) -> Checked {
+        let node = &mut self.nodes[id.index()];
+        let (now, is_foreign, sync_time) = (node.clock + self.now, node.is_foreign, self.dice.about(node.sync_time));
+        let process = node.process.as_mut().unwrap();
+        let ((output, next), identity) = (process.replica.advance(now), process.storage.files.identity.clone());
+        if let Some(why) = output.stop {
+            return self.stop(id, why);
+        }
+        if next <= now {
+            return Err(format!("{id} wants to advance again without a pause"));
+        }
+        process.queue.append(output.batch);
+        let batch = (!process.is_writing && !process.queue.is_empty()).then(|| std::mem::take(&mut process.queue));
+        process.is_writing |= batch.is_some();
+        let wake = self.now + (next - now);
+        if process.wake.is_none_or(|earlier| wake < earlier) {
+            process.wake = Some(wake);
+            self.schedule(id, next - now, Event::Wake);
+        }
+        batch.into_iter().for_each(|batch| self.schedule(id, sync_time, Event::Store(batch, now)));
+        if let Some(job) = output.snapshot {
+            self.schedule(id, self.dice.millis(&[1, 20, 300]), Event::Snapshot(job));
+        }
+        for (to, packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
+            if let Some(checker) = self.checker.as_mut().filter(|_| !is_foreign) {
+                checker.sent(id, to, &packet.frame)?;
+            }
+            let mut bytes = Vec::new();
+            packet.push_to(&mut bytes);
+            self.hash.fold(StableHasher::of(&(self.now, id, to, &bytes)));
+            if let Some(delay) = self.network.delay(id, to, self.now, &self.dice) {
+                self.schedule(to, delay, Event::Frame(identity.clone(), bytes));
+            }
+        }
+        self.printed.extend(output.notices.into_iter().chain(output.warnings));
+        self.observe(id)
+    }
+}
+
+fn empty_folder(without: Without) -> Memory {
+    Memory::new(if let Without::Fsync(kind) = without { kind } else { "" }, usize::MAX)
+}
