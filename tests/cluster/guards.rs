@@ -28,9 +28,7 @@ fn a_node_outlives_web_pages_and_malformed_requests() {
         let answer = client.send_bytes(request.as_bytes()).and_then(|()| client.receive()).unwrap();
         assert!(answer.0 == status && answer.1.to_string().contains(text), "{request:.99}: {answer:?}");
     }
-    // The node hangs up on endless headers, so its answer may get lost.
-    let answer = cluster.client(0).call("GET", &"/a".repeat(1 << 20), None);
-    assert!(answer.as_ref().map_or(true, |answer| answer.0 == 431), "{answer:?}");
+    assert_eq!(cluster.client(0).call("GET", &"/a".repeat(1 << 20), None).unwrap().0, 431);
     cluster.client(0).expect("GET /v1/keys/x → 404");
 }
 

@@ -2,12 +2,14 @@
 
 use std::borrow::Cow;
 use std::convert::Infallible;
+use std::future::poll_fn;
 use std::io;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use axum::body::{Body, HttpBody};
-use axum::http::header::{CONNECTION, CONTENT_TYPE, UPGRADE};
+use axum::body::HttpBody;
+use axum::http::header::{CONNECTION, CONTENT_TYPE, UPGRADE, WWW_AUTHENTICATE};
 use axum::http::{Method, Request, StatusCode};
 use axum::response::{IntoResponse, Response};
 use hyper::body::Incoming;
@@ -15,8 +17,10 @@ use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use serde::Deserialize;
 use serde_json::json;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::sync::oneshot;
+use tokio::time::timeout;
 
 use super::peers::{PROTOCOL, receive_frames};
 use super::running::Node;
@@ -30,6 +34,9 @@ const BODY_BYTES: usize = 6 * VALUE_BYTES + 1024;
 const ID_BYTES: usize = 256;
 /// For the headers of a request, for its body, and between two requests.
 const CLIENT_TIME: Duration = Duration::from_secs(60);
+/// For what a client still sends after its last answer.
+const LINGER_BYTES: u64 = 64 << 20;
+const LINGER_TIME: Duration = Duration::from_secs(10);
 
 const ROUTES: &str = "GET, PUT or DELETE /v1/keys/KEY, PUT or DELETE /v1/members/NODE, PUT /v1/leader/NODE, \
     POST /v1/snapshot, GET /v1/status or GET /metrics";
@@ -43,6 +50,15 @@ fn invalid(why: impl Into<String>) -> Error {
 
 fn too_large(what: &str, limit: usize) -> Error {
     Error(StatusCode::PAYLOAD_TOO_LARGE, "too-large", format!("the {what} is too long: expected at most {limit} bytes"))
+}
+
+impl IntoResponse for Error {
+    fn into_response(self) -> Response {
+        let Error(status, code, why) = self;
+        let challenge = [(WWW_AUTHENTICATE, r#"Bearer realm="raft-playground""#)];
+        let body = json_response(&json!({ "ok": false, "code": code, "error": why }));
+        (status, (status == StatusCode::UNAUTHORIZED).then_some(challenge), body).into_response()
+    }
 }
 
 impl From<Failure> for Error {
@@ -78,13 +94,19 @@ pub(super) async fn connection(stream: TcpStream, node: Arc<Node>) -> io::Result
     http.timer(TokioTimer::new()).header_read_timeout(CLIENT_TIME).max_buf_size(HEADER_BYTES);
     let service = hyper::service::service_fn(move |request| {
         let node = node.clone();
-        async move {
-            Ok::<_, Infallible>(respond(&node, request).await.unwrap_or_else(|Error(status, code, why)| {
-                (status, json_response(&json!({ "ok": false, "code": code, "error": why }))).into_response()
-            }))
-        }
+        async move { Ok::<_, Infallible>(respond(&node, request).await.into_response()) }
     });
-    http.serve_connection(TokioIo::new(stream), service).with_upgrades().await.map_err(io::Error::other)
+    let mut connection = http.serve_connection(TokioIo::new(stream), service).with_upgrades();
+    drop((&mut connection).await);
+    // The connection of a peer has gone to another task.
+    let Some(parts) = connection.into_parts() else { return Ok(()) };
+    linger(parts.io.into_inner()).await
+}
+
+/// To close a socket with unread bytes resets it, and a client that is still sending loses its answer (RFC 9112, §9.6).
+async fn linger(mut stream: TcpStream) -> io::Result<()> {
+    stream.shutdown().await?;
+    timeout(LINGER_TIME, tokio::io::copy(&mut stream.take(LINGER_BYTES), &mut tokio::io::sink())).await?.map(drop)
 }
 
 fn json_response(json: &impl std::fmt::Display) -> Response {
@@ -93,7 +115,9 @@ fn json_response(json: &impl std::fmt::Display) -> Response {
 
 async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Response, Error> {
     node.peers.secret.check(request.headers()).map_err(|(status, why)| Error(status, "not-admitted", why.into()))?;
-    let (method, uri) = (request.method().clone(), request.uri().clone());
+    // hyper leaves out the body of an answer to HEAD.
+    let method = if request.method() == Method::HEAD { Method::GET } else { request.method().clone() };
+    let uri = request.uri().clone();
     let (path, query) = (uri.path(), uri.query().unwrap_or_default());
     let end = path.match_indices('/').nth(2).map_or(path.len(), |(at, _)| at + 1);
     let (route, name) = (&path[..end], &path[end..]);
@@ -200,6 +224,20 @@ fn flag(value: Option<Cow<'_, str>>) -> Result<bool, Error> {
     })
 }
 
+async fn read_body(mut body: Incoming) -> Result<Vec<u8>, Error> {
+    let mut bytes = Vec::new();
+    // A length that is announced is refused before the client has to send anything.
+    while body.size_hint().lower().saturating_add(bytes.len() as u64) <= BODY_BYTES as u64 {
+        let Some(frame) = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await else { return Ok(bytes) };
+        bytes.extend_from_slice(&frame.map_err(|_| incomplete())?.into_data().unwrap_or_default());
+    }
+    Err(too_large("value", VALUE_BYTES))
+}
+
+fn incomplete() -> Error {
+    invalid(format!("the body is incomplete: expected all of it within {} s", CLIENT_TIME.as_secs()))
+}
+
 async fn value(body: Incoming) -> Result<Text, Error> {
     #[derive(Deserialize)]
     #[serde(deny_unknown_fields, expecting = "an object")]
@@ -207,13 +245,7 @@ async fn value(body: Incoming) -> Result<Text, Error> {
         #[serde(borrow)]
         value: Cow<'a, str>,
     }
-    if body.size_hint().lower() > BODY_BYTES as u64 {
-        return Err(too_large("value", VALUE_BYTES));
-    }
-    let Ok(Ok(bytes)) = tokio::time::timeout(CLIENT_TIME, axum::body::to_bytes(Body::new(body), BODY_BYTES)).await
-    else {
-        return Err(invalid(format!("the body is incomplete or too long: expected at most {BODY_BYTES} bytes")));
-    };
+    let bytes = timeout(CLIENT_TIME, read_body(body)).await.map_err(|_| incomplete())??;
     let not_json = |why: &str| invalid(format!(r#"the body is not JSON such as {{"value":"text"}}: {why:.200}"#));
     match serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes)) {
         // serde would take the fields of an object from an array, too.
