@@ -20,7 +20,8 @@ pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
     if list(folder)?.is_empty() {
         // Both can fail for a mounted folder, whose files are private all the same.
         let _ = keep_private(folder, 0o700);
-        let _ = sync_parent(&std::path::absolute(folder)?);
+        // The folders above it may be new as well, even if another process has just made them.
+        std::path::absolute(folder)?.ancestors().for_each(|folder| drop(sync_parent(folder)));
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::common::{Node, PROGRAM, command, temporary_folder};
+use crate::common::{Node, PROGRAM, command, temporary_folder, wait_for};
 
 const ALONE: &[&str] = &["--peers", "n1=127.0.0.1:0"];
 
@@ -52,4 +52,19 @@ fn a_full_disk_stops_the_node_and_loses_no_acknowledged_write() {
     assert!(!stored.is_empty() && status == Some(2) && why.contains("so the node stops: make room"), "{why}");
     node.restart();
     stored.iter().for_each(|(key, _)| assert_eq!(node.client().insist("GET", &format!("/v1/keys/{key}"), None).0, 200));
+}
+
+#[test]
+fn every_new_folder_is_synced_into_its_parent() {
+    if !command("strace").arg("true").output().is_ok_and(|traced| traced.status.success()) {
+        return println!("skipped: only strace can see an fsync, and it does not run here");
+    }
+    let (folder, mut strace) = (temporary_folder(), command("strace"));
+    strace.args(["-f", "-y", "-e", "trace=fsync,mkdir,mkdirat,listen", PROGRAM]).current_dir(&folder);
+    let node = Node::start_with(strace, "n1", "a/b/c".as_ref(), ALONE).unwrap();
+    let calls = wait_for("the trace", || Some(node.stderr()).filter(|calls| calls.contains("listen(")));
+    let (top, (_, calls)) = (folder.path().canonicalize().unwrap(), calls.rsplit_once("mkdir").unwrap());
+    for parent in [top.join("a/b"), top.join("a"), top] {
+        assert!(calls.contains(&format!("<{}>", parent.display())), "{} is not synced", parent.display());
+    }
 }
