@@ -1,5 +1,6 @@
 //! `raft-playground cluster`.
 
+use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use crate::common::*;
@@ -82,4 +83,66 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     let mut cluster = shell(folder.path(), &start);
     ask(&mut cluster, "n3", "GET /v1/keys/x → 200 \"7\"");
     end(cluster);
+}
+
+#[test]
+fn nodes_serve_while_the_page_is_built_and_after_that_has_failed() {
+    // A build that lasts until its file is removed, and then fails.
+    let folder = temporary_folder();
+    let bash = folder.path().join("bash");
+    std::fs::write(&bash, "#!/bin/sh\nwhile [ -e \"$0\" ]; do sleep 0.05; done\nexit 1\n").unwrap();
+    std::fs::set_permissions(&bash, PermissionsExt::from_mode(0o755)).unwrap();
+    let mut cluster = shell(folder.path(), r#"PATH="$PWD:$PATH" exec "$0" "cluster" --port 0 --nodes 1"#);
+    let mut node = client(&mut cluster, "n1 listens");
+    node.expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
+    std::fs::remove_file(bash).unwrap();
+    cluster.line_after("Ctrl-C ends the cluster").unwrap();
+    node.expect("GET /v1/keys/x → 200");
+    cluster.signal(Signal::Term);
+    let (status, error) = cluster.wait_for_end();
+    // A page that is up to date is not built.
+    let has_page = cluster.stdout().contains("Watch at");
+    assert!(status == Some(0) && has_page != error.contains("the nodes go on without the page"), "{error}");
+}
+
+/// Kills a node. The command that starts it again tells how it was started.
+fn was_started_to_join(cluster: &mut Process, id: &str) -> bool {
+    send_signal(pid(cluster, id), Signal::Kill);
+    cluster.line_after(&format!("{id} has ended")).unwrap().contains("--join")
+}
+
+#[test]
+fn a_node_whose_folder_is_lost_waits_to_be_added_again() {
+    for (id, other, is_emptied) in [("n1", "n2", true), ("n3", "n1", false)] {
+        let folder = temporary_folder();
+        let mut cluster = shell(folder.path(), "cluster --data demo");
+        client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
+        cluster.signal(Signal::Term);
+        cluster.wait_for_end();
+        let data = folder.path().join("demo").join(id);
+        std::fs::remove_dir_all(&data).unwrap();
+        if is_emptied {
+            std::fs::create_dir(data).unwrap();
+        }
+        let mut cluster = shell(folder.path(), "cluster --data demo");
+        let mut member = client(&mut cluster, &format!("{other} listens"));
+        let advice = format!("curl -X DELETE {}/v1/members/{id}", member.address);
+        wait_for(&advice, || cluster.stderr().contains(&advice).then_some(()));
+        member.expect(&format!("DELETE /v1/members/{id} → 200\nPUT /v1/members/{id} → 200"));
+        client(&mut cluster, &format!("{id} listens")).expect("GET /v1/keys/x → 200 \"7\"");
+        assert!(was_started_to_join(&mut cluster, id));
+    }
+}
+
+#[test]
+fn a_first_run_that_was_interrupted_is_completed() {
+    let folder = temporary_folder();
+    let obstacle = folder.path().join("demo/n2");
+    std::fs::create_dir(folder.path().join("demo")).unwrap();
+    std::fs::write(&obstacle, "").unwrap();
+    assert!(shell(folder.path(), "cluster --data demo").wait_for_end().1.contains("n2 could not start"));
+    std::fs::remove_file(obstacle).unwrap();
+    let mut cluster = shell(folder.path(), "cluster --data demo");
+    client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
+    assert!(!was_started_to_join(&mut cluster, "n2") && !was_started_to_join(&mut cluster, "n3"));
 }

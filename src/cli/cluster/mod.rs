@@ -1,5 +1,6 @@
 //! `raft-playground cluster`: starts real nodes on loopback, and serves the page that watches them.
 
+mod folders;
 mod processes;
 mod relay;
 
@@ -8,15 +9,16 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use tokio::net::TcpSocket;
+use tokio::net::{TcpListener, TcpSocket};
 
-use crate::cli::node::access::{self, Addresses, SecretArgs};
+use crate::cli::node::access::{self, Addresses, Secret, SecretArgs};
 use crate::cli::node::{self, Tuning, failed, log, number_in};
-use crate::cli::serve::page;
+use crate::cli::serve::{Files, page};
 use crate::cli::site::{Site, read_site};
 use crate::cli::{net, output};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
+use folders::Folders;
 use processes::Processes;
 
 const EXAMPLES: &str = "\
@@ -61,59 +63,91 @@ impl Cluster {
 
     async fn serve(&self) -> Result<(), Refused> {
         let (secret, listener) = (self.secret.read()?, node::listen(loopback(self.port), "--port")?);
-        let page = listener.local_addr().map_err(failed)?;
         let (addresses, _reserved) =
             self.watch.clone().map_or_else(|| self.reserve_ports(), |given| Ok((given, Vec::new())))?;
-        let site = Site::new(self.site.as_deref().map_or_else(page::load, read_site)?);
+        let given_site = self.site.as_deref().map(read_site).transpose()?;
         let signal = net::signal().map_err(failed)?;
         // In this order, the processes end before their folder is removed.
         let (_temporary, mut processes);
         processes = Processes::default();
         if self.watch.is_none() {
             let folder = match &self.data {
-                Some(folder) => self.check_folder(folder).map(|()| folder.clone())?,
+                Some(folder) => folder,
                 None => {
                     _temporary = tempfile::Builder::new().prefix("raft-").tempdir().map_err(failed)?;
-                    _temporary.path().into()
+                    _temporary.path()
                 }
             };
-            let shared = self.shared_arguments(&addresses)?;
-            for id in addresses.keys() {
-                processes.start(*id, &folder.join(id.to_string()), &shared)?;
-            }
-            let first = &addresses[&NodeId(1)];
-            let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
-            let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
-            log::plain(format!("Write with: {curl} -X PUT {first}/v1/keys/x -d {body}"));
-            log::plain(format!("Read with:  {curl} {first}/v1/keys/x"));
+            self.start_nodes(&mut processes, folder, &addresses, &secret)?;
         }
-        log::plain(format!("Watch at http://{page}/cluster/"));
-        log::plain(format!(
-            "Ctrl-C ends {}.",
-            if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" }
-        ));
-        log::flush();
-        // Nobody has learned the addresses. `main` turns the lost line into the status.
-        if !output::is_stdout_lost() {
-            tokio::select! {
-                () = signal => {}
-                never = processes.report() => match never {},
-                ended = relay::serve(listener, site, addresses, secret) => ended.map_err(failed)?,
-            }
+        tokio::select! {
+            // Ctrl-C also ends a build of the page, which is no failure.
+            biased;
+            () = signal => Ok(()),
+            never = processes.report() => match never {},
+            ended = self.serve_page(listener, given_site, addresses, secret) => ended,
         }
+    }
+
+    fn start_nodes(
+        &self,
+        processes: &mut Processes,
+        folder: &Path,
+        addresses: &Addresses,
+        secret: &Secret,
+    ) -> Result<(), Refused> {
+        let shared = self.shared_arguments(addresses)?;
+        let mut folders = Folders::open(folder, self.nodes)?;
+        let (lost, members): (Vec<_>, Vec<_>) = NodeId::all(self.nodes).partition(|id| folders.is_lost(*id));
+        for id in NodeId::all(self.nodes) {
+            let mut arguments = shared.clone();
+            arguments.extend(lost.contains(&id).then(|| "--join".into()));
+            processes.start(id, &folders.of(id), &arguments)?;
+            folders.note_start(id)?;
+        }
+        let member = &addresses[members.first().unwrap_or(&NodeId(1))];
+        let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
+        let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
+        for id in lost {
+            let (folder, route) = (folders.of(id), format!("{member}/v1/members/{id}"));
+            log::warn(format!(
+                "{id} has lost its log in {}, so it waits with --join: if the others are a majority, remove it with \
+                 `{curl} -X DELETE {route}`, and add it again with `{curl} -X PUT {route}`",
+                folder.display()
+            ));
+        }
+        log::plain(format!("Write with: {curl} -X PUT {member}/v1/keys/x -d {body}"));
+        log::plain(format!("Read with:  {curl} {member}/v1/keys/x"));
         Ok(())
     }
 
-    /// With more nodes than before, the new ones would found a second cluster. With fewer, a majority may be missing.
-    fn check_folder(&self, folder: &Path) -> Result<(), Refused> {
-        match NodeId::all(MAX_NODES).rfind(|id| folder.join(id.to_string()).join("wal").exists()) {
-            Some(last) if last.0 != self.nodes => Err(Refused(format!(
-                "the last node in {} is {last}: give --nodes {}, or another folder with --data",
-                folder.display(),
-                last.0
-            ))),
-            _ => Ok(()),
+    /// Building the page can take minutes, or fail. The nodes do not depend on it.
+    async fn serve_page(
+        &self,
+        listener: TcpListener,
+        given_site: Option<Files>,
+        addresses: Addresses,
+        secret: Secret,
+    ) -> Result<(), Refused> {
+        let files = tokio::task::spawn_blocking(|| given_site.map_or_else(page::load, Ok)).await.map_err(failed)?;
+        match &files {
+            Ok(_) => log::plain(format!("Watch at http://{}/cluster/", listener.local_addr().map_err(failed)?)),
+            Err(why) if self.watch.is_none() => log::warn(format!("the nodes go on without the page, because {why}")),
+            Err(_) => return files.map(drop),
         }
+        let ended = if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" };
+        log::plain(format!("Ctrl-C ends {ended}."));
+        log::flush();
+        // Nobody has learned the addresses. `main` turns the lost line into the status.
+        if output::is_stdout_lost() {
+            return Ok(());
+        }
+        let Ok(files) = files else {
+            // A browser would wait there for ever.
+            drop(listener);
+            return std::future::pending().await;
+        };
+        relay::serve(listener, Site::new(files), addresses, secret).await.map_err(failed)
     }
 
     /// Linux lets a node listen at a port that is still bound here, so no other program gets it by chance.
