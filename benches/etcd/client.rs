@@ -16,14 +16,19 @@ pub enum Client {
     Grpc(h2::client::SendRequest<Bytes>),
 }
 
-/// A key of 11 bytes, and its value of 100 bytes.
-fn pair(number: u32) -> (String, String) {
-    (format!("key-{number:07}"), format!("{number:010}").repeat(10))
+/// Unless a write says otherwise.
+pub const VALUE_BYTES: usize = 100;
+
+/// A key of 11 bytes, and its value.
+fn pair(number: u32, value_bytes: usize) -> (String, String) {
+    (format!("key-{number:07}"), format!("{number:010}").repeat(value_bytes / 10))
 }
 
-/// A protobuf field with fewer than 128 bytes.
+/// A protobuf field with fewer than 16,384 bytes.
 fn field(number: u8, text: &str) -> Vec<u8> {
-    [&[number << 3 | 2, text.len() as u8], text.as_bytes()].concat()
+    let (low, high) = (text.len() as u8 & 127, (text.len() >> 7) as u8);
+    let length: &[u8] = if high == 0 { &[low] } else { &[low | 128, high] };
+    [&[number << 3 | 2], length, text.as_bytes()].concat()
 }
 
 fn varint(bytes: &mut &[u8]) -> Option<u64> {
@@ -55,7 +60,11 @@ impl Client {
     }
 
     pub async fn put(&mut self, key: u32) -> Result<()> {
-        let (key, value) = pair(key);
+        self.put_bytes(key, VALUE_BYTES).await
+    }
+
+    pub async fn put_bytes(&mut self, key: u32, value_bytes: usize) -> Result<()> {
+        let (key, value) = pair(key, value_bytes);
         let is_ok = if let Client::Http(..) = self {
             let start = format!("PUT /v1/keys/{key}?overwrite=true&id={:x}", fastrand::u128(..));
             self.http(&start, &format!(r#"{{"value":"{value}"}}"#)).await? == b"{\"ok\":true}\n"
@@ -67,7 +76,7 @@ impl Client {
 
     /// A linearizable read, which is the default of both.
     pub async fn get(&mut self, key: u32) -> Result<()> {
-        let (key, value) = pair(key);
+        let (key, value) = pair(key, VALUE_BYTES);
         let is_ok = if let Client::Http(..) = self {
             let expected = format!("{{\"ok\":true,\"value\":\"{value}\"}}\n");
             self.http(&format!("GET /v1/keys/{key}"), "").await? == expected.as_bytes()

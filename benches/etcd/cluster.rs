@@ -1,12 +1,14 @@
 //! Three processes of one system on loopback. They end, and their folders go, when the cluster is dropped.
 
+use std::fs::File;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command};
 use std::time::Duration;
 
 use tokio::time::{sleep, timeout};
 
+use crate::distance::Proxies;
 use crate::{Client, Result};
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -19,38 +21,67 @@ pub struct Cluster {
     pub system: System,
     /// For clients, and then etcd's for peers.
     pub addresses: Vec<SocketAddr>,
+    /// Only if one node is far from the others.
+    proxies: Option<Proxies>,
     program: PathBuf,
     processes: [Option<Child>; 3],
     folder: tempfile::TempDir,
 }
 
+impl System {
+    /// The place of the first address for peers in [`Cluster::addresses`].
+    fn first_peer(self) -> usize {
+        if self == System::Ours { 0 } else { 3 }
+    }
+}
+
 impl Cluster {
-    pub fn start(system: System, program: &Path, disk: &Path) -> Result<Cluster> {
+    pub fn start(system: System, program: &Path, disk: &Path, has_far_node: bool) -> Result<Cluster> {
         let free = (0..6).map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>()?;
-        let addresses = free.into_iter().map(|port| port.local_addr()).collect::<Result<_, _>>()?;
+        let addresses = free.iter().map(|port| port.local_addr()).collect::<Result<Vec<_>, _>>()?;
+        let proxies = has_far_node.then(|| Proxies::start(&addresses[system.first_peer()..][..3])).transpose()?;
+        drop(free);
         let folder = tempfile::TempDir::with_prefix_in("against-etcd-", disk)?;
-        let mut cluster = Cluster { system, addresses, program: program.into(), processes: Default::default(), folder };
+        let mut cluster =
+            Cluster { system, addresses, proxies, program: program.into(), processes: Default::default(), folder };
         (0..3).try_for_each(|node| cluster.start_node(node)).map(|()| cluster)
     }
 
     pub fn start_node(&mut self, node: usize) -> Result<()> {
         let at = &self.addresses;
         let (name, client, peer) = (format!("n{}", node + 1), at[node], at[3 + node]);
-        let list = |scheme, first: usize| [0, 1, 2].map(|n| format!("n{}={scheme}{}", n + 1, at[first + n])).join(",");
+        let called = self.proxies.as_ref().map_or(&at[self.system.first_peer()..], |proxies| &proxies.addresses);
+        let list = |scheme| [0, 1, 2].map(|n| format!("n{}={scheme}{}", n + 1, called[n])).join(",");
+        // etcd keeps 5,000 entries behind its snapshot, which by default it takes only after 100,000.
+        let options =
+            if self.proxies.is_some() { "--snapshot-count 1000 --log-level info" } else { "--log-level fatal" };
         let arguments = match self.system {
-            System::Ours => format!("node --id {name} --peers {} --election-timeout 300ms --data", list("", 0)),
+            System::Ours => {
+                format!("node --id {name} --peers {} --listen {client} --election-timeout 300ms --data", list(""))
+            }
             System::Etcd => format!(
                 "--name {name} --initial-cluster {} --election-timeout 300 --heartbeat-interval 50 --pre-vote \
                  --listen-client-urls http://{client} --advertise-client-urls http://{client} \
-                 --listen-peer-urls http://{peer} --initial-advertise-peer-urls http://{peer} \
-                 --logger zap --log-level fatal --data-dir",
-                list("http://", 3)
+                 --listen-peer-urls http://{peer} --initial-advertise-peer-urls http://{} \
+                 --logger zap --log-outputs stdout {options} --data-dir",
+                list("http://"),
+                called[node]
             ),
         };
         let mut command = Command::new(&self.program);
-        command.args(arguments.split(' ')).arg(self.folder.path().join(name)).stdout(Stdio::null());
+        command.args(arguments.split(' ')).arg(self.folder.path().join(name)).stdout(File::create(self.log(node))?);
         self.processes[node] = Some(command.spawn().map_err(|error| format!("{}: {error}", self.program.display()))?);
         Ok(())
+    }
+
+    fn log(&self, node: usize) -> PathBuf {
+        self.folder.path().join(format!("n{}.log", node + 1))
+    }
+
+    /// How many snapshots the node has taken over from a leader since its last start.
+    pub fn installed_snapshots(&self, node: usize) -> Result<usize> {
+        let line = if self.system == System::Ours { " installs a snapshot " } else { r#""msg":"applied snapshot""# };
+        Ok(std::fs::read_to_string(self.log(node))?.matches(line).count())
     }
 
     /// With SIGKILL.
@@ -62,11 +93,22 @@ impl Cluster {
         Client::connect(self.system, self.addresses[node % 3]).await
     }
 
-    /// Waits until all nodes take writes. Returns the leader and its term.
+    /// etcd's share one connection.
+    pub async fn clients(&self, node: usize, count: u32) -> Result<Vec<Client>> {
+        let mut clients = Vec::new();
+        for _ in 0..count {
+            let shared =
+                if let Some(Client::Grpc(one)) = clients.first() { Some(Client::Grpc(one.clone())) } else { None };
+            clients.push(if let Some(client) = shared { client } else { self.client(node).await? });
+        }
+        Ok(clients)
+    }
+
+    /// Waits until all nodes that run take writes. Returns the leader and its term.
     pub async fn leader(&self) -> Result<(usize, u64)> {
         let find = async || -> Result<_> {
             let mut leader = None;
-            for node in 0..3 {
+            for node in (0..3).filter(|node| self.processes[*node].is_some()) {
                 let mut client = self.client(node).await?;
                 client.put(0).await?;
                 let (leads, term) = client.role().await?;

@@ -7,8 +7,10 @@
 //! A client sends its next request when it has checked the last answer. Ours have one connection each, and give each
 //! write a request ID. etcd's are streams of one gRPC connection, which is faster than one connection each.
 
+mod catch_up;
 mod client;
 mod cluster;
+mod distance;
 
 use std::path::Path;
 use std::process::Command;
@@ -17,13 +19,14 @@ use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
-use client::Client;
+use client::{Client, VALUE_BYTES};
 use cluster::{Cluster, System};
 
 type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::Result<T, E>;
 
 /// The last two run without etcd.
-const PARTS: [&str; 8] = ["writes-1", "writes-64", "reads-1", "reads-64", "follower", "failover", "watcher", "million"];
+const PARTS: [&str; 9] =
+    ["writes-1", "writes-64", "reads-1", "reads-64", "follower", "failover", "catch-up", "watcher", "million"];
 const KEYS: u32 = 1_000;
 const MANY_KEYS: u32 = 1_000_000;
 const ROW_TIME: Duration = Duration::from_secs(4);
@@ -42,8 +45,8 @@ const LOADS: [(&str, &str, bool, u32, usize); 6] = [
 
 #[derive(Clone, Copy)]
 enum Work {
-    /// Writes each of so many keys once.
-    Fill(u32),
+    /// Writes each of so many keys once, with a value of so many bytes.
+    Fill(u32, usize),
     /// Writes random keys out of so many, for this time.
     Write(u32, Duration),
     Read,
@@ -51,11 +54,7 @@ enum Work {
 
 /// Returns the [`FIGURES`].
 async fn load(cluster: &Cluster, node: usize, count: u32, work: Work) -> Result<[f64; 4]> {
-    let mut clients = Vec::new();
-    for _ in 0..count {
-        let shared = if let Some(Client::Grpc(one)) = clients.first() { Some(Client::Grpc(one.clone())) } else { None };
-        clients.push(if let Some(client) = shared { client } else { cluster.client(node).await? });
-    }
+    let clients = cluster.clients(node, count).await?;
     let (began, mut tasks) = (Instant::now(), JoinSet::<Result<_>>::new());
     for (number, mut client) in (0..).zip(clients) {
         tasks.spawn(async move {
@@ -63,7 +62,7 @@ async fn load(cluster: &Cluster, node: usize, count: u32, work: Work) -> Result<
             loop {
                 let (sent, next) = (Instant::now(), number + count * times.len() as u32);
                 match work {
-                    Work::Fill(keys) if next < keys => client.put(next).await?,
+                    Work::Fill(keys, bytes) if next < keys => client.put_bytes(next, bytes).await?,
                     Work::Write(keys, time) if sent < began + time => client.put(fastrand::u32(..keys)).await?,
                     Work::Read if sent < began + ROW_TIME => client.get(fastrand::u32(..KEYS)).await?,
                     _ => return Ok(times),
@@ -103,7 +102,7 @@ async fn failover(cluster: &mut Cluster) -> Result<f64> {
 /// The rows of one system.
 async fn measure(mut cluster: Cluster, wants: impl Fn(&str) -> bool) -> Result<Vec<(String, f64)>> {
     let (mut rows, (leader, term)) = (Vec::new(), cluster.leader().await?);
-    load(&cluster, leader, 64, Work::Fill(KEYS)).await?;
+    load(&cluster, leader, 64, Work::Fill(KEYS, VALUE_BYTES)).await?;
     for (_, title, writes, clients, place) in LOADS.into_iter().filter(|load| wants(load.0)) {
         let work = if writes { Work::Write(KEYS, ROW_TIME) } else { Work::Read };
         let figures = load(&cluster, cluster.leader().await?.0 + place, clients, work).await?;
@@ -123,7 +122,7 @@ async fn measure(mut cluster: Cluster, wants: impl Fn(&str) -> bool) -> Result<V
 }
 
 fn print_row(title: &str, first: f64, second: f64) {
-    let digits = if first.max(second) < 100.0 { 2 } else { 0 };
+    let digits = if [first, second].iter().all(|figure| *figure < 100.0 || figure.is_infinite()) { 2 } else { 0 };
     println!("{title:<52} {first:>9.digits$} {second:>9.digits$} {:>7.2}", first / second);
 }
 
@@ -154,7 +153,7 @@ async fn watcher(cluster: Cluster) -> Result<()> {
 async fn million(cluster: Cluster) -> Result<()> {
     let (leader, term) = cluster.leader().await?;
     let few = load(&cluster, leader, 64, Work::Write(KEYS, 3 * ROW_TIME)).await?;
-    load(&cluster, leader, 256, Work::Fill(MANY_KEYS)).await?;
+    load(&cluster, leader, 256, Work::Fill(MANY_KEYS, VALUE_BYTES)).await?;
     // A snapshot is due after about as many writes as there are keys.
     let time = Duration::from_secs_f64((4.0 * f64::from(MANY_KEYS) / few[0]).min(120.0));
     let (mut snapshots, mut client) = (Vec::new(), cluster.client(leader).await?);
@@ -181,28 +180,35 @@ async fn run() -> Result<()> {
     let (ours, parts) = arguments.split_first().filter(is_known).ok_or(usage)?;
     let (ours, etcd) = (Path::new(ours), std::env::var_os("ETCD").unwrap_or("etcd".into()));
     let wants = |part: &str| parts.is_empty() || parts.iter().any(|wanted| wanted == part);
-    let start = |system, program| Cluster::start(system, program, ours.parent().unwrap_or(ours));
-    match PARTS.into_iter().take(6).any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
+    let program = |system| if system == System::Ours { ours } else { etcd.as_ref() };
+    let disk = ours.parent().unwrap_or(ours);
+    let start = |system| Cluster::start(system, program(system), disk, false);
+    match PARTS.into_iter().take(7).any(wants).then(|| Command::new(&etcd).arg("--version").output()) {
         Some(Ok(version)) => {
             println!("{}", String::from_utf8_lossy(&version.stdout).lines().next().unwrap_or_default());
-            let first = measure(start(System::Ours, ours)?, wants).await?;
-            let second = measure(start(System::Etcd, etcd.as_ref())?, wants).await?;
-            println!("\n{:<52} {:>9} {:>9} {:>7}", "", "ours", "etcd", "ratio");
-            first.iter().zip(second).for_each(|((title, ours), (_, etcd))| print_row(title, *ours, etcd));
+            if PARTS.into_iter().take(6).any(wants) {
+                let first = measure(start(System::Ours)?, wants).await?;
+                let second = measure(start(System::Etcd)?, wants).await?;
+                println!("\n{:<52} {:>9} {:>9} {:>7}", "", "ours", "etcd", "ratio");
+                first.iter().zip(second).for_each(|((title, ours), (_, etcd))| print_row(title, *ours, etcd));
+            }
+            if wants("catch-up") {
+                catch_up::compare(|system| Cluster::start(system, program(system), disk, true)).await?;
+            }
         }
         Some(Err(why)) => println!("etcd cannot run ({why}): install it, as with `apt install etcd-server`."),
         None => {}
     }
     if wants("watcher") {
-        watcher(start(System::Ours, ours)?).await?;
+        watcher(start(System::Ours)?).await?;
     }
-    if wants("million") { million(start(System::Ours, ours)?).await } else { Ok(()) }
+    if wants("million") { million(start(System::Ours)?).await } else { Ok(()) }
 }
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
     tokio::select! {
-        ended = timeout(Duration::from_secs(600), run()) => ended.unwrap_or(Err("the benchmark has taken ten minutes".into())),
+        ended = timeout(Duration::from_secs(1200), run()) => ended.unwrap_or(Err("the benchmark has taken twenty minutes".into())),
         _ = tokio::signal::ctrl_c() => Err("the benchmark was interrupted".into()),
     }
 }
