@@ -111,6 +111,19 @@ pub mod wasm;
 #[doc(hidden)]
 pub use crate::compat::modules::*;
 
+/// For `./build.sh fuzz`.
+#[cfg(all(fuzzing, feature = "cluster"))]
+#[doc(hidden)]
+pub mod fuzz_node {
+    pub fn check(target: &str, input: &[u8]) {
+        crate::server::tests::fuzz::check(target, input);
+    }
+
+    pub fn seeds(target: &str) -> Vec<Vec<u8>> {
+        crate::server::tests::fuzz::seeds(target)
+    }
+}
+
 /// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page it
 /// returns at once, and the page calls the simulation.
 #[cfg(feature = "cli")]

@@ -1,11 +1,12 @@
 # shellcheck shell=bash
 # `./build.sh fuzz`: builds and runs the targets in fuzz/. docs/CONTRIBUTING.md says what they check.
 
-readonly FUZZ_TARGETS=(steps conditions scripts links)
+# The last three are in src/server/tests/fuzz.rs, which also makes their seeds.
+readonly FUZZ_TARGETS=(steps conditions scripts links log snapshots frames)
 
 # Sets FUZZER. Stable Rust has the coverage counters of libFuzzer. Only the sanitizers need nightly Rust, and safe code needs none.
 build_fuzzer() {
-  local host option flags='-C passes=sancov-module'
+  local host option flags='--cfg fuzzing -C passes=sancov-module'
   # Comparisons are not traced, which is slow: the dictionary has the words that the parsers compare.
   for option in level=3 inline-8bit-counters pc-table; do
     flags+=" -C llvm-args=-sanitizer-coverage-$option"
@@ -46,13 +47,13 @@ print_dictionary() {
 # fuzz TARGET SECONDS
 fuzz() {
   local folder=$TARGET_DIR/fuzz/$1 length=4096
-  [[ $1 =~ scripts|links ]] || length=256
+  [[ ! $1 =~ steps|conditions ]] || length=256
   mkdir -p "$folder/corpus"
   write_seeds "$1" "$folder/corpus"
   print_dictionary >"$folder/words.dict"
   say "fuzzing $1 for $2 s; the output is in $folder/log"
   # With `guard`, a Node that hangs ends with the fuzzer.
-  if ! FUZZ_TARGET=$1 RUST_BACKTRACE=0 guard $(($2 + 600)) "$FUZZER" "$folder/corpus" -dict="$folder/words.dict" -max_len=$length \
+  if ! FUZZ_TARGET=$1 FUZZ_CORPUS=$folder/corpus RUST_BACKTRACE=0 guard $(($2 + 600)) "$FUZZER" "$folder/corpus" -dict="$folder/words.dict" -max_len=$length \
     -len_control=0 -artifact_prefix="$folder/" -timeout=10 -max_total_time="$2" >"$folder/log"; then
     grep -vE '^(#[0-9]|")' "$folder/log" | tail -n 40 >&2
     die "fuzzing $1 has failed. To repeat an input: FUZZ_TARGET=$1 $FUZZER FILE"

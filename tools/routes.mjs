@@ -62,6 +62,7 @@ export const SERVERS = {
       `GET /v1/keys/x?id=${'4'.repeat(257)}`,
       'POST /v1/snapshot',
       'GET /v1/status',
+      'GET /v1/health',
       'GET /v1/watch?after=0',
       'GET /metrics',
       'PUT /v1/members/n2?learner=true',

@@ -144,6 +144,10 @@ stage_native() {
 stage_faults() {
   FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture
 }
+# The stage native runs the first seeds of the same simulation.
+stage_simulation() {
+  cargo test --locked --lib server::tests::simulation -- --ignored --nocapture
+}
 stage_wasm-firefox() {
   need_browsers firefox
   need_geckodriver
@@ -231,7 +235,7 @@ stage_hosts() {
 count() {
   local log=$LOGS/$1.log
   case $1 in
-  native | faults | wasm-*)
+  native | faults | simulation | wasm-*)
     sed -n 's/^test result: .* \([0-9]*\) passed; \([0-9]*\) failed.*/\1 \2/p' "$log" |
       awk '{ p += $1; f += $2 } END { print p + 0, f + 0 }'
     ;;

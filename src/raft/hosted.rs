@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::protocol::{Effect, Effects, Input, Protocol};
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::Role;
-use crate::raft::{Base, Config, Disk, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
+use crate::raft::{Base, Config, Disk, Entry, InstallSnapshot, Log, Members, Raft, Snapshot, Write};
 use crate::types::{LogIndex, NodeId, Term};
 
 /// A node with its configuration and its effects.
@@ -140,6 +140,9 @@ impl Hosted {
     }
 }
 
+/// No stored term or index comes near this, and none below it overflows.
+const STORED_LIMIT: u64 = 1 << 62;
+
 /// What a storage layer needs besides [`Durable::write`](crate::protocol::Durable::write).
 impl Disk {
     /// An empty log that continues after `base`.
@@ -147,6 +150,27 @@ impl Disk {
         let mut disk = Disk::default();
         disk.log.install(base);
         disk
+    }
+
+    /// Whether a node could have made this write next. A record can have a valid checksum and be from another file.
+    pub(crate) fn can_take(&self, write: &Write) -> bool {
+        match write {
+            Write::TermAndVote { term, .. } => (self.term.0..STORED_LIMIT).contains(&term.0),
+            Write::Entries { term, after, entries } => {
+                let Some(previous) = self.log.term_at(*after).filter(|_| after.0 < STORED_LIMIT) else { return false };
+                let terms = [previous].into_iter().chain(entries.iter().map(|entry| entry.term));
+                term.is_none_or(|term| (self.term.0 + 1..STORED_LIMIT).contains(&term.0))
+                    && terms.chain([term.unwrap_or(self.term)]).is_sorted()
+                    && entries.iter().filter_map(Entry::members).all(Members::is_valid)
+            }
+            Write::Compact { .. } | Write::Install { .. } => false,
+        }
+    }
+
+    /// Whether a node could have stored this, with a log that continues after the snapshot.
+    pub(crate) fn is_possible(&self) -> bool {
+        let has_valid_members = self.snapshot().is_none_or(|snapshot| snapshot.members.is_valid());
+        has_valid_members && self.log.base().index.0 < STORED_LIMIT && self.log.last_term() <= self.term
     }
 
     pub(crate) fn term_and_vote(&self) -> Write {

@@ -19,8 +19,8 @@ mod snapshots;
 mod status;
 mod storage;
 mod synced;
-#[cfg(test)]
-mod tests;
+#[cfg(any(test, fuzzing))]
+pub(crate) mod tests;
 mod transfers;
 mod watch;
 mod wire;

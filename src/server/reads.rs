@@ -13,6 +13,8 @@ use crate::types::{Term, Text};
 
 pub(super) enum Query {
     Get(Text),
+    /// Only whether a read would be answered.
+    Probe,
     /// A node must not judge a goal by members that are out of date.
     Goal(Goal),
 }

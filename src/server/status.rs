@@ -33,7 +33,7 @@ impl Status {
         Status { identity, silent, foreign, syncs, reads, writes, leader_changes, leader, members }
     }
 
-    fn leader(&self, core: &Hosted) -> Option<NodeId> {
+    pub(super) fn leader(&self, core: &Hosted) -> Option<NodeId> {
         core.leader().filter(|leader| self.silent != Some(*leader))
     }
 
@@ -107,9 +107,9 @@ impl Status {
         } else if !self.foreign.is_empty() && self.leader(core).is_none() {
             format!("the folder of {id} belongs to another cluster than that of {}", self.foreign)
         } else if members.is_empty() {
-            format!("{id} is not a member of the cluster until PUT /v1/members/{id} at another node adds it")
+            format!("{id} is no member until you add it with PUT /v1/members/{id} at another node")
         } else if !members.contains(id) {
-            format!("{id} is not among the members {members}")
+            format!("{id} is no member of the cluster, whose members are {members}")
         } else {
             return None;
         })

@@ -18,7 +18,7 @@ use super::record;
 use super::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Members, Receipt, Snapshot, Write};
-use crate::types::LogIndex;
+use crate::types::{LogIndex, MAX_NODES};
 
 const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
@@ -148,7 +148,8 @@ impl Storage {
                 for write in writes {
                     match write {
                         Write::Install { snapshot, .. } => announced = Some(snapshot.base()),
-                        write => _ = disk.write(&write),
+                        write if disk.can_take(&write) => _ = disk.write(&write),
+                        _ => return Err(reader.damage()),
                     }
                 }
             }
@@ -170,6 +171,9 @@ impl Storage {
             }
             None if base.index == LogIndex::ZERO => {}
             _ => return Err(lost(&folder.path(SNAPSHOT), "is missing, or does not go with the log")),
+        }
+        if !disk.is_possible() || files.identity.founders > MAX_NODES {
+            return Err(lost(&folder.path(WAL), "is damaged: no node writes such a log"));
         }
         names.iter().filter(|name| name.ends_with(PARTIAL)).try_for_each(|name| folder.remove(name)).map_err(failed)?;
         // What a killed process has written can be read, but need not be on the disk yet.

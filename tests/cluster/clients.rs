@@ -107,7 +107,9 @@ fn a_thousand_clients_wait_at_once_and_the_metrics_count_their_keys() {
             (before == node.status() && !before["leader"].is_null()).then_some((before, metrics))
         });
         let mut metrics = json!({});
-        for lines in text.as_str().unwrap().lines().collect::<Vec<_>>().chunks(3) {
+        // tests/cluster/health.rs checks the others.
+        let (numbers, _) = text.as_str().unwrap().split_once("# HELP raft_disk_queue_bytes").unwrap();
+        for lines in numbers.lines().collect::<Vec<_>>().chunks(3) {
             let (name, value) = lines[2].split_once(' ').unwrap();
             let kind = if name.ends_with("_total") { "counter" } else { "gauge" };
             assert!(lines[0].starts_with(&format!("# HELP {name} ")) && lines[1] == format!("# TYPE {name} {kind}"));

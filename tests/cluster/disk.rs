@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::common::{Node, PROGRAM, command, temporary_folder, wait_for};
+use crate::common::{Cluster, Node, PROGRAM, command, temporary_folder, wait_for};
 
 const ALONE: &[&str] = &["--peers", "n1=127.0.0.1:0"];
 
@@ -67,4 +67,49 @@ fn every_new_folder_is_synced_into_its_parent() {
     for parent in [top.join("a/b"), top.join("a"), top] {
         assert!(calls.contains(&format!("<{}>", parent.display())), "{} is not synced", parent.display());
     }
+}
+
+#[test]
+fn damage_from_a_header_to_the_end_of_the_log_is_refused() {
+    let folder = temporary_folder();
+    let (mut node, wal) = (Node::start("n1", folder.path(), ALONE).unwrap(), folder.path().join("wal"));
+    node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
+    let intact = fs::read(&wal).unwrap().len();
+    node.client().expect(r#"PUT /v1/keys/b?id=b {"value":"1"} → 200"#);
+    node.kill();
+    let mut bytes = fs::read(&wal).unwrap();
+    bytes[intact..].fill(0);
+    fs::write(&wal, bytes).unwrap();
+    let (status, why) = node.try_restart().unwrap_err();
+    assert!(status == Some(2) && why.contains("wal is damaged or cut off near byte"), "{why}");
+}
+
+#[test]
+fn a_node_whose_folder_is_deleted_acknowledges_nothing_more_and_stops() {
+    let folder = temporary_folder();
+    let mut node = Node::start("n1", &folder.path().join("data"), ALONE).unwrap();
+    node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
+    fs::remove_dir_all(&node.data).unwrap();
+    assert!(node.client().call("PUT", "/v1/keys/b", Some(r#"{"value":"1"}"#)).ok().is_none_or(|it| it.0 != 200));
+    let (status, why) = node.wait_for_end();
+    assert!(status == Some(2) && why.contains("wal was deleted, moved or changed while the node ran"), "{why}");
+}
+
+#[test]
+fn the_folder_of_another_cluster_with_the_same_name_serves_nobody() {
+    let [first, mut second] = ["monday", "tuesday"].map(|day| {
+        let mut cluster = Cluster::start(3, &[]);
+        cluster.client(0).expect(&format!(r#"PUT /v1/keys/x?id=x {{"value":"{day}"}} → 200"#));
+        // The ID of the cluster is on a node's disk before anything that it stores later.
+        (0..3).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 200\nPOST /v1/snapshot → 200"));
+        cluster.nodes.iter_mut().for_each(|node| node.kill());
+        cluster
+    });
+    second.nodes[2].data.clone_from(&first.nodes[2].data);
+    second.nodes.iter_mut().for_each(Node::restart);
+    (0..2).for_each(|node| second.client(node).expect("GET /v1/keys/x → 200 tuesday"));
+    wait_for("a warning", || second.nodes[2].stderr().contains("whose folder has the cluster ID").then_some(()));
+    let (status, answer) = second.client(2).call("GET", "/v1/health", None).unwrap();
+    assert!(status == 503 && answer.to_string().contains("the folder of n3 belongs to another cluster"), "{answer}");
+    assert_eq!(second.nodes[2].status()["keys"], 1);
 }

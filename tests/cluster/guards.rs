@@ -74,11 +74,12 @@ fn a_folder_is_refused_with_options_that_mean_another_cluster() {
     let start = |arguments: &str| Node::start("n1", folder.path(), &arguments.split(' ').collect::<Vec<_>>()).map(drop);
     let two = format!("--peers=n1=127.0.0.1:0,n2={}", ports[0].address);
     assert_eq!((start("--peers=n1=127.0.0.1:0"), start(&two)), (Ok(()), Ok(())));
-    for (arguments, remedy) in
-        [(format!("{two} --join"), "leave out --join"), (format!("{two},n3={}", ports[1].address), "leave n2 n3 out")]
-    {
+    for (arguments, remedy) in [
+        (format!("{two} --join"), ": leave out --join"),
+        (format!("{two},n3={}", ports[1].address), "n1: leave n2 n3 out"),
+    ] {
         let (status, why) = start(&arguments).unwrap_err();
-        assert!(status == Some(2) && why.contains(&format!("whose members are n1: {remedy}")), "{why}");
+        assert!(status == Some(2) && why.contains(remedy) && !why.contains("delete"), "{why}");
     }
 }
 

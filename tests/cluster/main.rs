@@ -7,6 +7,7 @@ mod common;
 mod disk;
 mod faults;
 mod guards;
+mod health;
 mod http;
 mod log;
 mod members;

@@ -81,3 +81,18 @@ fn a_node_that_has_lost_its_folder_stops_and_its_remedy_works() {
     cluster.nodes[2].restart();
     cluster.client(1).expect("PUT /v1/members/n3 → 200\nPUT /v1/leader/n3 → 200");
 }
+
+#[test]
+fn a_member_starts_with_the_addresses_of_nodes_that_it_does_not_know_as_members() {
+    let (mut cluster, ports) = (Cluster::start(3, &[]), [reserve_port(), reserve_port()]);
+    // As if n4 and n5 had taken the places of the others while n3 was down.
+    let (own, [n4, n5]) = (cluster.ports[2].address, ports.each_ref().map(|port| port.address));
+    let arguments = vec![format!("--peers=n3={own},n4={n4},n5={n5}")];
+    let usual = std::mem::replace(&mut cluster.nodes[2].arguments, arguments);
+    cluster.nodes[2].restart();
+    cluster.nodes[2].arguments = usual;
+    cluster.nodes[2].restart();
+    cluster.client(0).expect("DELETE /v1/members/n3 → 200\nDELETE /v1/members/n2 → 200");
+    cluster.nodes[0].restart();
+    cluster.client(0).expect("GET /v1/keys/x → 404");
+}

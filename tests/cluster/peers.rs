@@ -5,7 +5,7 @@ use std::net::{Shutdown, TcpListener, TcpStream};
 
 use raft_playground::kv::{Command, Request};
 use raft_playground::raft::{AppendEntries, AppendResult, Base, Content, Entry, InstallSnapshot, Members, Message};
-use raft_playground::types::{ClientId, LogIndex, Span, Term};
+use raft_playground::types::{ClientId, LogIndex, NodeId, Span, Term};
 use serde_json::json;
 
 use crate::common::{Node, PATIENCE, temporary_folder, wait_for};
@@ -96,11 +96,13 @@ fn no_frame_crashes_a_node() {
 #[test]
 fn a_node_that_is_no_member_forwards_no_write() {
     let (own, folder) = (TcpListener::bind("127.0.0.1:0").unwrap(), temporary_folder());
-    let node = Node::start("n1", folder.path(), &["--peers", "n1=127.0.0.1:0", "--join"]).unwrap();
-    let heartbeat = frame(&append(5, 1, 0, Vec::new()));
+    let peers = format!("n1=127.0.0.1:0,n2={}", own.local_addr().unwrap());
+    let node = Node::start("n1", folder.path(), &["--peers", &peers]).unwrap();
+    let members = Members { voters: [NodeId(2)].into_iter().collect(), ..Members::default() };
+    let removal = frame(&append(5, 1, 0, vec![Content::Members(members)]));
     wait_for("a leader", || {
-        send(&node, &own, &record(heartbeat.len(), &heartbeat), true);
-        (node.status()["leader"] == "n2").then_some(())
+        send(&node, &own, &record(removal.len(), &removal), true);
+        (node.status()["voters"] == json!(["n2"])).then_some(())
     });
     assert_eq!(node.client().call("PUT", "/v1/keys/x", Some(r#"{"value":"1"}"#)).unwrap().0, 503);
 }

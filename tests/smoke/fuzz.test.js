@@ -45,9 +45,11 @@ const IS_VALID = {
 };
 
 test('the script, the fuzzer and this test have the same targets', () => {
-  const arms = readFileSync('fuzz/parsers.rs', 'utf8').match(/(?<=")\w+(?=" =>)/g);
-  assert.deepEqual(shell('echo "${FUZZ_TARGETS[@]}"').trim().split(' '), arms);
-  assert.deepEqual(Object.keys(IS_VALID), arms);
+  const readArms = (file) => [...new Set(readFileSync(file, 'utf8').match(/(?<=")\w+(?=" =>)/g))];
+  // The targets of a node have a test of their seeds in their own file.
+  const [parsers, node] = ['fuzz/parsers.rs', 'src/server/tests/fuzz.rs'].map(readArms);
+  assert.deepEqual(shell('echo "${FUZZ_TARGETS[@]}"').trim().split(' '), [...parsers, ...node]);
+  assert.deepEqual(Object.keys(IS_VALID), parsers);
 });
 
 for (const [target, isValid] of Object.entries(IS_VALID)) {

@@ -11,9 +11,11 @@ use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 
 const FOUNDING: &str = "founding.json";
+const FORMAT: u32 = 1;
 
 #[derive(Serialize, Deserialize)]
 struct Founding {
+    format: u32,
     nodes: u8,
     /// The nodes from n1 to this number have had a log.
     started: u8,
@@ -32,13 +34,13 @@ impl Folders {
     /// With more nodes than before, the new ones would found a second cluster. With fewer, a majority may be missing.
     pub(super) fn open(path: &Path, nodes: u8) -> Result<Folders, Refused> {
         let founding = match NodeId::all(MAX_NODES).rfind(|id| has_log(path, *id)) {
-            None => Founding { nodes, started: 0 },
+            None => Founding { format: FORMAT, nodes, started: 0 },
             Some(NodeId(last)) => {
                 let stored = std::fs::read(path.join(FOUNDING)).ok();
                 let stored = stored.and_then(|bytes| serde_json::from_slice::<Founding>(&bytes).ok());
                 // Earlier releases wrote no such file, and somebody may have put the folder of an added node here.
-                let founding = stored.filter(|stored| stored.nodes >= last);
-                let founding = founding.unwrap_or(Founding { nodes: last, started: last });
+                let founding = stored.filter(|stored| stored.format == FORMAT && stored.nodes >= last);
+                let founding = founding.unwrap_or(Founding { format: FORMAT, nodes: last, started: last });
                 if nodes != founding.nodes && nodes != last {
                     let (path, count) = (path.display(), founding.nodes);
                     return Err(Refused(format!(

@@ -39,7 +39,7 @@ const LINGER_BYTES: u64 = 64 << 20;
 const LINGER_TIME: Duration = Duration::from_secs(10);
 
 const ROUTES: &str = "GET, PUT or DELETE /v1/keys/KEY, PUT or DELETE /v1/members/NODE, PUT /v1/leader/NODE, \
-    POST /v1/snapshot, GET /v1/status or GET /metrics";
+    POST /v1/snapshot, GET /v1/status, GET /v1/health or GET /metrics";
 
 /// A status, a code for programs, and a sentence.
 struct Error(StatusCode, &'static str, String);
@@ -63,7 +63,15 @@ impl IntoResponse for Error {
 
 impl From<Failure> for Error {
     fn from(failure: Failure) -> Error {
-        let late = |what| format!("this node has reached no majority in {} s, {what}", REQUEST_TIME.as_secs());
+        Error::of(failure, None)
+    }
+}
+
+impl Error {
+    /// `obstacle` is why the node cannot serve, if it knows.
+    fn of(failure: Failure, obstacle: Option<String>) -> Error {
+        let cause = || format!("this node has reached no majority in {} s", REQUEST_TIME.as_secs());
+        let late = |what| format!("{}, {what}", obstacle.unwrap_or_else(cause));
         match failure {
             Failure::Store(error @ KvError::KeyExists(_)) => {
                 Error(StatusCode::CONFLICT, "key-exists", error.to_string())
@@ -125,17 +133,17 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
         (Method::GET, "/v1/keys/") => {
             // A read is safe to repeat, so its ID does not matter.
             let (key, [_]) = (key(name)?, parameters(query, ["id"])?);
-            ask(node, |replica, reply, now| replica.get(key, reply, now)).await
+            serve(node, false, |replica, reply, now| replica.get(key, reply, now)).await
         }
         (Method::PUT, "/v1/keys/") => {
             let (key, [id, overwrite]) = (key(name)?, parameters(query, ["id", "overwrite"])?);
             let (overwrites, value) = (flag(overwrite)?, value(request.into_body()).await?);
             let command = Command::Put { key, value };
-            ask(node, |replica, reply, now| replica.write(command, overwrites, id.as_deref(), reply, now)).await
+            serve(node, true, |replica, reply, now| replica.write(command, overwrites, id.as_deref(), reply, now)).await
         }
         (Method::DELETE, "/v1/keys/") => {
             let (command, [id]) = (Command::Delete { key: key(name)? }, parameters(query, ["id"])?);
-            ask(node, |replica, reply, now| replica.write(command, false, id.as_deref(), reply, now)).await
+            serve(node, true, |replica, reply, now| replica.write(command, false, id.as_deref(), reply, now)).await
         }
         (Method::PUT, "/v1/members/") => {
             let (id, [learner]): (NodeId, _) = (name.parse().map_err(invalid)?, parameters(query, ["learner"])?);
@@ -157,6 +165,12 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
             let mut status = node.replica().status();
             (status["pid"], status["peers"]) = (std::process::id().into(), node.peers.json());
             Ok(json_response(&status))
+        }
+        (Method::GET, "/v1/health") => {
+            // A probe has little patience, so it does not wait for an election.
+            let unfit = node.replica().why_unfit(Instant::now());
+            unfit.map_or(Ok(()), |why| Err(Error(StatusCode::SERVICE_UNAVAILABLE, "unavailable", why)))?;
+            ask(node, Replica::probe).await
         }
         (Method::GET, "/metrics") => {
             Ok(([(CONTENT_TYPE, "text/plain; version=0.0.4")], node.replica().metrics(Instant::now())).into_response())
@@ -183,10 +197,23 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
     }
 }
 
+/// A client's read or write.
+async fn serve(
+    node: &Node,
+    is_write: bool,
+    give: impl FnOnce(&mut Replica, Reply, Instant),
+) -> Result<Response, Error> {
+    let began = Instant::now();
+    let response = ask(node, give).await;
+    node.replica().count_request(is_write, began.elapsed());
+    response
+}
+
 async fn ask(node: &Node, give: impl FnOnce(&mut Replica, Reply, Instant)) -> Result<Response, Error> {
     let (reply, answer) = oneshot::channel();
     node.input(|replica, now| give(replica, reply, now));
-    Ok(match answer.await.unwrap_or(Err(Failure::Unknown))? {
+    let explain = |failure| Error::of(failure, node.replica().obstacle(Instant::now()));
+    Ok(match answer.await.unwrap_or(Err(Failure::Unknown)).map_err(explain)? {
         Some(value) => json_response(&json!({ "ok": true, "value": value })),
         None => json_response(&r#"{"ok":true}"#),
     })

@@ -1,9 +1,16 @@
 //! A server without sockets, threads and clocks, on a folder in memory that loses what was not synced.
 
+// The fuzzer needs only a part of this.
+#![cfg_attr(not(test), allow(dead_code, unused_imports))]
+
 mod folder;
 mod formats;
+pub(crate) mod fuzz;
+#[cfg(test)]
 mod machine;
+#[cfg(test)]
 mod simulation;
+#[cfg(test)]
 mod storage;
 
 use std::cell::Cell;
@@ -41,6 +48,10 @@ impl Dice {
     fn millis(&self, choices: &[u64]) -> Duration {
         self.about(Duration::from_millis(self.pick(choices)))
     }
+}
+
+fn variable(name: &str) -> Option<u64> {
+    std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
 }
 
 fn put(id: u64, key: &str, value: &str) -> Arc<Request> {

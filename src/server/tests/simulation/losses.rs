@@ -27,18 +27,15 @@ impl Loss {
     pub(super) fn inflict(self, world: &mut World, id: NodeId) -> Checked {
         // After a crash, the mark may lag or be torn, and docs/real-cluster.md promises less.
         let Some(process) = &world.node(id).process else { return Ok(()) };
-        let (founders, before) = (process.storage.files.identity.founders, world.node(id).folder.after_kill(None));
+        let (founders, backup) = (process.storage.files.identity.founders, world.node(id).backup.take().unwrap());
+        let (folder, dice) = (&world.nodes[id.index()].folder, &world.dice);
         let folder = match self {
-            Loss::DamagedFile => damage(&before, &world.dice),
-            Loss::OldFile | Loss::OldCopy => {
-                world.run_for(world.dice.millis(&[50, 500]))?;
-                if world.replica(id).is_none() {
-                    return Ok(());
-                }
-                let name = world.dice.pick(&["wal", "snapshot", "synced"]);
-                let with_old_file = world.node(id).folder.with(name, before.read(name).ok().as_deref());
-                if self == Loss::OldCopy { before } else { with_old_file }
+            Loss::DamagedFile => damage(folder, dice),
+            Loss::OldFile => {
+                let name = dice.pick(&["wal", "wal", "snapshot", "synced"]);
+                folder.with(name, backup.read(name).ok().as_deref())
             }
+            Loss::OldCopy => backup,
             Loss::DeletedFolder => {
                 let (is_unnoticed, node) = (world.without == Without::PresenceCheck, world.node(id));
                 let names = node.folder.delete();

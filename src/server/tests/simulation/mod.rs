@@ -15,8 +15,7 @@ use std::hash::Hasher;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
-use super::Dice;
-use super::folder::SYNCS;
+use super::{Dice, variable};
 use crate::kv::Command;
 use crate::protocol::Protocol;
 use crate::raft::Raft;
@@ -29,6 +28,8 @@ use losses::LOSSES;
 use operator::Operator;
 use world::{Checked, MILLISECOND, NODES, Without, World};
 
+/// Those of the ordinary tests.
+const SEEDS: u64 = 100;
 const FAULT_TIME: Duration = Duration::from_secs(20);
 const RECOVERY_TIME: Duration = Duration::from_secs(120);
 
@@ -135,14 +136,10 @@ fn disagreement(world: &World, operator: &Operator) -> Option<String> {
     members.all().iter().find(|id| !agrees(id)).map(|id| format!("{id} lags"))
 }
 
-fn variable(name: &str) -> Option<u64> {
-    std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
-}
-
 #[test]
 fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
     let mut reached = BTreeSet::new();
-    for seed in 0..60 {
+    for seed in 0..SEEDS {
         let world = run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
         reached.extend(world.checker.unwrap().frames.into_iter().map(String::from).chain(world.reached));
         let notices = ["installs a snapshot", "has a slow disk", "waiting for its disk", "the cluster ID"];
@@ -151,7 +148,7 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         );
     }
     let expected = "PreVote, PreVoteReply, RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, \
-        later part of a snapshot, InstallSnapshotReply, TimeoutNow, Forward, ReadIndex, ReadIndexReply, Goal, \
+        later part of a snapshot, InstallSnapshotReply, TimeoutNow, Forward, ReadIndex, ReadIndexReply, Goal, LogLost, \
         answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
         answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
         operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: cut off, \
@@ -168,49 +165,54 @@ fn equal_seeds_give_equal_runs() {
     assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
 }
 
-/// Each safeguard, and how a run goes wrong without it.
-fn safeguards() -> Vec<Without> {
-    let own = [
-        Without::Floor,
-        Without::Mark,
-        Without::ClusterId,
-        Without::PresenceCheck,
-        Without::AgeOfGoals,
-        Without::Care,
-        Without::Option("ignore_old_refusals"),
-    ];
-    own.into_iter().chain(SYNCS.map(Without::Fsync)).collect()
-}
+/// Each safeguard, and a word of how a run goes wrong without it. The floor takes longest, and also has staged tests.
+const SAFEGUARDS: [(Without, &str); 8] = [
+    (Without::Fsync("wal"), "is damaged"),
+    (Without::Mark, "without something that it has stored"),
+    (Without::ClusterId, "commit"),
+    (Without::PresenceCheck, "its disk does not back"),
+    (Without::AgeOfGoals, "does not recover: the members are"),
+    (Without::Option("ignore_old_acks"), "stops without a reason"),
+    (Without::Care, "commit"),
+    (Without::Floor, "without the committed entry"),
+];
 
-/// `SEED` is the first seed.
-#[test]
-#[ignore = "a measurement"]
-fn time_until_each_missing_safeguard_is_found() {
-    for without in safeguards() {
+fn find_each(safeguards: &[(Without, &str)]) {
+    for &(without, sign) in safeguards {
         let (began, first) = (Instant::now(), variable("SEED").unwrap_or(0));
-        let found = (first..first + variable("SEEDS").unwrap_or(1000)).find_map(|seed| run(seed, without).err());
-        println!(
-            "{without:?}, {:.1?}: {:.200}",
-            began.elapsed(),
-            found.unwrap_or("not found".into()).lines().next().unwrap()
-        );
+        let mut failures = (first..first + 5000).filter_map(|seed| run(seed, without).err());
+        let found = failures.find_map(|why| why.lines().next().filter(|line| line.contains(sign)).map(String::from));
+        println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(sign));
     }
 }
 
-/// `./build.sh test simulation`
+#[test]
+fn a_missing_safeguard_is_found() {
+    find_each(&SAFEGUARDS[..4]);
+}
+
+/// `./build.sh test simulation` runs this and the next test.
+#[test]
+#[ignore = "it takes a minute"]
+fn every_missing_safeguard_is_found() {
+    find_each(&SAFEGUARDS);
+}
+
 #[test]
 #[ignore = "it takes ten minutes"]
-fn many_seeds() {
-    let (began, first) = (Instant::now(), variable("SEED").unwrap_or(1000));
+fn many_seeds_pass() {
+    let (began, first) = (Instant::now(), variable("SEED").unwrap_or(SEEDS));
     let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
     for seed in first.. {
-        if let Err(why) = run(seed, Without::Nothing) {
-            if variable("ALL").is_some() {
-                println!("{:.300}", why.lines().next().unwrap());
-                continue;
-            }
-            panic!("{why}");
-        }
+        run(seed, Without::Nothing)
+            .map_err(|why| {
+                if variable("ALL").is_some() {
+                    println!("{:.300}", why.lines().next().unwrap())
+                } else {
+                    panic!("{why}")
+                }
+            })
+            .ok();
         if began.elapsed() >= time {
             return println!("The seeds {first} to {seed} have passed.");
         }

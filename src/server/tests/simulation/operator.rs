@@ -23,6 +23,7 @@ pub(super) enum Task {
     Snapshot(NodeId),
     Join(NodeId),
     End(NodeId),
+    Backup(NodeId),
     Lose(NodeId, Loss),
     /// Replaces the node, unless its loss has turned out to be harmless.
     Repair(NodeId),
@@ -43,8 +44,8 @@ pub(super) struct Operator {
 
 impl Operator {
     pub(super) fn new(dice: &Dice, founders: u8) -> Operator {
-        let (voters, pause) = (NodeSet::first(founders), dice.millis(&[5, 100, 1000, 10_000]));
-        let losses = LOSSES.into_iter().filter(|_| dice.one_in(2)).collect();
+        let (voters, pause) = (NodeSet::first(founders), dice.millis(&[5, 100, 100, 500, 5000]));
+        let losses = LOSSES.into_iter().chain([Loss::DamagedFile; 3]).filter(|_| dice.one_in(2)).collect();
         let (learners, tasks, answer) = Default::default();
         Operator { voters, learners, wanted: voters, tasks, losses, answer, pause, due: dice.about(pause) }
     }
@@ -70,9 +71,11 @@ impl Operator {
 
     fn plan(&self, world: &World) -> Vec<Task> {
         let dice = &world.dice;
-        let id = dice.pick(&NodeId::all(NODES).collect::<Vec<_>>());
+        // Most of what can go wrong needs three voters.
+        let is_candidate = |id: &NodeId| self.voters.len() >= 3 || !self.voters.contains(*id) || dice.one_in(2);
+        let id = dice.pick(&NodeId::all(NODES).filter(is_candidate).collect::<Vec<_>>());
         let is_member = self.voters.or(self.learners).contains(id);
-        match dice.below(8) {
+        match dice.below(10) {
             0 => vec![Task::Try(Goal::Leader(id))],
             1 => vec![Task::Snapshot(id)],
             // A node that was removed may come back with its folder.
@@ -85,9 +88,11 @@ impl Operator {
             _ if self.voters.len() == 1 => vec![Task::Try(Goal::Removed(id))],
             2 => vec![Task::Reach(dice.pick(&[Goal::Learner(id), Goal::Removed(id)]))],
             3 => vec![Task::Reach(Goal::Removed(id)), Task::End(id)],
-            4 | 5 if self.voters.len() >= 3 && world.without == Without::Care => vec![Task::Lose(id, Loss::OldCopy)],
-            4 | 5 if self.voters.len() >= 3 && !self.losses.is_empty() => {
-                vec![Task::Lose(id, dice.pick(&self.losses)), Task::Repair(id)]
+            4..8 if self.voters.len() >= 3 && world.without == Without::Care => {
+                vec![Task::Backup(id), Task::Lose(id, Loss::OldCopy)]
+            }
+            4..8 if self.voters.len() >= 3 && !self.losses.is_empty() => {
+                vec![Task::Backup(id), Task::Lose(id, dice.pick(&self.losses)), Task::Repair(id)]
             }
             _ => replacement(id).into(),
         }
@@ -117,6 +122,7 @@ impl Operator {
                 self.wanted = self.wanted.without(id);
                 world.kill(id);
             }
+            Task::Backup(id) => world.node(id).backup = Some(world.node(id).folder.after_kill(None)),
             Task::Lose(id, loss) => {
                 loss.inflict(world, id)?;
                 if world.node(id).is_lost && loss != Loss::OldCopy {

@@ -51,6 +51,8 @@ pub(super) struct Process {
 
 pub(super) struct Node {
     pub folder: Memory,
+    /// An earlier state of it.
+    pub backup: Option<Memory>,
     /// For an empty folder. Zero stands for `--join`.
     pub founders: u8,
     pub process: Option<Process>,
@@ -105,6 +107,7 @@ impl World {
         let clock = Instant::now() + Duration::from_secs(3600);
         let node = |_| Node {
             folder: empty_folder(without),
+            backup: None,
             founders,
             process: None,
             starts: 0,

@@ -1,5 +1,8 @@
 //! Drives the Raft core: gives it its inputs, and carries out its effects.
 
+mod admission;
+mod reports;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -8,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::backlog::Backlog;
 use super::goals::{GOAL_TIME, Goal};
-use super::identity::{ClusterId, Facts};
+use super::identity::Facts;
 use super::joining::Questions;
 use super::machine::Machine;
 use super::reads::{self, Query, Reads};
@@ -141,6 +144,10 @@ impl Replica {
         self.reads.next.push(reads::Waiting { query: Query::Get(key), reply, arrived: now });
     }
 
+    pub(crate) fn probe(&mut self, reply: Reply, now: Instant) {
+        self.reads.next.push(reads::Waiting { query: Query::Probe, reply, arrived: now });
+    }
+
     pub(crate) fn pursue(&mut self, goal: Goal, reply: Reply, now: Instant) {
         self.reads.next.push(reads::Waiting { query: Query::Goal(goal), reply, arrived: now });
     }
@@ -151,8 +158,7 @@ impl Replica {
 
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer }: Packet, now: Instant) {
         self.now = now;
-        let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
-        if self.is_foreign(from, cluster_id) || self.is_stalled() || !self.passes_floor(&frame, cluster_id) {
+        if self.is_stalled() || !self.admit(from, &frame, trailer.and_then(|trailer| trailer.cluster_id)) {
             return;
         }
         self.peers[from.index()].heard = Some(now);
@@ -218,7 +224,7 @@ impl Replica {
         for timer in Timer::ALL {
             if self.due(*timer).is_some_and(|due| due <= now) {
                 self.timers[timer.index()] = None;
-                if *timer != Timer::Election || self.facts.floor.unwrap_or_default().is_reached_by(self.core.log()) {
+                if *timer != Timer::Election || self.may_campaign() {
                     self.handle(Input::Timeout(*timer));
                 }
             }
@@ -246,35 +252,6 @@ impl Replica {
         (std::mem::take(&mut self.output), next)
     }
 
-    /// The founders, unless the members may have changed since.
-    pub(crate) fn first_members(&self) -> Option<NodeSet> {
-        (self.core.members_index() == LogIndex::ZERO).then(|| self.core.members().all())
-    }
-
-    pub(crate) fn status(&self) -> serde_json::Value {
-        let mut status = self.status.json(&self.core, &self.machine);
-        status["cluster_id"] = self.facts.cluster_id.map(|id| id.to_string()).into();
-        status
-    }
-
-    pub(crate) fn metrics(&self, now: Instant) -> String {
-        self.status.metrics(&self.core, &self.machine, &self.backlog, now)
-    }
-
-    /// A client has got its answer.
-    pub(crate) fn count_request(&mut self, is_write: bool, took: Duration) {
-        if is_write { &mut self.status.writes } else { &mut self.status.reads }.add(took);
-    }
-
-    pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {
-        self.status.obstacle(&self.core, &self.backlog, now)
-    }
-
-    /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.
-    pub(crate) fn watch(&mut self, after: u64, now: Instant) -> serde_json::Value {
-        self.watch.get_or_insert_with(|| Watch::new(self.id, now)).report(&self.core, &self.machine, after, now)
-    }
-
     fn unused_number(&mut self) -> u64 {
         self.counter = self.counter.wrapping_add(1);
         self.counter
@@ -283,37 +260,6 @@ impl Replica {
     fn heard_within(&self, time: Duration) -> NodeSet {
         let was_heard = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| self.now <= at + time);
         NodeId::all(MAX_NODES).filter(was_heard).collect()
-    }
-
-    fn learn(&mut self, facts: Facts) {
-        (self.facts, self.output.batch.facts) = (facts, Some(facts));
-    }
-
-    fn is_foreign(&mut self, from: NodeId, theirs: Option<ClusterId>) -> bool {
-        let Some((own, theirs)) = self.facts.cluster_id.zip(theirs).filter(|(own, theirs)| own != theirs) else {
-            self.status.foreign = self.status.foreign.without(from);
-            return false;
-        };
-        if self.status.foreign.insert(from) {
-            let remedy =
-                "check --data and --peers, or remove the wrong node and add it again with --join and an empty folder";
-            let id = self.id;
-            let warning = format!("{id} ignores {from}, whose folder has the cluster ID {theirs}, not {own}: {remedy}");
-            self.output.warnings.push(warning);
-        }
-        true
-    }
-
-    fn passes_floor(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
-        let Frame::Raft(message) = frame else { return true };
-        let Some(questions) = &self.questions else {
-            return self.facts.floor.is_none_or(|floor| floor.admits(message, self.core.log()));
-        };
-        if let floor @ Some(_) = questions.floor_in(message) {
-            self.questions = None;
-            self.learn(Facts { floor, cluster_id });
-        }
-        false
     }
 
     /// A node whose disk hangs acts as if it was suspended. So nothing piles up in it, and another node takes the lead.
@@ -335,10 +281,7 @@ impl Replica {
         self.writes.review(self.applied_term, now);
         self.reads.review(now);
         self.watch.take_if(|watch| watch.is_abandoned(now));
-        if let Some(question) = self.questions.as_mut().map(Questions::ask) {
-            let others = NodeId::all(MAX_NODES).filter(|id| *id != self.id);
-            self.frames.extend(others.map(|to| (to, Frame::Raft(question.clone()))));
-        }
+        self.ask_for_floor();
         for (goal, reply, arrived) in std::mem::take(&mut self.goals) {
             let is_late = now >= arrived + GOAL_TIME;
             if let Some(answer) = goal.answer(&self.core).or_else(|| is_late.then(|| Err(goal.unfinished()))) {
@@ -373,10 +316,7 @@ impl Replica {
             return;
         }
         if leads && self.facts.cluster_id.is_none() {
-            if std::mem::replace(&mut self.proposed_id, term) < term {
-                let id = ClusterId(Rng::new(self.unused_number()).draw(Purpose::Timer, [0, 0]));
-                self.handle(Input::Request(id.proposal()));
-            }
+            self.propose_cluster_id();
         } else if !leads || self.backlog.bytes < self.core.config.backlog_bytes() {
             self.submit_writes(term);
         }
@@ -442,14 +382,11 @@ impl Replica {
             }
         }
         self.apply_committed();
-        if self.facts.cluster_id.is_none()
-            && let cluster_id @ Some(_) = ClusterId::of(&self.machine)
-        {
-            self.learn(Facts { cluster_id, ..self.facts });
-        }
+        self.learn_cluster_id();
         for reads::Waiting { query, reply, arrived } in confirmed {
             match query {
                 Query::Get(key) => drop(reply.send(self.machine.get(&key))),
+                Query::Probe => drop(reply.send(Ok(None))),
                 Query::Goal(goal) => self.goals.push((goal, reply, arrived)),
             }
         }

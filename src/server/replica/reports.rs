@@ -1,0 +1,44 @@
+//! What a replica tells those who ask about it.
+
+use std::time::{Duration, Instant};
+
+use super::Replica;
+use crate::server::watch::Watch;
+use crate::types::{LogIndex, NodeSet};
+
+impl Replica {
+    /// The founders, unless the members may have changed since.
+    pub(crate) fn first_members(&self) -> Option<NodeSet> {
+        (self.core.members_index() == LogIndex::ZERO).then(|| self.core.members().all())
+    }
+
+    pub(crate) fn status(&self) -> serde_json::Value {
+        let mut status = self.status.json(&self.core, &self.machine);
+        status["cluster_id"] = self.facts.cluster_id.map(|id| id.to_string()).into();
+        status
+    }
+
+    pub(crate) fn metrics(&self, now: Instant) -> String {
+        self.status.metrics(&self.core, &self.machine, &self.backlog, now)
+    }
+
+    /// A client has got its answer.
+    pub(crate) fn count_request(&mut self, is_write: bool, took: Duration) {
+        if is_write { &mut self.status.writes } else { &mut self.status.reads }.add(took);
+    }
+
+    pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {
+        self.status.obstacle(&self.core, &self.backlog, now)
+    }
+
+    /// An obstacle, or the lack of a leader, for which a request would still wait.
+    pub(crate) fn why_unfit(&self, now: Instant) -> Option<String> {
+        self.obstacle(now)
+            .or_else(|| self.status.leader(&self.core).is_none().then(|| format!("{} knows no leader", self.id)))
+    }
+
+    /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.
+    pub(crate) fn watch(&mut self, after: u64, now: Instant) -> serde_json::Value {
+        self.watch.get_or_insert_with(|| Watch::new(self.id, now)).report(&self.core, &self.machine, after, now)
+    }
+}
