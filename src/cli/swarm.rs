@@ -112,7 +112,7 @@ impl Swarm {
         let config = SwarmConfig { settings, span, invariant: self.invariant.clone(), randomize: !self.plain };
         let stopper = self.stop.watch();
         let threads = thread_count(span, stopper.max_bytes)?;
-        config.start(seeds.first)?;
+        config.start_aimed(seeds.first)?;
         if self.shrink {
             Outputs::default().folder(&self.out)?;
         }
@@ -138,7 +138,9 @@ impl Swarm {
         let should_stop = || is_over.load(Ordering::Relaxed) || stopper.should_stop();
         let run = &|seed| match should_stop() {
             true => Ok(None),
-            false => config.start(seed).map(|mut run| run.finish_until(&should_stop).map(|end| (end, run.gaps()))),
+            false => {
+                config.start_aimed(seed).map(|mut run| run.finish_until(&should_stop).map(|end| (end, run.gaps())))
+            }
         };
         let mut summary = SwarmSummary::default();
         let result: Result<(), Refused> = pool.in_place_scope_fifo(|scope| {
@@ -224,7 +226,9 @@ impl Swarm {
         } else if let Some(run) = failed.failing_run() {
             shrink_with_progress(&mut Shrinker::new(run?)?, stopper)?
         } else {
-            config.shrink_liveness_until(failed.clone(), &|| stopper.should_stop()).scenario(config.span)
+            config
+                .shrink_liveness_until(SwarmConfig::start_aimed, failed.clone(), &|| stopper.should_stop())
+                .scenario(config.span)
         };
         let file = self.out.join(format!("swarm-{}.toml", failed.settings.seed));
         Outputs::default().file(&file)?.write(&scenario.to_string())?;

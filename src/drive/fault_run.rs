@@ -4,7 +4,11 @@
 //! cluster must make progress, see [`crate::check::PATIENCE`]. Some runs end with a healed network, some without a
 //! minority of the nodes, and some with a partial partition: links that stay cut, in one or both directions.
 
+mod aimed;
+
 use std::fmt;
+
+use aimed::AimedFaults;
 
 use crate::check::liveness::{LivenessCheck, LivenessStatus, PATIENCE, Stuck};
 use crate::check::{CheckedCluster, Gap, Gaps, LIVENESS, Violation};
@@ -83,7 +87,9 @@ impl FaultPlan {
         let mut steps = faults::plan_with::<P>(seed, nodes, end, fault_config);
         let mut links_stay_cut = false;
         if !fault_config.has(FaultKind::Members) {
-            let partition = faults::partial_partition(seed, nodes, &P::client_endpoints(config));
+            let endpoints = P::client_endpoints(config);
+            let star = fault_config.is_aimed.then(|| aimed::star(seed, nodes, &endpoints)).flatten();
+            let partition = star.unwrap_or_else(|| faults::partial_partition(seed, nodes, &endpoints));
             links_stay_cut = !partition.is_empty();
             let lasting =
                 if links_stay_cut { partition } else { remove_nodes(seed, nodes, P::tolerated_failures(nodes)) };
@@ -132,6 +138,7 @@ pub fn run<P: Protocol>(setup: Setup<P>, span: Span) -> Result<Passed, Failed> {
 pub struct FaultRun<P: Protocol> {
     checked: CheckedCluster<P>,
     plan: FaultPlan,
+    aimed: AimedFaults,
     /// The place of the next step in the plan.
     next: usize,
     taken: Vec<TimedStep>,
@@ -151,6 +158,7 @@ impl<P: Protocol> FaultRun<P> {
         FaultRun {
             checked,
             plan,
+            aimed: AimedFaults::default(),
             next: 0,
             taken: Vec::new(),
             safety_only: false,
@@ -200,22 +208,47 @@ impl<P: Protocol> FaultRun<P> {
         })
     }
 
+    /// Takes a step now, and returns whether that was possible.
+    fn take(&mut self, step: Step) -> bool {
+        let (at, before) = (self.checked.cluster.now(), Some(self.steps()));
+        if self.checked.apply(&step).is_err() {
+            return false;
+        }
+        if matches!(step, Step::AdminCommand(..)) {
+            self.note_sole_voters();
+        }
+        self.taken.push(TimedStep { at, before, step });
+        true
+    }
+
+    /// Runs up to the last planned or aimed fault that is due by `until`. Returns false if it stops before, at the limit
+    /// of steps or at a violation.
+    fn follow_plan(&mut self, until: Time, limit: u64) -> bool {
+        loop {
+            let planned = self.plan.steps.get(self.next).map(|(at, _)| *at);
+            let aimed = self.aimed.moments.last().copied().filter(|moment| planned.is_none_or(|at| *moment < at));
+            let Some(at) = aimed.or(planned).filter(|at| *at <= until) else { return true };
+            if !self.checked.run_until(at, limit, &mut |_| ()) {
+                return false;
+            }
+            if aimed.is_some() {
+                self.strike();
+            } else {
+                self.next += 1;
+                self.take(self.plan.steps[self.next - 1].1.clone());
+            }
+        }
+    }
+
     /// None if it stops before the end, at the limit of steps or at a violation.
     fn advance_to(&mut self, limit: u64) -> Option<Result<Passed, Failed>> {
+        if self.steps() == 0 {
+            self.checked.check();
+        }
+        if !self.follow_plan(Time(u64::MAX), limit) {
+            return None;
+        }
         let FaultRun { checked, plan, .. } = self;
-        if checked.cluster.steps() == 0 {
-            checked.check();
-        }
-        while let Some((at, step)) = plan.steps.get(self.next).cloned() {
-            if !checked.run_until(at, limit, &mut |_| ()) {
-                return None;
-            }
-            self.next += 1;
-            let before = Some(checked.cluster.steps());
-            if checked.apply(&step).is_ok() {
-                self.taken.push(TimedStep { at, before, step });
-            }
-        }
         if !self.safety_only {
             // A leader without a majority appends entries for a moment, which changes who can lead.
             let begin = plan.end + if plan.links_stay_cut { SETTLE } else { Span::ZERO };
@@ -250,6 +283,12 @@ pub trait AnyFaultRun {
     /// The planned faults and repairs. Change them only before the run advances.
     fn planned_steps(&mut self) -> &mut Vec<PlannedStep>;
 
+    /// The moments of the faults that look at the cluster, the first one last. Change them only before the run advances.
+    #[doc(hidden)]
+    fn aimed_moments(&mut self) -> Option<&mut Vec<Time>> {
+        None
+    }
+
     /// The faults and requests that were applied so far.
     fn taken(&self) -> &[TimedStep];
 
@@ -279,6 +318,10 @@ impl<P: Protocol> AnyFaultRun for FaultRun<P> {
 
     fn planned_steps(&mut self) -> &mut Vec<PlannedStep> {
         self.planned_steps()
+    }
+
+    fn aimed_moments(&mut self) -> Option<&mut Vec<Time>> {
+        Some(&mut self.aimed.moments)
     }
 
     fn taken(&self) -> &[TimedStep] {

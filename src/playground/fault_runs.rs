@@ -23,6 +23,11 @@ pub fn start_fault_run(
     entry(&settings.protocol)?.runner.start_fault_run(settings, span, fault_config, invariant)
 }
 
+/// See [`Protocol::SWARM_VARIANTS`](crate::protocol::Protocol::SWARM_VARIANTS).
+pub(crate) fn swarm_variants(protocol: &str) -> Result<&'static [&'static [(&'static str, &'static str)]], Refused> {
+    Ok(entry(protocol)?.swarm_variants)
+}
+
 /// Replays a list of actions in a new cluster; see [`play`](crate::drive::replay::play).
 ///
 /// # Errors
@@ -37,6 +42,15 @@ pub fn replay_actions(
 ) -> Result<ReplayResult, Refused> {
     let mut cluster = entry(&settings.protocol)?.runner.start_replay(settings, invariant)?;
     Ok(Replayer::new(&mut *cluster, invariant).play(actions, end, max_steps))
+}
+
+/// Whether these actions replace only the disks of nodes that all others have forgotten.
+pub(crate) fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], invariant: &str) -> bool {
+    let replay = || {
+        let mut cluster = entry(&settings.protocol).ok()?.runner.start_replay(settings, invariant).ok()?;
+        Some(Replayer::new(&mut *cluster, invariant).replaces_disks_safely(actions))
+    };
+    actions.iter().all(|numbered| numbered.action.replaced_disk().is_none()) || replay() == Some(true)
 }
 
 /// Turns a run into a list of actions; see [`record`](crate::drive::replay::record).

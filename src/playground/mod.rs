@@ -42,6 +42,7 @@ mod why;
 pub use client_history::{ClientRequest, KeyReport, LinearizabilityReport};
 #[doc(hidden)]
 pub use explore::{AnyExplorer, Schedule};
+pub(crate) use fault_runs::{replaces_disks_safely, swarm_variants};
 pub use registry::add;
 #[doc(hidden)]
 pub use registry::{InvariantCard, ProtocolCard, bugs, card, fuzzed_options, invariants, own_protocol, protocols};

@@ -109,7 +109,10 @@ where
         FullBuild::get()?;
         let setup = settings.setup::<P>()?;
         let plan = FaultPlan::drawn::<P>(setup.seed, &setup.protocol, span, faults);
-        let run = FaultRun::new(setup, plan);
+        let mut run = FaultRun::new(setup, plan);
+        if faults.is_aimed {
+            run.aim(faults);
+        }
         Ok(Box::new(if let Some(invariant) = invariant { run.check_only(invariant)? } else { run }))
     }
 
@@ -128,6 +131,7 @@ pub(super) struct Entry {
     timers: fn() -> Vec<&'static str>,
     bugs: fn() -> &'static [Bug],
     fuzzed_options: &'static [(&'static str, &'static str)],
+    pub(super) swarm_variants: &'static [&'static [(&'static str, &'static str)]],
     pub(super) runner: &'static dyn Runner,
 }
 
@@ -142,6 +146,7 @@ impl Entry {
             timers: timers::<P>,
             bugs: P::bugs,
             fuzzed_options: P::FUZZED_OPTIONS,
+            swarm_variants: if FullBuild::HERE { P::SWARM_VARIANTS } else { &[] },
             runner: &Typed::<P>(PhantomData),
         }
     }

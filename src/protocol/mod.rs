@@ -72,6 +72,7 @@ use std::hash::Hash;
 
 use crate::kv::ShownKeys;
 use crate::protocol::view::{DescribeMessage, DescribeNote, NodeView, Vocabulary, Window};
+use crate::rng::Ratio;
 use crate::types::{ClientId, NodeId, NodeSet};
 
 /// A consensus protocol. The implementing type is the state of one node in memory.
@@ -253,6 +254,30 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     /// Options that are set when the faults of a random run end. With them, the cluster must be able to make progress
     /// again, whatever [`Protocol::FUZZED_OPTIONS`] were set before.
     const RECOVERY_OPTIONS: &'static [(&'static str, &'static str)] = &[];
+
+    /// Groups of options that some runs with aimed faults have from start to end. Safety and progress depend on none.
+    #[doc(hidden)]
+    const SWARM_VARIANTS: &'static [&'static [(&'static str, &'static str)]] = &[];
+
+    /// How far clocks may drift, if safety relies on them in this configuration.
+    #[doc(hidden)]
+    fn drift_bound(config: &Self::Config) -> Option<Ratio> {
+        let _ = config;
+        None
+    }
+
+    /// The voters as this node knows them; during a change, the new ones. Empty if members never change.
+    #[doc(hidden)]
+    fn voters(&self) -> NodeSet {
+        NodeSet::EMPTY
+    }
+
+    /// Whether no other node can count on this one any more, so that its disk may be replaced.
+    #[doc(hidden)]
+    fn is_forgotten(nodes: &[Option<Self>], node: NodeId) -> bool {
+        let _ = (nodes, node);
+        false
+    }
 
     /// Checks whether the node can carry out an admin command now. The simulation calls this first, and sends
     /// [`Input::AdminCommand`] only after an `Ok`.

@@ -29,7 +29,8 @@ impl Raft {
         let match_index = |id| if id == self.id { self.flushed } else { leader.matched(id) };
         let replicated = config.majority_match_index(self.members(), self.id, match_index);
         let any_term = !config.own_term_only || config.has_bug(RaftBug::CommitOldTerm);
-        let commits = replicated > self.commit && (any_term || self.log.term_at(replicated) == Some(self.term));
+        let commits =
+            replicated > self.commit && self.log.term_at(replicated).is_some_and(|term| any_term || term == self.term);
         if out.keeps_rules() {
             // Without a majority for any new entry, the next one shows what is missing.
             let (n, Members { voters, outgoing, .. }) = (replicated.max(self.commit.next()), *self.members());

@@ -18,7 +18,8 @@ use crate::types::{LogIndex, NodeId, NodeSet, Spread};
 /// round of that message, and rounds begin anew in each term. So an answer that looks like such a refusal proves nothing to
 /// a node that leads again.
 pub(super) fn confirmed_round(config: &Config, round: u64, may_be_old: bool) -> u64 {
-    if may_be_old && config.follows(IGNORE_OLD_REFUSALS) { 0 } else { round }
+    let is_on = config.follows(IGNORE_OLD_REFUSALS) && !config.has_bug(RaftBug::LateRefusalConfirmsRead);
+    if may_be_old && is_on { 0 } else { round }
 }
 
 impl Raft {

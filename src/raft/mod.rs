@@ -152,6 +152,7 @@ use crate::protocol::{
     self, AdminCommand, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant, NodeChange,
     Protocol, ProtocolOption, StepContext, Topic,
 };
+use crate::rng::Ratio;
 use crate::types::{ClientId, CompactSort, Gather, LogIndex, NodeId, NodeSet};
 
 /// Where a node puts the effects of an input.
@@ -169,6 +170,7 @@ impl Protocol for Raft {
     const CATCH_PANICS: bool = false;
     const FUZZED_OPTIONS: &'static [(&'static str, &'static str)] = options::FUZZED_OPTIONS;
     const RECOVERY_OPTIONS: &'static [(&'static str, &'static str)] = options::RECOVERY_OPTIONS;
+    const SWARM_VARIANTS: &'static [&'static [(&'static str, &'static str)]] = options::SWARM_VARIANTS;
 
     fn node_count(config: &Config) -> u8 {
         config.nodes
@@ -294,6 +296,18 @@ impl Protocol for Raft {
         }
     }
 
+    fn drift_bound(config: &Config) -> Option<Ratio> {
+        (config.reads == Read::Lease).then_some(config.drift_bound)
+    }
+
+    fn voters(&self) -> NodeSet {
+        self.members().voters
+    }
+
+    fn is_forgotten(nodes: &[Option<Self>], node: NodeId) -> bool {
+        verify::forgotten::is_forgotten(nodes, node)
+    }
+
     fn check_admin_command(&self, config: &Config, command: AdminCommand) -> Result<(), String> {
         self.check_command(config, command).map_err(|why| why.to_string())
     }
@@ -386,6 +400,8 @@ impl Raft {
         match message {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),
             Message::RequestVoteReply { term, granted, pre } => self.count_vote(config, from, term, granted, pre, out),
+            Message::AppendEntriesReply { round, .. } | Message::InstallSnapshotReply { round, .. }
+                if self.is_before_rejoin(from, round) => {}
             Message::AppendEntriesReply { term, round, last, result } if term == self.term => {
                 let may_be_old = matches!(result, AppendResult::Mismatch { hint: None, .. });
                 self.record_answer(config, from, heartbeat::confirmed_round(config, round, may_be_old), out);

@@ -114,6 +114,11 @@ impl Progress {
         Progress { matched: LogIndex::ZERO, next, state, heard: true, round: 0 }
     }
 
+    /// Whether the leader has sent the follower anything.
+    pub(super) fn was_contacted(&self) -> bool {
+        self.state != ProgressState::Probe { waiting: None } || self.matched > LogIndex::ZERO
+    }
+
     /// The follower's log matches up to `index`. Returns whether that increases `matchIndex`.
     pub(super) fn acknowledge(&mut self, index: LogIndex) -> bool {
         // Answers can arrive out of order, so an old one may name an earlier entry.

@@ -110,6 +110,7 @@ impl Raft {
         let me = self.id;
         let Some(leader) = self.as_leader() else { return };
         for id in members.all().minus(before).iter() {
+            leader.disown_earlier_answers(config, id);
             leader.reset_progress(id, index);
         }
         leader.removed.retain(|removed| !members.all().contains(removed.node));

@@ -9,11 +9,16 @@
 //!   asked for its vote, and tells them when it next becomes the leader.
 //!
 //! This is safe, since these are ordinary AppendEntries, and the answers count for no majority.
+//!
+//! They must not count later either. A node may be added again with an empty disk while answers from its old disk are
+//! still on their way. So the leader starts a new round when it adds the node, and ignores its answers to earlier ones.
 
 use std::cmp::Reverse;
 
-use crate::raft::config::{IGNORE_REMOVED, TELL_REMOVED};
-use crate::raft::state::{Leader, RemovedNode};
+use crate::raft::bugs::RaftBug;
+use crate::raft::config::{IGNORE_OLD_ACKS, IGNORE_REMOVED, TELL_REMOVED};
+use crate::raft::progress::Progress;
+use crate::raft::state::{Leader, RemovedNode, Role};
 use crate::raft::{Config, Message, Note, Out, Raft};
 use crate::types::{Gather, LogIndex, NodeId, NodeSet, PushAll};
 
@@ -25,6 +30,15 @@ impl Leader {
     pub(super) fn start_telling(&mut self, nodes: NodeSet, index: LogIndex) {
         let until_round = self.round + ROUNDS_AFTER_REMOVAL;
         self.removed.push_all(nodes.iter().map(|node| RemovedNode { node, index, until_round }));
+    }
+
+    /// Called when a node is added. If this leader has sent it anything before, only answers to later messages count.
+    pub(super) fn disown_earlier_answers(&mut self, config: &Config, node: NodeId) {
+        let is_on = config.follows(IGNORE_OLD_ACKS) && !config.has_bug(RaftBug::LateAckAfterRejoin);
+        if is_on && self.progress.get(node.index()).is_some_and(Progress::was_contacted) {
+            self.round += 1;
+            self.rejoined.insert(node, self.round);
+        }
     }
 
     /// The removed nodes that still receive the log.
@@ -46,6 +60,11 @@ impl Raft {
         untold.iter().for_each(|node| leader.reset_progress(node, next));
         // The whole log, since a node may be a voter by an entry that only the new leader's own entry overwrites.
         leader.start_telling(untold, last);
+    }
+
+    /// Whether an answer to `round` dates from before this leader added its sender again.
+    pub(super) fn is_before_rejoin(&self, from: NodeId, round: u64) -> bool {
+        matches!(&self.role, Role::Leader(leader) if leader.rejoined.get(&from).is_some_and(|first| round < *first))
     }
 
     /// A removed node that answers gets as much time as it needs.

@@ -10,7 +10,7 @@ use crate::raft::fired::fired;
 use crate::raft::membership::MembershipLog;
 use crate::raft::progress::Progress;
 use crate::raft::{Base, Config, Disk, Log, Members, Message, Note, Out, Snapshot, StateMachine, Write};
-use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Spread, Term};
+use crate::types::{ClientId, LogIndex, NodeId, NodeSet, SortedMap, Span, Spread, Term};
 
 /// One node of a Raft cluster.
 ///
@@ -102,6 +102,8 @@ pub(super) struct Leader {
     pub progress: Vec<Progress>,
     /// Removed nodes that may not know yet that they were removed.
     pub removed: Vec<RemovedNode>,
+    /// The nodes that this leader has added again, each with the first round since then.
+    pub rejoined: SortedMap<NodeId, u64>,
     /// Uncommitted entries of the leader's own term, in bytes.
     pub uncommitted_own: u64,
     /// Uncommitted entries of earlier terms, in bytes.

@@ -163,11 +163,11 @@ fn a_script_that_fails_or_waits_for_ever_gets_a_warning() {
 /// If this fails for a new format of scenarios, accept the new IDs: stored revisions keep theirs, see the next test.
 #[test]
 fn the_id_is_the_sha_256_of_the_canonical_form() {
-    // printf 'format = 4\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
-    assert_eq!(id("script = 'crash n1'"), "f0afe1468840bc20afeda630e6a814bbe987f1e30eb756aa60b762256101922a");
+    // printf 'format = 5\nprotocol = "raft"\nseed = 1\nscript = %s\ncrash n1\n%s\n' "'''" "'''" | sha256sum
+    assert_eq!(id("script = 'crash n1'"), "e7f248c6f15dfaa311d1939f508e2c1c7817fd04b78347d9f6c9f53977b65464");
     assert_eq!(
         id("title = 'T'\n[[part]]\ntext = \"script = 'crash n1'\""),
-        "87fbe9dbb300cfc04744b24a46be41972c103908ad24660ef5cdbf3471a877c0"
+        "34186d3eea4346e835e6c633b62daecb51b736539fc0a74bf31414717dc14159"
     );
 }
 

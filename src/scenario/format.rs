@@ -4,7 +4,7 @@ use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
 /// The format that this version writes, and the newest that it reads. `www/app/scenario-file.js` has it, too.
-pub(super) const FORMAT: u64 = 4;
+pub(super) const FORMAT: u64 = 5;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.
 /// To add one, raise [`FORMAT`].
@@ -17,6 +17,7 @@ const ADDED_RULES: &[(u64, &str, &str)] = &[
     (3, "raft", "tell_removed"),
     (3, "raft", "ignore_removed"),
     (4, "raft", "ignore_old_refusals"),
+    (5, "raft", "ignore_old_acks"),
 ];
 
 /// Reads the value of `format`.
@@ -53,7 +54,7 @@ pub(super) fn possible_formats(entries: &[Entry]) -> Result<Vec<u64>, EntryError
         vec![1, 2]
     } else if has("hash") {
         // A person may also have copied the hash from a run of a later version.
-        vec![2, 1, FORMAT, 3]
+        vec![2, 1, FORMAT, 4, 3]
     } else if is_saved_moment {
         vec![2, 1]
     } else {

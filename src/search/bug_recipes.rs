@@ -158,6 +158,13 @@ const REPLACED_DURING_CHANGE: &str = "timeout n1\nsettle\nput c1 a 1 to n1\nsett
      timeout n2\ndeliver n2->n3 RequestVote\ndeliver n2->n4 RequestVote\ndeliver n3->n2\ndeliver n4->n2";
 /// n1 has begun to remove itself, and has appended a request.
 const LEAVING: &str = "timeout n1\nsettle\ntell n1 remove n1\nput c1 a 1 to n1\ndeliver c1->n1";
+/// n1 leads again, in term 2. n3 has just refused a heartbeat of term 1.
+const REFUSED_LATE: &str = "timeout n1\nsettle\ntimeout n1 heartbeat\ndrop n1->n2\ncrash n1\nrestart n1\ntimeout n1\n\
+     deliver n1->n3 RequestVote\ndeliver n3->n1\ndeliver n1->n2 RequestVote\ndeliver n1->n2\ndeliver all n2->n1\n\
+     deliver n1->n3\ndrop n1->n3";
+/// n2 is removed and wiped, and its acknowledgement of the removal is still on its way.
+const WIPED: &str = "timeout n1\nsettle\ntell n1 remove n2\ndeliver n1->n2\ndeliver n1->n3\ndeliver n3->n1\n\
+     timeout n1 heartbeat\ndrop n1->n2\ndeliver n1->n3\ncrash n2\nwipe n2";
 /// The leader n4 has finished Phase 1 and proposes a command, while n5 begins Phase 1.
 const CHALLENGED: &str = "timeout n4 phase1\ndeliver n4->n1\ndeliver n4->n2\ndeliver n1->n4\ndeliver n2->n4\n\
      drop n4->n3\ntimeout n5 phase1\nput c1 a 1 to n4\ndeliver c1->n4";
@@ -324,6 +331,18 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
         explore(RecipeBounds { may: &["start n4", "tell n1 learn n4"], after: ELECTED, ..timely(2, 2, 0) }),
     ),
     raft("removed_leader_counts_itself", "leader-completeness", &[], explore_after(LEAVING, timely(2, 3, 0))),
+    raft(
+        "late_refusal_confirms_read",
+        "fresh-reads",
+        &[THREE],
+        explore(RecipeBounds { may: &["get c1 a to n1"], after: REFUSED_LATE, ..timely(3, 3, 0) }),
+    ),
+    raft(
+        "late_ack_after_rejoin",
+        "progress",
+        &[THREE],
+        explore(RecipeBounds { may: &["tell n1 add n2"], after: WIPED, ..timely(1, 3, 0) }),
+    ),
     paxos(
         "apply_rejected_put",
         "same-outcomes",

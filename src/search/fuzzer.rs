@@ -10,6 +10,7 @@ use crate::drive::explore::Status;
 use crate::playground::Schedule;
 use crate::search::bug_exploration::BugExploration;
 use crate::search::bug_recipes::{SearchMethod, recipe_for};
+use crate::search::swarm::Start;
 use crate::search::{FailedSeed, SeedRun, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 
@@ -77,6 +78,7 @@ const MOVES_PER_TURN: u64 = 6_000;
 /// Searches for a run that fails.
 pub struct Fuzzer {
     config: SwarmConfig,
+    start: Start,
     seed: u64,
     /// The distance from one seed to the next.
     stride: u64,
@@ -101,6 +103,7 @@ impl Fuzzer {
         let turn = Turn::Seeds { until: EVENTS_PER_TURN };
         Ok(Fuzzer {
             config,
+            start: SwarmConfig::start,
             seed,
             stride: 1,
             finished_seeds: 0,
@@ -134,10 +137,20 @@ impl Fuzzer {
         Ok(Fuzzer { exploration, ..Fuzzer::new(config, seed)? })
     }
 
+    /// Starts its seed again, and runs all seeds as [`SwarmConfig::start_aimed`] does.
+    ///
+    /// # Errors
+    ///
+    /// As [`Fuzzer::new`].
+    #[doc(hidden)]
+    pub fn aimed(self) -> Result<Fuzzer, Refused> {
+        Ok(Fuzzer { start: SwarmConfig::start_aimed, run: self.config.start_aimed(self.seed)?, ..self })
+    }
+
     /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn run_only(&mut self, first: u64, stride: u64) -> Result<(), Refused> {
-        self.run = self.config.start(first)?;
+        self.run = (self.start)(&self.config, first)?;
         (self.seed, self.stride, self.exploration, self.found) = (first, stride, None, None);
         Ok(())
     }
@@ -227,7 +240,7 @@ impl Fuzzer {
     fn start_next_seed(&mut self) -> Result<(), Refused> {
         self.finished_steps += self.run.steps();
         self.seed = self.seed.wrapping_add(self.stride);
-        self.run = self.config.start(self.seed)?;
+        self.run = (self.start)(&self.config, self.seed)?;
         Ok(())
     }
 

@@ -4,9 +4,10 @@
 //! network. Here all repairs stay, and only faults go.
 
 use crate::check::LIVENESS;
+use crate::search::swarm::Start;
 use crate::search::{FailedSeed, SwarmConfig};
 use crate::sim::faults::PlannedStep;
-use crate::types::Time;
+use crate::types::{Gather, Time};
 
 impl SwarmConfig {
     /// Removes faults from a run of this swarm that breaks `liveness`, as long as it still does.
@@ -16,16 +17,24 @@ impl SwarmConfig {
     /// If the settings of the swarm are invalid, so that it has no runs.
     #[must_use]
     pub fn shrink_liveness(&self, failed: FailedSeed) -> FailedSeed {
-        self.shrink_liveness_until(failed, &|| false)
+        self.shrink_liveness_until(SwarmConfig::start, failed, &|| false)
     }
 
-    /// The same, but returns the shortest run so far when it is told to stop.
-    pub(crate) fn shrink_liveness_until(&self, mut failed: FailedSeed, should_stop: &dyn Fn() -> bool) -> FailedSeed {
+    /// The same for a run that began with `start`. Returns the shortest run so far when it is told to stop.
+    pub(crate) fn shrink_liveness_until(
+        &self,
+        start: Start,
+        mut failed: FailedSeed,
+        should_stop: &dyn Fn() -> bool,
+    ) -> FailedSeed {
         let (seed, end) = (failed.settings.seed, Time::START + self.span);
-        let start = || self.start(seed).expect("this seed has run before");
-        let mut keep_if_stuck = |plan: &[PlannedStep]| {
+        let start = || start(self, seed).expect("this seed has run before");
+        let mut keep_if_stuck = |faults: &[PlannedStep], repairs: &[PlannedStep], moments: &[Time]| {
             let mut again = start();
-            *again.run.planned_steps() = plan.to_vec();
+            *again.run.planned_steps() = [faults, repairs].concat();
+            if let Some(all) = again.run.aimed_moments() {
+                *all = moments.to_vec();
+            }
             let stuck =
                 again.finish_until(should_stop).and_then(Result::err).filter(|again| again.invariant() == LIVENESS);
             let Some(stuck) = stuck else { return false };
@@ -33,25 +42,33 @@ impl SwarmConfig {
             true
         };
         // The plan, not the steps that were taken: a repair that had nothing to do may be needed in a shorter run.
-        let mut plan = start().run.planned_steps().clone();
-        let count_faults = |plan: &[PlannedStep]| plan.partition_point(|(at, _)| *at < end);
-        let mut chunk = count_faults(&plan).next_power_of_two();
-        while chunk > 0 {
-            let mut first = 0;
-            while first < count_faults(&plan) && !should_stop() {
-                let shorter = [&plan[..first], &plan[count_faults(&plan).min(first + chunk)..]].concat();
-                if keep_if_stuck(&shorter) { plan = shorter } else { first += chunk }
-            }
-            chunk /= 2;
-        }
+        let mut run = start().run;
+        let mut faults = run.planned_steps().clone();
+        let mut repairs = faults.split_off(faults.partition_point(|(at, _)| *at < end));
+        let mut moments = run.aimed_moments().cloned().unwrap_or_default();
+        remove_chunks(&mut moments, should_stop, |fewer| keep_if_stuck(&faults, &repairs, fewer));
+        remove_chunks(&mut faults, should_stop, |fewer| keep_if_stuck(fewer, &repairs, &moments));
         // These repairs restore the settings, so they change nothing unless a fault of their kind is left.
-        for kind in ["latency", "disk", "drift"] {
-            let (of_kind, others): (Vec<_>, Vec<_>) =
-                plan.iter().cloned().partition(|(_, step)| step.to_string().starts_with(kind));
-            if count_faults(&of_kind) == 0 && keep_if_stuck(&others) {
-                plan = others;
+        for kind in ["latency", "disk", "drift", "traffic"] {
+            let is_of_kind = |(_, step): &PlannedStep| step.to_string().starts_with(kind);
+            let others: Vec<_> = repairs.iter().filter(|step| !is_of_kind(step)).cloned().gather();
+            if moments.is_empty() && !faults.iter().any(is_of_kind) && keep_if_stuck(&faults, &others, &moments) {
+                repairs = others;
             }
         }
         failed
+    }
+}
+
+/// Removes ever smaller chunks of a list, as long as the run `is_stuck` with the rest.
+fn remove_chunks<T: Clone>(list: &mut Vec<T>, should_stop: &dyn Fn() -> bool, mut is_stuck: impl FnMut(&[T]) -> bool) {
+    let mut chunk = list.len().next_power_of_two();
+    while chunk > 0 {
+        let mut first = 0;
+        while first < list.len() && !should_stop() {
+            let shorter = [&list[..first], &list[list.len().min(first + chunk)..]].concat();
+            if is_stuck(&shorter) { *list = shorter } else { first += chunk }
+        }
+        chunk /= 2;
     }
 }

@@ -14,7 +14,7 @@ use crate::scenario::{Condition, Line, Scenario, ScriptAction, Wait};
 use crate::search::FailingRun;
 use crate::search::shrink::cluster_size::cluster_sizes;
 use crate::search::shrink::to_scenario::missing_progress;
-use crate::sim::faults::{FaultConfig, FaultKind};
+use crate::sim::faults::{Draws, FaultConfig, FaultKind};
 use crate::sim::{Links, Refused, Rule, Step};
 use crate::types::{Gather, Span, Time};
 
@@ -53,6 +53,10 @@ impl SwarmConfig {
     ///
     /// If the settings are invalid.
     pub fn draw(&self, seed: u64) -> Result<(Settings, FaultConfig), Refused> {
+        self.draw_with(seed, false)
+    }
+
+    fn draw_with(&self, seed: u64, is_aimed: bool) -> Result<(Settings, FaultConfig), Refused> {
         let bug = self.bug();
         let mut base = self.settings.clone();
         for (name, value) in bug.iter().flat_map(|bug| bug.with) {
@@ -77,6 +81,9 @@ impl SwarmConfig {
             let open: Vec<_> = ONE_FAST_NODE.iter().filter(|(name, _)| is_open(name)).gather();
             open.into_iter().try_for_each(|(name, value)| base.set(name, value))?;
         }
+        if is_aimed {
+            add_variants(seed, &mut base)?;
+        }
         let mut settings = rng.sizes(&base, Settings { seed, traffic: true, ..base.clone() });
         rng.options(&base, &mut settings)?;
         rng.environment(&base, &mut settings)?;
@@ -86,7 +93,8 @@ impl SwarmConfig {
             .with_fixed_options(chosen_options(&base))
             .with_final_steps(initial_conditions(&base));
         // Most bugs need several faults within a short time.
-        let faults = if bug.is_some() && rng.below(2) == 0 { faults.rapid() } else { faults };
+        let mut faults = if bug.is_some() && rng.below(2) == 0 { faults.rapid() } else { faults };
+        faults.is_aimed = is_aimed;
         Ok((settings, faults))
     }
 
@@ -97,6 +105,17 @@ impl SwarmConfig {
     /// As [`SwarmConfig::draw`].
     pub fn start(&self, seed: u64) -> Result<SeedRun, Refused> {
         self.start_with(self.draw(seed)?)
+    }
+
+    /// Like [`SwarmConfig::start`], but if the run is random, it also has faults that look at the cluster, and more of
+    /// its settings vary. The command line and the page start such runs.
+    ///
+    /// # Errors
+    ///
+    /// As [`SwarmConfig::draw`].
+    #[doc(hidden)]
+    pub fn start_aimed(&self, seed: u64) -> Result<SeedRun, Refused> {
+        self.start_with(self.draw_with(seed, true)?)
     }
 
     /// Starts the same run without the injected bug: everything else that is random stays the same.
@@ -136,6 +155,25 @@ impl SwarmConfig {
     pub fn run(&self, seed: u64) -> Result<Result<Passed, FailedSeed>, Refused> {
         Ok(self.start(seed)?.finish_until(&|| false).expect("nothing stops the run"))
     }
+}
+
+/// [`SwarmConfig::start`] or [`SwarmConfig::start_aimed`].
+pub(crate) type Start = fn(&SwarmConfig, u64) -> Result<SeedRun, Refused>;
+
+/// Gives a run each variant of its protocol with a probability of one sixth, unless it contradicts an option that is set.
+/// In half of the runs, puts overwrite.
+fn add_variants(seed: u64, settings: &mut Settings) -> Result<(), Refused> {
+    // The streams below belong to the plan, to `SeedRng`, to the partial partition and to the aimed faults.
+    let mut draws = Draws::new(seed, 4);
+    let variants = playground::swarm_variants(&settings.protocol)?.iter().map(|variant| (*variant, 6));
+    for (variant, cases) in variants.chain([(&[("overwrite", "true")][..], 2)]) {
+        let contradicts =
+            |(name, value): &(&str, &str)| settings.options.iter().any(|set| set.0 == *name && set.1 != *value);
+        if draws.one_in(cases) && !variant.iter().any(contradicts) {
+            variant.iter().try_for_each(|(name, value)| settings.set(name, value))?;
+        }
+    }
+    Ok(())
 }
 
 /// Settings in which n1 always times out first and reaches all other nodes before they act. Bugs that only cost time
@@ -213,6 +251,12 @@ impl SeedRun {
             }
         }
         None
+    }
+
+    /// The settings of the run, and the faults so far. With them, the run can be repeated.
+    #[doc(hidden)]
+    pub fn taken(&self) -> (&Settings, &[TimedStep]) {
+        (&self.settings, self.run.taken())
     }
 
     /// How many steps the run had so far.

@@ -27,9 +27,7 @@ pub fn plan<P: Protocol>(seed: u64, nodes: u8, end: Time) -> Vec<PlannedStep> {
 
 /// Like [`plan`], but only with the faults that `config` allows.
 pub fn plan_with<P: Protocol>(seed: u64, nodes: u8, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
-    let is_fixed = |name: &str| config.fixed_options.iter().any(|fixed| fixed == name);
-    let options: Vec<_> = P::FUZZED_OPTIONS.iter().filter(|(name, _)| !is_fixed(name)).copied().gather();
-    let mut plan = draw_plan(seed, nodes, &options, end, config);
+    let mut plan = draw_plan(seed, nodes, &config.open_options::<P>(), end, config);
     let recovery = P::RECOVERY_OPTIONS.iter().map(|(name, value)| Step::Set((*name).into(), (*value).into()));
     plan.push_all(recovery.chain(config.final_steps.iter().cloned()).map(|step| (end, step)));
     plan
@@ -54,6 +52,8 @@ pub struct FaultConfig {
     rapid: bool,
     /// Steps to take when all faults are repaired.
     final_steps: Vec<Step>,
+    /// Whether the run also has faults that look at the cluster. They are no part of the plan.
+    pub(crate) is_aimed: bool,
 }
 
 /// A kind of fault.
@@ -106,7 +106,13 @@ const KINDS: [FaultKind; 13] = [
 impl FaultConfig {
     /// All kinds of faults.
     pub fn all() -> FaultConfig {
-        FaultConfig { kinds: u32::MAX, fixed_options: Vec::new(), rapid: false, final_steps: Vec::new() }
+        FaultConfig {
+            kinds: u32::MAX,
+            fixed_options: Vec::new(),
+            rapid: false,
+            final_steps: Vec::new(),
+            is_aimed: false,
+        }
     }
 
     /// A random half of all kinds, and all kinds in `needed`.
@@ -134,6 +140,12 @@ impl FaultConfig {
     #[must_use]
     pub fn with_fixed_options(self, names: Vec<String>) -> FaultConfig {
         FaultConfig { fixed_options: names, ..self }
+    }
+
+    /// The options that operators may change, with their values.
+    pub(crate) fn open_options<P: Protocol>(&self) -> Vec<(&'static str, &'static str)> {
+        let is_fixed = |name: &str| self.fixed_options.iter().any(|fixed| fixed == name);
+        P::FUZZED_OPTIONS.iter().filter(|(name, _)| !is_fixed(name)).copied().gather()
     }
 
     /// Whether faults of this kind can happen.
@@ -168,7 +180,7 @@ impl FaultConfig {
 }
 
 fn draw_plan(seed: u64, nodes: u8, options: Options<'_>, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
-    let mut draws = Draws { rng: Rng::new(seed), count: 0 };
+    let mut draws = Draws::new(seed, 0);
     let max_nodes = nodes.saturating_add(MAX_NEW_NODES).min(MAX_NODES);
     let mut nodes = nodes;
     let mut plan = Vec::new();
@@ -339,30 +351,48 @@ pub fn partial_partition(seed: u64, nodes: u8, client_endpoints: &[NodeId]) -> V
 }
 
 /// A sequence of random numbers.
-struct Draws {
+pub(crate) struct Draws {
     rng: Rng,
+    stream: u64,
     count: u64,
 }
 
 impl Draws {
+    /// The streams of a seed are independent. A plan has stream 0.
+    pub(crate) fn new(seed: u64, stream: u64) -> Draws {
+        Draws { rng: Rng::new(seed), stream, count: 0 }
+    }
+
     /// An integer from 0 to `bound - 1`.
-    fn below(&mut self, bound: u64) -> u64 {
+    pub(crate) fn below(&mut self, bound: u64) -> u64 {
         self.count += 1;
-        self.rng.below(Purpose::Fault, [self.count, 0], bound)
+        self.rng.below(Purpose::Fault, [self.count, self.stream], bound)
+    }
+
+    /// True in one of so many cases.
+    pub(crate) fn one_in(&mut self, cases: u64) -> bool {
+        self.below(cases) == 0
+    }
+
+    /// One of these items, if there is any.
+    pub(crate) fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
+        let items: Vec<T> = items.into_iter().gather();
+        let index = usize::try_from(self.below(items.len().max(1) as u64)).ok()?;
+        items.into_iter().nth(index)
     }
 
     /// A probability of 0 to `max` percent.
-    fn ratio(&mut self, max: u32) -> Ratio {
+    pub(crate) fn ratio(&mut self, max: u32) -> Ratio {
         Ratio::percent(u32::try_from(self.below(u64::from(max) + 1)).unwrap_or(0))
     }
 
     /// One of the first `nodes` nodes.
-    fn node(&mut self, nodes: u8) -> NodeId {
+    pub(crate) fn node(&mut self, nodes: u8) -> NodeId {
         NodeId(u8::try_from(1 + self.below(u64::from(nodes))).unwrap_or(1))
     }
 
     /// The links between two nodes, in one or both directions. All links if there is only one node.
-    fn links(&mut self, nodes: u8) -> Links {
+    pub(crate) fn links(&mut self, nodes: u8) -> Links {
         if nodes < 2 {
             return Links::All;
         }

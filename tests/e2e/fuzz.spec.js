@@ -41,7 +41,7 @@ test('a link to a found run shows the same violation', { tag: '@firefox' }, asyn
 
 test('a bug that random faults seldom show is found by exploring', async ({ page }) => {
   await openPaused(page, 'nodes=3');
-  const { result, open } = await findRun(page, 'forget_vote');
+  const { result, open } = await findRun(page, 'term_and_vote_apart');
   await expect(result).toContainText('in one of all schedules');
   await open.click();
   await expect(page.getByRole('tab', { name: 'Scenario', exact: true })).toHaveAttribute('aria-selected', 'true');

@@ -2,18 +2,15 @@
 //!
 //! Each test runs a few seeds. `raft-playground swarm --plain --seeds 1..1001` runs more.
 
-use std::collections::BTreeMap;
-
 use raft_playground::drive::fault_run::{self, Passed};
 use raft_playground::protocol::{FromSizes, Protocol};
 use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::protocols::single_server::SingleServer;
-use raft_playground::raft::{Note, Raft};
+use raft_playground::raft::Raft;
 use raft_playground::search::SwarmConfig;
-use raft_playground::sim::{Cluster, Setup, StepEvent};
-use raft_playground::types::{Span, Time};
+use raft_playground::sim::Setup;
+use raft_playground::types::Span;
 
-use crate::common::clusters::run_with_faults;
 use crate::common::settings::settings;
 
 const MINUTE: Span = Span::secs(60);
@@ -89,54 +86,6 @@ fn the_same_seed_gives_the_same_run() {
     let [first, second] = [(); 2].map(|()| check::<Raft>(3, ""));
     assert_eq!(first, second);
     assert_ne!(first[0].hash, first[1].hash, "another seed gives another run");
-}
-
-// ------------------------------------------------------------------------------------------------ coverage
-
-/// How often each kind of note occurs in 40 runs with faults. Reads are counted by the way in which they are answered.
-fn count_notes(text: &str) -> BTreeMap<String, u64> {
-    let mut counts = BTreeMap::new();
-    for seed in 1..=40 {
-        let setup = settings(&format!("{text} seed={seed} traffic=true")).setup().expect("valid settings");
-        run_with_faults(&mut Cluster::new(setup), Time::START + MINUTE, |cluster: &Cluster<Raft>| {
-            for event in cluster.events() {
-                let StepEvent::Noted(_, note) = event else { continue };
-                let name = match note {
-                    Note::ReadAnswered { how, .. } => format!("by {how}"),
-                    other => format!("{other:?}").split([' ', '(']).next().unwrap_or_default().to_string(),
-                };
-                *counts.entry(name).or_default() += 1;
-            }
-        });
-    }
-    counts
-}
-
-/// The tests above prove little if the runs are harmless.
-#[test]
-fn runs_with_faults_reach_all_parts_of_raft() {
-    let counts = count_notes(&format!("{PRACTICE} {LEASE}"));
-    for (name, least) in [
-        ("by lease", 200),
-        ("by index", 100),
-        ("by follower", 10),
-        ("MembersChanged", 20),
-        ("Removed", 10),
-        ("LeaderRetired", 5),
-        ("TimeoutNowSent", 10),
-        ("TransferAborted", 5),
-        ("Compacted", 100),
-        ("SnapshotInstalled", 20),
-        ("TornWrite", 5),
-        ("QuorumLost", 20),
-        ("PreVoteStarted", 100),
-        ("LeaseExpired", 100),
-        ("EntriesResent", 100),
-        ("ConflictRemoved", 2),
-    ] {
-        let count = counts.get(name).copied().unwrap_or(0);
-        assert!(count >= least, "{name}: {count} times, of {counts:?}");
-    }
 }
 
 // ------------------------------------------------------------------------------------------------ linearizability

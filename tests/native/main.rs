@@ -10,6 +10,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 mod common;
 
+mod aimed_faults;
 mod bug_recipes;
 mod bugs;
 mod change_detection;
@@ -55,6 +56,7 @@ mod sim_steps;
 mod simulation;
 mod single_server;
 mod swarm;
+mod swarm_reach;
 mod tla;
 mod travel;
 mod typed_files;

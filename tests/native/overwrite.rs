@@ -111,9 +111,9 @@ fn the_answers_alone_reveal_a_stale_read_and_a_put_that_is_applied_twice() {
 #[test]
 fn a_swarm_finds_wrong_answers_and_the_shrunk_run_keeps_the_store() {
     let folder = empty_folder("overwrite-swarm");
-    let options = "--set overwrite=true --bug no_sessions --invariant linearizability --seeds 44..45 --for 3s --shrink";
+    let options = "--set overwrite=true --bug no_sessions --invariant linearizability --seeds 1..999 --for 3s --shrink";
     assert_eq!(shell(&folder, &format!("raft-playground swarm {options}")).status.code(), Some(1));
-    let shrunk = std::fs::read_to_string(folder.join("swarm-44.toml")).unwrap();
+    let shrunk = std::fs::read_to_string(folder.read_dir().unwrap().next().expect("a file").unwrap().path()).unwrap();
     assert_contains(&shrunk, &["overwrite = true", "expect violation linearizability"]);
     play(&scenario(&shrunk));
 }

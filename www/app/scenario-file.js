@@ -10,7 +10,7 @@ export { MAX_BYTES, TOO_LARGE, isLecture, isTooLarge } from './scenario-text.js'
 /** @typedef {import('../model/types.js').ScenarioEntry} ScenarioEntry */
 
 /** The newest format that this page reads, as in `src/scenario/format.rs`. */
-const FORMAT = 4;
+const FORMAT = 5;
 /**
  * Names and numbers may have this many characters in total: many names are slow to read, and no scenario needs them.
  */

@@ -58,7 +58,7 @@ export function writeStory(title, servers, scenes) {
     ...(question ? [askLine(question)] : []),
   ]);
   const settings = [
-    'format = 4',
+    'format = 5',
     `title = "${escape(title)}"`,
     `num_nodes = ${servers}`,
     'num_clients = 3',

@@ -1,7 +1,7 @@
 //! The actions of a recorded run.
 
-use crate::sim::{Links, MessageOp, Step};
-use crate::types::{Process, Time};
+use crate::sim::{DiskOp, Links, MessageOp, Step};
+use crate::types::{NodeId, Process, Time};
 
 /// One action of a recorded run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -27,6 +27,16 @@ pub enum Action {
     All(Links),
     /// Deliver every message and every reply, the oldest first, until no message is left.
     Settle,
+}
+
+impl Action {
+    /// The node whose disk this action wipes or restores.
+    pub(crate) fn replaced_disk(&self) -> Option<NodeId> {
+        match self {
+            Action::Step(Step::ChangeDisk(node, DiskOp::Wipe | DiskOp::Restore, _)) => Some(*node),
+            _ => None,
+        }
+    }
 }
 
 /// Identifies a message by the action that sent it. This stays the same if other actions are removed.

@@ -6,7 +6,7 @@ use crate::drive::replay::Action;
 use crate::protocol::Protocol;
 use crate::protocol::view::DescribeMessage;
 use crate::sim::{Client, Cluster, Links, MessageOp, Setup, SimEvent, Step, StepEvent, message_kind, schedule};
-use crate::types::{Gather, MessageId, Process, Time};
+use crate::types::{Gather, MessageId, NodeId, Process, Time};
 
 /// A new cluster in which only this invariant is checked: one bug may break several, but only this one counts.
 pub(crate) fn start<P: Protocol>(setup: Setup<P>, invariant: &str) -> CheckedCluster<P> {
@@ -25,6 +25,8 @@ pub(crate) trait ReplayedCluster {
     /// Waits for progress if it can be expected, and returns whether it came. Otherwise liveness may be broken.
     fn makes_progress(&mut self, max_steps: u64) -> bool;
     fn violation(&self) -> Option<&Violation>;
+    /// See [`Protocol::is_forgotten`].
+    fn is_forgotten(&self, node: NodeId) -> bool;
     fn now(&self) -> Time;
     fn steps(&self) -> u64;
     fn clients(&self) -> &[Client];
@@ -64,6 +66,10 @@ impl<P: Protocol> ReplayedCluster for CheckedCluster<P> {
 
     fn violation(&self) -> Option<&Violation> {
         self.violations.first()
+    }
+
+    fn is_forgotten(&self, node: NodeId) -> bool {
+        P::is_forgotten(self.cluster.states(), node)
     }
 
     fn now(&self) -> Time {

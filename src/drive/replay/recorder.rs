@@ -81,6 +81,7 @@ impl Recorder<'_> {
             Step::Deliver(id) => self.op(MessageOp::Deliver, *id),
             Step::Drop(id) => self.op(MessageOp::Drop, *id),
             Step::Duplicate(id) => self.op(MessageOp::Duplicate, *id),
+            Step::Delay(id, span) => self.op(MessageOp::Delay(*span), *id),
             step => Some(Action::Step(step.clone())),
         };
         if let Some(action) = action.filter(|_| !self.replayer.is_over()) {

@@ -123,6 +123,15 @@ impl<'a> Replayer<'a> {
         self.finish(end)
     }
 
+    /// Whether these actions replace only the disks of nodes that all others have forgotten.
+    pub(crate) fn replaces_disks_safely(mut self, actions: &[NumberedAction]) -> bool {
+        actions.iter().all(|numbered| {
+            let is_safe = numbered.action.replaced_disk().is_none_or(|node| self.cluster.is_forgotten(node));
+            self.replay(numbered);
+            is_safe
+        })
+    }
+
     /// Whether the invariant is broken, or the limit of steps is reached.
     pub(super) fn is_over(&self) -> bool {
         self.cluster.violation().is_some() || self.cluster.steps() >= self.max_steps

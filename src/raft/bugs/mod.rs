@@ -396,4 +396,28 @@ injected_bugs! {
         right: "voters.filter(holds).len() >= majority",
         wrong: "voters.with(me).filter(holds).len() >= majority",
     }
+
+    // Answers that arrive very late.
+    LateRefusalConfirmsRead = "late_refusal_confirms_read" {
+        label: "confirm a read with a late refusal",
+        sentence: "A node that leads again confirms a read with the refusal of a message from its earlier term.",
+        section: "dissertation §6.4",
+        seen_in: "this project, until format 4",
+        needs: &[Need::Reorder, Need::Loss],
+        with: &[("reads", "index")],
+        breaks: "fresh-reads",
+        right: "if !reply.may_be_old { confirm(reply.round) }",
+        wrong: "confirm(reply.round)",
+    }
+    LateAckAfterRejoin = "late_ack_after_rejoin" {
+        label: "count a late acknowledgement of a replaced node",
+        sentence: "A leader adds a removed node again, and counts an acknowledgement from before its disk was wiped.",
+        section: "dissertation §3.8, §4.1",
+        seen_in: "this project, until format 5",
+        needs: &[Need::Reorder, Need::Crash, Need::AdminCommand],
+        with: &[],
+        breaks: "progress",
+        right: "if reply.round < added_in_round[from] { return }",
+        wrong: "// the round is not checked",
+    }
 }

@@ -9,8 +9,8 @@ use crate::protocol::view::Kind;
 use crate::protocol::{ProtocolOption, added_rule_option};
 use crate::raft::Config;
 use crate::raft::config::{
-    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_OLD_REFUSALS, IGNORE_REMOVED, PRIORITY_YIELDS, TELL_REMOVED,
-    TIMER_LIMITS,
+    COUNT_INHERITED_BYTES, EARLY_PROBE, IGNORE_OLD_ACKS, IGNORE_OLD_REFUSALS, IGNORE_REMOVED, PRIORITY_YIELDS,
+    TELL_REMOVED, TIMER_LIMITS,
 };
 use crate::rng::Ratio;
 use crate::types::{Gather, NodeId, SortedMap, Span, Spread};
@@ -346,6 +346,13 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "A refusal that may answer a message of an earlier term confirms no read and no lease. Otherwise a read may be stale.",
         "since format 4"
     ),
+    added_rule_option!(
+        IGNORE_OLD_ACKS,
+        "ignore_old_acks",
+        "ignore old acknowledgements",
+        "A leader that adds a removed node again ignores its earlier answers. Otherwise it may count entries of a wiped disk.",
+        "since format 5"
+    ),
 ];
 
 /// Sets all options at once. Its value is `own` if the options match neither preset.
@@ -420,6 +427,18 @@ pub(in crate::raft) const FUZZED_OPTIONS: &[(&str, &str)] = &[
     ("sessions", "true"),
     ("session_timeout", "1s"),
     ("session_timeout", "3600s"),
+];
+
+/// Options that must not change during a run, or only together.
+pub(in crate::raft) const SWARM_VARIANTS: &[&[(&str, &str)]] = &[
+    &[("noop", "false")],
+    &[("sessions", "false")],
+    &[("reads", "lease"), ("withhold_votes", "true")],
+    &[("drift_bound", "50%")],
+    &[("drift_bound", "20%")],
+    &[("election", "150ms..400ms"), ("heartbeat", "30ms")],
+    &[("election", "300ms..600ms"), ("heartbeat", "140ms")],
+    &[("early_probe", "false"), ("count_inherited_bytes", "false")],
 ];
 
 /// Options that let a cluster recover once faults end. Without the first two, a removed node can depose leaders again

@@ -75,6 +75,9 @@ impl Explorable for Raft {
                 let Leader { sent_timeout_now, reads, acks_by_client, transfer, held, .. } = &**leader;
                 (2u8, removed, uncommitted_own, clock, round, heartbeat_round, confirmed_round, leases).hash(hasher);
                 (sent_timeout_now, reads, acks_by_client, transfer, held).hash(hasher);
+                if !leader.rejoined.is_empty() {
+                    leader.rejoined.hash(hasher);
+                }
             }
         }
     }

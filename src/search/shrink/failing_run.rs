@@ -156,6 +156,11 @@ impl FailingRun {
         self.settings.clone().without_unsafe_options() != self.settings || self.actions.iter().any(sets_unsafe_option)
     }
 
+    /// Whether the run keeps to the procedure for replacing a disk, if it replaces any.
+    pub(super) fn replaces_disks_safely(&self) -> bool {
+        playground::replaces_disks_safely(&self.settings, &self.actions, &self.invariant)
+    }
+
     /// The same run without injected bugs and with all safety rules.
     fn control_run(&self) -> FailingRun {
         let actions = self.actions.iter().filter(|numbered| !sets_unsafe_option(numbered)).cloned().gather();

@@ -43,7 +43,7 @@ impl Shrinker {
         let order = ShrinkStrategy::order(&run);
         let current = ShrinkStrategy::start(&run, order[0])
             .ok_or_else(|| Refused(format!("{} holds when this run is repeated", run.invariant)))?;
-        let (original, attempts) = (current.run.clone(), Attempts::default());
+        let (original, attempts) = (current.run.clone(), Attempts::new(&current.run));
         Ok(Shrinker { original, order, current, best: None, finished: 0, attempts, steps: 0, done: false })
     }
 

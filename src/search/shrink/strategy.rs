@@ -72,11 +72,18 @@ const ROUNDS: usize = 3;
 const MAX_REJECTED: usize = 1_000_000;
 
 /// The candidates that were replayed, by any strategy.
-#[derive(Default)]
 pub(super) struct Attempts {
+    /// Whether the original run replaces disks safely. Then a candidate must, too, or a lost disk would become the cause.
+    keeps_disks_safe: bool,
     /// The hashes of rejected candidates, so that none is replayed twice.
     rejected: SortedMap<u64, ()>,
     pub(super) trials: u64,
+}
+
+impl Attempts {
+    pub(super) fn new(original: &FailingRun) -> Attempts {
+        Attempts { keeps_disks_safe: original.replaces_disks_safely(), rejected: SortedMap::default(), trials: 0 }
+    }
 }
 
 /// A strategy with the smallest run that it has reached.
@@ -177,15 +184,16 @@ impl ShrinkStrategy {
         // A candidate with fewer actions may need more steps, but not many more.
         let max_steps = self.failure.steps.saturating_mul(2).saturating_add(1_000);
         let (failure, steps) = candidate.replay_within(max_steps);
-        let Some(failure) = failure else {
+        let trimmed = failure.map(|failure| (candidate.trim(&failure), failure));
+        let Some((run, failure)) = trimmed.filter(|(run, _)| !attempts.keeps_disks_safe || run.replaces_disks_safely())
+        else {
             if attempts.rejected.len() >= MAX_REJECTED {
                 attempts.rejected = SortedMap::default();
             }
             attempts.rejected.insert(hash, ());
             return (false, steps);
         };
-        self.run = candidate.trim(&failure);
-        self.failure = failure;
+        (self.run, self.failure) = (run, failure);
         (true, steps)
     }
 }

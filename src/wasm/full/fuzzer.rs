@@ -33,7 +33,8 @@ impl Fuzzer {
     pub fn new(js_settings: JsSettings, seed: u32) -> Result<Fuzzer, JsError> {
         let settings = settings(&js_settings)?;
         let config = SwarmConfig { settings, span: FAULTS, invariant: None, randomize: true };
-        Ok(Fuzzer { inner: search::Fuzzer::with_recipe(config, u64::from(seed)).map_err(refuse)? })
+        let inner = search::Fuzzer::with_recipe(config, u64::from(seed)).and_then(search::Fuzzer::aimed);
+        Ok(Fuzzer { inner: inner.map_err(refuse)? })
     }
 
     /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules. So several workers

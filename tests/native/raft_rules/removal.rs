@@ -90,6 +90,22 @@ fn a_removed_node_learns_about_its_removal_and_then_gets_no_more_messages() {
     assert_eq!(net.state(), "leader t1 111 c3 | follower t1 111 c3 | outsider t1 11 c2");
 }
 
+/// The node may have a new disk by now.
+#[test]
+fn only_the_later_answers_of_a_node_that_is_added_again_count() {
+    for is_released in [false, true] {
+        let mut node = leader_of_three();
+        let old_round = appends_to(&node.execute(AdminCommand::Remove(NodeId(2))), 2)[0].round;
+        node.acknowledge(if is_released { &[3, 2] } else { &[3] }, 4);
+        node.submit(put(1));
+        let new_round = appends_to(&node.execute(AdminCommand::Add(NodeId(2))), 2)[0].round;
+        node.receive_and_flush(2, matched_in_round(2, 5, old_round));
+        assert_eq!(node.committed(), 4, "only the leader is known to have entry 5");
+        node.receive_and_flush(2, matched_in_round(2, 6, new_round));
+        assert_eq!(node.committed(), 6);
+    }
+}
+
 #[test]
 fn a_removed_node_reports_its_removal_once_and_forgets_its_leader() {
     let removed =
@@ -179,11 +195,11 @@ fn a_leader_assumes_nothing_about_the_log_of_a_node_that_is_added_again() {
     assert_eq!(node.progress_of(3), "replicate, match 3, next 4");
     node.execute(AdminCommand::Remove(NodeId(3)));
     node.acknowledge(&[2, 3], 4);
-    node.execute(AdminCommand::Add(NodeId(3)));
+    let round = appends_to(&node.execute(AdminCommand::Add(NodeId(3))), 3)[0].round;
     assert_eq!(node.progress_of(3), "probe, match 0, next 5", "it may have an empty disk now");
-    node.acknowledge(&[3], 3);
+    node.receive_and_flush(3, matched_in_round(2, 3, round));
     assert_eq!(node.committed(), 4);
-    node.acknowledge(&[3], 5);
+    node.receive_and_flush(3, matched_in_round(2, 5, round));
     assert_eq!(node.committed(), 5, "n3 counts again");
 }
 

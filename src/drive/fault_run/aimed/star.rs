@@ -1,0 +1,22 @@
+//! The worst partial partition in which a cluster must still make progress. Random cuts hardly ever lead to it.
+
+use crate::sim::faults::Draws;
+use crate::sim::{Links, Step};
+use crate::types::{Gather, NodeId, NodeSet};
+
+/// The stream of random numbers, which is that of no other part of a run.
+const STREAM: u64 = 5;
+
+/// For one seed in three: cuts all links between nodes, except those from one of the `endpoints` to a bare majority.
+pub(in crate::drive::fault_run) fn star(seed: u64, nodes: u8, endpoints: &[NodeId]) -> Option<Vec<Step>> {
+    let mut draws = Draws::new(seed, STREAM);
+    let hub = *draws.pick(endpoints).filter(|_| draws.one_in(3))?;
+    let mut majority = NodeSet::EMPTY.with(hub);
+    for _ in 0..nodes / 2 {
+        majority.insert(draws.pick(NodeSet::first(nodes).minus(majority).iter())?);
+    }
+    let pairs = NodeId::all(nodes).flat_map(|b| NodeId::all(b.0 - 1).map(move |a| (a, b)));
+    let is_cut =
+        |(a, b): &(NodeId, NodeId)| !(majority.contains(*a) && majority.contains(*b) && [*a, *b].contains(&hub));
+    Some(pairs.filter(is_cut).map(|(a, b)| Step::Cut(Links::Both(a.into(), b.into()))).gather())
+}
