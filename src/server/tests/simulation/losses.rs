@@ -25,9 +25,13 @@ pub(super) const LOSSES: [Loss; 4] = [Loss::DamagedFile, Loss::OldFile, Loss::De
 impl Loss {
     /// Afterwards the node `is_lost`, unless it has come to no harm.
     pub(super) fn inflict(self, world: &mut World, id: NodeId) -> Checked {
-        // After a crash, the mark may lag or be torn, and docs/real-cluster.md promises less.
+        // A node that is down may have lost power while it was busy, and then docs/real-cluster.md promises less.
         let Some(process) = &world.node(id).process else { return Ok(()) };
-        let (founders, backup) = (process.storage.files.identity.founders, world.node(id).backup.take().unwrap());
+        let (founders, is_sealed) = (process.storage.files.identity.founders, process.is_sealed);
+        let backup = world.node(id).backup.take().unwrap();
+        if is_sealed && self != Loss::DeletedFolder {
+            world.cut_power(id);
+        }
         let (folder, dice) = (&world.nodes[id.index()].folder, &world.dice);
         let folder = match self {
             Loss::DamagedFile => damage(folder, dice),

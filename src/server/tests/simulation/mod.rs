@@ -7,6 +7,7 @@ mod faults;
 mod losses;
 mod network;
 mod operator;
+mod recovery;
 mod staged;
 mod world;
 
@@ -16,22 +17,20 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
 use super::{Dice, variable};
-use crate::kv::Command;
 use crate::protocol::Protocol;
 use crate::raft::Raft;
 use crate::rng::StableHasher;
-use crate::server::{Failure, Settings};
-use crate::types::{NodeId, Span};
-use clients::{Clients, KEYS};
+use crate::server::Settings;
+use crate::types::Span;
+use clients::Clients;
 use faults::{FAULTS, Faults};
 use losses::LOSSES;
 use operator::Operator;
-use world::{Checked, MILLISECOND, NODES, Without, World};
+use world::{Checked, MILLISECOND, Without, World};
 
 /// Those of the ordinary tests.
 const SEEDS: u64 = 100;
 const FAULT_TIME: Duration = Duration::from_secs(20);
-const RECOVERY_TIME: Duration = Duration::from_secs(120);
 
 /// With the sizes of a real server, no snapshot would have two parts, and no window would be full.
 fn draw_settings(dice: &Dice, without: Without) -> Settings {
@@ -70,70 +69,12 @@ fn run(seed: u64, without: Without) -> Checked<World> {
             operator.act(&mut world, true)?;
             faults.act(&mut world, operator.wanted)?;
         }
-        recover(&mut world, &mut clients, &mut operator)?;
+        recovery::check(&mut world, &mut clients, &mut operator)?;
         clients.judge(&world)
     };
     let result = catch_unwind(AssertUnwindSafe(&mut simulate)).unwrap_or(Err("a panic".to_string()));
     let story = || world.printed[world.printed.len().saturating_sub(30)..].join("\n");
     result.map_err(|why| format!("seed {seed}, at {:?}: {why}\n{}", world.now, story())).map(|()| world)
-}
-
-/// Without faults, the operator's change ends, all members come to the same state, and each serves without delay.
-fn recover(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
-    faults::repair(world);
-    let mut calm_since = world.now;
-    // So long can a frame be held.
-    while world.now < calm_since + Duration::from_secs(3) {
-        for id in operator.wanted.iter().filter(|id| world.replica(*id).is_none()).collect::<Vec<_>>() {
-            world.start(id)?;
-        }
-        world.run_for(10 * MILLISECOND)?;
-        clients.act(world, None)?;
-        operator.act(world, false)?;
-        let is_busy = |until: &Duration| *until > world.now + MILLISECOND;
-        let waits = world.network.busy_until.values().chain(world.nodes.iter().map(|it| &it.paused_until)).any(is_busy);
-        let obstacle = disagreement(world, operator);
-        if waits || !clients.are_idle() || !operator.is_idle() || obstacle.is_some() {
-            calm_since = world.now;
-        }
-        if world.now > FAULT_TIME + RECOVERY_TIME {
-            let states = NodeId::all(NODES).filter_map(|id| world.replica(id)).map(|it| format!("\n{}", it.status()));
-            let (obstacle, states) = (obstacle.unwrap_or_default(), states.collect::<String>());
-            return Err(format!("the cluster does not recover: {obstacle}; to do: {:?}{states}", operator.tasks));
-        }
-    }
-    let members = operator.voters.or(operator.learners);
-    for id in members.iter() {
-        let gets = KEYS.map(|key| Command::Get { key: key.into() });
-        let put = Command::Put { key: world.dice.pick(&KEYS).into(), value: id.to_string().into() };
-        for command in gets.into_iter().chain([put]) {
-            let (began, answer) = (world.now, clients.call(world, id, command.clone())?);
-            // It must not wait for a heartbeat or a review.
-            if matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) || world.now > began + 12 * MILLISECOND {
-                return Err(format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began));
-            }
-        }
-    }
-    world.run_for(Duration::from_secs(1))?;
-    let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode())).collect();
-    if states.len() == 1 { Ok(()) } else { Err("the members have different stores".to_string()) }
-}
-
-/// How a member differs from the leader, or the leader from what the operator was told.
-fn disagreement(world: &World, operator: &Operator) -> Option<String> {
-    let Some(leader) = world.leader().and_then(|id| world.replica(id)) else { return Some("no leader".into()) };
-    let (members, last) = (leader.core.members(), leader.core.log().last_index());
-    if (members.voters, members.learners) != (operator.voters, operator.learners) {
-        return Some(format!("the members are {members}, not {} and {}", operator.voters, operator.learners));
-    }
-    let agrees = |id: &NodeId| {
-        let node = &world.nodes[id.index()];
-        world.replica(*id).is_some_and(|replica| {
-            let is_current = (replica.core.commit(), replica.core.leader()) == (last, leader.core.leader());
-            is_current && replica.obstacle(node.clock + world.now).is_none()
-        })
-    };
-    members.all().iter().find(|id| !agrees(id)).map(|id| format!("{id} lags"))
 }
 
 #[test]
@@ -152,7 +93,7 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
         answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
         operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: cut off, \
-        stop: is missing, stop: old copy, stop: was deleted, installs a snapshot, has a slow disk, waiting for its disk, \
+        stop: is missing, stop: old copy, stop: was deleted, stop: lacks, installs a snapshot, has a slow disk, waiting for its disk, \
         the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
     let expected: BTreeSet<_> = expected.split(", ").map(String::from).chain(kinds).collect();
@@ -204,15 +145,7 @@ fn many_seeds_pass() {
     let (began, first) = (Instant::now(), variable("SEED").unwrap_or(SEEDS));
     let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
     for seed in first.. {
-        run(seed, Without::Nothing)
-            .map_err(|why| {
-                if variable("ALL").is_some() {
-                    println!("{:.300}", why.lines().next().unwrap())
-                } else {
-                    panic!("{why}")
-                }
-            })
-            .ok();
+        run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
         if began.elapsed() >= time {
             return println!("The seeds {first} to {seed} have passed.");
         }

@@ -45,6 +45,8 @@ pub(super) struct Process {
     queue: Batch,
     is_writing: bool,
     last_write: Duration,
+    /// Whether the disk has had a quiet moment since.
+    pub is_sealed: bool,
     /// When the replica advances next, if nothing else happens.
     wake: Option<Duration>,
 }
@@ -89,6 +91,8 @@ pub(super) struct World {
     pub network: Network,
     /// None if a test forges frames.
     pub checker: Option<Checker>,
+    /// False if a node may start with an old folder.
+    pub checks_starts: bool,
     /// By time and number: the node, its start unless any will do, and what happens.
     events: BTreeMap<(Duration, u64), (NodeId, Option<u64>, Event)>,
     scheduled: u64,
@@ -120,8 +124,21 @@ impl World {
         };
         let (nodes, checker) = (NodeId::all(NODES).map(node).collect(), Some(Checker::default()));
         let (now, network, events, scheduled, hash, printed, reached) = Default::default();
-        let mut world =
-            World { dice, without, settings, now, nodes, network, checker, events, scheduled, hash, printed, reached };
+        let mut world = World {
+            dice,
+            without,
+            settings,
+            now,
+            nodes,
+            network,
+            checker,
+            checks_starts: without != Without::Care,
+            events,
+            scheduled,
+            hash,
+            printed,
+            reached,
+        };
         NodeId::all(founders).for_each(|id| world.start(id).unwrap());
         world
     }
@@ -159,10 +176,11 @@ impl World {
         }
         let replica = Replica::new(&storage, self.settings.clone(), seed, node.clock + self.now).unwrap();
         if let Some(checker) = self.checker.as_mut().filter(|_| !node.is_foreign) {
-            checker.started(id, &storage.disk, self.without == Without::Care)?;
+            checker.started(id, &storage.disk, !self.checks_starts)?;
         }
         let (queue, is_writing, last_write, wake) = Default::default();
-        (node.process, node.stopped) = (Some(Process { storage, replica, queue, is_writing, last_write, wake }), None);
+        (node.process, node.stopped) =
+            (Some(Process { storage, replica, queue, is_writing, last_write, is_sealed: true, wake }), None);
         self.reached.extend(warning.map(|_| "torn write".to_string()));
         self.advance(id)
     }
@@ -274,13 +292,13 @@ impl World {
                 if node.folder.state().unnoticed.is_empty() {
                     checker.iter_mut().for_each(|checker| checker.stored(id, &process.storage.disk));
                 }
-                (process.is_writing, process.last_write) = (false, self.now);
+                (process.is_writing, process.last_write, process.is_sealed) = (false, self.now, false);
                 self.schedule(id, MILLISECOND / 20, Event::Flushed(flushed));
                 self.schedule(id, QUIET_TIME, Event::Seal);
             }
             Event::Flushed(flushed) => process.replica.flushed(flushed, now),
             Event::Seal if process.is_writing || self.now < process.last_write + QUIET_TIME => {}
-            Event::Seal => process.storage.seal()?,
+            Event::Seal => process.is_sealed = process.storage.seal().map(|()| true)?,
             Event::Snapshot(job) => self.schedule(id, self.dice.millis(&[1, 20]), Event::Taken(job.run()?)),
             Event::Taken(snapshot) => process.replica.snapshot_taken(snapshot, now),
         }
