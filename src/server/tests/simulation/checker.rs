@@ -22,7 +22,7 @@ pub(super) struct Checker {
     pub frames: BTreeSet<&'static str>,
 }
 
-fn require(holds: bool, otherwise: impl FnOnce() -> String) -> Checked {
+pub(super) fn require(holds: bool, otherwise: impl FnOnce() -> String) -> Checked {
     holds.then_some(()).ok_or_else(otherwise)
 }
 

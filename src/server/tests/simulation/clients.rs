@@ -27,7 +27,7 @@ struct Attempt {
     /// Its place in the history.
     request: usize,
     answer: oneshot::Receiver<Answer>,
-    /// Whether its value differs from the one that the ID was first used with.
+    /// Whether it differs from the write that the ID was first used with.
     reuses_id: bool,
 }
 
@@ -119,7 +119,11 @@ impl Clients {
 
     fn send(&self, world: &mut World, node: NodeId, request: usize, reuses_id: bool) -> Attempt {
         let Request { command, overwrites, id, .. } = self.history[request].clone();
-        let command = if reuses_id { Command::Put { key: KEYS[0].into(), value: "reused".into() } } else { command };
+        let other = Command::Delete { key: "reused".into() };
+        let (command, overwrites) = match reuses_id {
+            true => world.dice.pick(&[(other, overwrites), (command, !overwrites)]),
+            false => (command, overwrites),
+        };
         let answer = world.ask(node, move |replica, reply, now| match command {
             Command::Get { key } => replica.get(key, reply, now),
             command => replica.write(command, overwrites, id.as_deref(), reply, now),

@@ -28,7 +28,7 @@ impl Loss {
         // A node that is down may have lost power while it was busy, and then docs/real-cluster.md promises less.
         let Some(process) = &world.node(id).process else { return Ok(()) };
         let (founders, is_sealed) = (process.storage.files.identity.founders, process.is_sealed);
-        let backup = world.node(id).backup.take().unwrap();
+        let backup = world.node(id).backup.clone();
         if is_sealed && self != Loss::DeletedFolder {
             world.cut_power(id);
         }

@@ -122,7 +122,7 @@ impl Operator {
                 self.wanted = self.wanted.without(id);
                 world.kill(id);
             }
-            Task::Backup(id) => world.node(id).backup = Some(world.node(id).folder.after_kill(None)),
+            Task::Backup(id) if world.dice.one_in(2) => world.node(id).backup = world.node(id).folder.after_kill(None),
             Task::Lose(id, loss) => {
                 loss.inflict(world, id)?;
                 if world.node(id).is_lost && loss != Loss::OldCopy {
@@ -130,7 +130,7 @@ impl Operator {
                 }
             }
             Task::Repair(id) if world.node(id).is_lost => self.tasks.extend(replacement(id)),
-            Task::Repair(_) => {}
+            Task::Backup(_) | Task::Repair(_) => {}
         }
         self.tasks.pop_front();
         Ok(())

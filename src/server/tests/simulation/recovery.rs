@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::checker::require;
 use super::clients::{Clients, KEYS};
 use super::faults;
 use super::operator::Operator;
 use super::world::{Checked, MILLISECOND, NODES, World};
 use crate::kv::Command;
-use crate::server::{Failure, REQUEST_TIME};
+use crate::server::{Failure, Goal, REQUEST_TIME};
 use crate::types::{NodeId, NodeSet};
 
 const RECOVERY_TIME: Duration = Duration::from_secs(120);
@@ -28,8 +29,10 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
     }
     world.run_for(SECOND)?;
     let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode())).collect();
-    if states.len() > 1 {
-        return Err("the members have different stores".to_string());
+    require(states.len() == 1, || "the members have different stores".to_string())?;
+    for core in members.iter().filter_map(|id| world.replica(id)).map(|replica| &replica.core) {
+        let entries = core.commit().0 - core.snapshot().map_or(0, |snapshot| snapshot.index.0);
+        require(world.settings.snapshot_every.is_none_or(|every| entries < every), || "a snapshot is overdue".into())?;
     }
     if operator.voters.len() < 3 { Ok(()) } else { suffer_one_fault(world, clients, operator.voters) }
 }
@@ -47,8 +50,9 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
         operator.act(world, false)?;
         let is_busy = |until: &Duration| *until > world.now + MILLISECOND;
         let waits = world.network.busy_until.values().chain(world.nodes.iter().map(|it| &it.paused_until)).any(is_busy);
+        let writes = world.nodes.iter().flat_map(|node| &node.process).any(|process| process.is_writing);
         let obstacle = disagreement(world, operator);
-        if waits || !clients.are_idle() || !operator.is_idle() || obstacle.is_some() {
+        if waits || writes || !clients.are_idle() || !operator.is_idle() || obstacle.is_some() {
             calm_since = world.now;
         }
         if world.now > began + RECOVERY_TIME {
@@ -60,24 +64,47 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
     Ok(())
 }
 
-/// In a calm cluster, more is promised than safety.
+/// In a calm cluster, one fault or one request of the operator has a known outcome.
 fn suffer_one_fault(world: &mut World, clients: &mut Clients, voters: NodeSet) -> Checked {
     let leader = world.leader().ok_or("the leader is gone without a fault")?;
     let follower = world.dice.pick(&voters.without(leader).iter().collect::<Vec<_>>());
     let command = world.dice.pick(&[put(world), Command::Get { key: KEYS[0].into() }]);
-    if world.dice.one_in(2) {
+    match world.dice.below(4) {
         // The request goes to the dead leader first.
-        world.kill(leader);
-        return expect_answer(world, clients, follower, command, REQUEST_TIME);
+        0 => {
+            world.kill(leader);
+            expect_answer(world, clients, follower, command, REQUEST_TIME)
+        }
+        1 => {
+            world.network.split(NodeSet::EMPTY.with(follower));
+            let (began, answer) = (world.now, clients.call(world, follower, command)?);
+            let is_in_time = (REQUEST_TIME..REQUEST_TIME + SECOND / 10).contains(&(world.now - began));
+            require(is_in_time, || {
+                format!("{follower} is cut off, and answers {answer:?} after {:?}", world.now - began)
+            })
+        }
+        2 => {
+            let mut answer =
+                world.ask(leader, move |replica, reply, now| replica.pursue(Goal::Leader(follower), reply, now));
+            let end = world.now + SECOND;
+            while answer.is_empty() && world.now < end {
+                world.step(SECOND)?;
+            }
+            let (answer, now) = (answer.try_recv(), world.leader());
+            require(answer == Ok(Ok(None)) && now == Some(follower), || {
+                format!("{now:?} leads after {answer:?}, not {follower}")
+            })
+        }
+        _ => {
+            let old = world.node(follower).folder.after_kill(None);
+            expect_answer(world, clients, follower, put(world), PROMPT_TIME)?;
+            world.run_for(SECOND)?;
+            (world.node(follower).folder, world.node(follower).is_lost, world.checks_starts) = (old, true, false);
+            world.start(follower)?;
+            world.run_for(SECOND)?;
+            require(world.replica(follower).is_none(), || format!("the leader lets {follower} run with an old folder"))
+        }
     }
-    let old = world.node(follower).folder.after_kill(None);
-    let command = put(world);
-    expect_answer(world, clients, follower, command, PROMPT_TIME)?;
-    world.run_for(SECOND)?;
-    (world.node(follower).folder, world.node(follower).is_lost, world.checks_starts) = (old, true, false);
-    world.start(follower)?;
-    world.run_for(SECOND)?;
-    world.replica(follower).map_or(Ok(()), |_| Err(format!("the leader lets {follower} run with an old folder")))
 }
 
 /// Its value is unique.
@@ -87,10 +114,8 @@ fn put(world: &World) -> Command {
 
 fn expect_answer(world: &mut World, clients: &mut Clients, id: NodeId, command: Command, limit: Duration) -> Checked {
     let (began, answer) = (world.now, clients.call(world, id, command.clone())?);
-    if matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) || world.now > began + limit {
-        return Err(format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began));
-    }
-    Ok(())
+    let is_served = !matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) && world.now <= began + limit;
+    require(is_served, || format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began))
 }
 
 /// How a member differs from the leader, or the leader from what the operator was told.

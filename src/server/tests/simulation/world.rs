@@ -43,7 +43,7 @@ pub(super) struct Process {
     pub replica: Replica,
     /// What waits while the disk is busy.
     queue: Batch,
-    is_writing: bool,
+    pub is_writing: bool,
     last_write: Duration,
     /// Whether the disk has had a quiet moment since.
     pub is_sealed: bool,
@@ -53,8 +53,8 @@ pub(super) struct Process {
 
 pub(super) struct Node {
     pub folder: Memory,
-    /// An earlier state of it.
-    pub backup: Option<Memory>,
+    /// An earlier state of it, at the latest from before the last start.
+    pub backup: Memory,
     /// For an empty folder. Zero stands for `--join`.
     pub founders: u8,
     pub process: Option<Process>,
@@ -111,7 +111,7 @@ impl World {
         let clock = Instant::now() + Duration::from_secs(3600);
         let node = |_| Node {
             folder: empty_folder(without),
-            backup: None,
+            backup: empty_folder(without),
             founders,
             process: None,
             starts: 0,
@@ -164,6 +164,7 @@ impl World {
     pub(super) fn start(&mut self, id: NodeId) -> Checked {
         self.kill(id);
         let (seed, node) = (self.dice.below(usize::MAX) as u64, &mut self.nodes[id.index()]);
+        node.backup = node.folder.after_kill(None);
         if self.without == Without::Mark {
             node.folder = node.folder.with("synced", None);
         }
