@@ -1,5 +1,6 @@
 //! Clients get, put and delete at any node, and retry writes with an ID at other ones. Their history must be linearizable.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
@@ -7,10 +8,16 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 use super::world::{Checked, NODES, World};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
+use crate::rng::StableHasher;
 use crate::server::{Answer, Failure, REQUEST_TIME};
 use crate::types::{NodeId, Text};
 
-pub(super) const KEYS: [&str; 3] = ["a", "b", "c"];
+/// They share a shard of the store, as many keys of a large store do.
+pub(super) static KEYS: LazyLock<[Text; 4]> = LazyLock::new(|| {
+    let all = (0..).map(|number: u32| Text::from(number.to_string()));
+    let mut keys = all.filter(|key| StableHasher::of(key).is_multiple_of(1 << 14));
+    std::array::from_fn(|_| keys.next().unwrap())
+});
 
 #[derive(Clone, Debug)]
 pub(super) struct Request {
@@ -105,7 +112,7 @@ impl Clients {
         let is_free = |request: &usize| self.clients.iter().flat_map(|it| &it.attempt).all(|it| it.request != *request);
         let retried = recent.filter(|request| self.history[*request].id.is_some()).filter(is_free);
         let request = retried.unwrap_or_else(|| {
-            let (key, name): (Text, _) = (dice.pick(&KEYS).into(), dice.below(usize::MAX).to_string());
+            let (key, name) = (dice.pick(&*KEYS), dice.below(usize::MAX).to_string());
             let (get, put) =
                 (Command::Get { key: key.clone() }, Command::Put { key: key.clone(), value: (*name).into() });
             let command = dice.pick(&[get.clone(), get, put.clone(), put, Command::Delete { key }]);

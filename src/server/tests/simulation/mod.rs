@@ -93,8 +93,8 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
         answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
         operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: cut off, \
-        stop: is missing, stop: old copy, stop: was deleted, stop: lacks, installs a snapshot, has a slow disk, waiting for its disk, \
-        the cluster ID";
+        stop: is missing, stop: old copy, stop: was deleted, stop: lacks, \
+        installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
     let expected: BTreeSet<_> = expected.split(", ").map(String::from).chain(kinds).collect();
     assert_eq!(reached.symmetric_difference(&expected).collect::<Vec<_>>(), [""; 0]);

@@ -22,7 +22,7 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
     settle(world, clients, operator)?;
     let members = operator.voters.or(operator.learners);
     for id in members.iter() {
-        let gets = KEYS.map(|key| Command::Get { key: key.into() });
+        let gets = KEYS.clone().map(|key| Command::Get { key });
         for command in gets.into_iter().chain([put(world)]) {
             expect_answer(world, clients, id, command, PROMPT_TIME)?;
         }
@@ -68,7 +68,7 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
 fn suffer_one_fault(world: &mut World, clients: &mut Clients, voters: NodeSet) -> Checked {
     let leader = world.leader().ok_or("the leader is gone without a fault")?;
     let follower = world.dice.pick(&voters.without(leader).iter().collect::<Vec<_>>());
-    let command = world.dice.pick(&[put(world), Command::Get { key: KEYS[0].into() }]);
+    let command = world.dice.pick(&[put(world), Command::Get { key: KEYS[0].clone() }]);
     match world.dice.below(4) {
         // The request goes to the dead leader first.
         0 => {
@@ -109,7 +109,7 @@ fn suffer_one_fault(world: &mut World, clients: &mut Clients, voters: NodeSet) -
 
 /// Its value is unique.
 fn put(world: &World) -> Command {
-    Command::Put { key: world.dice.pick(&KEYS).into(), value: world.dice.below(usize::MAX).to_string().into() }
+    Command::Put { key: world.dice.pick(&*KEYS), value: world.dice.below(usize::MAX).to_string().into() }
 }
 
 fn expect_answer(world: &mut World, clients: &mut Clients, id: NodeId, command: Command, limit: Duration) -> Checked {

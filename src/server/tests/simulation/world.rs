@@ -14,7 +14,7 @@ use crate::server::joining::Floor;
 use crate::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;
-use crate::server::{Answer, Batch, Flushed, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage};
+use crate::server::{Answer, Batch, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage};
 use crate::types::{LogIndex, NodeId};
 
 pub(super) const NODES: u8 = 5;
@@ -290,7 +290,7 @@ impl World {
                 checker.iter_mut().for_each(|checker| checker.storing(id, &batch.writes));
                 let flushed = Flushed(process.storage.store(&batch, now)?, now - began);
                 // What goes to a deleted file is not stored.
-                if node.folder.state().unnoticed.is_empty() {
+                if node.folder.names().unwrap().iter().any(|name| name == "wal") {
                     checker.iter_mut().for_each(|checker| checker.stored(id, &process.storage.disk));
                 }
                 (process.is_writing, process.last_write, process.is_sealed) = (false, self.now, false);
