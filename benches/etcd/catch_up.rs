@@ -18,6 +18,8 @@ const CASES: [Case; 2] = [
     Case { keys: 10_000, value_bytes: 10_000, head_start: Duration::from_secs(1) },
     Case { keys: 8_000, value_bytes: 1_000, head_start: Duration::from_secs(4) },
 ];
+/// For five seconds, our leader keeps the entries that a silent follower lacks.
+const ABSENCE: Duration = Duration::from_secs(6);
 const RUNS: usize = 3;
 const LIMIT: Duration = Duration::from_secs(30);
 /// A write is fresh for so long. A read that may wait longer would also succeed at a follower that stays behind.
@@ -82,6 +84,7 @@ async fn run(mut cluster: Cluster, case: Case) -> Result<Run> {
     let Case { keys, value_bytes, head_start } = case;
     check_distance(&cluster).await?;
     cluster.kill(FAR);
+    sleep(ABSENCE).await;
     load(&cluster, cluster.leader().await?.0, CLIENTS, Work::Fill(keys, value_bytes)).await?;
     let ((leader, _), acknowledged, mut writers) =
         (cluster.leader().await?, Arc::<AtomicU32>::default(), JoinSet::new());
