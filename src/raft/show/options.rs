@@ -434,6 +434,7 @@ pub(in crate::raft) const SWARM_VARIANTS: &[&[(&str, &str)]] = &[
     &[("noop", "false")],
     &[("sessions", "false")],
     &[("reads", "lease"), ("withhold_votes", "true")],
+    &[("reads", "lease")],
     &[("drift_bound", "50%")],
     &[("drift_bound", "20%")],
     &[("election", "150ms..400ms"), ("heartbeat", "30ms")],

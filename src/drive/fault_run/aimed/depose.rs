@@ -28,7 +28,7 @@ impl<P: Protocol> Fault<'_, P> {
         self.wait_up_to(MOMENT);
         self.watched = None;
         for _ in 0..=self.draws.below(5) {
-            let next = if self.draws.one_in(3) { self.restart(leader) } else { self.cut_off(leader) };
+            let next = if self.draws.one_in(2) { self.restart(leader) } else { self.cut_off(leader) };
             let Some(next) = next else { break };
             leader = next;
         }
@@ -46,8 +46,7 @@ impl<P: Protocol> Fault<'_, P> {
         self.write_at(leader);
         let mut others = NodeSet::first(self.cluster().count());
         loop {
-            let is_ahead =
-                |cluster: &Cluster<P>, id: NodeId| cluster.states()[id.index()].as_ref().map(P::epoch) > Some(epoch);
+            let is_ahead = |cluster: &Cluster<P>, id: NodeId| epoch_of(cluster, id) > Some(epoch);
             self.wait_for(PATIENCE, |cluster| others.iter().any(|id| is_ahead(cluster, id)))?;
             let candidate = others.iter().find(|id| is_ahead(self.cluster(), *id))?;
             self.take(Step::Isolate(candidate))?;
@@ -66,7 +65,11 @@ impl<P: Protocol> Fault<'_, P> {
             self.take(Step::Restart(node));
         }
         self.take(Step::Heal(Links::All))?;
-        let candidate = if self.draws.one_in(2) { self.any_node() } else { old };
+        // A node that has missed the last election would repeat it.
+        let cluster = &self.run.checked.cluster;
+        let missed =
+            NodeId::all(cluster.count()).filter(|node| epoch_of(cluster, *node).is_some_and(|own| own < epoch));
+        let candidate = self.draws.pick(missed).filter(|_| !self.draws.one_in(3)).unwrap_or(old);
         let new = self.elect(candidate, epoch)?;
         if !self.draws.one_in(3) {
             self.wait_up_to(MOMENT);
@@ -84,10 +87,15 @@ impl<P: Protocol> Fault<'_, P> {
         for _ in 0..self.draws.below(u64::from(count / 2).max(1)) {
             minority.insert(self.any_node());
         }
+        let candidate = self.draws.pick(NodeSet::first(count).minus(minority).iter())?;
+        if self.needs_clocks() && self.draws.one_in(2) {
+            // No timer may fire early, so this is how a node gets to campaign while the others still trust the leader.
+            self.take(Step::Isolate(candidate))?;
+            self.wait_up_to(PATIENCE);
+        }
         self.take(Step::Partition(vec![minority]))?;
         self.give_work(old);
         self.wait_up_to(MOMENT);
-        let candidate = self.draws.pick(NodeSet::first(count).minus(minority).iter())?;
         let new = self.elect(candidate, epoch)?;
         if self.draws.one_in(2) {
             self.give_work(new);
@@ -115,7 +123,7 @@ impl<P: Protocol> Fault<'_, P> {
             }
         }
         let is_over = |cluster: &Cluster<P>| latest_leader(cluster).is_some_and(|(latest, _)| latest > epoch);
-        if self.draws.one_in(3) {
+        if self.draws.one_in(2) {
             let mut busy = Some(candidate);
             while let Some(node) = busy.filter(|_| !is_over(self.cluster()) && !self.draws.one_in(RUSHED_STEPS)) {
                 busy = self.rush(node);
@@ -150,4 +158,9 @@ impl<P: Protocol> Fault<'_, P> {
             _ => None,
         }
     }
+}
+
+/// The epoch of a node that runs.
+fn epoch_of<P: Protocol>(cluster: &Cluster<P>, node: NodeId) -> Option<u64> {
+    cluster.states()[node.index()].as_ref().map(P::epoch)
 }

@@ -114,7 +114,7 @@ impl<P: Protocol> Fault<'_, P> {
         Some(())
     }
 
-    fn needs_clocks(&self) -> bool {
+    pub(super) fn needs_clocks(&self) -> bool {
         P::drift_bound(self.cluster().config()).is_some()
     }
 
