@@ -24,7 +24,11 @@ pub fn start_fault_run(
 }
 
 /// See [`Protocol::SWARM_VARIANTS`](crate::protocol::Protocol::SWARM_VARIANTS).
-pub(crate) fn swarm_variants(protocol: &str) -> Result<&'static [&'static [(&'static str, &'static str)]], Refused> {
+///
+/// # Errors
+///
+/// If there is no such protocol.
+pub fn swarm_variants(protocol: &str) -> Result<&'static [&'static [(&'static str, &'static str)]], Refused> {
     Ok(entry(protocol)?.swarm_variants)
 }
 
@@ -45,7 +49,7 @@ pub fn replay_actions(
 }
 
 /// Whether these actions replace only the disks of nodes that all others have forgotten.
-pub(crate) fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], invariant: &str) -> bool {
+pub fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], invariant: &str) -> bool {
     let replay = || {
         let mut cluster = entry(&settings.protocol).ok()?.runner.start_replay(settings, invariant).ok()?;
         Some(Replayer::new(&mut *cluster, invariant).replaces_disks_safely(actions))

@@ -42,14 +42,13 @@ mod why;
 pub use client_history::{ClientRequest, KeyReport, LinearizabilityReport};
 #[doc(hidden)]
 pub use explore::{AnyExplorer, Schedule};
-pub(crate) use fault_runs::{replaces_disks_safely, swarm_variants};
 pub use registry::add;
 #[doc(hidden)]
 pub use registry::{InvariantCard, ProtocolCard, bugs, card, fuzzed_options, invariants, own_protocol, protocols};
 #[doc(hidden)]
 pub use {
     crate::drive::fault_run::AnyFaultRun,
-    fault_runs::{record_actions, replay_actions, start_fault_run},
+    fault_runs::{record_actions, replaces_disks_safely, replay_actions, start_fault_run, swarm_variants},
 };
 
 #[doc(hidden)]

@@ -18,12 +18,12 @@ fn run(config: &SwarmConfig, seed: u64) -> Result<Passed, FailedSeed> {
 
 /// Seeds that are known to fail with these settings. They only save time: if the faults change, the search goes on.
 const KNOWN_SEEDS: &[(&str, u64)] = &[
-    ("bug=pre_vote_answers_dropped", 53),
-    ("bug=term_and_vote_apart", 95),
-    ("bug=single_server_before_own_term", 55),
-    ("bug=removed_leader_counts_itself", 78),
-    ("bug=late_refusal_confirms_read", 258),
-    ("ignore_old_refusals=false", 146),
+    ("bug=pre_vote_answers_dropped", 169),
+    ("bug=lease_without_drift_bound", 400),
+    ("bug=single_server_before_own_term", 624),
+    ("bug=snapshot_overwrites_newer", 35),
+    ("bug=late_refusal_confirms_read", 47),
+    ("ignore_old_refusals=false", 414),
 ];
 
 /// A failure among the first 1,000 seeds.

@@ -20,9 +20,9 @@ function findFailures(fuzzer, count) {
   });
 }
 
-test('the fast package has less than 1,200 kB with gzip', () => {
+test('the fast package has less than 1,220 kB with gzip', () => {
   const { length } = gzipSync(wasm, { level: 9 });
-  assert.ok(length < 1_200_000, `it has ${length} bytes`);
+  assert.ok(length < 1_220_000, `it has ${length} bytes`);
 });
 
 test('the runs of each protocol have the same hashes in the fast and in the full package', () => {

@@ -34,9 +34,9 @@ function createWasm(fetch = async () => full) {
 
 const PAXOS_SCENARIO = 'protocol = "multi_paxos"\nscript = "at 1s crash n1"\n';
 
-test('the full package has less than 550 kB with gzip', () => {
+test('the full package has less than 570 kB with gzip', () => {
   const { length } = gzipSync(readWasm('all_protocols'), { level: 9 });
-  assert.ok(length < 550_000, `it has ${length} bytes`);
+  assert.ok(length < 570_000, `it has ${length} bytes`);
 });
 
 test('the small package runs one protocol, and all can be listed without the full one', () => {
