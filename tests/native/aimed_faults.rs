@@ -1,6 +1,5 @@
 //! The swarm of the command line and the page, whose faults also look at the cluster.
 
-use raft_playground::drive::fault_run::Passed;
 use raft_playground::playground::bugs;
 use raft_playground::search::{FailedSeed, Fuzzer, Shrinker, SwarmConfig};
 use raft_playground::types::Span;
@@ -12,8 +11,9 @@ fn config(text: &str) -> SwarmConfig {
     SwarmConfig { settings: settings(text), span: Span::secs(60), invariant: None, randomize: true }
 }
 
-fn run(config: &SwarmConfig, seed: u64) -> Result<Passed, FailedSeed> {
-    config.start_aimed(seed).expect("valid settings").advance(u64::MAX).expect("the run ends")
+/// The failure of a seed, if it has one.
+fn run(config: &SwarmConfig, seed: u64) -> Option<FailedSeed> {
+    config.start_aimed(seed).expect("valid settings").advance(u64::MAX).expect("the run ends").err()
 }
 
 /// Seeds that are known to fail with these settings. They only save time: if the faults change, the search goes on.
@@ -30,7 +30,7 @@ const KNOWN_SEEDS: &[(&str, u64)] = &[
 fn failure(text: &str) -> FailedSeed {
     let known = KNOWN_SEEDS.iter().filter(|(known, _)| *known == text).map(|(_, seed)| *seed);
     let config = config(text);
-    let failed = known.chain(1..=1_000).find_map(|seed| run(&config, seed).err());
+    let failed = known.chain(1..=1_000).find_map(|seed| run(&config, seed));
     failed.unwrap_or_else(|| panic!("no seed up to 1,000 fails with {text}"))
 }
 
@@ -39,7 +39,7 @@ fn without_bugs_no_seed_fails() {
     for protocol in protocols() {
         let config = config(&format!("protocol={protocol}"));
         for seed in 1..=if protocol == "raft" { 60 } else { 15 } {
-            assert_eq!(run(&config, seed).err().map(|failed| failed.failure), None, "{protocol}, seed {seed}");
+            assert_eq!(run(&config, seed).map(|failed| failed.failure), None, "{protocol}, seed {seed}");
         }
     }
 }
@@ -48,7 +48,7 @@ fn without_bugs_no_seed_fails() {
 fn leases_stay_within_their_assumptions() {
     let config = config("reads=lease withhold_votes=true num_nodes=3");
     for seed in 1..=40 {
-        assert_eq!(run(&config, seed).err().map(|failed| failed.failure), None, "seed {seed}");
+        assert_eq!(run(&config, seed).map(|failed| failed.failure), None, "seed {seed}");
     }
 }
 

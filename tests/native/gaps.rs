@@ -105,7 +105,7 @@ fn a_swarm_counts_the_runs_with_each_gap_and_calls_none_of_them_recovered() {
     let one_check = [&paxos[..], &["--invariant", "in-order"]].concat();
     assert_eq!(causes(&last_object(&one_check)), [""; 0], "only the chosen check can have a gap");
 
-    let cut_links = swarm(&["17..20", "--protocol", "two_phase_commit"]);
+    let cut_links = swarm(&["16..19", "--protocol", "two_phase_commit"]);
     assert_eq!(causes(&last_object(&cut_links)), ["links-stay-cut"]);
     assert_contains(&output_of(&cut_links), &["2 of the clusters recovered", "seed 18: Liveness is not checked"]);
 }
