@@ -29,9 +29,11 @@ pub(super) fn parts(
     now: Instant,
 ) -> Vec<InstallSnapshot> {
     let (subject, received) = ((next.term, next.base.index), next.offset);
+    let is_window_under_way =
+        |old: Transfer| old.sent > received + config.chunk && now < old.since + config.election_time();
     let (from, to) = match transfer.filter(|old| old.subject == subject) {
         Some(old) if received > old.received => (old.sent.max(received), received + config.window_bytes),
-        Some(old) if received == old.received && now < old.since + config.election_time() => return Vec::new(),
+        Some(old) if received == old.received && is_window_under_way(old) => return Vec::new(),
         // A part was lost, or the follower is down. Only an answer shows that a window would be of use.
         _ => (received, received + 1),
     };
