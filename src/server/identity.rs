@@ -10,7 +10,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::joining::Floor;
-use super::machine::Machine;
+use super::machine::{ID_KEY, Machine};
 use crate::kv::{Command, Request};
 use crate::types::{NodeId, excerpt};
 
@@ -54,10 +54,6 @@ pub(crate) struct Facts {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct ClusterId(#[serde(with = "postcard::fixint::le")] pub u64);
-
-/// The store has the ID under a key that no client can name. So the first proposal wins, as with any put, and the
-/// snapshots of earlier releases keep it, too.
-pub(super) const ID_KEY: &str = "";
 
 impl ClusterId {
     pub(super) fn proposal(self) -> Arc<Request> {

@@ -10,7 +10,6 @@ use std::sync::Arc;
 use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
-use super::identity::ID_KEY;
 use super::{Answer, Failure, WITH_ID};
 use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
@@ -19,6 +18,10 @@ use crate::types::Text;
 /// All nodes must agree on these two, so a change needs a new version of the wire format.
 const SHARDS: u16 = 1 << 14;
 const REMEMBERED_IDS: u64 = 1_000_000;
+
+/// The store has the cluster ID under a key that no client can name. So the first proposal wins, as with any put, and the
+/// snapshots of earlier releases keep it, too.
+pub(super) const ID_KEY: &str = "";
 
 #[derive(Clone)]
 pub(super) struct Machine {

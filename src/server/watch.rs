@@ -8,8 +8,7 @@ use std::time::{Duration, Instant, SystemTime};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::identity::ID_KEY;
-use super::machine::Machine;
+use super::machine::{ID_KEY, Machine};
 use super::wire::Frame;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;

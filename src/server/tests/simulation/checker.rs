@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::world::{Checked, NODES};
+use super::{Checked, NODES};
 use crate::protocol::Durable;
 use crate::raft::{AppendResult, Disk, Hosted, Message, Write};
 use crate::server::wire::Frame;

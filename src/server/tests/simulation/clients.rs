@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
-use super::world::{Checked, NODES, World};
+use super::world::World;
+use super::{Checked, NODES};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;

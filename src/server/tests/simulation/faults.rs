@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use super::network::Network;
-use super::world::{Checked, MILLISECOND, NODES, World};
+use super::world::World;
+use super::{Checked, MILLISECOND, NODES};
 use crate::server::tests::Dice;
 use crate::types::{NodeId, NodeSet};
 

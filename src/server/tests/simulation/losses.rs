@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use super::clients::Clients;
-use super::world::{Checked, NODES, Without, World};
+use super::world::{Without, World};
+use super::{Checked, NODES};
 use crate::server::Folder;
 use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;

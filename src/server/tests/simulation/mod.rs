@@ -26,7 +26,13 @@ use clients::Clients;
 use faults::{FAULTS, Faults};
 use losses::LOSSES;
 use operator::Operator;
-use world::{Checked, MILLISECOND, Without, World};
+use world::{Without, World};
+
+const NODES: u8 = 5;
+const MILLISECOND: Duration = Duration::from_millis(1);
+
+/// A sentence about what has gone wrong.
+type Checked<T = ()> = Result<T, String>;
 
 /// Those of the ordinary tests.
 const SEEDS: u64 = 100;

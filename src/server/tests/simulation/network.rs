@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use super::world::{MILLISECOND, NODES};
+use super::{MILLISECOND, NODES};
 use crate::server::tests::Dice;
 use crate::types::{NodeId, NodeSet};
 

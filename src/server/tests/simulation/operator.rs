@@ -10,7 +10,8 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 
 use super::clients::kind;
 use super::losses::{LOSSES, Loss};
-use super::world::{Checked, NODES, Without, World};
+use super::world::{Without, World};
+use super::{Checked, NODES};
 use crate::server::tests::Dice;
 use crate::server::{Answer, Failure, Goal};
 use crate::types::{NodeId, NodeSet};

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use super::clients::Clients;
-use super::world::{Checked, MILLISECOND, NODES, Without, World};
+use super::world::{Without, World};
+use super::{Checked, MILLISECOND, NODES};
 use crate::kv::Command;
 use crate::server::tests::Dice;
 use crate::server::tests::formats::frames;

@@ -7,6 +7,7 @@ use tokio::sync::oneshot;
 
 use super::checker::Checker;
 use super::network::Network;
+use super::{Checked, MILLISECOND, NODES};
 use crate::raft::Disk;
 use crate::rng::StableHasher;
 use crate::server::identity::Facts;
@@ -16,12 +17,6 @@ use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;
 use crate::server::{Answer, Batch, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage};
 use crate::types::{LogIndex, NodeId};
-
-pub(super) const NODES: u8 = 5;
-pub(super) const MILLISECOND: Duration = Duration::from_millis(1);
-
-/// A sentence about what has gone wrong.
-pub(super) type Checked<T = ()> = Result<T, String>;
 
 /// A safeguard that a run goes without, to show that the simulation needs it.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -71,9 +66,11 @@ pub(super) struct Node {
     pub sync_time: Duration,
 }
 
+type Input = Box<dyn FnOnce(&mut Replica, Instant)>;
+
 enum Event {
     Frame(Identity, Vec<u8>),
-    Input(Box<dyn FnOnce(&mut Replica, Instant)>),
+    Input(Input),
     Wake,
     Store(Batch, Instant),
     Flushed(Flushed),
