@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Checked, NODES};
 use crate::protocol::Durable;
-use crate::raft::{AppendResult, Disk, Hosted, Message, Write};
+use crate::raft::{AppendResult, Config, Disk, Entry, Hosted, Message, Write};
 use crate::server::wire::Frame;
 use crate::types::{LogIndex, NodeId, Term, Text};
 
@@ -24,6 +24,19 @@ pub(super) struct Checker {
 
 pub(super) fn require(holds: bool, otherwise: impl FnOnce() -> String) -> Checked {
     holds.then_some(()).ok_or_else(otherwise)
+}
+
+/// A real peer would close the connection at a frame that is too large, and so never get it.
+pub(super) fn check_size(frame: &Frame, config: &Config) -> Checked {
+    let fits = match frame {
+        Frame::Raft(Message::AppendEntries(append)) if append.entries.len() > 1 => {
+            let bytes: u64 = append.entries.iter().map(Entry::bytes).sum();
+            append.entries.len() as u64 <= config.batch && bytes <= config.batch_bytes
+        }
+        Frame::Raft(Message::InstallSnapshot(message)) => message.part.len() as u64 <= config.chunk,
+        _ => true,
+    };
+    require(fits, || format!("a frame is too large: {frame:?}"))
 }
 
 impl Checker {

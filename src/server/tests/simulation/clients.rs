@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
+use super::checker::require;
 use super::world::World;
 use super::{Checked, NODES};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
@@ -12,6 +13,9 @@ use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;
 use crate::server::{Answer, Failure, REQUEST_TIME};
 use crate::types::{NodeId, Text};
+
+/// A few round trips and fsyncs. It is less than the time between two heartbeats or reviews.
+pub(super) const PROMPT_TIME: Duration = Duration::from_millis(12);
 
 /// They share a shard of the store, as many keys of a large store do.
 pub(super) static KEYS: LazyLock<[Text; 4]> = LazyLock::new(|| {
@@ -84,16 +88,21 @@ impl Clients {
     /// Sends one request while nothing else happens, and waits for its answer.
     pub(super) fn call(&mut self, world: &mut World, node: NodeId, command: Command) -> Checked<Answer> {
         let request = self.add(command, true, None);
-        let mut receiver = self.send(world, node, request, false).answer;
-        let end = world.now + 2 * REQUEST_TIME;
-        let answer = loop {
-            match receiver.try_recv() {
-                Err(TryRecvError::Empty) if world.now < end => world.step(REQUEST_TIME)?,
-                Err(TryRecvError::Empty) => return Err(format!("{node} never answers")),
-                answer => break answer.unwrap_or(Err(Failure::Unknown)),
-            }
-        };
+        let receiver = self.send(world, node, request, false).answer;
+        let answer = world.wait_for(receiver, 2 * REQUEST_TIME)?;
         self.end(world, request, answer.clone(), false).map(|()| answer)
+    }
+
+    pub(super) fn expect_answer(
+        &mut self,
+        world: &mut World,
+        id: NodeId,
+        command: Command,
+        limit: Duration,
+    ) -> Checked {
+        let (began, answer) = (world.now, self.call(world, id, command.clone())?);
+        let is_served = !matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) && world.now <= began + limit;
+        require(is_served, || format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began))
     }
 
     fn add(&mut self, command: Command, overwrites: bool, id: Option<String>) -> usize {
@@ -175,6 +184,11 @@ impl Clients {
             Judgement::Undecided { key } => Err(format!("the history of {key} is too hard to judge")),
         }
     }
+}
+
+/// Its value is unique.
+pub(super) fn any_put(world: &World) -> Command {
+    Command::Put { key: world.dice.pick(&*KEYS), value: world.dice.below(usize::MAX).to_string().into() }
 }
 
 pub(super) fn kind(answer: &Answer) -> &'static str {

@@ -3,6 +3,7 @@
 
 mod checker;
 mod clients;
+mod drills;
 mod faults;
 mod losses;
 mod network;
@@ -23,6 +24,7 @@ use crate::rng::StableHasher;
 use crate::server::Settings;
 use crate::types::Span;
 use clients::Clients;
+use drills::DRILLS;
 use faults::{FAULTS, Faults};
 use losses::LOSSES;
 use operator::Operator;
@@ -30,6 +32,7 @@ use world::{Without, World};
 
 const NODES: u8 = 5;
 const MILLISECOND: Duration = Duration::from_millis(1);
+const SECOND: Duration = Duration::from_secs(1);
 
 /// A sentence about what has gone wrong.
 type Checked<T = ()> = Result<T, String>;
@@ -102,7 +105,8 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         stop: is missing, stop: old copy, stop: was deleted, stop: lacks, \
         installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
-    let expected: BTreeSet<_> = expected.split(", ").map(String::from).chain(kinds).collect();
+    let expected: BTreeSet<_> =
+        expected.split(", ").chain(DRILLS.map(|(name, _)| name)).map(String::from).chain(kinds).collect();
     assert_eq!(reached.symmetric_difference(&expected).collect::<Vec<_>>(), [""; 0]);
 }
 

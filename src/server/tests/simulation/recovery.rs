@@ -4,19 +4,15 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::checker::require;
-use super::clients::{Clients, KEYS};
-use super::faults;
+use super::clients::{Clients, KEYS, PROMPT_TIME, any_put};
 use super::operator::Operator;
 use super::world::World;
-use super::{Checked, MILLISECOND, NODES};
+use super::{Checked, MILLISECOND, NODES, SECOND, drills, faults};
 use crate::kv::Command;
-use crate::server::{Failure, Goal, REQUEST_TIME};
+use crate::server::Folder;
 use crate::types::{NodeId, NodeSet};
 
 const RECOVERY_TIME: Duration = Duration::from_secs(120);
-const SECOND: Duration = Duration::from_secs(1);
-/// A few round trips and fsyncs. It is less than the time between two heartbeats or reviews.
-const PROMPT_TIME: Duration = Duration::from_millis(12);
 
 pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
     faults::repair(world);
@@ -24,10 +20,11 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
     let members = operator.voters.or(operator.learners);
     for id in members.iter() {
         let gets = KEYS.clone().map(|key| Command::Get { key });
-        for command in gets.into_iter().chain([put(world)]) {
-            expect_answer(world, clients, id, command, PROMPT_TIME)?;
+        for command in gets.into_iter().chain([any_put(world)]) {
+            clients.expect_answer(world, id, command, PROMPT_TIME)?;
         }
     }
+    NodeSet::first(NODES).minus(members).iter().for_each(|id| world.kill(id));
     world.run_for(SECOND)?;
     let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode())).collect();
     require(states.len() == 1, || "the members have different stores".to_string())?;
@@ -35,7 +32,8 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
         let entries = core.commit().0 - core.snapshot().map_or(0, |snapshot| snapshot.index.0);
         require(world.settings.snapshot_every.is_none_or(|every| entries < every), || "a snapshot is overdue".into())?;
     }
-    if operator.voters.len() < 3 { Ok(()) } else { suffer_one_fault(world, clients, operator.voters) }
+    stay_idle(world, members)?;
+    if operator.voters.len() < 3 { Ok(()) } else { drills::run_any(world, clients) }
 }
 
 /// The operator's change ends, and all members come to the leader's state.
@@ -65,58 +63,19 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
     Ok(())
 }
 
-/// In a calm cluster, one fault or one request of the operator has a known outcome.
-fn suffer_one_fault(world: &mut World, clients: &mut Clients, voters: NodeSet) -> Checked {
-    let leader = world.leader().ok_or("the leader is gone without a fault")?;
-    let follower = world.dice.pick(&voters.without(leader).iter().collect::<Vec<_>>());
-    let command = world.dice.pick(&[put(world), Command::Get { key: KEYS[0].clone() }]);
-    match world.dice.below(4) {
-        // The request goes to the dead leader first.
-        0 => {
-            world.kill(leader);
-            expect_answer(world, clients, follower, command, REQUEST_TIME)
-        }
-        1 => {
-            world.network.split(NodeSet::EMPTY.with(follower));
-            let (began, answer) = (world.now, clients.call(world, follower, command)?);
-            let is_in_time = (REQUEST_TIME..REQUEST_TIME + SECOND / 10).contains(&(world.now - began));
-            require(is_in_time, || {
-                format!("{follower} is cut off, and answers {answer:?} after {:?}", world.now - began)
-            })
-        }
-        2 => {
-            let mut answer =
-                world.ask(leader, move |replica, reply, now| replica.pursue(Goal::Leader(follower), reply, now));
-            let end = world.now + SECOND;
-            while answer.is_empty() && world.now < end {
-                world.step(SECOND)?;
-            }
-            let (answer, now) = (answer.try_recv(), world.leader());
-            require(answer == Ok(Ok(None)) && now == Some(follower), || {
-                format!("{now:?} leads after {answer:?}, not {follower}")
-            })
-        }
-        _ => {
-            let old = world.node(follower).folder.after_kill(None);
-            expect_answer(world, clients, follower, put(world), PROMPT_TIME)?;
-            world.run_for(SECOND)?;
-            (world.node(follower).folder, world.node(follower).is_lost, world.checks_starts) = (old, true, false);
-            world.start(follower)?;
-            world.run_for(SECOND)?;
-            require(world.replica(follower).is_none(), || format!("the leader lets {follower} run with an old folder"))
-        }
-    }
-}
-
-/// Its value is unique.
-fn put(world: &World) -> Command {
-    Command::Put { key: world.dice.pick(&*KEYS), value: world.dice.below(usize::MAX).to_string().into() }
-}
-
-fn expect_answer(world: &mut World, clients: &mut Clients, id: NodeId, command: Command, limit: Duration) -> Checked {
-    let (began, answer) = (world.now, clients.call(world, id, command.clone())?);
-    let is_served = !matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) && world.now <= began + limit;
-    require(is_served, || format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began))
+/// Without clients, a member sends nothing but heartbeats or their answers, and writes nothing.
+fn stay_idle(world: &mut World, members: NodeSet) -> Checked {
+    let counts = |world: &World| {
+        let count = |id: NodeId| (world.nodes[id.index()].sent_frames, world.nodes[id.index()].folder.size("wal").ok());
+        members.iter().map(count).collect::<Vec<_>>()
+    };
+    let before = counts(world);
+    world.run_for(10 * Duration::from_micros(world.settings.config.heartbeat.0))?;
+    members.iter().zip(before).zip(counts(world)).try_for_each(|((id, before), after)| {
+        let (frames, receivers) = (after.0 - before.0, if world.leader() == Some(id) { NODES - 1 } else { 1 });
+        require(frames <= 11 * u64::from(receivers), || format!("{id} sends {frames} frames in ten idle heartbeats"))?;
+        require(before.1 == after.1, || format!("{id} is idle, but writes"))
+    })
 }
 
 /// How a member differs from the leader, or the leader from what the operator was told.

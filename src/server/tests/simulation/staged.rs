@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::clients::Clients;
 use super::world::{Without, World};
-use super::{Checked, MILLISECOND, NODES};
+use super::{Checked, MILLISECOND, NODES, SECOND};
 use crate::kv::Command;
 use crate::server::tests::Dice;
 use crate::server::tests::formats::frames;
@@ -15,7 +15,6 @@ const N1: NodeId = NodeId(1);
 const N2: NodeId = NodeId(2);
 const N3: NodeId = NodeId(3);
 const N4: NodeId = NodeId(4);
-const SECOND: Duration = Duration::from_secs(1);
 
 struct Stage {
     world: World,
@@ -52,9 +51,8 @@ impl Stage {
 
     #[track_caller]
     fn reach(&mut self, node: NodeId, goal: Goal) {
-        let mut answer = self.world.ask(node, move |replica, reply, now| replica.pursue(goal, reply, now));
-        self.run_until(|_| !answer.is_empty());
-        assert_eq!(answer.try_recv(), Ok(Ok(None)), "{goal:?}");
+        let answer = self.world.ask(node, move |replica, reply, now| replica.pursue(goal, reply, now));
+        assert_eq!(self.world.wait_for(answer, 30 * SECOND), Ok(Ok(None)), "{goal:?}");
     }
 
     #[track_caller]

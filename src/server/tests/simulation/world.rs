@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use tokio::sync::oneshot;
+use tokio::sync::oneshot::{self, error::TryRecvError};
 
-use super::checker::Checker;
+use super::checker::{Checker, check_size};
 use super::network::Network;
 use super::{Checked, MILLISECOND, NODES};
 use crate::raft::Disk;
@@ -15,7 +15,9 @@ use crate::server::joining::Floor;
 use crate::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;
-use crate::server::{Answer, Batch, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage};
+use crate::server::{
+    Answer, Batch, Failure, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
+};
 use crate::types::{LogIndex, NodeId};
 
 /// A safeguard that a run goes without, to show that the simulation needs it.
@@ -64,6 +66,7 @@ pub(super) struct Node {
     pub clock: Instant,
     pub paused_until: Duration,
     pub sync_time: Duration,
+    pub sent_frames: u64,
 }
 
 type Input = Box<dyn FnOnce(&mut Replica, Instant)>;
@@ -118,6 +121,7 @@ impl World {
             clock,
             paused_until: Duration::ZERO,
             sync_time: MILLISECOND,
+            sent_frames: 0,
         };
         let (nodes, checker) = (NodeId::all(NODES).map(node).collect(), Some(Checker::default()));
         let (now, network, events, scheduled, hash, printed, reached) = Default::default();
@@ -210,6 +214,18 @@ impl World {
         let (reply, answer) = oneshot::channel();
         self.schedule(id, Duration::ZERO, Event::Input(Box::new(|replica, now| give(replica, reply, now))));
         answer
+    }
+
+    /// Runs until the answer comes, which must be within `limit`.
+    pub(super) fn wait_for(&mut self, mut answer: oneshot::Receiver<Answer>, limit: Duration) -> Checked<Answer> {
+        let end = self.now + limit;
+        loop {
+            match answer.try_recv() {
+                Err(TryRecvError::Empty) if self.now < end => self.step(end - self.now)?,
+                Err(TryRecvError::Empty) => return Err(format!("no answer comes within {limit:?}")),
+                answer => return Ok(answer.unwrap_or(Err(Failure::Unknown))),
+            }
+        }
     }
 
     fn stop(&mut self, id: NodeId, why: String) -> Checked {
@@ -335,7 +351,9 @@ impl World {
         for (to, packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
             if let Some(checker) = self.checker.as_mut().filter(|_| !is_foreign) {
                 checker.sent(id, to, &packet.frame)?;
+                check_size(&packet.frame, &self.settings.config)?;
             }
+            self.node(id).sent_frames += 1;
             let mut bytes = Vec::new();
             packet.push_to(&mut bytes);
             self.hash.fold(StableHasher::of(&(self.now, id, to, &bytes)));
