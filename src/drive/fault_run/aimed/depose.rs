@@ -93,6 +93,9 @@ impl<P: Protocol> Fault<'_, P> {
             self.take(Step::Isolate(candidate))?;
             self.wait_up_to(PATIENCE);
         }
+        if self.needs_clocks() {
+            self.hold_messages_to(old);
+        }
         self.take(Step::Partition(vec![minority]))?;
         self.give_work(old);
         self.wait_up_to(MOMENT);
@@ -110,6 +113,10 @@ impl<P: Protocol> Fault<'_, P> {
         self.wait_for(PATIENCE, |cluster| committed(cluster, new) > committed(cluster, old))?;
         self.read_at(old);
         self.release_to(old);
+        // With a lease, the late answers could also count for reads that come after them.
+        if self.needs_clocks() {
+            self.read_at(old);
+        }
         Some(())
     }
 

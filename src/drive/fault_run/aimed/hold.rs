@@ -49,6 +49,15 @@ impl<P: Protocol> Fault<'_, P> {
         }
     }
 
+    /// In half of the cases, holds back all messages that are on their way to a node.
+    pub(super) fn hold_messages_to(&mut self, node: NodeId) {
+        if self.is_on(Kind::Hold) && self.draws.one_in(2) {
+            for id in self.messages(|flight| flight.id.to == node.into()) {
+                self.hold(id);
+            }
+        }
+    }
+
     /// Delivers the held messages that a node has sent.
     pub(super) fn release_from(&mut self, node: NodeId) {
         self.release_all(|id| id.from == node.into());
