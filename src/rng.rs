@@ -194,9 +194,13 @@ impl Hasher for StableHasher {
     fn write(&mut self, bytes: &[u8]) {
         // Zeros fill the last word. Without the length, "a" and "a\0" would have the same hash.
         self.fold(bytes.len() as u64);
-        for chunk in bytes.chunks(8) {
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.fold(u64::from_le_bytes(*word));
+        }
+        if !rest.is_empty() {
             let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
+            word[..rest.len()].copy_from_slice(rest);
             self.fold(u64::from_le_bytes(word));
         }
     }

@@ -130,13 +130,24 @@ impl Hosted {
         is_newer
     }
 
-    /// The data of the snapshot that this part would complete. The server must check it, since the node cannot.
-    pub(crate) fn completed_by(&self, part: &InstallSnapshot) -> Option<Vec<u8>> {
-        let incoming = self.node.incoming_snapshot.as_ref();
+    /// False if this part would complete a snapshot whose data are not readable, which only the server can tell.
+    pub(crate) fn can_take_part(&mut self, part: &InstallSnapshot, is_readable: fn(&[u8]) -> bool) -> bool {
+        let incoming = self.node.incoming_snapshot.as_mut();
         let same = incoming.filter(|incoming| (incoming.base, incoming.total) == (part.base, part.total));
-        let before = same.map_or(&[][..], |incoming| &incoming.data);
-        let is_last = before.len() as u64 == part.offset && part.offset + part.part.len() as u64 == part.total;
-        is_last.then(|| [before, &part.part].concat())
+        let mut nothing = Vec::new();
+        let data = same.map_or(&mut nothing, |incoming| &mut incoming.data);
+        let (before, total) = (data.len(), usize::try_from(part.total).unwrap_or(usize::MAX));
+        if data.capacity() < before + part.part.len() {
+            // Doubling would copy all of a large snapshot once more. The total alone is only what a peer claims.
+            data.reserve_exact((total - before).min(16 * before));
+        }
+        if before as u64 != part.offset || before + part.part.len() != total {
+            return true;
+        }
+        data.extend_from_slice(&part.part);
+        let can_take = is_readable(data);
+        data.truncate(before);
+        can_take
     }
 }
 

@@ -37,6 +37,9 @@ pub(super) struct Machine {
 /// The hash of a key, the key and its value. A shard is sorted by hash first, so a search reads no other key's text.
 type Pair = (u64, Text, Text);
 
+/// The data of a snapshot: `writes_with_id`, the keys with their values, and the outcomes.
+type Encoded<'a> = (u64, Vec<(&'a str, &'a str)>, Vec<Remembered>);
+
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Remembered {
     id: u64,
@@ -162,9 +165,13 @@ impl Machine {
         bytes
     }
 
+    /// Whether [`Machine::decode`] would succeed. It copies no key and no value.
+    pub(super) fn is_readable(bytes: &[u8]) -> bool {
+        postcard::from_bytes::<Encoded<'_>>(bytes).is_ok()
+    }
+
     pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {
-        let (writes_with_id, pairs, outcomes): (_, Vec<(&str, &str)>, Vec<Remembered>) =
-            postcard::from_bytes(bytes).ok()?;
+        let (writes_with_id, pairs, outcomes): Encoded<'_> = postcard::from_bytes(bytes).ok()?;
         let mut machine = Machine { writes_with_id, ..Machine::default() };
         for (key, value) in pairs {
             machine.execute(&Command::Put { key: key.into(), value: value.into() }, true);

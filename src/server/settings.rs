@@ -23,7 +23,7 @@ impl Settings {
             batch: 4096,
             batch_bytes: 1 << 20,
             window: 64,
-            window_bytes: 16 << 20,
+            window_bytes: 32 << 20,
             uncommitted_bytes: 512 << 20,
             chunk: 64 << 10,
             // The server does these itself.
@@ -43,7 +43,7 @@ impl Config {
 
     /// A leader takes no writes while so many bytes wait for its disk. A follower's are limited by the leader's window.
     pub(super) fn backlog_bytes(&self) -> u64 {
-        4 * self.window_bytes
+        2 * self.window_bytes
     }
 
     /// A disk or a follower that has not answered for so long is not merely slow.

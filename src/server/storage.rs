@@ -43,12 +43,18 @@ pub(crate) struct Files {
 impl Files {
     /// Writes a snapshot beside the one in use. [`Write::Compact`] then puts it in its place.
     pub(super) fn prepare_snapshot(&self, snapshot: &Snapshot) -> Result<(), String> {
+        self.write_snapshot(snapshot, PART_BYTES)
+    }
+
+    fn write_snapshot(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> Result<(), String> {
         let write = || {
             let first = (&self.identity, snapshot.base(), snapshot.members, snapshot.data.len());
             let mut writer = Writer::create(&*self.folder, &partial_snapshot(snapshot.index), SNAPSHOT, &first)?;
-            snapshot.data.chunks(PART_BYTES).try_for_each(|part| {
-                writer.write(&record::header_of(writer.position, part))?;
-                writer.write(part)?;
+            snapshot.data.chunks(bytes_per_sync).try_for_each(|parts| {
+                for part in parts.chunks(PART_BYTES) {
+                    writer.write(&record::header_of(writer.position, part))?;
+                    writer.write(part)?;
+                }
                 writer.file.sync()
             })
         };
@@ -221,7 +227,8 @@ impl Storage {
             appended.extend([self.disk.term_and_vote(), Write::Install { term: None, snapshot: empty }]);
             self.append(&std::mem::take(&mut appended))?;
             if let Write::Install { .. } = write {
-                self.files.prepare_snapshot(snapshot)?;
+                // The log waits for all of it anyway.
+                self.files.write_snapshot(snapshot, usize::MAX)?;
             }
             let folder = &*self.files.folder;
             let renamed = folder.rename(&partial_snapshot(snapshot.index), SNAPSHOT).and_then(|()| folder.sync());

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader};
 use tokio::net::TcpStream;
-use tokio::sync::mpsc;
+use tokio::sync::{Notify, mpsc};
 use tokio::task::AbortHandle;
 use tokio::time::{sleep, timeout};
 
@@ -34,6 +34,9 @@ const FRAME_BYTES: usize = 4 << 20;
 const QUEUE: usize = 8192;
 /// Frames that are waiting go out together, up to about this size.
 const WRITE_BYTES: usize = 256 << 10;
+/// After so many bytes from a peer, the replica gets a turn. Otherwise it would read a whole window before it stores or
+/// answers anything, and link and disk would wait for each other.
+const TURN_BYTES: usize = 512 << 10;
 const RECONNECT_TIME: Duration = Duration::from_millis(100);
 /// The receiver sends a byte this often. After a cut link, TCP itself could take minutes to find its way back.
 const PING_TIME: Duration = Duration::from_secs(1);
@@ -54,6 +57,8 @@ struct Link {
     queue: mpsc::Sender<Packet>,
     /// The peer's own connection.
     incoming: Option<AbortHandle>,
+    /// A peer that calls is running again, so the next attempt to reach it need not wait.
+    has_called: Arc<Notify>,
 }
 
 pub(super) struct Peers {
@@ -75,8 +80,9 @@ impl Peers {
         if id != self.identity.node {
             lock(&self.links).entry(id).or_insert_with(|| {
                 let (queue, frames) = mpsc::channel(QUEUE);
-                tokio::spawn(self.clone().keep_connected(id, frames));
-                Link { address: address.into(), is_given, is_connected: false, queue, incoming: None }
+                let has_called = Arc::new(Notify::new());
+                tokio::spawn(self.clone().keep_connected(id, frames, has_called.clone()));
+                Link { address: address.into(), is_given, is_connected: false, queue, incoming: None, has_called }
             });
         }
     }
@@ -102,7 +108,7 @@ impl Peers {
         }
     }
 
-    async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Packet>) {
+    async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Packet>, has_called: Arc<Notify>) {
         let (mut reported, mut missed) = (String::new(), 0);
         loop {
             let address = self.with_link(to, |link| link.address.clone());
@@ -127,7 +133,7 @@ impl Peers {
                 log::warn(format!("{} cannot talk to {to} at {address}: {why}", self.identity.node));
                 reported = why;
             }
-            sleep(RECONNECT_TIME).await;
+            drop(timeout(RECONNECT_TIME, has_called.notified()).await);
         }
     }
 
@@ -151,6 +157,7 @@ impl Peers {
             if !link.is_given {
                 link.address.clone_from(&addresses[&from.node]);
             }
+            link.has_called.notify_waiters();
         });
         Ok(from.node)
     }
@@ -195,12 +202,18 @@ pub(super) async fn receive_frames(stream: impl AsyncRead + AsyncWrite, deliver:
     };
     let receive = async {
         let (mut frames, mut bytes) = (BufReader::with_capacity(WRITE_BYTES, frames), vec![0; HEADER_BYTES]);
+        let mut unanswered = 0;
         loop {
             frames.read_exact(&mut bytes[..HEADER_BYTES]).await?;
             let length = record::length(&bytes, 0).filter(|length| *length <= FRAME_BYTES);
             bytes.resize(HEADER_BYTES + length.ok_or(io::ErrorKind::InvalidData)?, 0);
             frames.read_exact(&mut bytes[HEADER_BYTES..]).await?;
             deliver(Packet::from_record(&bytes).ok_or(io::ErrorKind::InvalidData)?);
+            unanswered += bytes.len();
+            if unanswered >= TURN_BYTES {
+                unanswered = 0;
+                tokio::task::yield_now().await;
+            }
         }
     };
     tokio::select! { ended = ping => ended, ended = receive => ended }

@@ -69,8 +69,6 @@ pub(crate) struct Replica {
     /// The last entry that `machine` has applied.
     applied: LogIndex,
     applied_term: Term,
-    /// The leader's snapshot, between its check and its installation.
-    incoming: Option<Machine>,
     now: Instant,
     timers: Vec<Option<Instant>>,
     next_review: Instant,
@@ -108,7 +106,6 @@ impl Replica {
             machine: core.snapshot().map_or(Some(Machine::default()), |snapshot| Machine::decode(&snapshot.data))?,
             applied: core.commit(),
             applied_term: Term::default(),
-            incoming: None,
             now,
             timers: vec![None; Timer::ALL.len()],
             next_review: now,
@@ -181,10 +178,7 @@ impl Replica {
                 self.forwarded.extend(is_valid_write(request).then(|| (from, *term, request.clone())));
                 return self.carry_out(received);
             }
-            Message::InstallSnapshot(part) => match self.core.completed_by(part).map(|data| Machine::decode(&data)) {
-                Some(None) => return,
-                machine => self.incoming = machine.flatten(),
-            },
+            Message::InstallSnapshot(part) if !self.core.can_take_part(part, Machine::is_readable) => return,
             Message::AppendEntriesReply { term, round, last, .. }
                 if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
             {
@@ -194,7 +188,6 @@ impl Replica {
         }
         self.core.handle(Input::Deliver { from, message });
         self.carry_out(received);
-        self.incoming = None;
     }
 
     pub(crate) fn flushed(&mut self, Flushed(receipts, took): Flushed, now: Instant) {
@@ -356,7 +349,7 @@ impl Replica {
             match effect {
                 Effect::Persist(write) => {
                     if let Write::Install { snapshot, .. } = &write {
-                        self.machine = self.incoming.take().expect("the last part was checked");
+                        self.machine = Machine::decode(&snapshot.data).expect("it was checked with its last part");
                         self.applied = snapshot.index;
                         self.writes.lose_track();
                         self.output.notices.push(format!("{} installs a snapshot up to {}", self.id, snapshot.index));

@@ -86,6 +86,7 @@ fn wire_format_1_has_these_bytes() {
         let (mut packet, mut bytes, mut longer) = (Packet { frame, trailer: None }, Vec::new(), Vec::new());
         packet.push_to(&mut bytes);
         text += &hex(&bytes);
+        assert_eq!(format!("{:?}", Packet::from_record(&bytes).unwrap()), format!("{packet:?}"));
         // The trailer follows the frame, where a release without one does not look.
         packet.trailer = Some(Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) });
         packet.push_to(&mut longer);

@@ -219,7 +219,7 @@ fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
 #[test]
 fn a_leader_whose_disk_hangs_says_so_queues_little_and_is_replaced() {
     let mut settings = settings();
-    settings.config.window_bytes = 200;
+    settings.config.window_bytes = 400;
     let mut stage = Stage::new(settings, Without::Nothing, N1);
     let before = stage.last_index(N1);
     stage.world.node(N1).sync_time = 1000 * SECOND;
