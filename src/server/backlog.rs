@@ -9,7 +9,7 @@ use crate::types::NodeId;
 
 /// A wait for the disk that the operator should know of.
 const SLOW_TIME: Duration = Duration::from_millis(250);
-/// The time between two such notices.
+/// The time between two such warnings.
 const NOTICE_TIME: Duration = Duration::from_secs(10);
 
 #[derive(Default)]
@@ -23,7 +23,7 @@ pub(super) struct Backlog {
     held: Vec<(u64, NodeId, Message)>,
     /// How long the last flushed write has waited.
     last_wait: Duration,
-    /// That time, if it was long and no notice has told of it.
+    /// That time, if it was long and no warning has told of it.
     untold: Option<Duration>,
     told: Option<Instant>,
 }

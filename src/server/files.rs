@@ -8,6 +8,8 @@ use serde::de::DeserializeOwned;
 use super::record::{self, HEADER_BYTES};
 
 const FORMAT: u32 = 1;
+/// The remedy for a node that has lost something.
+pub(super) const REPLACE: &str = "remove this node from the cluster, and add it again with --join and an empty folder";
 
 /// The files of one node. Tests put in a folder that loses what was not synced.
 pub(crate) trait Folder: Send + Sync {
@@ -72,6 +74,7 @@ impl Reader {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(format!("{path} cannot be read ({error}): repair that, and start the node again")),
             Ok(bytes) if bytes.starts_with(line.as_bytes()) => Ok(Some(Reader { path, bytes, position: line.len() })),
+            Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is cut off")),
             Ok(_) => Err(format!(
                 "{path} does not begin with `{}`: it is damaged, of a later release, or not the file of a node",
                 line.trim_end()
@@ -120,7 +123,7 @@ impl Reader {
 }
 
 pub(super) fn lost(path: &str, what: &str) -> String {
-    format!("{path} {what}: remove this node from the cluster, and add it again with --join and an empty folder")
+    format!("{path} {what}: {REPLACE}")
 }
 
 /// After a failed fsync, nobody knows what is on the disk, so the node must not try again.

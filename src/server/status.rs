@@ -105,7 +105,7 @@ impl Status {
         Some(if wait >= core.config.patience() || backlog.bytes >= core.config.backlog_bytes() {
             format!("{id} has been waiting for its disk for {wait:.1?}")
         } else if !self.foreign.is_empty() && self.leader(core).is_none() {
-            format!("the folder of {id} belongs to another cluster than that of {}", self.foreign)
+            format!("{id} and {} have folders of different clusters", self.foreign)
         } else if members.is_empty() {
             format!("{id} is no member until you add it with PUT /v1/members/{id} at another node")
         } else if !members.contains(id) {

@@ -12,7 +12,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Instant;
 
-use super::files::{Folder, Reader, Writer, cannot_write, lost};
+use super::files::{Folder, REPLACE, Reader, Writer, cannot_write, lost};
 use super::identity::{Facts, Identity};
 use super::record;
 use super::synced::{self, Mark, Marker};
@@ -164,9 +164,11 @@ impl Storage {
             if extension.is_some() {
                 mark.check(Mark { generation, length: reader.position as u64 }).map_err(|what| lost(path, &what))?;
             }
-            warning =
-                (torn > 0).then(|| format!("{path} ended in an incomplete write of {torn} bytes, which is removed"));
-        } else if names.iter().any(|name| name == SNAPSHOT || name == HAS_WAL) {
+            let is_unchecked = extension.is_some() && mark.generation == 0;
+            let doubt = if is_unchecked { "; `synced` is unreadable, so that could also be damage" } else { "" };
+            warning = (torn > 0)
+                .then(|| format!("{path} ended in an incomplete write of {torn} bytes, which is removed{doubt}"));
+        } else if names.iter().any(|name| [SNAPSHOT, HAS_WAL, synced::NAME].contains(&name.as_str())) {
             return Err(lost(&folder.path(WAL), "is missing"));
         }
         // A crash may have come between a new snapshot and the log that goes with it.
@@ -273,7 +275,8 @@ impl Storage {
         } else {
             return Ok(());
         };
-        Err(lost(&folder.path(name), "was deleted, moved or changed while the node ran"))
+        let (path, remedy) = (folder.path(name), "if it was only moved, put it back and start the node again");
+        Err(format!("{path} was deleted, moved or changed while the node ran: {remedy}; otherwise {REPLACE}"))
     }
 
     fn cannot_write(&self, name: &str, error: &io::Error) -> String {

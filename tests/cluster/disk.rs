@@ -110,6 +110,7 @@ fn the_folder_of_another_cluster_with_the_same_name_serves_nobody() {
     (0..2).for_each(|node| second.client(node).expect("GET /v1/keys/x → 200 tuesday"));
     wait_for("a warning", || second.nodes[2].stderr().contains("whose folder has the cluster ID").then_some(()));
     let (status, answer) = second.client(2).call("GET", "/v1/health", None).unwrap();
-    assert!(status == 503 && answer.to_string().contains("the folder of n3 belongs to another cluster"), "{answer}");
+    assert!(status == 503 && answer.to_string().contains("have folders of different clusters"), "{answer}");
+    assert!(second.nodes[2].status()["problem"].as_str().unwrap().contains("different clusters"));
     assert_eq!(second.nodes[2].status()["keys"], 1);
 }

@@ -163,6 +163,7 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
         (Method::POST, "/v1/snapshot") => ask(node, |replica, reply, _| replica.take_snapshot(reply)).await,
         (Method::GET, "/v1/status") => {
             let mut status = node.replica().status();
+            status["problem"] = node.replica().why_unfit(Instant::now()).into();
             (status["pid"], status["peers"]) = (std::process::id().into(), node.peers.json());
             Ok(json_response(&status))
         }

@@ -238,7 +238,7 @@ impl Replica {
         let is_silent = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + silence);
         self.status.silent = self.core.leader().filter(is_silent);
         self.output.notices.extend(self.status.news(&self.core));
-        self.output.notices.extend(self.backlog.news(self.id, now));
+        self.output.warnings.extend(self.backlog.news(self.id, now));
         let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
         self.output.packets = self.frames.drain(..).map(|(to, frame)| (to, Packet { frame, trailer })).collect();
         let next = Timer::ALL.iter().filter_map(|timer| self.due(*timer)).fold(self.next_review, Instant::min);

@@ -173,6 +173,23 @@ fn after_a_power_cut_only_the_last_second_of_a_busy_log_can_be_cut_off_unnoticed
 }
 
 #[test]
+fn any_file_of_a_node_shows_that_its_log_is_missing() {
+    let others = ["has-wal", "snapshot", "synced"];
+    for kept in others {
+        let gone = others.into_iter().filter(|name| *name != kept);
+        let memory = gone.fold(folder(6), |memory, name| memory.with(name, None));
+        assert_eq!(opened(&memory, "wal", None), None, "{kept}");
+    }
+}
+
+#[test]
+fn the_warning_about_a_torn_write_says_if_it_could_be_damage() {
+    let torn = || folder(3).with("wal", Some(&[folder(3).read("wal").unwrap(), vec![1; 5]].concat()));
+    let has_doubt = |memory: Memory| memory.open(NodeId(1), 3).unwrap().1.unwrap().contains("could also be damage");
+    assert_eq!([torn(), torn().with("synced", None)].map(has_doubt), [false, true]);
+}
+
+#[test]
 fn a_storage_stops_when_its_files_are_gone() {
     for name in ["wal", "snapshot"] {
         let memory = folder(6);
@@ -180,7 +197,7 @@ fn a_storage_stops_when_its_files_are_gone() {
         memory.remove(name).unwrap();
         let vote = storage.disk.term_and_vote();
         for why in [storage.seal(), store(&mut storage, &[vote], Instant::now())].map(Result::unwrap_err) {
-            assert!(why.starts_with(&format!("data/{name} was deleted")), "{why}");
+            assert!(why.starts_with(&format!("data/{name} was deleted")) && why.contains("put it back"), "{why}");
         }
     }
 }

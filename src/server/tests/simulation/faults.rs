@@ -105,7 +105,10 @@ fn inject(world: &mut World, fault: Fault) {
             world.network.split(side);
         }
         Fault::OneWayCut => _ = world.network.cuts.insert(link),
-        Fault::StalledLink => _ = world.network.busy_until.insert(link, now + time),
+        Fault::StalledLink => {
+            let until = world.network.busy_until.entry(link).or_default();
+            *until = (now + time).max(*until);
+        }
         Fault::Heal => {
             world.network.cuts.clear();
             world.nodes.iter_mut().for_each(|node| node.sync_time = dice.millis(&[1, 10]));

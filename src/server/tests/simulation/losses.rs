@@ -13,6 +13,7 @@ use crate::types::NodeId;
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) enum Loss {
     DamagedFile,
+    MissingFiles,
     OldFile,
     DeletedFolder,
     ForeignFolder,
@@ -21,7 +22,8 @@ pub(super) enum Loss {
 }
 
 /// Those that a cluster must survive.
-pub(super) const LOSSES: [Loss; 4] = [Loss::DamagedFile, Loss::OldFile, Loss::DeletedFolder, Loss::ForeignFolder];
+pub(super) const LOSSES: [Loss; 5] =
+    [Loss::DamagedFile, Loss::MissingFiles, Loss::OldFile, Loss::DeletedFolder, Loss::ForeignFolder];
 
 impl Loss {
     /// Afterwards the node `is_lost`, unless it has come to no harm.
@@ -36,6 +38,12 @@ impl Loss {
         let (folder, dice) = (&world.nodes[id.index()].folder, &world.dice);
         let folder = match self {
             Loss::DamagedFile => damage(folder, dice),
+            // One file stays, since an empty folder looks like a new one.
+            Loss::MissingFiles => {
+                let kept = dice.pick(&["wal", "synced", "has-wal"]);
+                let gone = folder.names().unwrap().into_iter().filter(|name| name != kept && !dice.one_in(3));
+                gone.fold(folder.after_kill(None), |folder, name| folder.with(&name, None))
+            }
             Loss::OldFile => {
                 let name = dice.pick(&["wal", "wal", "snapshot", "synced"]);
                 folder.with(name, backup.read(name).ok().as_deref())
