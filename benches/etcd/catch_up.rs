@@ -20,7 +20,8 @@ const CASES: [Case; 2] = [
 ];
 /// For five seconds, our leader keeps the entries that a silent follower lacks.
 const ABSENCE: Duration = Duration::from_secs(6);
-const RUNS: usize = 3;
+/// Single runs differ by half, mostly by how fast the system provides fresh memory.
+const RUNS: usize = 7;
 const LIMIT: Duration = Duration::from_secs(30);
 /// A write is fresh for so long. A read that may wait longer would also succeed at a follower that stays behind.
 const FRESH_TIME: Duration = Duration::from_millis(500);
