@@ -118,8 +118,10 @@ impl Process {
         self.printed[0].lock().unwrap().clone()
     }
 
+    /// Without the warnings about a slow disk, which a busy computer can cause in any test.
     pub(crate) fn stderr(&self) -> String {
-        self.printed[1].lock().unwrap().clone()
+        let is_slow = |line: &str| line.contains("has a slow disk") || line.contains("waiting for its disk");
+        self.printed[1].lock().unwrap().split_inclusive('\n').filter(|line| !is_slow(line)).collect()
     }
 
     /// None while it runs, or while a child of it has its output open.
