@@ -116,7 +116,7 @@ fn equal_seeds_give_equal_runs() {
     assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
 }
 
-/// Each safeguard, and a word of how a run goes wrong without it. The floor takes longest, and also has staged tests.
+/// Each safeguard, and a word of how a run goes wrong without it. The first four are found within seconds.
 const SAFEGUARDS: [(Without, &str); 8] = [
     (Without::Fsync("wal"), "is damaged"),
     (Without::Mark, "without something that it has stored"),
@@ -144,7 +144,7 @@ fn a_missing_safeguard_is_found() {
 
 /// `./build.sh test simulation` runs this and the next test.
 #[test]
-#[ignore = "it takes a minute"]
+#[ignore = "it takes minutes"]
 fn every_missing_safeguard_is_found() {
     find_each(&SAFEGUARDS);
 }

@@ -39,7 +39,7 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
 /// The operator's change ends, and all members come to the leader's state.
 fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
     let (began, mut calm_since) = (world.now, world.now);
-    // So long can a frame be held.
+    // That is time enough for the elections and snapshots that the last delayed frames may cause.
     while world.now < calm_since + 3 * SECOND {
         for id in operator.wanted.iter().filter(|id| world.replica(*id).is_none()).collect::<Vec<_>>() {
             world.start(id)?;
@@ -51,7 +51,13 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
         let waits = world.network.busy_until.values().chain(world.nodes.iter().map(|it| &it.paused_until)).any(is_busy);
         let writes = world.nodes.iter().flat_map(|node| &node.process).any(|process| process.is_writing);
         let obstacle = disagreement(world, operator);
-        if waits || writes || !clients.are_idle() || !operator.is_idle() || obstacle.is_some() {
+        if waits
+            || world.has_late_frames()
+            || writes
+            || !clients.are_idle()
+            || !operator.is_idle()
+            || obstacle.is_some()
+        {
             calm_since = world.now;
         }
         if world.now > began + RECOVERY_TIME {

@@ -244,6 +244,11 @@ impl World {
         self.events.insert((self.now + after, self.scheduled), (id, start, event));
     }
 
+    /// Whether a frame is still delayed. One that has waited for a suspended process can arrive long after its restart.
+    pub(super) fn has_late_frames(&self) -> bool {
+        self.events.range((self.now + 2 * MILLISECOND, 0)..).any(|(_, (.., event))| matches!(event, Event::Frame(..)))
+    }
+
     pub(super) fn run_for(&mut self, time: Duration) -> Checked {
         let end = self.now + time;
         while self.now < end {
