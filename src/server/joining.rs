@@ -21,6 +21,10 @@ impl Floor {
         Floor(log.last_term(), log.last_index()) >= self
     }
 
+    pub(super) fn is_above(self, commit: LogIndex) -> bool {
+        self.1 > commit
+    }
+
     /// Whether a node with this floor and this log may take the message.
     pub(super) fn admits(self, message: &Message, log: &Log) -> bool {
         match message {

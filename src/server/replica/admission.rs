@@ -6,12 +6,17 @@ use crate::protocol::Input;
 use crate::rng::{Purpose, Rng};
 use crate::server::identity::{ClusterId, Facts};
 use crate::server::joining::Questions;
-use crate::server::wire::Frame;
+use crate::server::wire::{Frame, Trailer};
 use crate::types::{MAX_NODES, NodeId};
 
 impl Replica {
     pub(super) fn admit(&mut self, from: NodeId, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
         !self.is_foreign(from, cluster_id) && self.passes_floor(frame, cluster_id)
+    }
+
+    /// Whether a leader has sent a frame before this node joined, and so to a former member of its name.
+    pub(super) fn is_for_former_member(&self, trailer: Option<Trailer>) -> bool {
+        self.facts.floor.zip(trailer).is_some_and(|(floor, trailer)| floor.is_above(trailer.commit))
     }
 
     pub(super) fn may_campaign(&self) -> bool {

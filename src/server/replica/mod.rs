@@ -164,6 +164,7 @@ impl Replica {
             // The goal may have been reached and undone since. To take it up again could bring back a removed node.
             Frame::Goal(..) if trailer.is_some_and(|trailer| trailer.commit < self.core.members_index()) => return,
             Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
+            Frame::LogLost(..) if self.is_for_former_member(trailer) => return,
             Frame::LogLost(term, index) if self.core.lacks_acknowledged(from, term, index) => {
                 let remedy = "start it with its old folder, or remove it from the cluster and add it again with --join";
                 self.output.stop =

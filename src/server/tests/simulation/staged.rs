@@ -8,8 +8,9 @@ use super::{Checked, MILLISECOND, NODES, SECOND};
 use crate::kv::Command;
 use crate::server::tests::Dice;
 use crate::server::tests::formats::frames;
+use crate::server::wire::{Frame, Trailer};
 use crate::server::{Answer, Failure, Goal, Packet, Settings};
-use crate::types::{NodeId, NodeSet, Span, Term};
+use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
 
 const N1: NodeId = NodeId(1);
 const N2: NodeId = NodeId(2);
@@ -187,6 +188,25 @@ fn a_follower_that_has_lost_the_end_of_its_log_stops() {
     stage.world.start(N2).unwrap();
     stage.run_until(|world| world.replica(N2).is_none());
     assert!(stage.world.node(N2).stopped.take().unwrap().starts_with("n2 has acknowledged entries that its folder"));
+}
+
+#[test]
+fn late_news_of_a_lost_log_does_not_stop_the_node_that_has_replaced_it() {
+    let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    let news = |world: &World| {
+        let leader = &world.replica(N1).unwrap().core;
+        let trailer = Some(Trailer { cluster_id: None, commit: leader.commit() });
+        Packet { frame: Frame::LogLost(leader.term(), LogIndex(1000)), trailer }
+    };
+    let late = news(&stage.world);
+    stage.reach(N1, Goal::Removed(N3));
+    stage.world.join(N3).unwrap();
+    stage.reach(N1, Goal::Voter(N3));
+    let stops = [late, news(&stage.world)].map(|packet| {
+        drop(stage.world.ask(N3, |replica, _, now| replica.deliver(N1, packet, now)));
+        stage.world.run_for(SECOND).is_err()
+    });
+    assert_eq!(stops, [false, true]);
 }
 
 #[test]
