@@ -76,9 +76,10 @@ describe('in its smallest form', { concurrency: 3 }, () => {
 // To build benches/etcd takes half a minute, so this repeats its requests. It compares answers byte by byte.
 test('a node takes the flags and requests of the comparison with etcd', { timeout: TIME_LIMIT }, async (t) => {
   const source = ['cluster', 'client', 'main'].map((name) => readFileSync(`benches/etcd/${name}.rs`, 'utf8')).join();
-  const [flags] = /(?<=System::Ours => format!\(")[^"]+/.exec(source);
+  const [flags] = /(?<=format!\(")node [^"]+/.exec(source);
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
-  const args = [...flags.replace('{name}', 'n1').replace('{}', 'n1=127.0.0.1:0').split(' '), join(folder, 'n1')];
+  const filled = flags.replace('{name}', 'n1').replace('{}', 'n1=127.0.0.1:0').replace('{client}', '127.0.0.1:0');
+  const args = [...filled.split(' '), join(folder, 'n1')];
   const node = spawn(PROGRAM, args, { stdio: ['ignore', 'pipe', 'inherit'], timeout: TIME_LIMIT });
   const closed = once(node, 'close');
   t.after(async () => {
