@@ -27,6 +27,8 @@ export const MAX_TEXT = 160;
 export const MAX_SCENES = 50;
 export const SERVER_COUNTS = [3, 4, 5, 7];
 
+/** Those that the recorder has written, the present one first. Their rules differ only for a node that is added again. */
+const FORMATS = [5, 4];
 /** Every story begins with a leader. */
 const PRELUDE = ['timeout n1', 'settle'];
 const ASK = /^ask "(.*)" ([^"]+)$/;
@@ -58,7 +60,7 @@ export function writeStory(title, servers, scenes) {
     ...(question ? [askLine(question)] : []),
   ]);
   const settings = [
-    'format = 5',
+    `format = ${FORMATS[0]}`,
     `title = "${escape(title)}"`,
     `num_nodes = ${servers}`,
     'num_clients = 3',
@@ -78,6 +80,7 @@ export function writeStory(title, servers, scenes) {
 export function readStory(text) {
   try {
     const { title = '', ...file } = parse(text);
+    if (!FORMATS.some((format) => format === file.format)) return undefined;
     const linesOf = (/** @type {unknown} */ script) =>
       String(script)
         .split('\n')
@@ -96,7 +99,7 @@ export function readStory(text) {
     const story = { title: cleanText(String(title)), servers: Number(file.num_nodes), scenes };
     /** @param {Record<string, unknown>} table */
     const contentOf = (table) =>
-      JSON.stringify(Object.entries({ ...table, title: '', script: linesOf(table.script) }).sort());
+      JSON.stringify(Object.entries({ ...table, format: 0, title: '', script: linesOf(table.script) }).sort());
     const isSame = contentOf(file) === contentOf(parse(writeStory('', story.servers, scenes)));
     return isSame && SERVER_COUNTS.includes(story.servers) && scenes.length <= MAX_SCENES && scenes[0].step === ''
       ? story
