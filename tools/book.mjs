@@ -1,11 +1,11 @@
-// Makes the pages of the lessons, `learn/`, from the Markdown files in www/teach/lessons/. docs/teaching.md explains what a lesson contains.
+// Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/. docs/teaching.md explains what a lesson contains.
 //
 // The pages in other languages are in folders such as `learn/de/`.
 import { Marked } from 'marked';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../www/stage/to-svg.js';
-import { books } from '../www/texts/books.js';
+import { books } from '../www/course/books.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { addPolicy } from './csp.mjs';
 import { addExperiments } from './experiments.mjs';
@@ -43,7 +43,7 @@ const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
 /** Without what only a build can translate. @param {string} tag @returns {Promise<Omit<Edition, 'stage' | 'translate'>>} */
 async function loadEdition(tag) {
   const isEnglish = tag === 'en';
-  const { terms } = await import(`../www/texts/book-terms${isEnglish ? '' : `-${tag}`}.js`);
+  const { terms } = await import(`../www/course/texts/${tag}/terms.js`);
   const folder = isEnglish ? 'learn' : `learn/${tag}`;
   const englishTerms = isEnglish ? [] : Object.keys(terms);
   return { tag, folder, texts: books[tag], terms: Object.values(terms), englishTerms };
@@ -77,7 +77,7 @@ function addQuestions(html, names) {
 /** @param {string} name of a term */
 const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
 
-/** The first use of each term becomes a link, which www/teach/learn/ opens within the page. @param {Edition} edition @param {string} html */
+/** The first use of each term becomes a link, which www/course/ opens within the page. @param {Edition} edition @param {string} html */
 export function linkTerms({ terms }, html) {
   const unused = new Set(terms);
   const patterns = terms.map(([pattern]) => `(?:${pattern.source})`).join('|');
@@ -134,14 +134,14 @@ const linksToLanguages = ({ folder }, name) =>
     })
     .join('');
 
-/** What www/teach/learn/learn.js says. It is part of the page, so no other language loads. @param {Edition['texts']} texts */
+/** What www/course/learn.js says. It is part of the page, so no other language loads. @param {Edition['texts']} texts */
 const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure }) => ({
   ...{ right, wrong, newerProgress, closeFigure },
   practice: { right: practice.right, wrong: practice.wrong },
   print: { lesson: print.lesson, withAnswers: print.withAnswers },
 });
 
-/** What www/teach/learn/results.js says, with `{name}` in the place of a number. @param {Edition['texts']} texts */
+/** What www/course/results.js says, with `{name}` in the place of a number. @param {Edition['texts']} texts */
 export const resultTexts = ({
   done,
   solved,
@@ -292,7 +292,7 @@ function glossaryPage(edition) {
   });
 }
 
-/** www/teach/learn/practice.js shows the exercises. @param {Edition} edition */
+/** www/course/practice.js shows the exercises. @param {Edition} edition */
 function practicePage(edition) {
   const { practice, kinds } = edition.texts;
   const options = Object.entries(kinds).map(([kind, title]) => `<option value="${kind}">${title}</option>`);

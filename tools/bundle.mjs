@@ -20,8 +20,13 @@ import { TARGET, lowerStyles, readStyles } from './styles.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
 const ENTRIES = [
-  'main.js',
-  ...['style', 'lab', 'late', 'plots', 'learn', 'experiments'].map((name) => `styles/${name}.css`),
+  'page/main.js',
+  'styles/style.css',
+  'styles/late.css',
+  'lab/styles/lab.css',
+  'lab/styles/plots.css',
+  'course/styles/learn.css',
+  'course/styles/experiments.css',
 ];
 /** The simulation: the small package for the first view, the fast one for workers, and last the full one. */
 const WASM = ['raft', 'fast', 'all_protocols'].map((name) => `pkg/${name}/${name}_bg.wasm`);
@@ -222,18 +227,18 @@ async function bundleElement(from, to, wasm, options) {
   const viewOptions = { ...hashed, entryPoints: [view], splitting: true, plugins };
   const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
   const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
-  const entries = { 'element/view.js': basename(viewOutput), 'raft-playground.js': 'raft-playground.js' };
-  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, entry));
+  const entries = { 'view.js': basename(viewOutput), 'raft-playground.js': 'raft-playground.js' };
+  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, 'element', entry));
   await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
-  await build({ ...shared, entryPoints: [join(from, 'worker.js')], splitting: true });
+  await build({ ...shared, entryPoints: [join(from, 'app/worker.js')], splitting: true });
   const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
   await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
-  await build({ ...shared, entryPoints: [join(from, 'frame-error.js')], ...CLASSIC });
+  await build({ ...shared, entryPoints: [join(from, 'element/frame-error.js')], ...CLASSIC });
   // The scripts of wasm-bindgen load the wasm from their own folder.
   for (const path of wasm) await cp(path, join(to, basename(path)));
   await cp(join(from, 'LICENSES.txt'), join(to, 'LICENSES.txt'));
   await cp(join(from, 'scenarios'), join(to, 'scenarios'), { recursive: true });
-  await writePage(join(to, 'frame.html'), await readFile(join(from, 'frame.html'), 'utf8'));
+  await writePage(join(to, 'frame.html'), await readFile(join(from, 'element/frame.html'), 'utf8'));
   await drawScenes(from, join(to, 'pictures'));
 }
 
@@ -248,8 +253,7 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  * @param {import('esbuild').BuildOptions} options
  */
 async function bundleRoom(from, to, options) {
-  const stories = 'stories-de';
-  await cp(join(from, 'texts', stories), join(to, stories), { recursive: true });
+  await cp(join(from, 'texts/de/stories'), join(to, 'stories-de'), { recursive: true });
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
   const german = await readStoryTexts(from, 'de');
   const sentences = Object.assign({}, ...Object.keys(LECTURES).map((name) => german[name]));
@@ -264,7 +268,7 @@ async function bundleRoom(from, to, options) {
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `room/${name}.js`);
     const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
-    const entryPoints = [script, join(from, `styles/room-${name}.css`)];
+    const entryPoints = [script, join(from, `room/styles/room-${name}.css`)];
     await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
     await writePage(join(to, page), await readFile(join(from, 'room', page), 'utf8'));
   }
@@ -272,7 +276,7 @@ async function bundleRoom(from, to, options) {
 
 /** The page that watches a real cluster. @param {string} from @param {string} to @param {import('esbuild').BuildOptions} options */
 async function bundleCluster(from, to, options) {
-  const entryPoints = ['cluster/cluster.js', 'styles/cluster.css'].map((path) => join(from, path));
+  const entryPoints = ['cluster/cluster.js', 'cluster/styles/cluster.css'].map((path) => join(from, path));
   await build({ ...sharedOptions(to, options), entryPoints });
   await writePage(join(to, 'index.html'), await readFile(join(from, 'cluster/index.html'), 'utf8'));
 }
@@ -311,7 +315,7 @@ export async function bundle(from, to, development) {
   await mkdir('target', { recursive: true });
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
-    const [main, live] = [join(from, 'main.js'), join(from, 'live-page.js')];
+    const [main, live] = [join(from, 'page/main.js'), join(from, 'page/live-page.js')];
     await joinStoryTexts(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
     const shared = sharedOptions(fresh, options);
@@ -323,9 +327,9 @@ export async function bundle(from, to, development) {
     };
     // Classic scripts cannot import anything.
     const classic = [
-      'first-paint.js',
-      'teach/experiments/sliders.js',
-      ...['learn', 'results', 'practice'].map((name) => `teach/learn/${name}.js`),
+      'page/first-paint.js',
+      'course/experiments/sliders.js',
+      ...['learn', 'results', 'practice'].map((name) => `course/${name}.js`),
     ].map((path) => join(from, path));
     const buildPage = async () =>
       build({ ...(development ? pages : await withFewChunks(pages, main, live)), metafile: true });
@@ -343,7 +347,7 @@ export async function bundle(from, to, development) {
     await Promise.allSettled(parts);
     const [{ metafile }] = await Promise.all(parts);
     const door = await doorPage();
-    let page = (await readFile(join(from, 'index.html'), 'utf8')).replace('<!-- door -->', () => door);
+    let page = (await readFile(join(from, 'page/index.html'), 'utf8')).replace('<!-- door -->', () => door);
     if (!development) {
       const recording = await (await import('./first-picture.mjs')).recordDoor(from);
       page = page
@@ -352,7 +356,7 @@ export async function bundle(from, to, development) {
     }
     page = addPolicy(page, 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
-    await cp(join(from, 'teach/lectures'), join(fresh, 'lectures'), { recursive: true });
+    await cp(join(from, 'lecture/lectures'), join(fresh, 'lectures'), { recursive: true });
     await writeFile(
       join(fresh, 'scenarios', 'index.json'),
       JSON.stringify(await listScenarios(join(from, 'scenarios'))),

@@ -1,5 +1,5 @@
 // The front door around its figure, as HTML for index.html: the name, the links and the buttons, once for each language.
-import { WORDS } from '../www/texts/door.js';
+import { WORDS } from '../www/door/texts/door.js';
 import { LANGUAGES, loadLanguage } from '../www/texts/languages.js';
 import { pageTexts } from '../www/texts/page.js';
 

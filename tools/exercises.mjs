@@ -1,8 +1,8 @@
 // Makes the exercises for `learn/practice.html`: a file for each kind, level and language. So the page needs no simulation.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { texts } from '../www/texts/book-en.js';
-import { books } from '../www/texts/books.js';
+import { texts } from '../www/course/texts/en/book.js';
+import { books } from '../www/course/books.js';
 import { translatePhrases } from '../www/texts/phrases.js';
 import { cached } from './cache.mjs';
 import { loadSimulation } from './simulation.mjs';
@@ -22,7 +22,7 @@ const LANGUAGES = Object.keys(books);
 const phrases = new Map(
   await Promise.all(
     LANGUAGES.filter((tag) => tag !== 'en').map(async (tag) => {
-      const { exercises } = await import(`../www/texts/exercises-${tag}.js`);
+      const { exercises } = await import(`../www/course/texts/${tag}/exercises.js`);
       return /** @type {const} */ ([tag, exercises]);
     }),
   ),

@@ -1,6 +1,6 @@
 // Runs the experiments of the lessons in the simulation. The seeds are fixed, so every build has the same results.
 import { readFile } from 'node:fs/promises';
-import * as setups from '../www/teach/experiments/setups.js';
+import * as setups from '../www/course/experiments/setups.js';
 import { cached } from './cache.mjs';
 import { loadSimulation } from './simulation.mjs';
 
@@ -8,13 +8,13 @@ import { loadSimulation } from './simulation.mjs';
 /** Opens a scenario, and returns what `measure` finds in it. @typedef {<T>(scenario: string, measure: (run: Run) => T) => T} Play */
 
 const CACHE = 'target/experiments';
-const SOURCES = [new URL(import.meta.url), new URL('../www/teach/experiments/setups.js', import.meta.url)];
+const SOURCES = [new URL(import.meta.url), new URL('../www/course/experiments/setups.js', import.meta.url)];
 
 const seeds = (/** @type {number} */ count) => Array.from({ length: count }, (_, at) => at + 1);
 /** In milliseconds with one decimal. @param {number} micros */
 const toMs = (micros) => Math.round(micros / 100) / 10;
 
-/** @param {Play} play @param {setups.TimeoutSetup} setup @returns {import('../www/teach/experiments/timeouts.js').Elections[]} */
+/** @param {Play} play @param {setups.TimeoutSetup} setup @returns {import('../www/course/experiments/timeouts.js').Elections[]} */
 function measureElections(play, { ranges, axis }) {
   const limit = axis[axis.length - 1];
   return ranges.map((range) => {
@@ -66,7 +66,7 @@ function roundTrips(run) {
   );
 }
 
-/** @param {Play} play @returns {import('../www/teach/experiments/latency.js').Writes[][]} */
+/** @param {Play} play @returns {import('../www/course/experiments/latency.js').Writes[][]} */
 const measureWrites = (play) =>
   setups.SLOW_COUNTS.map((count) =>
     setups.SLOW_LATENCIES.map((latency) => ({

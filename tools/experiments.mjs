@@ -3,9 +3,9 @@
 import { build } from 'esbuild';
 import { join } from 'node:path';
 import { encodeLink } from '../www/app/share-link.js';
-import { DOWN_SHARES } from '../www/teach/experiments/cluster-size.js';
-import { experiments } from '../www/teach/experiments/list.js';
-import { SHORT_TIMEOUTS, SIZES, SLOW_COUNTS, SLOW_LATENCIES, TIMEOUTS } from '../www/teach/experiments/setups.js';
+import { DOWN_SHARES } from '../www/course/experiments/cluster-size.js';
+import { experiments } from '../www/course/experiments/list.js';
+import { SHORT_TIMEOUTS, SIZES, SLOW_COUNTS, SLOW_LATENCIES, TIMEOUTS } from '../www/course/experiments/setups.js';
 import { loadResults } from './experiments-runs.mjs';
 import { TARGET } from './styles.mjs';
 
@@ -35,7 +35,7 @@ export const LAYOUTS = {
 function writeScript(outfile, results, texts) {
   const contents = `import { connectSliders } from './figure.js';
 connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)}, ${JSON.stringify(texts)});`;
-  const stdin = { contents, resolveDir: 'www/teach/experiments' };
+  const stdin = { contents, resolveDir: 'www/course/experiments' };
   return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
 }
 
@@ -45,8 +45,8 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
     throw new Error(`There is no experiment "${name}": choose one of ${Object.keys(LAYOUTS).join(', ')}.`);
   }
   const { height, legend, stops, start } = LAYOUTS[name];
-  /** @type {typeof import('../www/texts/experiments-en.js')} */
-  const { texts } = await import(`../www/texts/experiments-${tag}.js`);
+  /** @type {typeof import('../www/course/texts/en/experiments.js')} */
+  const { texts } = await import(`../www/course/texts/${tag}/experiments.js`);
   const words = texts.figures[name];
   const results = await loadResults(name, wasm);
   await writeScript(join(folder, `experiment-${name}.js`), results, words.shown);

@@ -11,13 +11,13 @@ import { paintHints } from '../www/stage/paint-hints.js';
 import { LAYERS, drawPicture } from '../www/stage/picture.js';
 import { element, escapeXml } from '../www/stage/to-svg.js';
 import { Scenes } from '../www/story/scenes.js';
-import { CALLOUTS, WORDS } from '../www/texts/door.js';
+import { CALLOUTS, WORDS } from '../www/door/texts/door.js';
 import { LANGUAGES, loadLanguage } from '../www/texts/languages.js';
 import { openWasm } from './recordings.mjs';
 
 /** @typedef {import('../www/stage/picture.js').Mark} Mark */
 
-/** styles/door.css gives the live figure the same shapes. */
+/** door/styles/door.css gives the live figure the same shapes. */
 const ROOMS = {
   wide: { width: 1280, height: 680, top: 150, bottom: 0 },
   tall: { width: 390, height: 760, top: 350, bottom: 0 },

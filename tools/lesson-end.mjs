@@ -1,5 +1,5 @@
 // What follows the text of a lesson: its exercises, and the result of the exam.
-import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../www/teach/learn/exercise-html.js';
+import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../www/course/exercise-html.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 import { COUNT, KINDS, translateExercise } from './exercises.mjs';
 
@@ -43,7 +43,7 @@ export function exercisesHtml(practice, all, { tag, texts }) {
   return exercises.length > 0 ? `<h2>${words.exercises}</h2>\n${exercises.join('')}` : '';
 }
 
-/** The place for the result, with the rule that each question is about. www/teach/learn/exam.js shows it. @param {import('./lesson-files.mjs').Lesson} lesson @param {import('./book.mjs').Edition['texts']} texts */
+/** The place for the result, with the rule that each question is about. www/course/exam.js shows it. @param {import('./lesson-files.mjs').Lesson} lesson @param {import('./book.mjs').Edition['texts']} texts */
 export function resultHtml(lesson, { exam }) {
   const items = parseRules(lesson.rules).map((rule) => `<li>${escapeXml(rule)}</li>`);
   if (items.length === 0) return '';

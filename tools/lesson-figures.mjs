@@ -1,4 +1,4 @@
-// Joins the text of a lesson to its figures. www/teach/learn/figures.js brings the result to life.
+// Joins the text of a lesson to its figures. www/course/figures.js brings the result to life.
 //
 // A passage is a figure with the text that belongs to it: its section, up to the next figure. There the servers and entries of the
 // story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { parse } from 'smol-toml';
 import { findScene } from '../www/model/scene-ids.js';
 
-const FOLDER = 'www/teach/lessons';
+const FOLDER = 'www/course/lessons';
 
 /**
  * @typedef {object} Lesson

@@ -25,7 +25,7 @@ function questionHtml(question, { texts, translate }) {
 
 /**
  * Adds this after each figure. What follows its last question shows the answer, and so comes only after the text of the passage.
- * styles/print.css shows both only on paper.
+ * course/styles/print.css shows both only on paper.
  *
  * @param {string} from the page's sources
  * @param {string} html of a lesson

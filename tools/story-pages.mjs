@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { sceneIds } from '../www/model/scene-ids.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 import { FIRST_STORY } from '../www/story/recording.js';
-import { readStory } from '../www/teach/lecture/lecture-file.js';
+import { readStory } from '../www/lecture/lecture-file.js';
 import { addPolicy } from './csp.mjs';
 import { staticServer } from './serve.mjs';
 import { visit } from './visit.mjs';

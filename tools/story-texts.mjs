@@ -1,4 +1,4 @@
-// The translations of the shipped stories and lectures: www/texts/stories-de/NAME.json has each sentence of NAME.toml in German.
+// The translations of the shipped stories and lectures: www/texts/de/stories/NAME.json has each sentence of NAME.toml in German.
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LANGUAGES } from '../www/texts/languages.js';
@@ -9,7 +9,7 @@ import { LANGUAGES } from '../www/texts/languages.js';
  * @returns {Promise<Record<string, Record<string, string>>>} by the name of the story, and then by the English sentence
  */
 export async function readStoryTexts(from, tag) {
-  const folder = join(from, `texts/stories-${tag}`);
+  const folder = join(from, `texts/${tag}/stories`);
   const files = (await readdir(folder)).filter((file) => file.endsWith('.json')).sort();
   const read = async (/** @type {string} */ file) => {
     try {

@@ -1,4 +1,4 @@
-//! Reads a lecture file as `www/teach/lecture/lecture-file.js` does, with the same sentences. `tests/lecture-files.json`
+//! Reads a lecture file as `www/lecture/lecture-file.js` does, with the same sentences. `tests/lecture-files.json`
 //! has the cases that both must pass.
 
 use std::ops::Range;
@@ -11,8 +11,8 @@ use crate::types::{did_you_mean, excerpt};
 
 /// The lectures that come with the program, by their names.
 pub(crate) const SHIPPED: [(&str, &str); 2] = [
-    ("ten_minutes", include_str!("../../www/teach/lectures/ten_minutes.toml")),
-    ("in_practice", include_str!("../../www/teach/lectures/in_practice.toml")),
+    ("ten_minutes", include_str!("../../www/lecture/lectures/ten_minutes.toml")),
+    ("in_practice", include_str!("../../www/lecture/lectures/in_practice.toml")),
 ];
 /// The newest format that this version reads. `www/model/formats.js` has it, too.
 const FORMAT: u8 = 1;
@@ -46,7 +46,7 @@ pub(super) struct LecturePart {
     say: Vec<(String, String)>,
     note: Vec<(String, String)>,
     /// The lecture names neither its format nor an inserted scene, so its numbers mean scenes as they were before any
-    /// was split. `www/teach/lecture/origins.js` has the same rule.
+    /// was split. `www/lecture/origins.js` has the same rule.
     predates_inserted_scenes: bool,
 }
 

@@ -60,8 +60,8 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
             "docs/scenarios.md",
             "docs/your-own-protocol.md",
             "www/site/live-reload.js",
-            "www/teach/lectures/in_practice.toml",
-            "www/teach/lectures/ten_minutes.toml"
+            "www/lecture/lectures/in_practice.toml",
+            "www/lecture/lectures/ten_minutes.toml"
         ]
     );
 }

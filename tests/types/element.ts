@@ -2,7 +2,7 @@
 // tests/e2e/released.spec.js compares the attributes and the details of the events with a running element.
 import type { RaftPlayground, Scene, Selected, View } from '../../tools/npm/raft-playground.js';
 import type { Thing } from '../../www/model/labels.js';
-import type { RaftPlayground as Real } from '../../www/raft-playground.js';
+import type { RaftPlayground as Real } from '../../www/element/raft-playground.js';
 
 type Equal<A, B> = [A, B] extends [B, A] ? true : false;
 type Holds<Claim extends true> = Claim;

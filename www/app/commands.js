@@ -1,4 +1,4 @@
-// What each command of the keyboard and the buttons does. ui/keys.js has the keys, dialogs/help.js the descriptions.
+// What each command of the keyboard and the buttons does. ui/keys.js has the keys, page/dialogs/help.js the descriptions.
 //
 // A command returns why it failed, or nothing. The caption shows that text. A command that is not in this table opens
 // the dialog with its name, for example `scenarios`.

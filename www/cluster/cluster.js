@@ -5,7 +5,7 @@ import { ScenePlayer } from '../stage/scene-player.js';
 import { drawRole } from '../stage/shapes.js';
 import { fitSentence } from '../story/controls.js';
 import { ENGLISH } from '../texts/languages.js';
-import { sceneWords } from '../texts/scene-words.js';
+import { sceneWords } from '../stage/texts/scene-words.js';
 import { applyTheme } from '../ui/theme.js';
 import { ABSENT, number } from './news.js';
 import { firstNews, nextScene } from './scenes.js';

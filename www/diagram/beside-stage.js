@@ -1,6 +1,6 @@
 // The space-time diagram in the side panel of the stage. Its playhead is the step that the stage shows.
 
-import { diagramWords } from '../texts/diagram-words.js';
+import { diagramWords } from './texts/diagram-words.js';
 import { toggleSidePanel } from '../ui/side-panel.js';
 import { Diagram } from './diagram.js';
 

@@ -8,14 +8,14 @@ import { live } from 'lit-html/directives/live.js';
 import { WorkerJob } from '../app/job.js';
 import { titleAsName } from '../dialogs/files.js';
 import { capitalize, errorMessage } from '../model/format.js';
-import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from '../model/history-window.js';
+import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from './history-window.js';
 import { toPng } from '../stage/export.js';
 import { openDialog } from '../ui/dialog.js';
 import { saveFile } from '../ui/save-file.js';
 import { historyPicture } from './history-picture.js';
 import { barClasses, barShapes, chartTemplate } from './request-bars.js';
 
-/** @typedef {import('../model/history-window.js').FileReport} FileReport */
+/** @typedef {import('./history-window.js').FileReport} FileReport */
 /** @typedef {{ file: File, model?: string, effort: number }} Input `effort` multiplies the limit of steps */
 
 const MODELS = ['register', 'kv', 'create'];

@@ -28,7 +28,7 @@ export function breakLines(text, width, size = TEXT) {
 /**
  * @param {import('./picture.js').Mark[]} marks
  * @param {{ width: number, height: number }} size
- * @param {{ title: string, caption: string, css: string }} options `css` is the text of styles/diagram-file.css
+ * @param {{ title: string, caption: string, css: string }} options `css` is the text of diagram/styles/diagram-file.css
  */
 export function diagramFile(marks, { width, height }, { title, caption, css }) {
   const lines = breakLines(oneLine(caption), width - 16);

@@ -4,7 +4,7 @@
 
 import { html, render } from 'lit-html';
 import { displayName } from '../model/selectors.js';
-import { diagramWords } from '../texts/diagram-words.js';
+import { diagramWords } from './texts/diagram-words.js';
 import { icon } from '../ui/icons.js';
 import { prefersStillness } from '../ui/motion.js';
 import { watchSize } from '../ui/resize.js';
@@ -311,7 +311,7 @@ export class Diagram {
   async #save() {
     const [{ diagramFile }, { default: css }] = await Promise.all([
       import('./diagram-file.js'),
-      import('../styles/diagram-file.css?text'),
+      import('./styles/diagram-file.css?text'),
     ]);
     const caption = this.#sentence && `${this.#sentence} ${this.#words.lit}`;
     const options = { title: this.#words.title, caption, css };

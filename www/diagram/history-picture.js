@@ -1,7 +1,7 @@
 // The chart of a history file as an SVG file that needs no style sheet, with the verdict above and the reasons below.
 
 import { oneLine, showControls } from '../model/control-characters.js';
-import { describeWindow } from '../model/history-window.js';
+import { describeWindow } from './history-window.js';
 import { copyStyles } from '../stage/export.js';
 import { textWidth } from '../stage/text.js';
 import { createSvg } from '../ui/svg.js';
@@ -12,7 +12,7 @@ const [MARGIN, MIN_WIDTH] = [20, 900];
 /**
  * @param {HTMLElement} root contains the chart and the verdict, and gives the colors
  * @param {string} name of the history file
- * @param {import('../model/history-window.js').FileReport} report
+ * @param {import('./history-window.js').FileReport} report
  * @param {import('../model/request-chart.js').RequestChart} chart
  */
 export function historyPicture(root, name, report, chart) {

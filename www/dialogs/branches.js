@@ -9,7 +9,7 @@ import {
   describeBranch,
   describeSharedEvents,
   firstDifferentSteps,
-} from '../model/branch-tree.js';
+} from './branch-tree.js';
 import { formatMoment } from '../model/format.js';
 import { displayName } from '../model/selectors.js';
 import { openDialog } from '../ui/dialog.js';
@@ -18,7 +18,7 @@ import { openDialog } from '../ui/dialog.js';
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').BranchCard} BranchCard */
 /** @typedef {import('../model/types.js').Difference} Difference */
-/** @typedef {import('../model/branch-tree.js').BranchNode} BranchNode */
+/** @typedef {import('./branch-tree.js').BranchNode} BranchNode */
 
 /** @param {HTMLElement} host @param {App} app */
 export function openBranches(host, app) {

@@ -1,11 +1,11 @@
 // The front door: the stage with a cluster that keeps running, where a click crashes the leader or restarts a node.
 //
-// It takes over from recording.js, and ends when another run opens. styles/door.css reads its state from `data-door` of
+// It takes over from recording.js, and ends when another run opens. door/styles/door.css reads its state from `data-door` of
 // the root: `loading` or `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
 
 import { findLeader } from '../model/selectors.js';
 import { paintHints } from '../stage/paint-hints.js';
-import { CALLOUTS } from '../texts/door.js';
+import { CALLOUTS } from './texts/door.js';
 import { RUN } from './run.js';
 import { DOOR_STATES } from './states.js';
 

@@ -1,7 +1,7 @@
 // Loads the file of a scenario. A figure that only plays a recording never needs this.
 
 import { decodeText } from '../model/decode-text.js';
-import { texts } from '../texts/element.js';
+import { texts } from './texts/en.js';
 
 /** @param {URL} url @param {string} failure what to say if there is no such file */
 export async function fetchText(url, failure) {

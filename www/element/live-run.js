@@ -6,10 +6,10 @@ import { Player } from '../app/player.js';
 import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { loadWasm } from '../app/wasm.js';
-import { sendTold } from '../compat.js';
+import { sendTold } from '../app/compat.js';
 import { listenToKeys } from '../ui/keyboard.js';
 import { prefersStillness } from '../ui/motion.js';
-import { keepUsedKeys } from '../ui/used-keys.js';
+import { keepUsedKeys } from './used-keys.js';
 
 /**
  * @typedef {object} RunSource

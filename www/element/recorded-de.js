@@ -3,8 +3,8 @@
 // It is bundled by itself, so that one file has all this and no more. So it must import nothing that the view has.
 
 import { textsOf } from '../story/recorded-texts.js';
-import { glossary, texts } from '../texts/de.js';
-import { labels } from '../texts/labels-de.js';
+import { glossary, texts } from '../texts/de/stage.js';
+import { labels } from '../texts/de/labels.js';
 import { translatePhrases } from '../texts/phrases.js';
 
 /** @typedef {import('../texts/languages.js').Language} Language */

@@ -8,8 +8,8 @@ import { settingNames } from '../pkg/recordings/index.js';
 import { StoryPlayer } from '../story/player.js';
 import { importRecording, isRecorded, loadRecording } from '../story/recorded-scenes.js';
 import { FIRST_STORY } from '../story/recording.js';
-import elementStyles from '../styles/element.css?text';
-import { texts } from '../texts/element.js';
+import elementStyles from './styles/element.css?text';
+import { texts } from './texts/en.js';
 import { ENGLISH, languageOf, loadLanguage } from '../texts/languages.js';
 import { Content } from './content.js';
 import { hostTheme } from './host-theme.js';
@@ -101,7 +101,9 @@ export class ElementView {
   async #prepareSession(opening) {
     if (STORY_ATTRIBUTES.some((name) => this.#element.hasAttribute(name))) return;
     // The story plays without the simulation, too.
-    const session = await import('../compat.js').then((compat) => compat.startDefaultSession()).catch(() => undefined);
+    const session = await import('../app/compat.js')
+      .then((compat) => compat.startDefaultSession())
+      .catch(() => undefined);
     if (opening === this.#opening) this.#spareSession = session;
   }
 

@@ -15,7 +15,7 @@ import { LogPanel } from './panels/log.js';
 import { Ring } from './ring/ring.js';
 import { focusedElement } from '../ui/focus.js';
 import { closeMenu, isMenuOpen, openMenu } from '../ui/menu.js';
-import { Tabs } from '../ui/tabs.js';
+import { Tabs } from './panels/tabs.js';
 import { isLargeText } from '../ui/theme.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -96,7 +96,7 @@ export class ClusterView {
     app.addPanel('menu', ({ thing, at }) => this.#openThingMenu(thing, at));
     app.addPanel('recovery-menu', ({ thing, place }) => this.#openRecoveryMenu(thing, place));
     app.subscribe(() => this.redraw());
-    app.session.onLongRun = async (run) => (await import('../dialogs/progress.js')).showProgress(this.#menuHost, run);
+    app.session.onLongRun = async (run) => (await import('./progress.js')).showProgress(this.#menuHost, run);
     this.firstFrame.then(() => this.#loadRest(findPanel('timeline'), tabs));
     this.redraw();
   }
@@ -228,7 +228,7 @@ export class ClusterView {
   async #openRecoveryMenu(thing, place) {
     const app = this.#app;
     const { left, top } = (focusedElement() ?? this.#menuHost).getBoundingClientRect();
-    const { recoveryActions } = await import('../model/recovery-actions.js');
+    const { recoveryActions } = await import('./model/recovery-actions.js');
     const actions = recoveryActions(thing.id, app.session.view, app.session.vocabulary);
     const action = await this.#openPausedMenu({ x: left, y: top }, thing.id, actions);
     if (action?.step) app.applyWithFullPackage(place, action.step);

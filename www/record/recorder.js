@@ -11,7 +11,7 @@ import { thingFacts, thingLabel } from '../model/labels.js';
 import { stepForGroups } from '../model/partitions.js';
 import { actionsFor } from '../model/thing-actions.js';
 import { ScenePlayer } from '../stage/scene-player.js';
-import { recorderWords } from '../texts/recorder.js';
+import { recorderWords } from './texts/recorder.js';
 import { icon } from '../ui/icons.js';
 import { focusContextOf } from '../ui/keyboard.js';
 import { isMenuOpen, openMenu } from '../ui/menu.js';

@@ -1,7 +1,7 @@
 // The connection of a page to its master: the latest state, commands with their replies, and a new socket after each loss.
 
 import { unzlibSync } from 'fflate';
-import { roomTexts } from '../texts/room.js';
+import { roomTexts } from './texts/room.js';
 import { randomId } from '../ui/random-id.js';
 import { unpackScene } from './unpack-scene.js';
 

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { errorMessage } from '../model/format.js';
 import { Quiz, SIGNS, choiceLabel } from '../story/quiz.js';
-import { phoneTexts } from '../texts/room-phone.js';
+import { phoneTexts } from './texts/room-phone.js';
 import { Disconnected } from './connection.js';
 
 /** @import { Language } from '../texts/languages.js' */

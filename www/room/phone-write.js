@@ -3,7 +3,7 @@
 import { html } from 'lit-html';
 import { errorMessage } from '../model/format.js';
 import { textAt } from '../stage/text.js';
-import { phoneTexts } from '../texts/room-phone.js';
+import { phoneTexts } from './texts/room-phone.js';
 import { onSubmit } from './on-submit.js';
 
 /** @import { Language } from '../texts/languages.js' */

@@ -2,8 +2,8 @@
 
 import { html, nothing, render } from 'lit-html';
 import { ENGLISH, LANGUAGES } from '../texts/languages.js';
-import { phoneTexts } from '../texts/room-phone.js';
-import { roomTexts } from '../texts/room.js';
+import { phoneTexts } from './texts/room-phone.js';
+import { roomTexts } from './texts/room.js';
 import { applyTheme } from '../ui/theme.js';
 import { Connection, showBanner } from './connection.js';
 import { onSubmit } from './on-submit.js';

@@ -1,12 +1,12 @@
 // A round on the projector: how many of each team have decided, and then what Raft does and why.
 
 import { html, nothing } from 'lit-html';
-import { teamTexts } from '../texts/team.js';
+import { teamTexts } from './texts/team.js';
 import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 
 /** @typedef {import('./protocol.js').Decision} Decision */
 /** @typedef {import('./connection.js').Connection} Connection */
-/** @typedef {import('../texts/team.js').TeamTexts} TeamTexts */
+/** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
 /** @param {Connection} master @param {{ tag: string }} language */
 export function roundTemplate(master, language) {

@@ -1,8 +1,8 @@
 // What a lecturer can do in a room: one list for the keys, the menu and the buttons of the presenter's window.
 
-import { lectureTexts } from '../texts/lecture.js';
-import { screenTexts } from '../texts/room-screen.js';
-import { roomTexts } from '../texts/room.js';
+import { lectureTexts } from '../lecture/texts/lecture.js';
+import { screenTexts } from './texts/room-screen.js';
+import { roomTexts } from './texts/room.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
 /** @typedef {import('./protocol.js').RoomCommand} RoomCommand */

@@ -1,8 +1,8 @@
 // The presenter's window of a room: what comes next, the notes, the answers so far, and all switches.
 
 import { html, nothing } from 'lit-html';
-import { lectureTexts } from '../texts/lecture.js';
-import { screenTexts } from '../texts/room-screen.js';
+import { lectureTexts } from '../lecture/texts/lecture.js';
+import { screenTexts } from './texts/room-screen.js';
 import { onSubmit } from './on-submit.js';
 import { answerTemplate, barsOf, barsTemplate } from './screen-poll.js';
 

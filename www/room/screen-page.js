@@ -2,10 +2,10 @@
 
 import { html, nothing } from 'lit-html';
 import { plainText } from '../texts/languages.js';
-import { lectureTexts } from '../texts/lecture.js';
+import { lectureTexts } from '../lecture/texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
-import { screenTexts } from '../texts/room-screen.js';
-import { roomTexts } from '../texts/room.js';
+import { screenTexts } from './texts/room-screen.js';
+import { roomTexts } from './texts/room.js';
 import { isLocal, qrImage } from '../ui/qr-image.js';
 
 /** @typedef {import('./protocol.js').Room} Room */

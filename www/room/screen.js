@@ -10,12 +10,12 @@ import { stepForGroups } from '../model/partitions.js';
 import { displayName } from '../model/selectors.js';
 import { actionsFor } from '../model/thing-actions.js';
 import { button, fitSentence } from '../story/controls.js';
-import { Pen } from '../teach/lecture/pen.js';
-import { clockTemplate, fitProjector, hideIdlePointer, openChannel } from '../teach/lecture/windows.js';
+import { Pen } from '../lecture/pen.js';
+import { clockTemplate, fitProjector, hideIdlePointer, openChannel } from '../lecture/windows.js';
 import { loadLanguage, plainText } from '../texts/languages.js';
-import { lectureTexts } from '../texts/lecture.js';
+import { lectureTexts } from '../lecture/texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
-import { screenTexts } from '../texts/room-screen.js';
+import { screenTexts } from './texts/room-screen.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { focusContextOf } from '../ui/keyboard.js';
 import { shortcutKey } from '../ui/keys.js';
@@ -39,7 +39,7 @@ import { takeHome } from './take-home.js';
 /** @typedef {import('../stage/stage.js').Thing} Thing */
 /** @typedef {import('../texts/languages.js').Language} Language */
 /** @typedef {'large' | 'small' | 'hidden'} CodeSize */
-/** What the windows of one browser tell each other. @typedef {import('../teach/lecture/present.js').Signal & { codeSize?: CodeSize, finishes?: true }} Signal */
+/** What the windows of one browser tell each other. @typedef {import('../lecture/present.js').Signal & { codeSize?: CodeSize, finishes?: true }} Signal */
 
 /** How long a refusal stays, in milliseconds. */
 const NOTICE = 6000;

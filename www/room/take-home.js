@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { until } from 'lit-html/directives/until.js';
 import { encodeLink } from '../app/share-link.js';
 import { errorMessage } from '../model/format.js';
-import { roomTexts } from '../texts/room.js';
+import { roomTexts } from './texts/room.js';
 import { saveFile } from '../ui/save-file.js';
 
 /** @import { Room, SavedRun } from './protocol.js' */

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { epochClass } from '../model/epoch-colors.js';
 import { requestText } from '../stage/frame.js';
-import { teamTexts } from '../texts/team.js';
+import { teamTexts } from './texts/team.js';
 import { CHECKS, ruleTemplate, verdictOf } from './verdict.js';
 
 /** @typedef {import('./protocol.js').Card} Card */
@@ -13,7 +13,7 @@ import { CHECKS, ruleTemplate, verdictOf } from './verdict.js';
 /** @typedef {import('./protocol.js').Question} Question */
 /** @typedef {import('./protocol.js').Team} Team */
 /** @typedef {import('./connection.js').Connection} Connection */
-/** @typedef {import('../texts/team.js').TeamTexts} TeamTexts */
+/** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
 const MESSAGES = { vote: 'RequestVote', append: 'AppendEntries', commit: 'success = true' };
 /** A cross and a tick. */

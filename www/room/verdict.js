@@ -6,7 +6,7 @@ import { values } from '../rules/panel.js';
 import { readReport } from '../rules/report.js';
 
 /** @typedef {import('./protocol.js').Decision} Decision */
-/** @typedef {import('../texts/team.js').TeamTexts} TeamTexts */
+/** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
 /** The rules of each decision in the order of their checks, with the sections that Figure 2 cites. @type {Record<string, Record<string, string>>} */
 export const CHECKS = {

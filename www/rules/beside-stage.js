@@ -1,7 +1,7 @@
 // The rules beside a stage: they follow the step on screen, and let the reader go through a scene one step at a time.
 
 import { html } from 'lit-html';
-import { texts as english } from '../texts/rules.js';
+import { texts as english } from './texts/en.js';
 import { toggleSidePanel } from '../ui/side-panel.js';
 import { light } from './figure-2.js';
 import { RulesPanel } from './panel.js';
@@ -105,7 +105,7 @@ class StageRules {
 }
 
 /** @param {import('../texts/languages.js').Language} language */
-export const loadTexts = async ({ tag }) => (tag === 'de' ? (await import('../texts/rules-de.js')).texts : english);
+export const loadTexts = async ({ tag }) => (tag === 'de' ? (await import('./texts/de.js')).texts : english);
 
 /** Opens the rules, or closes them. @param {HTMLElement} root of a stage @param {StoryPlayer} player @param {typeof english} texts */
 export function toggleRules(root, player, texts) {

@@ -1,4 +1,4 @@
-// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in texts/rules.js.
+// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in rules/texts/en.js.
 //
 // In a line of values, *3* is a number and {3} a term, which gets its color.
 
@@ -6,7 +6,7 @@ import { BEYOND, nodesOf } from './report.js';
 
 /** @typedef {import('./report.js').Report} Report */
 /** @typedef {import('./report.js').Values} Values */
-/** @typedef {typeof import('../texts/rules.js').texts} Texts */
+/** @typedef {typeof import('./texts/en.js').texts} Texts */
 
 /** Figure 2 numbers only what a receiver does. */
 export const SECTIONS = {

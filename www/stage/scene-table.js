@@ -4,7 +4,7 @@
 
 import { html, render } from 'lit-html';
 import { findPartitions } from '../model/partitions.js';
-import { sceneWords } from '../texts/scene-words.js';
+import { sceneWords } from './texts/scene-words.js';
 import { leftOf } from './timers.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */

@@ -4,7 +4,7 @@ import { eventSentence } from '../model/captions.js';
 import { cutDirections, findPartitions } from '../model/partitions.js';
 import { displayName } from '../model/selectors.js';
 import { plainText } from '../texts/languages.js';
-import { narration } from '../texts/narration.js';
+import { narration } from '../texts/en/narration.js';
 import { translateKind } from '../texts/phrases.js';
 import { findLacking, nodeOf, reachedBy, reachesMajority } from './situation.js';
 

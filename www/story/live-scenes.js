@@ -40,7 +40,7 @@ export class LiveScenes extends Scenes {
     ];
   }
 
-  /** Why the consequences of an action have stopped, unless the sentence says so. @param {typeof import('../texts/en.js').texts.time} texts */
+  /** Why the consequences of an action have stopped, unless the sentence says so. @param {typeof import('../texts/en/stage.js').texts.time} texts */
   haltText({ held, busy, slow }) {
     /** @type {Record<string, string>} */
     const reasons = { held, busy: busy(MAX_SCENES), slow: slow(MAX_QUIET) };

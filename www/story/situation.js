@@ -1,11 +1,11 @@
 // What can be said about a cluster at one moment, whatever its protocol is.
 
 import { findLeader } from '../model/selectors.js';
-import { VOTING_ROLE } from '../texts/narration.js';
+import { VOTING_ROLE } from '../texts/en/narration.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
-/** A sentence by its kind; texts/narration.js has the words. @typedef {Pick<import('../texts/phrases.js').Source, 'kind' | 'values' | 'who'>} Saying */
+/** A sentence by its kind; texts/en/narration.js has the words. @typedef {Pick<import('../texts/phrases.js').Source, 'kind' | 'values' | 'who'>} Saying */
 
 /** @param {NodeCard} card */
 export const isRunning = ({ up, paused }) => up && !paused;

@@ -6,9 +6,9 @@ import {
   describeBranch,
   describeSharedEvents,
   firstDifferentSteps,
-} from '../model/branch-tree.js';
+} from '../dialogs/branch-tree.js';
 
-/** @typedef {import('../model/branch-tree.js').BranchNode} BranchNode */
+/** @typedef {import('../dialogs/branch-tree.js').BranchNode} BranchNode */
 /** @typedef {import('../model/types.js').Difference} Difference */
 
 /** @param {number} id @param {number} [parent] */

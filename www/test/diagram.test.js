@@ -10,7 +10,7 @@ import { describeStep } from '../diagram/describe.js';
 import { diagramFile } from '../diagram/diagram-file.js';
 import { drawDiagram } from '../diagram/picture.js';
 import { MAX_STEPS, StepWindow } from '../diagram/step-window.js';
-import { diagramWords } from '../texts/diagram-words.js';
+import { diagramWords } from '../diagram/texts/diagram-words.js';
 import { fullPackage } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
@@ -209,7 +209,7 @@ test('the diagram follows a step at the end, a change in the past, and undo', as
 
 test('a saved diagram has its colors in attributes, and text stays text', async () => {
   const session = await play(createSession(), 'timeout n1', 100, 'put c1 <b> & to n1', 100);
-  const css = await readStyles(new URL('../styles/diagram-file.css', import.meta.url).pathname);
+  const css = await readStyles(new URL('../diagram/styles/diagram-file.css', import.meta.url).pathname);
   const file = diagramFile(draw(session, readAll(session)), SIZE, { title: 'A', caption: '<i>', css });
   assert.match(file, /<rect class="bar"[^>]* fill="#1f70ea"/);
   assert.match(file, /&lt;b&gt;=&amp;/);

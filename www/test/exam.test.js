@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { resultTexts } from '../../tools/book.mjs';
 import { readLessons } from '../../tools/lesson-files.mjs';
 import { parsePractice, parseRules } from '../../tools/lesson-end.mjs';
-import { parseResult, resultHash, summaryHtml } from '../teach/learn/exam.js';
-import { resultOf, saveProgress } from '../teach/learn/progress.js';
-import { texts } from '../texts/book-en.js';
+import { parseResult, resultHash, summaryHtml } from '../course/exam.js';
+import { resultOf, saveProgress } from '../course/progress.js';
+import { texts } from '../course/texts/en/book.js';
 import { useStorage } from './fake-storage.js';
 
 test('a link has one answer for each question', () => {

@@ -5,10 +5,10 @@ import { test } from 'node:test';
 import { loadResults } from '../../tools/experiments-runs.mjs';
 import { LAYOUTS, addExperiments } from '../../tools/experiments.mjs';
 import { decodeLink } from '../app/share-link.js';
-import { DOWN_SHARES, availability } from '../teach/experiments/cluster-size.js';
-import { experiments } from '../teach/experiments/list.js';
-import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../teach/experiments/setups.js';
-import { books } from '../texts/books.js';
+import { DOWN_SHARES, availability } from '../course/experiments/cluster-size.js';
+import { experiments } from '../course/experiments/list.js';
+import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../course/experiments/setups.js';
+import { books } from '../course/books.js';
 import { Playground } from './packages.js';
 
 const WASM = 'www/pkg/all_protocols/all_protocols_bg.wasm';
@@ -99,7 +99,7 @@ test('a commit takes one round trip to the nearest majority', () => {
 
 test('each position of the sliders has a complete picture and sentence in each language', async () => {
   for (const tag of Object.keys(books)) {
-    const { texts } = await import(`../texts/experiments-${tag}.js`);
+    const { texts } = await import(`../course/texts/${tag}/experiments.js`);
     for (const [name, { stops }] of Object.entries(LAYOUTS)) {
       const [first, second = [0]] = stops;
       for (const positions of first.flatMap((_, a) => second.map((_, b) => [a, b]))) {

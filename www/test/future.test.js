@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { App } from '../app/app.js';
 import { Explainer } from '../app/explain.js';
-import { Future } from '../app/future.js';
+import { Future } from '../lab/model/future.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
 import * as small from '../pkg/raft/raft.js';
-import { MAX_LETTERS, electionLines, entryLines } from '../teach/lecture/answers.js';
+import { MAX_LETTERS, electionLines, entryLines } from '../lecture/answers.js';
 import { loadLanguage } from '../texts/languages.js';
 import { fullPackage } from './packages.js';
 

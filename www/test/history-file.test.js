@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { historyJobs } from '../app/history-job.js';
 import { breakLines } from '../diagram/diagram-file.js';
 import { findHistory } from '../dialogs/files.js';
-import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from '../model/history-window.js';
+import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from '../diagram/history-window.js';
 import { JudgedHistory, initSync } from '../pkg/fast/fast.js';
 
 initSync({ module: readFileSync(new URL('../pkg/fast/fast_bg.wasm', import.meta.url)) });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COMMANDS } from '../app/commands.js';
-import { DESCRIPTIONS } from '../dialogs/help.js';
+import { DESCRIPTIONS } from '../page/dialogs/help.js';
 import { KEYS, commandFor, keyLabel, shortcutKey } from '../ui/keys.js';
 
 const noFocus = { isText: false, isControl: false, usesArrows: false, usesPages: false, isModal: false };

@@ -9,14 +9,14 @@ import { Scenes } from '../story/scenes.js';
 import { textsOf } from '../story/recorded-texts.js';
 import { reasonFor } from '../story/quiz.js';
 import { loadLanguage } from '../texts/languages.js';
-import { claims, kinds } from '../texts/live-de.js';
+import { claims, kinds } from '../texts/de/live.js';
 import { fullPackage } from './packages.js';
 
 test('every sentence of a shipped story or lecture has a translation', async () => {
   const said = /^(?:(?:title|subtitle|end) = |say (?:[\w-]+ )?|(?:ask|note|goal|hint) )"(.*?)"(?= (?:now )?\w|$)/gm;
   const german = await readStoryTexts('www', 'de');
   const problems = [];
-  for (const folder of ['scenarios', 'teach/lectures']) {
+  for (const folder of ['scenarios', 'lecture/lectures']) {
     for (const file of await readdir(`www/${folder}`)) {
       const text = await readFile(`www/${folder}/${file}`, 'utf8');
       if (folder === 'scenarios' && !/^say (?:[\w-]+ )?"/m.test(text)) continue;

@@ -6,29 +6,13 @@ import { readSources, sources } from './sources.js';
 
 /** Files, and folders with a slash at the end. */
 const LAYERS = [
-  [
-    'main.js',
-    'first-paint.js',
-    'frame.js',
-    'frame-error.js',
-    'worker.js',
-    'sim.js',
-    'site/',
-    'room/',
-    'cluster/',
-    'teach/learn/',
-    'teach/experiments/',
-  ],
-  ['raft-playground.js', 'live-page.js'],
-  ['views.js', 'shared-runs.js', 'lab/compare.js'],
+  ['sim.js', 'site/', 'page/', 'room/', 'cluster/', 'course/'],
   ['element/'],
-  ['compat.js', 'record/', 'teach/lecture/'],
+  ['record/', 'lecture/'],
   ['door/'],
-  ['lab.js', 'stage-page.js'],
-  ['lab/cluster-view.js'],
-  ['lab/panels/'],
+  ['lab/'],
   ['rules/', 'diagram/'],
-  ['dialogs/', 'story/', 'lab/ring/'],
+  ['dialogs/', 'story/'],
   ['app/', 'stage/', 'ui/', 'texts/'],
   ['model/'],
 ];
@@ -95,7 +79,7 @@ test('only the loaders import the simulation, and one names its types', () => {
     importing(/^pkg\/(raft|fast|all)/)
       .filter((path) => path !== 'sim.js')
       .sort(),
-    ['app/wasm.js', 'worker.js'],
+    ['app/wasm.js', 'app/worker.js'],
   );
   assert.deepEqual(importing(/^src\//), ['model/types.js']);
 });

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { LECTURES } from '../model/lectures.js';
 import { parse } from 'smol-toml';
 import { isLecture } from '../app/scenario-file.js';
-import { applyPart, parseLecture, readStory, writeLecture } from '../teach/lecture/lecture-file.js';
-import { loadLecture } from '../teach/lecture/load-lecture.js';
+import { applyPart, parseLecture, readStory, writeLecture } from '../lecture/lecture-file.js';
+import { loadLecture } from '../lecture/load-lecture.js';
 import { fullPackage } from './packages.js';
 
 /** @param {string} path */
@@ -15,9 +15,9 @@ const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf
 
 test('the shipped lectures consist of scenarios that are told in scenes', () => {
   const files = Object.keys(LECTURES).map((name) => `${name}.toml`);
-  assert.deepEqual(readdirSync(new URL('../teach/lectures', import.meta.url)).sort(), files.sort());
+  assert.deepEqual(readdirSync(new URL('../lecture/lectures', import.meta.url)).sort(), files.sort());
   for (const [name, title] of Object.entries(LECTURES)) {
-    const text = read(`teach/lectures/${name}.toml`);
+    const text = read(`lecture/lectures/${name}.toml`);
     assert.equal(parseLecture(text).title, title);
     assert.ok(isLecture(text), name);
     for (const { scenario, skip = [] } of parseLecture(text).part) {
@@ -28,7 +28,7 @@ test('the shipped lectures consist of scenarios that are told in scenes', () => 
 });
 
 test('the first lecture teaches the election restriction before Figure 8, which relies on it', () => {
-  const parts = parseLecture(read('teach/lectures/ten_minutes.toml')).part.map(({ scenario }) => scenario);
+  const parts = parseLecture(read('lecture/lectures/ten_minutes.toml')).part.map(({ scenario }) => scenario);
   assert.deepEqual(
     parts.filter((name) => /restriction|figure_8/.test(name)),
     ['election_restriction', 'figure_8_overwritten', 'figure_8_committed'],
@@ -37,7 +37,7 @@ test('the first lecture teaches the election restriction before Figure 8, which 
 
 test('a shipped lecture fits into about ten minutes, at seven seconds for a scene', async () => {
   for (const name of Object.keys(LECTURES)) {
-    const { parts } = await load(read(`teach/lectures/${name}.toml`));
+    const { parts } = await load(read(`lecture/lectures/${name}.toml`));
     const minutes = (parts.flatMap(({ text }) => readStory(text).scenes).length * 7) / 60;
     assert.ok(minutes <= 11, `${name} takes ${minutes} minutes: leave out scenes with \`skip\``);
   }
@@ -130,7 +130,7 @@ test('a lecture with a misspelt key or a missing scene opens, and says so', asyn
 });
 
 test('a shipped or a stored lecture gets no warning', async () => {
-  const shipped = Object.keys(LECTURES).map((name) => `teach/lectures/${name}.toml`);
+  const shipped = Object.keys(LECTURES).map((name) => `lecture/lectures/${name}.toml`);
   for (const path of [...shipped, '../tests/released/ceef027/page/lecture.toml']) {
     assert.deepEqual((await load(read(path))).warnings, [], path);
   }

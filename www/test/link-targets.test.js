@@ -9,9 +9,9 @@ import { readLessons } from '../../tools/lesson-files.mjs';
 import { loadExercises } from '../../tools/exercises.mjs';
 import { ruleListsOf } from '../../tools/lesson-end.mjs';
 import { recordStories } from '../../tools/recordings.mjs';
-import { parseResult } from '../teach/learn/exam.js';
-import { rightAnswers } from '../teach/learn/progress.js';
-import { applyPart, readStory } from '../teach/lecture/lecture-file.js';
+import { parseResult } from '../course/exam.js';
+import { rightAnswers } from '../course/progress.js';
+import { applyPart, readStory } from '../lecture/lecture-file.js';
 import { findScene } from '../model/scene-ids.js';
 import { useStorage } from './fake-storage.js';
 import * as targets from './link-targets.js';
@@ -22,7 +22,7 @@ const GOLDEN = 'tests/golden/link-targets.txt';
 
 const exercises = await loadExercises('www/pkg/all_protocols/all_protocols_bg.wasm');
 const stories = await targets.storyTargets('www');
-const lessons = await targets.lessonTargets('www', 'www/teach/lessons');
+const lessons = await targets.lessonTargets('www', 'www/course/lessons');
 
 const folders = [];
 after(() => Promise.all(folders.map((folder) => rm(folder, { recursive: true }))));
@@ -93,7 +93,7 @@ test('lessons can be added, moved and rewritten, and progress and results still 
   const [first, ...rest] = await readLessons();
   const exam = rest.find(({ rules }) => rules);
   const pathOf = ({ number, name }) => join(folder, `${String(number).padStart(2, '0')}-${name}.md`);
-  await cp('www/teach/lessons', folder, { recursive: true });
+  await cp('www/course/lessons', folder, { recursive: true });
   const edit = async (old, text) => writeFile(pathOf(exam), (await readFile(pathOf(exam), 'utf8')).replace(old, text));
   const changes = async (renamed = {}) =>
     targets.findChanges(lessons, await targets.lessonTargets('www', folder), renamed).join('\n');

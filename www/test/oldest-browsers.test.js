@@ -80,17 +80,17 @@ test('built scripts, with their libraries, use no newer interface', () => {
 
 test('built styles use no newer feature', async () => {
   const sheets = [
-    'style',
-    'learn',
-    'element',
-    'element-lab',
-    'picture-file',
-    'room-phone',
-    'room-screen',
-    'room-steer',
-    'cluster',
+    'styles/style',
+    'course/styles/learn',
+    'element/styles/element',
+    'element/styles/element-lab',
+    'styles/picture-file',
+    'room/styles/room-phone',
+    'room/styles/room-screen',
+    'room/styles/room-steer',
+    'cluster/styles/cluster',
   ];
-  const text = (await Promise.all(sheets.map((name) => readStyles(`www/styles/${name}.css`)))).join('');
+  const text = (await Promise.all(sheets.map((name) => readStyles(`www/${name}.css`)))).join('');
   const types = [css.types, ...Object.values(css.types)];
   // A property with a prefix is there for the browsers that need it.
   const property = (name) => (text.includes(`-webkit-${name}:`) ? undefined : css.properties[name]);

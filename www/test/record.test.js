@@ -9,7 +9,7 @@ import { offerActions, offerWrite, writeStep } from '../record/offers.js';
 import { loadStory, otherStories, saveStory } from '../record/storage.js';
 import { MAX_SCENES, newStory } from '../record/story-file.js';
 import { Scenes } from '../story/scenes.js';
-import { recorderWords } from '../texts/recorder.js';
+import { recorderWords } from '../record/texts/recorder.js';
 import { fullPackage } from './packages.js';
 
 const words = recorderWords('en');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { recoveryActions } from '../model/recovery-actions.js';
+import { recoveryActions } from '../lab/model/recovery-actions.js';
 import { paxosVocabulary, samples, vocabulary } from './sample-views.js';
 
 /** @param {string} id @param {any} view @param {any} words */

@@ -15,7 +15,7 @@ import {
 } from '../../tools/public-names.mjs';
 import { Session } from '../app/session.js';
 import { Wasm } from '../app/wasm.js';
-import { sendTold } from '../compat.js';
+import { sendTold } from '../app/compat.js';
 import { createFakeWasm } from './fake-wasm.js';
 import { releasedFiles } from './released-files.js';
 

@@ -10,7 +10,7 @@ import { animate } from '../stage/animation.js';
 import { layoutScene } from '../stage/layout.js';
 import { drawPicture } from '../stage/picture.js';
 import { ENGLISH, loadLanguage } from '../texts/languages.js';
-import { screenTexts } from '../texts/room-screen.js';
+import { screenTexts } from '../room/texts/room-screen.js';
 import { isLocal } from '../ui/qr-image.js';
 import { record } from './stage-runs.js';
 

@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SECTIONS, light } from '../rules/figure-2.js';
 import { BEYOND, nodesOf, readReport } from '../rules/report.js';
-import { texts as german } from '../texts/rules-de.js';
-import { texts } from '../texts/rules.js';
+import { texts as german } from '../rules/texts/de.js';
+import { texts } from '../rules/texts/en.js';
 import { Playground } from './packages.js';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

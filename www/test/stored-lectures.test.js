@@ -11,8 +11,8 @@ import { basename, sep } from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'smol-toml';
 import { isNumbered, sceneIds } from '../model/scene-ids.js';
-import { readStory } from '../teach/lecture/lecture-file.js';
-import { loadLecture } from '../teach/lecture/load-lecture.js';
+import { readStory } from '../lecture/lecture-file.js';
+import { loadLecture } from '../lecture/load-lecture.js';
 
 /** @typedef {{ scene: string, say?: string, note?: string }} ShownScene */
 

@@ -13,7 +13,7 @@ import {
   timeAt,
   timeForKey,
   trackLength,
-} from '../model/timeline-track.js';
+} from '../lab/model/timeline-track.js';
 import { epoch } from './sample-views.js';
 
 const MS = 1000;

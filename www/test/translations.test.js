@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { editions } from '../../tools/book.mjs';
 import { figuresOf, readLessons } from '../../tools/lesson-files.mjs';
 import { ruleListsOf } from '../../tools/lesson-end.mjs';
-import { terms } from '../texts/book-terms.js';
+import { terms } from '../course/texts/en/terms.js';
 
 /** What must be equal in all languages. @param {import('../../tools/book.mjs').Lesson} lesson */
 const shapeOf = (lesson) => ({
@@ -30,7 +30,7 @@ for (const { tag } of editions.filter((edition) => edition.tag !== 'en')) {
   });
 
   test(`${tag}: all terms`, async () => {
-    const translated = await import(`../texts/book-terms-${tag}.js`);
+    const translated = await import(`../course/texts/${tag}/terms.js`);
     assert.deepEqual(new Set(Object.keys(translated.terms)), new Set(terms.map(([, , name]) => name)));
   });
 }

@@ -14,7 +14,7 @@ test('the code of the page contains no word of a protocol', () => {
   // The sentences for readers, the rules, the teams and the exercises explain the words of Raft. The narration ranks kinds of
   // events, and falls back on the weight of a kind that it does not know.
   const code = sources.filter(
-    ({ path }) => !/^(texts\/|rules\/|room\/team|teach\/learn\/|story\/highlights)/.test(path),
+    ({ path }) => !/(^|\/)texts\/|^(rules\/|room\/team|course\/|story\/highlights)/.test(path),
   );
   const found = code.flatMap(({ path, text }) =>
     text

@@ -1,6 +1,6 @@
 // The languages of the stage and of figures. A translation loads when it is wanted.
 
-import { glossary, texts } from './en.js';
+import { glossary, texts } from './en/stage.js';
 
 /**
  * @typedef {object} Language
@@ -22,8 +22,8 @@ export const plainText = (text, [open, close] = '“”') =>
 /** The browser's first language that is here is that of the page. */
 export const LANGUAGES = ['en', 'de'];
 
-/** @type {Record<string, { stage: () => Promise<typeof import('./de.js')>, live: () => Promise<typeof import('./live-de.js')> }>} */
-const TRANSLATIONS = { de: { stage: () => import('./de.js'), live: () => import('./live-de.js') } };
+/** @type {Record<string, { stage: () => Promise<typeof import('./de/stage.js')>, live: () => Promise<typeof import('./de/live.js')> }>} */
+const TRANSLATIONS = { de: { stage: () => import('./de/stage.js'), live: () => import('./de/live.js') } };
 
 /** The language of the text around an element. @param {Element} element */
 export const languageOf = (element) => element.closest('[lang]')?.getAttribute('lang') ?? 'en';

@@ -12,7 +12,7 @@ use super::watch::{list_files, modified};
 use crate::cli::{output, source};
 use crate::sim::Refused;
 
-/// The lectures in `www/teach/lectures/`.
+/// The lectures in `www/lecture/lectures/`.
 pub(super) const SHIPPED_LECTURES: [&str; 2] = ["ten_minutes", "in_practice"];
 /// If one of these has changed in a clone, its page is out of date.
 const SOURCES: [&str; 6] = ["src", "www", "tools", "docs", "README.md", "CHANGELOG.md"];

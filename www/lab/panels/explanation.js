@@ -5,11 +5,11 @@
 
 import { html, nothing } from 'lit-html';
 import { Explainer } from '../../app/explain.js';
-import { Future } from '../../app/future.js';
+import { Future } from '../model/future.js';
 import { errorMessage, formatCount, formatMoment } from '../../model/format.js';
 import { thingKey } from '../../model/labels.js';
 import { findLeader } from '../../model/selectors.js';
-import { citation } from '../../ui/citation.js';
+import { citation } from './citation.js';
 import { prefersStillness } from '../../ui/motion.js';
 
 /** @typedef {import('../../app/app.js').App} App */

@@ -2,7 +2,7 @@
 // and then opens as a scenario.
 
 import { html, nothing, render } from 'lit-html';
-import { SwarmJob } from '../../app/job-swarm.js';
+import { SwarmJob } from '../model/job-swarm.js';
 import { formatCount, readableName } from '../../model/format.js';
 import { overwrites } from '../../model/selectors.js';
 

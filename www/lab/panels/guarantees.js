@@ -3,12 +3,12 @@
 
 import { html, nothing, render } from 'lit-html';
 import { capitalize, formatCount, formatMoment, readableName } from '../../model/format.js';
-import { guaranteeRows, guaranteeSummary } from '../../model/guarantees.js';
+import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
 import { displayName } from '../../model/selectors.js';
-import { citation } from '../../ui/citation.js';
+import { citation } from './citation.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/** @typedef {import('../../model/guarantees.js').GuaranteeRow} GuaranteeRow */
+/** @typedef {import('../model/guarantees.js').GuaranteeRow} GuaranteeRow */
 /** @typedef {import('../../model/types.js').ViolationCard} ViolationCard */
 
 const STATE_CLASSES = { broken: 'broken', 'not fully checked': 'unchecked', holds: 'intact' };

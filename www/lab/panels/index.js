@@ -4,7 +4,7 @@ import { EventsPanel } from './events.js';
 import { loadPlotStyles } from '../../ui/styles.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/** @typedef {import('../../ui/tabs.js').Panel} Panel */
+/** @typedef {import('./tabs.js').Panel} Panel */
 /** @typedef {new (host: HTMLElement, app: App) => Panel} PanelClass */
 
 /**

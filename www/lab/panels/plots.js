@@ -8,11 +8,11 @@ import { ref } from 'lit-html/directives/ref.js';
 import uPlot from 'uplot';
 import { epochClass } from '../../model/epoch-colors.js';
 import { formatDuration, formatMoment } from '../../model/format.js';
-import { buildCharts, describePoint, layoutLeaderships } from '../../model/metric-charts.js';
+import { buildCharts, describePoint, layoutLeaderships } from '../model/metric-charts.js';
 import { watchSize } from '../../ui/resize.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/** @typedef {import('../../model/metric-charts.js').Chart} Chart */
+/** @typedef {import('../model/metric-charts.js').Chart} Chart */
 /** @typedef {import('../../model/types.js').Metrics} Metrics */
 
 /** While time runs, the charts change at most this often, in milliseconds. */
@@ -144,7 +144,7 @@ export class PlotsPanel {
       const { left, width } = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
       this.#app.seekTime(((event.clientX - left) / width) * Math.max(view.timeline.end, view.now));
     };
-    /** @param {string} name @param {import('../../model/metric-charts.js').LeadershipSpan} span */
+    /** @param {string} name @param {import('../model/metric-charts.js').LeadershipSpan} span */
     const block = (name, { from, to, period: { epoch, from: start, until = metrics.now } }) => {
       const epochText = epoch ? `, ${vocabulary.epoch} ${epoch.text}` : '';
       return html`<i

@@ -2,7 +2,7 @@
 
 import { RulesPanel } from '../../rules/panel.js';
 import { readReport } from '../../rules/report.js';
-import { texts } from '../../texts/rules.js';
+import { texts } from '../../rules/texts/en.js';
 
 export class LabRulesPanel {
   #app;

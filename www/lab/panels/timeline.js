@@ -14,7 +14,7 @@ import {
   timeAt,
   timeForKey,
   trackLength,
-} from '../../model/timeline-track.js';
+} from '../model/timeline-track.js';
 import { icon } from '../../ui/icons.js';
 import { keyLabel } from '../../ui/keys.js';
 import { watchSize } from '../../ui/resize.js';
@@ -22,7 +22,7 @@ import { watchSize } from '../../ui/resize.js';
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').View} View */
 /** @typedef {import('../../model/types.js').Strip} Strip */
-/** @typedef {import('../../model/timeline-track.js').Track} Track */
+/** @typedef {import('../model/timeline-track.js').Track} Track */
 
 // Lengths are in sixteenths of a rem.
 const HEIGHT = { marks: 13, bands: 15, scale: 14 };

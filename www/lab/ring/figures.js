@@ -1,6 +1,6 @@
 // What nodes, messages, clients and cuts look like, as SVG elements around their center.
 //
-// Heads, timers, counts, messages and people are the marks of the stage. This file adds what only the Lab shows; styles/ring.css
+// Heads, timers, counts, messages and people are the marks of the stage. This file adds what only the Lab shows; lab/styles/ring.css
 // has its colors, and shows some texts only on hover.
 
 import { truncate } from '../../model/format.js';

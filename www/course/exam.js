@@ -1,0 +1,115 @@
+// The result of the exam, and a link that shows it to others. The link has a 1 for each right answer and a 0 for each other
+// one: `exam.html#result=110101&format=1`. Anyone can write such a link, so the page says that the result is not verified.
+//
+// The format says which rules the digits stand for: the exam keeps each list of rules that it ever had.
+
+import { escapeXml } from '../stage/to-svg.js';
+import { fill } from './fill.js';
+import { copyText } from '../ui/clipboard.js';
+import { rightAnswers } from './progress.js';
+
+const START = '#result=';
+
+/** @typedef {typeof import('./texts/en/book.js').texts} Book */
+/**
+ * The texts are part of the page, so no other language loads: see `resultTexts` in tools/book.mjs.
+ *
+ * @typedef {Record<'done' | 'solved' | 'continueWith' | 'rightOf' | 'newerLink', string> & {
+ *   exam: Record<keyof Book['exam'], string>, copying: Record<'copy' | 'copied' | 'selected', string> }} Texts
+ */
+
+/**
+ * What a link says, or the name of the sentence that says why it is refused.
+ *
+ * @param {string} hash
+ * @param {string[][]} ruleLists of each format, from 1
+ * @returns {{ rules: string[], answers: boolean[] } | 'invalid' | 'newer'}
+ */
+export function parseResult(hash, ruleLists) {
+  const link = new URLSearchParams(hash.slice(1));
+  const format = Number(link.get('format') ?? 1);
+  if (format > ruleLists.length) return 'newer';
+  const rules = ruleLists[format - 1];
+  const digits = link.get('result') ?? '';
+  if (!/^[01]+$/.test(digits) || digits.length !== rules?.length) return 'invalid';
+  return { rules, answers: [...digits].map((digit) => digit === '1') };
+}
+
+/** @param {boolean[]} answers @param {number} format */
+export const resultHash = (answers, format) => `${START}${answers.map(Number).join('')}&format=${format}`;
+
+/** @param {string[]} rules the rule of each question @param {(boolean | undefined)[]} answers @param {Texts['exam']} texts */
+export function summaryHtml(rules, answers, texts) {
+  const list = (/** @type {string} */ title, /** @type {boolean} */ isRight) => {
+    const items = rules.filter((_, at) => answers[at] === isRight).map((rule) => `<li>${escapeXml(rule)}</li>`);
+    return items.length > 0 ? `<div><h3>${title}</h3><ul>${items.join('')}</ul></div>` : '';
+  };
+  const right = answers.filter(Boolean).length;
+  return `<p><strong>${fill(texts.rightOf, { right, all: answers.length })}</strong></p>
+<div class="rules">${list(texts.mastered, true)}${list(texts.toPractice, false)}</div>`;
+}
+
+/**
+ * The answers of this reader. A question that they have not tried has none, because its rule would give the answer away.
+ *
+ * @param {string} lesson
+ * @param {Set<EventTarget | null>} tried
+ */
+function ownAnswers(lesson, tried) {
+  const right = rightAnswers(lesson);
+  const questions = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-question], .exercise')]);
+  return questions.map((question) => {
+    const isRight = right.has(question.dataset.exercise ?? question.dataset.question ?? '');
+    return isRight || tried.has(question) ? isRight : undefined;
+  });
+}
+
+/** @param {string} lesson @param {Texts} book */
+export function showExamResult(lesson, book) {
+  const { exam: texts, copying } = book;
+  const own = document.getElementById('result');
+  if (!own) return;
+  /** @type {string[][]} */
+  const ruleLists = JSON.parse(own.dataset.rules ?? '');
+  const rules = ruleLists[ruleLists.length - 1];
+  own.innerHTML = `<h2>${texts.title}</h2>
+<div role="status"></div>
+<p class="fields"><label>${texts.address} <input readonly /></label><button type="button">${copying.copy}</button><span role="status"></span></p>`;
+  const [summary, copied] = own.querySelectorAll('[role=status]');
+  const link = /** @type {HTMLInputElement} */ (own.querySelector('input'));
+  const tried = new Set();
+  const update = () => {
+    const answers = ownAnswers(lesson, tried);
+    summary.innerHTML = summaryHtml(rules, answers, texts);
+    link.value = new URL(resultHash(answers.map(Boolean), ruleLists.length), location.href).href;
+    copied.textContent = '';
+  };
+  update();
+  // The progress knows the answer before this runs.
+  document.addEventListener('answered', ({ target }) => {
+    tried.add(target);
+    update();
+  });
+  own.querySelector('button')?.addEventListener('click', async () => {
+    copied.textContent = await copyText(link.value, link, copying);
+  });
+  showSharedResult(ruleLists, book);
+  addEventListener('hashchange', () => showSharedResult(ruleLists, book));
+}
+
+/** Shows the result of another person above the exam, if a link has one. @param {string[][]} ruleLists @param {Texts} book */
+function showSharedResult(ruleLists, { exam: texts, newerLink }) {
+  if (!location.hash.startsWith(START.slice(0, -1))) return;
+  document.getElementById('shared-result')?.remove();
+  const result = parseResult(location.hash, ruleLists);
+  const place = document.createElement('section');
+  place.id = 'shared-result';
+  place.innerHTML =
+    typeof result === 'object'
+      ? `<h2>${texts.shared}</h2>
+<p>${texts.unverified}</p>
+${summaryHtml(result.rules, result.answers, texts)}
+<a class="next" href="exam.html">${texts.take}</a>`
+      : `<p role="alert">${result === 'newer' ? newerLink : texts.invalid}</p>`;
+  document.querySelector('main')?.prepend(place);
+}

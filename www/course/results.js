@@ -1,0 +1,36 @@
+// The second script of the list of lessons and of the exam: it shows what learn.js has recorded.
+
+import { fill } from './fill.js';
+import { showExamResult } from './exam.js';
+import { resultOf } from './progress.js';
+
+/** @type {import('./exam.js').Texts} */
+const texts = JSON.parse(document.currentScript?.dataset.texts ?? '');
+
+/** Shows in the list of lessons what is done, and offers the next one. */
+function showProgress() {
+  const items = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-lesson]')]);
+  for (const item of items) {
+    const { lesson = '', questions = '', tasks = '' } = item.dataset;
+    const { right, isSolved, isDone } = resultOf(lesson, Number(questions), JSON.parse(tasks));
+    item.toggleAttribute('data-done', isDone);
+    const facts = [
+      isDone && texts.done,
+      right > 0 && fill(texts.rightOf, { right, all: questions }),
+      isSolved && texts.solved,
+    ];
+    item.querySelector('.result')?.replaceChildren(...facts.flatMap((fact) => (fact ? ` · ${fact}` : [])));
+  }
+  const next = items.findIndex((item) => !item.hasAttribute('data-done'));
+  const start = document.querySelector('a.start');
+  if (next < 1 || !start) return;
+  start.textContent = fill(texts.continueWith, { number: next + 1 });
+  start.setAttribute('href', items[next].querySelector('a')?.getAttribute('href') ?? '');
+}
+
+document.addEventListener('DOMContentLoaded', () => {
+  showExamResult(document.body.dataset.page ?? '', texts);
+  showProgress();
+});
+// The browser can show an old state of the list when the reader goes back to it.
+addEventListener('pageshow', (event) => event.persisted && showProgress());

@@ -1,0 +1,309 @@
+// The dialog "Prepare a lecture": choose stories and scenes, order them, write own sentences and notes, save, make a link.
+
+import { html, nothing, render } from 'lit-html';
+import { encodeLink } from '../app/share-link.js';
+import { fetchScenario, fetchShipped } from '../app/shipped-scenarios.js';
+import { loadWasm } from '../app/wasm.js';
+import { errorMessage } from '../model/format.js';
+import { LECTURES } from '../model/lectures.js';
+import { sceneIds } from '../model/scene-ids.js';
+import { texts as words } from './texts/lecture-editor.js';
+import { copyText } from '../ui/clipboard.js';
+import { closeDialog, openDialog } from '../ui/dialog.js';
+import { icon } from '../ui/icons.js';
+import { pageUrl } from '../ui/page-url.js';
+import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
+import { saveFile } from '../ui/save-file.js';
+import { MAX_PARTS, isNewerLecture, parseLecture, readStory, writeLecture } from './lecture-file.js';
+import { followOrigins, predatesInsertedScenes } from './origins.js';
+import { fetchLecture } from './present.js';
+import { tellRun } from './told-run.js';
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../model/scenario-search.js').ListedScenario} ListedScenario */
+/** @typedef {import('./lecture-file.js').LectureFile} LectureFile */
+/** @typedef {import('./lecture-file.js').Part} Part */
+/** @typedef {ReturnType<typeof readStory>} Story */
+
+/** What the dialog begins with, unless the user has stored a lecture. */
+const [FIRST_LECTURE] = Object.keys(LECTURES);
+
+/** @param {Event} event */
+const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
+
+class LectureEditor {
+  #app;
+  #body;
+  #stories;
+  /** @type {LectureFile} */
+  #lecture;
+  /** The scenes of each part, in the order of the parts. @type {Story[]} */
+  #parts = [];
+  /** What the last button has done. */
+  #result = '';
+  /** Whether a newer version has stored the lecture of the last time. Then this one is not stored. */
+  #isLocked = false;
+
+  /** @param {App} app @param {HTMLElement} body @param {string} example @param {ListedScenario[]} stories */
+  constructor(app, body, example, stories) {
+    this.#app = app;
+    this.#body = body;
+    this.#stories = stories;
+    this.#lecture = parseLecture(example);
+  }
+
+  /** Opens the lecture of the last time, or the example. @param {string | null} saved */
+  async open(saved) {
+    this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved);
+    let isOld = false;
+    try {
+      if (saved !== null) {
+        this.#lecture = parseLecture(saved);
+        isOld = predatesInsertedScenes(saved);
+      }
+    } catch {
+      // It has no parts, or is of a newer version.
+    }
+    await this.#loadParts(isOld);
+  }
+
+  /** @param {boolean} [isOld] whether the lecture predates inserted scenes. It is saved with a format, so it must name them. */
+  async #loadParts(isOld = false) {
+    const { part } = this.#lecture;
+    this.#parts = await Promise.all(
+      part.map(async ({ scenario, text }) => readStory(text ?? (await fetchScenario(scenario ?? '')))),
+    );
+    if (isOld) this.#lecture.part = part.map((each, at) => followOrigins(each, this.#parts[at].scenes));
+    this.draw();
+  }
+
+  get #text() {
+    return writeLecture(this.#lecture);
+  }
+
+  /** Changes the lecture, and keeps it for the next time. @param {() => void} change */
+  #change(change) {
+    change();
+    this.#result = '';
+    this.#store(this.#text);
+    this.draw();
+  }
+
+  /** @param {string | undefined} text */
+  #store(text) {
+    if (!this.#isLocked) savePreference('lecture', text);
+  }
+
+  /** @param {number} at @param {number} to */
+  #move(at, to) {
+    this.#change(() => {
+      for (const list of [this.#lecture.part, this.#parts])
+        list.splice(to, 0, .../** @type {any[]} */ (list.splice(at, 1)));
+    });
+  }
+
+  /** @param {Part} part */
+  async add(part) {
+    const { length } = this.#lecture.part;
+    if (length >= MAX_PARTS) return this.#tell(words.full(MAX_PARTS));
+    this.#change(() => this.#lecture.part.push(part));
+    await this.#loadParts();
+    this.#tell(words.added(this.#parts[length].title, length + 1));
+  }
+
+  async #addCurrent() {
+    try {
+      const wasm = await loadWasm();
+      const text = await this.#app.player.readNow((session) => tellRun(wasm, session));
+      if (text === undefined) this.#tell(words.emptyRun);
+      else await this.add({ text });
+    } catch (error) {
+      this.#tell(errorMessage(error));
+    }
+  }
+
+  /** @param {string} result */
+  #tell(result) {
+    this.#result = result;
+    this.draw();
+  }
+
+  async #copyLink() {
+    const url = pageUrl();
+    url.searchParams.set('view', 'stage');
+    try {
+      this.#result = await copyText(`${url.href}${await encodeLink(this.#text)}`, null);
+    } catch (error) {
+      this.#result = errorMessage(error);
+    }
+    this.draw();
+  }
+
+  #start() {
+    const text = this.#text;
+    closeDialog(this.#body);
+    this.#app.show('lecture', { text });
+  }
+
+  draw() {
+    const { title, subtitle, end, part } = this.#lecture;
+    const field = (/** @type {'title' | 'subtitle' | 'end'} */ name, /** @type {string} */ value) =>
+      html`<label
+        >${words[name]}
+        <input
+          .value=${value}
+          @change=${(/** @type {Event} */ event) => this.#change(() => (this.#lecture[name] = valueOf(event)))}
+      /></label>`;
+    const choose = (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault();
+      const scenario = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('story'));
+      this.#app.load(() => this.add({ scenario }));
+    };
+    render(
+      html`${this.#isLocked ? html`<p class="error" role="alert">${words.locked}</p>` : nothing}
+        <div class="lecture-texts">${field('title', title)} ${field('subtitle', subtitle)} ${field('end', end)}</div>
+        <ol class="lecture-parts">
+          ${this.#parts.map((story, at) => this.#partTemplate(part[at], story, at))}
+        </ol>
+        <form class="row" @submit=${choose}>
+          <label
+            >${words.addStory}
+            <select name="story">
+              ${this.#stories.map((story) => html`<option value=${story.name}>${story.title}</option>`)}
+            </select></label
+          >
+          <button type="submit">${words.add}</button>
+          <button type="button" @click=${() => this.#addCurrent()}>${words.addCurrent}</button>
+        </form>
+        <div class="row">
+          <button type="button" class="primary" ?disabled=${part.length === 0} @click=${() => this.#start()}>
+            ${words.start}
+          </button>
+          <button type="button" ?disabled=${part.length === 0} @click=${() => saveFile('lecture.toml', this.#text)}>
+            ${words.save}
+          </button>
+          <button type="button" ?disabled=${part.length === 0} @click=${() => this.#copyLink()}>
+            ${words.copyLink}
+          </button>
+          ${Object.entries(LECTURES).map(
+            ([name, title]) =>
+              html`<button type="button" class="link" @click=${() => this.#app.load(() => this.#startFrom(name))}>
+                ${words.startFrom(title)}
+              </button>`,
+          )}
+          <span role="status">${this.#result}</span>
+        </div>`,
+      this.#body,
+    );
+  }
+
+  /** @param {string} name of a shipped lecture */
+  async #startFrom(name) {
+    const text = await fetchLecture(name);
+    this.#store(name === FIRST_LECTURE ? undefined : text);
+    this.#lecture = parseLecture(text);
+    await this.#loadParts();
+  }
+
+  /** @param {Part} part @param {Story} story @param {number} at */
+  #partTemplate(part, { title: original, scenes }, at) {
+    const title = part.title || original;
+    const rename = (/** @type {Event} */ event) =>
+      this.#change(
+        () => (part.title = [original, ''].includes(valueOf(event).trim()) ? undefined : valueOf(event).trim()),
+      );
+    const skipped = part.skip ?? [];
+    const ids = sceneIds(scenes.map(({ name }) => name));
+    const button = (
+      /** @type {'higher' | 'lower' | 'close'} */ shape,
+      /** @type {string} */ label,
+      /** @type {boolean} */ isPossible,
+      /** @type {() => void} */ run,
+    ) =>
+      html`<button
+        type="button"
+        class="icon-button ${shape}"
+        aria-label="${label}: ${title}"
+        title=${label}
+        ?disabled=${!isPossible}
+        @click=${run}
+      >
+        ${icon(shape)}
+      </button>`;
+    const remove = () =>
+      this.#change(() => {
+        for (const list of [this.#lecture.part, this.#parts]) list.splice(at, 1);
+      });
+    return html`<li>
+      <details>
+        <summary>
+          ${title} <span class="muted">${words.scenesOf(scenes.length - skipped.length, scenes.length)}</span>
+        </summary>
+        <label class="part-title">${words.partTitle} <input .value=${title} @change=${rename} /></label>
+        <ul>
+          ${scenes.map((scene, i) => this.#sceneTemplate(part, scene, ids[i]))}
+        </ul>
+      </details>
+      ${button('lower', words.up, at > 0, () => this.#move(at, at - 1))}
+      ${button('higher', words.down, at + 1 < this.#parts.length, () => this.#move(at, at + 1))}
+      ${button('close', words.remove, true, remove)}
+    </li>`;
+  }
+
+  /** @param {Part} part @param {Story['scenes'][number]} scene @param {string} id */
+  #sceneTemplate(part, { sentence, notes }, id) {
+    const number = Number(id) || id;
+    const isShown = !part.skip?.includes(number);
+    const toggle = () =>
+      this.#change(() => {
+        const others = part.skip?.filter((each) => each !== number) ?? [];
+        part.skip = isShown ? [...others, number].sort((a, b) => parseInt(`${a}`) - parseInt(`${b}`)) : others;
+      });
+    /** An empty field, or the original text, restores the scenario's own text. */
+    const write =
+      (/** @type {'say' | 'note'} */ name, /** @type {string} */ original) => (/** @type {Event} */ event) =>
+        this.#change(() => {
+          const others = { ...part[name] };
+          delete others[number];
+          const value = valueOf(event).trim();
+          part[name] = value === '' || value === original ? others : { ...others, [number]: value };
+        });
+    const note = notes.join(' ');
+    return html`<li class=${isShown ? nothing : 'is-skipped'}>
+      <input type="checkbox" aria-label="${words.show}: ${sentence}" .checked=${isShown} @change=${toggle} />
+      <input
+        aria-label="${words.sentence} ${number}"
+        .value=${part.say?.[number] ?? sentence}
+        ?disabled=${!isShown}
+        @change=${write('say', sentence)}
+      />
+      <input
+        aria-label="${words.note} ${number}"
+        placeholder=${words.note}
+        .value=${part.note?.[number] ?? note}
+        ?disabled=${!isShown}
+        @change=${write('note', note)}
+      />
+    </li>`;
+  }
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {string} [story] a scenario file that becomes its last part
+ */
+export async function openLectureEditor(host, app, story) {
+  const [response, example] = await Promise.all([fetchShipped('index.json'), fetchLecture(FIRST_LECTURE)]);
+  /** @type {ListedScenario[]} */
+  const all = await response.json();
+  const body = openDialog(host, words.edit, 'lecture');
+  const editor = new LectureEditor(
+    app,
+    body,
+    example,
+    all.filter(({ scenes = 0 }) => scenes > 0),
+  );
+  await editor.open(readPreference('lecture'));
+  if (story !== undefined) await editor.add({ text: story });
+}

@@ -1,0 +1,282 @@
+// Presents a lecture on the stage: a title page, several stories, and an end.
+//
+// The projector and the presenter's window run the same lecture. Whatever happens in one of them becomes a step in their
+// common list; see shared-steps.js. Each window has its own simulation and computes the same states.
+
+import { sceneIds } from '../model/scene-ids.js';
+import { randomId } from '../ui/random-id.js';
+import { askAudience } from './ask-audience.js';
+import { readStory } from './lecture-file.js';
+import { SharedSteps } from './shared-steps.js';
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
+/** @typedef {import('../story/controls.js').StageAnswer} StageAnswer */
+
+/**
+ * A lecture with the texts of its scenarios: it needs no network after the start.
+ *
+ * @typedef {object} LoadedLecture
+ * @property {string} title
+ * @property {string} subtitle
+ * @property {string} end
+ * @property {{ title: string, sentence: string, text: string, isChecked?: boolean, story?: string }[]} parts each with its
+ *   first sentence, whether it is a shipped story, and the name of that story if the part has the same scenes
+ * @property {string[]} [warnings] what looks like a mistake in its file
+ */
+
+/**
+ * Opens a place of the lecture, whatever was there before. Part -1 is the title page, and the part after the last one is
+ * the end. With `text`, another run opens for a while: an answer to a question, or what the user did in the Lab.
+ *
+ * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, isChecked?: boolean,
+ *   start?: number }} OpenStep
+ */
+
+/**
+ * `end` shows the end of the current scene at once. `answer` shows an answer in place of the sentence, or none. `ask` asks the
+ * audience, and then shows the answer.
+ *
+ * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
+ *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' }} LectureStep
+ */
+
+/** A number above that of any scene. */
+const LAST_SCENE = 1000;
+
+export class Lecture {
+  #app;
+  #stage;
+  #scenes;
+  #steps;
+  /** The place in the lecture. The scene counts while another run is open. @type {OpenStep | undefined} */
+  #place;
+  #isApplying = false;
+  /** Whether the last change was made in this window, which then plays its consequences for all. */
+  #hasChanged = false;
+  /** The state after the last step. The user can leave it in the Lab. */
+  #lastHash = '';
+  /** The question of that state. @type {import('../model/types.js').GradedQuestion | undefined} */
+  #question;
+  /** @type {Set<() => void>} */
+  #listeners = new Set();
+  /** @type {(signal: any) => void} */
+  onSignal = () => {};
+  /** Gets what `resume` needs to come back to this place. @type {(steps: LectureStep[]) => void} */
+  onPlace = () => {};
+
+  /** @param {App} app @param {StoryPlayer} stage @param {import('./shared-steps.js').Channel} channel */
+  constructor(app, stage, channel) {
+    this.#app = app;
+    this.#stage = stage;
+    this.#scenes = /** @type {import('../story/live-scenes.js').LiveScenes} */ (stage.scenes);
+    /** @type {SharedSteps<LectureStep>} */
+    this.#steps = new SharedSteps(
+      channel,
+      {
+        apply: (step, isReplay) => this.#apply(step, isReplay),
+        startsAnew: (step) => step.do === 'open',
+        hash: () => this.#hash,
+        onSignal: (signal) => this.onSignal(signal),
+        onChange: (steps) => this.onPlace(steps),
+      },
+      randomId(),
+    );
+    stage.sequence = this;
+    const { onStep } = app.session;
+    app.session.onStep = (step) => {
+      onStep?.(step);
+      if (this.#isApplying) return;
+      this.#hasChanged = true;
+      this.#lastHash = this.#hash;
+      this.#question = undefined;
+      this.#steps.record({ do: 'change', step });
+    };
+  }
+
+  /** @param {() => void} listener called after each step */
+  subscribe(listener) {
+    this.#listeners.add(listener);
+  }
+
+  /** @param {LoadedLecture} lecture */
+  start(lecture) {
+    return this.#open({ lecture, part: -1, scene: 1 });
+  }
+
+  /** Returns to a place. @param {LoadedLecture} lecture @param {LectureStep[]} steps from `onPlace` */
+  async resume(lecture, steps) {
+    for (const step of steps) await this.#steps.perform(step.do === 'open' ? { ...step, lecture } : step, true);
+  }
+
+  /** Takes over the lecture of another window. @param {number} patience milliseconds @returns {Promise<boolean>} whether there is one */
+  join(patience) {
+    return this.#steps.join(patience);
+  }
+
+  get place() {
+    return this.#place;
+  }
+
+  get scenes() {
+    return this.#scenes;
+  }
+
+  get lecture() {
+    return this.#place?.lecture;
+  }
+
+  /** Whether the title page or the end is visible. */
+  get isPage() {
+    const { part = -1, text, lecture } = this.#place ?? {};
+    return text === undefined && (part < 0 || part >= (lecture?.parts.length ?? 0));
+  }
+
+  /** The scene on screen, if a link to a shipped story shows the same. The title page and the end stand for the nearest part. */
+  get shippedScene() {
+    const { part = -1, lecture } = this.#place ?? {};
+    const { story, text = '' } = lecture?.parts[Math.max(0, Math.min(part, lecture.parts.length - 1))] ?? {};
+    if (!story || this.isInterrupted || this.#hash !== this.#lastHash) return undefined;
+    const [first] = sceneIds(readStory(text).scenes.map(({ name }) => name));
+    return { story, scene: this.isPage ? first : this.#scenes.id };
+  }
+
+  /** The question that the audience can get after this scene. */
+  get question() {
+    return this.#hash === this.#lastHash ? this.#question : undefined;
+  }
+
+  get #hash() {
+    return `${this.#place?.part} ${this.isPage ? '' : this.#app.session.view.hash}`;
+  }
+
+  /** Sends something to the other windows that is no step. @param {unknown} signal */
+  signal(signal) {
+    this.#steps.signal(signal);
+  }
+
+  /** @param {Omit<OpenStep, 'do'>} place */
+  #open(place) {
+    return this.#steps.perform({ do: 'open', ...place });
+  }
+
+  /** The scene of the lecture that is visible, or that a question has interrupted. */
+  get #scene() {
+    return this.#place?.text === undefined ? Math.max(1, this.#scenes.scriptedNumber) : this.#place.scene;
+  }
+
+  /** What the next step shows. Opens the next part at the end of a story, and returns from an answer. */
+  async next() {
+    const place = this.#place;
+    if (!place || this.#isApplying) return;
+    const { lecture, part } = place;
+    const { answer } = this.#stage;
+    if (answer?.question === 'open') return this.askAudience();
+    if (answer && !answer.question) return this.showAnswer();
+    if (!this.isPage && this.#stage.isMoving) return this.#steps.perform({ do: 'end' });
+    const isOver = this.isPage || (this.#stage.isOver && this.#scenes.isScripted);
+    if (!isOver) await this.#step({ do: 'next' });
+    else if (place.text !== undefined) await this.returnToLecture();
+    else if (part < lecture.parts.length) await this.#open({ lecture, part: part + 1, scene: 1 });
+  }
+
+  /** Goes on to the next consequence of a change. If every window did so by its own clock, they would step twice. */
+  async playOn() {
+    if (this.#hasChanged && !this.#isApplying) await this.#step({ do: 'next' });
+  }
+
+  async back() {
+    const place = this.#place;
+    if (!place || this.#isApplying) return;
+    const { lecture, part } = place;
+    if (this.#stage.answer) return this.showAnswer();
+    if (!this.isPage && this.#scenes.number > 1) await this.#step({ do: 'back' });
+    else if (place.text !== undefined) await this.returnToLecture();
+    else if (part >= 0) await this.#open({ lecture, part: part - 1, scene: LAST_SCENE });
+  }
+
+  /** Asks the audience the question of this scene, or shows its answer. */
+  async askAudience() {
+    if (this.question && !this.#isApplying) await this.#step({ do: 'ask' });
+  }
+
+  /** Shows an answer in all windows, or the sentence again. @param {StageAnswer} [answer] */
+  showAnswer(answer) {
+    return this.#steps.perform({ do: 'answer', answer });
+  }
+
+  /**
+   * Opens a shipped story for a question. The lecture waits at its place.
+   *
+   * @param {string} text
+   * @param {number} start the first scene that is shown
+   */
+  async openStory(text, start) {
+    if (!this.#place) return;
+    const { lecture, part } = this.#place;
+    await this.#open({ lecture, part, scene: this.#scene, text, isChecked: true, start });
+  }
+
+  /** Closes an answer, or returns to the lecture. @returns {boolean} whether anything else was visible */
+  close() {
+    if (this.#stage.answer) this.showAnswer();
+    else if (this.isInterrupted) this.returnToLecture();
+    else return false;
+    return true;
+  }
+
+  /** Whether something else than the lecture is visible. */
+  get isInterrupted() {
+    return this.#place?.text !== undefined || (!this.isPage && !this.#scenes.isScripted);
+  }
+
+  /** Goes back to where the lecture was before a question. */
+  async returnToLecture() {
+    if (!this.#place) return;
+    const { lecture, part } = this.#place;
+    await this.#open({ lecture, part, scene: this.#scene });
+  }
+
+  /** @param {LectureStep} step */
+  async #step(step) {
+    // The user has changed the run in the Lab, perhaps by letting time pass.
+    if (this.#hash !== this.#lastHash && this.#place) {
+      const { lecture, part } = this.#place;
+      await this.#open({ lecture, part, scene: this.#scene, text: this.#app.session.script() });
+    }
+    await this.#steps.perform(step);
+  }
+
+  /** @param {LectureStep} step @param {boolean} isReplay */
+  async #apply(step, isReplay) {
+    this.#isApplying = true;
+    if (step.do === 'change') this.#hasChanged = false;
+    try {
+      if (step.do === 'open') await this.#show(step);
+      else if (step.do === 'change') this.#app.apply('caption', step.step);
+      await this.#stage.whenReady();
+      if (step.do === 'next') await this.#stage.nextScene();
+      else if (step.do === 'back') await this.#stage.previousScene();
+      else if (step.do === 'answer') this.#stage.showAnswer(step.answer);
+      else if (step.do === 'ask') await askAudience(this.#stage);
+      if (isReplay || step.do === 'end') this.#stage.finishMotion();
+      this.#question = this.isPage ? undefined : await this.#stage.question();
+    } finally {
+      this.#isApplying = false;
+      this.#lastHash = this.#hash;
+      for (const listener of this.#listeners) listener();
+    }
+  }
+
+  /** @param {OpenStep} place */
+  async #show(place) {
+    this.#place = place;
+    const { lecture, part, scene, text, start = 1 } = place;
+    const shown = text === undefined ? lecture.parts[part] : { text, isChecked: place.isChecked };
+    if (!shown) return this.#stage.showAnswer();
+    await this.#app.open('open', shown.text, true, shown.isChecked);
+    await this.#stage.whenReady();
+    const first = text === undefined ? scene : start;
+    if (first > 1) await this.#stage.goTo(first);
+  }
+}

@@ -1,0 +1,89 @@
+// Makes a story of any run, such as one of the Lab, so that it can be a part of a lecture.
+//
+// The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say` lines
+// between its steps. No step moves, so the story is the same run.
+
+import { parse, stringify } from 'smol-toml';
+import { Session } from '../app/session.js';
+import { cleanText } from '../record/story-file.js';
+import { freshMemory, seek, tellPast, viewOf } from '../story/consequences.js';
+import { SAY } from '../story/scenes.js';
+import { texts as words } from './texts/lecture-editor.js';
+
+/** What comes after so many scenes is one more. */
+const MAX_SCENES = 40;
+const WAITS = /^(at|when) /;
+/** These keys open a saved run at its moment, or end it there. */
+const MOMENT_KEYS = ['opens_at', 'opens_hash', 'length', 'hash'];
+
+/**
+ * @param {import('../app/wasm.js').Wasm} wasm
+ * @param {Session} current whose run stays as it is
+ * @returns {Promise<string | undefined>} a scenario file with a title and scenes; undefined if nothing has happened in the run
+ * @throws {Error} with a sentence
+ */
+export async function tellRun(wasm, current) {
+  const saved = current.script();
+  const isChanged = current.view.timeline.undo !== undefined;
+  const written = new Set(current.scenario.lines);
+  const session = new Session(wasm, {});
+  try {
+    const error = await session.open(saved);
+    if (error !== undefined) throw new Error(error);
+    const file = parse(saved, { integersAsBigInt: true });
+    for (const key of MOMENT_KEYS) delete file[key];
+    file.title ||= words.myRun(session.vocabulary.title);
+    const all = session.scenario.lines;
+
+    if (!isChanged && all.some((line) => SAY.test(line))) return stringify(file);
+    // After a step of the user, the rest of a script no longer fits.
+    if (!isChanged) await session.travel('scene');
+    const { steps, now } = session.view;
+    if (steps === 0) return undefined;
+    const lines = [...all.slice(0, session.scriptPosition.next), `at ${now}us#${steps}`];
+
+    // The lines up to the first step of the user after the last sentence have their scenes already.
+    const lastSay = lines.map((line) => SAY.test(line)).lastIndexOf(true);
+    const start =
+      lastSay < 0 ? 0 : lines.findIndex((line, at) => at > lastSay && /^at \S+ /.test(line) && !written.has(line));
+    if (start < 0) return stringify({ ...file, script: lines.join('\n') });
+    /** @type {string[] | undefined} */
+    const told = session.query((core) => tellLines(core, lines, start));
+    return stringify({ ...file, script: [...lines.slice(0, start), ...(told ?? [])].join('\n') });
+  } finally {
+    session.close();
+  }
+}
+
+/**
+ * @param {import('../app/wasm.js').Core} core which has played the lines
+ * @param {string[]} lines
+ * @param {number} start the first line that needs a scene
+ */
+function tellLines(core, lines, start) {
+  const end = viewOf(core).steps;
+  // Finds the last step before that line.
+  let [low, high] = [0, start > 0 ? end : 0];
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    seek(core, middle);
+    if (core.script_position().next > start) high = middle - 1;
+    else low = middle;
+  }
+  seek(core, low);
+  let memory = freshMemory(viewOf(core));
+  const told = [];
+  let next = start;
+  for (let count = 0; count < MAX_SCENES; count += 1) {
+    const scene = tellPast(core, end, memory);
+    const say = `say "${cleanText(scene.sentence)}"`;
+    if (scene.to >= end) return [...told, say, ...lines.slice(next)];
+    ({ memory } = scene);
+    const position = Math.max(next, core.script_position().next);
+    // A scene can end while a line waits, but not in the middle of one such as `settle`.
+    const wait = WAITS.test(lines[position]) ? [`at ${viewOf(core).now}us#${scene.to}`] : [];
+    if (position > next || wait.length > 0) told.push(say, ...lines.slice(next, position), ...wait);
+    next = position;
+  }
+  return [...told, `say "${words.rest}"`, ...lines.slice(next)];
+}

@@ -1,0 +1,65 @@
+// The QR code of the current moment, as large as the screen allows. The phone that scans it shows the same moment.
+
+import { html, render } from 'lit-html';
+import { parse, stringify } from 'smol-toml';
+import { encodeLink } from '../../app/share-link.js';
+import { FORMATS } from '../../model/formats.js';
+import { pageTexts } from '../../texts/page.js';
+import { openDialog } from '../../ui/dialog.js';
+import { pageUrl } from '../../ui/page-url.js';
+import { isLocal, qrImage } from '../../ui/qr-image.js';
+
+/** A QR code with more characters has squares that a phone cannot tell apart from the last row. */
+export const MAX_LENGTH = 1200;
+const ONLY_HERE =
+  'No phone can open this address, which leads to this computer only: put the page on a web server first.';
+const TOO_LONG = 'This run is too long for a QR code. Copy its link in the Lab.';
+/** Lines that change nothing in a run: first those that a reader never sees, then also the sentences. */
+const SPARE_LINES = [/^(expect|note) /, /^(expect|note|say|ask) /];
+
+/**
+ * A link to the same moment of a run, without the lines that would make it too long.
+ *
+ * @param {string} page its address
+ * @param {string} text a saved run
+ */
+export async function shortLink(page, text) {
+  const scenario = parse(text, { integersAsBigInt: true });
+  const lines = String(scenario.script ?? '').split('\n');
+  delete scenario.story;
+  let link = '';
+  for (const spare of SPARE_LINES) {
+    const script = lines.filter((line) => !spare.test(line)).join('\n');
+    link = page + (await encodeLink(stringify(scenario.script ? { ...scenario, script } : scenario)));
+    if (link.length <= MAX_LENGTH) break;
+  }
+  return link;
+}
+
+/**
+ * @param {HTMLElement} host
+ * @param {import('../../app/session.js').Session} session
+ * @param {{ story: string, scene: string }} [shipped] the scene on screen, if a link can name it
+ */
+export async function showQrCode(host, session, shipped) {
+  const url = pageUrl();
+  // On the hosted site, stories have pages with a preview for chats.
+  const { stories, view } = document.documentElement.dataset;
+  if (view === 'stage') url.searchParams.set('view', 'stage');
+  if (!shipped) return openQrCode(host, await shortLink(url.href, session.script()));
+  const scene = `format=${FORMATS.link}&scene=${shipped.scene}`;
+  url.searchParams.set('story', shipped.story);
+  openQrCode(host, stories ? new URL(`${stories}${shipped.story}.html?${scene}`, url).href : `${url.href}&${scene}`);
+}
+
+/** @param {HTMLElement} host @param {string} url */
+function openQrCode(host, url) {
+  const texts = pageTexts('en');
+  const body = openDialog(host, texts.qrHint, 'qr-code');
+  if (url.length > MAX_LENGTH) {
+    render(html`<p>${TOO_LONG}</p>`, body);
+    return;
+  }
+  const hint = isLocal(url) ? html`<p role="note">${ONLY_HERE}</p>` : '';
+  render(html`${hint}<img src=${qrImage(url)} alt=${texts.qrCode} /><a href=${url}>${url}</a>`, body);
+}

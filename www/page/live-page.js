@@ -1,0 +1,148 @@
+// Starts a cluster with the options in the URL, and connects views, dialogs, links and autosave to it.
+//
+// The Lab and all dialogs load when the user opens them first.
+
+import { App } from '../app/app.js';
+import { Player } from '../app/player.js';
+import { Session } from '../app/session.js';
+import { parseOptions } from '../app/url-options.js';
+import { SharedRuns } from './shared-runs.js';
+import { listenToKeys } from '../ui/keyboard.js';
+import { prefersStillness } from '../ui/motion.js';
+import { loadLateStyles } from '../ui/styles.js';
+import { toggleDark, toggleLargeText } from '../ui/theme.js';
+import { Views } from './views.js';
+
+export { loadWasm } from '../app/wasm.js';
+
+/** @typedef {import('../app/wasm.js').Wasm} Wasm */
+
+/** @param {string} className @returns {HTMLElement} */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+/**
+ * @param {Wasm} wasm
+ * @param {import('../story/player.js').StoryPlayer} stage
+ * @param {boolean} resumes whether the tab's own run opens again
+ * @param {AbortController} earlyKeys ends when the app takes the keys
+ */
+export async function start(wasm, stage, resumes, earlyKeys) {
+  const query = new URLSearchParams(location.search);
+  if (query.has('protocol') || query.has('beside'))
+    (await import('../app/protocol-list.js')).listAllProtocols(wasm.protocols);
+  const options = parseOptions((name) => query.get(name), wasm.protocols, []);
+  await wasm.load(options.settings.protocol, options.settings.bug !== undefined);
+  const session = new Session(wasm, options.settings);
+  const player = new Player(session, !prefersStillness());
+  player.clock.speed = options.speed;
+  const app = new App(session, player);
+  // For tests, and for experiments in the browser's console.
+  Object.assign(window, { raftPlayground: { session, player, wasm, engine: wasm, stage } });
+  // The page itself works without the old names.
+  const oldNames = import('../app/compat.js').catch(() => {});
+  const menus = import('../app/menus.js').catch(() => undefined);
+  showFailures(app);
+  addThemeCommands(app);
+
+  const views = new Views(app, stage);
+  const dialogs = new Dialogs(app, wasm);
+  const sharedRuns = new SharedRuns(app);
+  await app.load(async () => {
+    const hasLink = await sharedRuns.openLink(resumes);
+    // The front door restores nothing, so it does not wait for the autosave.
+    const door = document.documentElement.dataset.door === 'loading' ? views.start(true) : undefined;
+    dialogs.autosave = Promise.resolve(door).then(async () => new (await import('../app/autosave.js')).Autosave(app));
+    const autosave = await dialogs.autosave;
+    const error = await autosave.restore(resumes && !hasLink);
+    const isFresh = !hasLink && session.scenario.lines.length === 0;
+    await (door ?? views.start(isFresh));
+    if (error) app.setFeedback(app.defaultPlace, error);
+    if (isFresh && options.compared.length > 0) (await dialogs.comparison()).show(options.compared);
+    autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));
+  });
+  const { actionWithKey } = (await menus) ?? {};
+  earlyKeys.abort();
+  listenToKeys(document, app, app.signal, actionWithKey);
+  oldNames.then(() => (document.documentElement.dataset.ready = 'true'));
+  dialogs.preload();
+  if (query.has('check')) app.show('check', { isExample: query.get('check') === 'example' });
+  return views.scenes;
+}
+
+/** @param {App} app */
+function showFailures(app) {
+  const host = find('failures');
+  app.subscribe(() => {
+    if (!app.session.failure && host.childElementCount === 0) return;
+    app.load(async () => (await import('../dialogs/failure.js')).renderFailure(host, app));
+  });
+}
+
+/** @param {App} app */
+function addThemeCommands(app) {
+  app.addPanel('large-text', () => {
+    toggleLargeText();
+    app.update();
+  });
+  app.addPanel('dark', () => {
+    toggleDark();
+    // The user's choice wins over the URL, also after a reload.
+    const url = new URL(location.href);
+    url.searchParams.delete('theme');
+    history.replaceState(null, '', url);
+    app.update();
+  });
+}
+
+/** The dialogs of the page. */
+class Dialogs {
+  #app;
+  #wasm;
+  #host = find('dialogs');
+  /** @type {import('../lab/compare.js').Comparison | undefined} */
+  #comparison;
+  /** @type {Promise<import('../app/autosave.js').Autosave> | undefined} */
+  autosave;
+
+  /** @param {App} app @param {Wasm} wasm */
+  constructor(app, wasm) {
+    this.#app = app;
+    this.#wasm = wasm;
+    const host = this.#host;
+    const add = (/** @type {string} */ name, /** @type {(request?: any) => Promise<unknown>} */ open) =>
+      app.addPanel(name, (request) =>
+        app.load(async () => {
+          await loadLateStyles();
+          return open(request);
+        }),
+      );
+    add('scenarios', async () =>
+      (await import('./dialogs/scenarios.js')).openScenarios(host, app, await this.autosave),
+    );
+    add('seek', async () => (await import('./dialogs/seek.js')).openSeek(host, app));
+    add('branches', async () => (await import('../dialogs/branches.js')).openBranches(host, app));
+    add('share', async (request) => (await import('./dialogs/share.js')).openShare(host, app, request?.text));
+    add('check', async (request) => (await import('../diagram/check-dialog.js')).openCheck(host, request));
+    add('help', async () => (await import('./dialogs/help.js')).openHelp(host));
+    add('compare', async () => {
+      const comparison = await this.comparison();
+      (await import('../lab/compare.js')).openComparison(host, app, comparison);
+    });
+  }
+
+  async comparison() {
+    const { Comparison } = await import('../lab/compare.js');
+    return (this.#comparison ??= new Comparison(find('rings'), this.#app, this.#wasm));
+  }
+
+  /** Loads dialogs that take keys: a slow load would take the user's next keys for shortcuts. */
+  preload() {
+    loadLateStyles();
+    const dialogs = [
+      () => import('./dialogs/scenarios.js'),
+      () => import('./dialogs/seek.js'),
+      () => import('../lecture/questions.js'),
+    ];
+    for (const load of dialogs) load().catch(() => {});
+  }
+}

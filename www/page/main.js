@@ -1,0 +1,62 @@
+// The page: plays a story from its recording, until live-page.js has loaded and has started the cluster.
+
+import { errorMessage } from '../model/format.js';
+import { createStage, playRecording } from './stage-page.js';
+import { loadLanguage } from '../texts/languages.js';
+import { isReload } from '../ui/address.js';
+import { showStartError } from '../ui/start-errors.js';
+import { loadFirstStyles, loadLateStyles } from '../ui/styles.js';
+
+/** @param {string} className @returns {HTMLElement} */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+const { dataset } = document.documentElement;
+const earlyKeys = new AbortController();
+
+/** @param {unknown} error @returns {never} */
+function failToLoad(error) {
+  throw new Error(`The cluster could not be loaded: ${errorMessage(error)}. Reload the page.`, { cause: error });
+}
+
+async function openPage() {
+  // A host's own policy can refuse the script and the styles in index.html.
+  if (!dataset.view) await import('./first-paint.js');
+  if (getComputedStyle(find('stage-page')).position === 'static') await loadFirstStyles();
+  /** Whether the tab's own run opens again. */
+  const resumes = isReload() && dataset.door !== 'loading';
+  if (dataset.door !== 'loading') document.querySelector('.door-recording')?.remove();
+  if (!dataset.door) for (const door of document.querySelectorAll('.door')) door.remove();
+  // A button that was clicked gives the focus back, as ui/keyboard.js has it later: the next key is a shortcut.
+  const leaveButton = (/** @type {MouseEvent} */ { detail, target }) =>
+    detail > 0 && /** @type {Element} */ (target).closest('button')?.blur();
+  document.addEventListener('click', leaveButton, { signal: earlyKeys.signal });
+  const loaded = import('./live-page.js').then(async ({ loadWasm, start }) => ({ wasm: await loadWasm(), start }));
+  // What other addresses than the front door need can load alongside the simulation.
+  if (dataset.door !== 'loading') import('../app/autosave.js').catch(() => {});
+  if (resumes || location.hash) import('../app/scenario-file.js').catch(() => {});
+  const language = await loadLanguage(document.documentElement.lang).catch(failToLoad);
+  const stage = createStage(find('stage-page'), language, () => {
+    // Most actions begin in a menu, which can load alongside the simulation.
+    Promise.all([import('../app/thing-menu.js'), loadLateStyles()]).catch(() => {});
+    return live;
+  });
+  // A reload opens the run of this tab, and not the start of the story.
+  const recording = resumes || dataset.door ? undefined : playRecording(stage, earlyKeys.signal);
+  /** @type {Promise<import('../story/live-scenes.js').LiveScenes>} */
+  const live = Promise.all([loaded, recording])
+    .then(([{ wasm, start }]) => start(wasm, stage, resumes, earlyKeys))
+    .catch(failToLoad);
+  await live.catch(async (error) => {
+    await recording;
+    // A recording still plays.
+    if (stage.scenes?.current) stage.setError(error.message);
+    else throw error;
+  });
+}
+
+openPage().catch((error) => {
+  // The recording of the front door still plays.
+  if (dataset.door === 'loading') return showStartError(error.message);
+  dataset.view = 'lab';
+  find('caption-host').textContent = error.message;
+});

@@ -1,0 +1,250 @@
+// The two views of a run: the stage for everybody, and the Lab with all instruments.
+
+import { fetchChosenScenario } from '../app/shipped-scenarios.js';
+import { Door } from '../door/door.js';
+import { NEWER, isNewer } from '../model/formats.js';
+import { LECTURE_OPTIONS, openScene } from './stage-page.js';
+import { LiveScenes } from '../story/live-scenes.js';
+import { FIRST_STORY } from '../story/recording.js';
+import { pageTexts } from '../texts/page.js';
+import { isNewerPreference, savePreference } from '../ui/preferences.js';
+import { loadLabStyles, loadLateStyles } from '../ui/styles.js';
+import { toggleBlackScreen, toggleFullScreen } from '../ui/projector.js';
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {'stage' | 'lab'} ViewName */
+
+/** @type {import('../ui/preferences.js').Preference[]} */
+const SETTINGS = ['theme', 'text', 'keys', 'hint', 'view'];
+
+/** @param {string} className @returns {HTMLElement} */
+const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
+
+export class Views {
+  #app;
+  #stage;
+  #scenes;
+  /** @type {Promise<void> | undefined} */
+  #lab;
+  #query = new URLSearchParams(location.search);
+  /** @type {import('../lecture/lecture.js').Lecture | undefined} */
+  #lecture;
+  /** @type {import('../lecture/questions.js').Questions | undefined} */
+  #questions;
+  /** @type {Door | undefined} */
+  #door;
+  #page = find('stage-page');
+  /** The shipped story that runs, unless the user has changed it. @type {{ name: string, runId: number } | undefined} */
+  #story;
+
+  /** @param {App} app @param {import('../story/player.js').StoryPlayer} stage with a recording, or still empty */
+  constructor(app, stage) {
+    this.#app = app;
+    this.#stage = stage;
+    this.#scenes = new LiveScenes(app);
+    if (!stage.scenes) {
+      stage.setVisible(false);
+      stage.open(this.#scenes);
+    }
+    app.addPanel('lab', () => app.load(() => this.#choose('lab')));
+    app.addPanel('stage', () => app.load(() => this.#choose('stage')));
+    app.addPanel('switch-view', () => app.show(this.#current === 'stage' ? 'lab' : 'stage'));
+    app.addPanel('story', ({ name }) => app.load(() => this.#openStory(name)));
+    app.addPanel('lecture', (source) => app.load(() => this.#openLecture(source)));
+    app.addPanel('embed', () => app.load(() => this.#embed()));
+    app.addPanel('edit-lecture', (request) => app.load(() => this.#editLecture(request?.text)));
+    app.addPanel('record', () => app.load(() => this.#record()));
+    app.addPanel('questions', () => app.load(async () => (await this.#loadQuestions()).open(this.#stage.entry)));
+    app.addPanel('ask-audience', () => app.load(() => this.#askAudience()));
+    app.addPanel('stage-rules', () =>
+      app.load(async () => {
+        const [rules] = await Promise.all([import('../rules/beside-stage.js'), loadLateStyles()]);
+        rules.toggleRules(this.#page, stage, await rules.loadTexts(stage.language));
+      }),
+    );
+    app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
+    app.addPanel('black-screen', () => toggleBlackScreen());
+    app.addPanel('full-screen', () =>
+      toggleFullScreen().catch(() => app.setFeedback(app.defaultPlace, 'This browser offers no full screen here.')),
+    );
+    app.addPanel('qr-code', () => app.load(() => this.#showQrCode()));
+    const openMenu = async (/** @type {any} */ request) => {
+      const [{ openThingMenu }] = await Promise.all([import('../app/thing-menu.js'), loadLateStyles()]);
+      await openThingMenu(app, find('menus'), request, stage.language);
+    };
+    app.addPanel('stage-menu', (request) => app.load(() => openMenu(request)));
+  }
+
+  /**
+   * Opens the view that first-paint.js has chosen.
+   *
+   * @param {boolean} isFresh whether no run is open yet
+   */
+  async start(isFresh) {
+    const isNewerLink = isNewer('link', this.#query.get('format'));
+    if (isNewerLink) this.#query = new URLSearchParams();
+    if (this.#query.has('questions')) this.#stage.setControls('step', true);
+    await this.#openAddress(isFresh);
+    if (this.#query.has('record')) this.#app.show('record');
+    if (isNewerLink) this.#refuse(NEWER.link);
+    else if (SETTINGS.some(isNewerPreference)) this.#refuse(NEWER.preference);
+  }
+
+  /** @param {string} sentence */
+  #refuse(sentence) {
+    this.#app.setFeedback(this.#current === 'stage' ? 'caption' : this.#app.defaultPlace, sentence);
+  }
+
+  /** @param {boolean} isFresh */
+  async #openAddress(isFresh) {
+    if (document.documentElement.dataset.door) this.#door = new Door(this.#app, this.#stage, this.#scenes);
+    if (this.#door) return this.#door.open(isFresh);
+    const story = this.#query.get('story');
+    if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
+    if (this.#current === 'lab') {
+      if (isFresh && story) await this.#openStory(story);
+      return this.#show('lab');
+    }
+    const [lecture, presenter, projector] = LECTURE_OPTIONS.map((name) => this.#query.get(name));
+    if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
+    // After a reload the run is at its own moment.
+    const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
+    if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY));
+    await this.#show('stage');
+    if (this.#scenes.total || !(Number(scene) >= 1)) return openScene(this.#stage, scene);
+    const { goToUntoldScene } = await import('../app/compat.js');
+    await this.#stage.whenReady();
+    goToUntoldScene(this.#app.session, Number(scene));
+    await this.#stage.whenReady();
+    this.#stage.finishMotion();
+  }
+
+  /** @param {string} name of the story whose recording plays */
+  async #continueRecording(name) {
+    await this.#app.load(() => this.#openStory(name));
+    // After an error the stage shows it, with the cluster that the page has started.
+    await (this.#story ? this.#stage.continueWith(this.#scenes) : this.#stage.open(this.#scenes));
+  }
+
+  get scenes() {
+    return this.#scenes;
+  }
+
+  /** @returns {ViewName} */
+  get #current() {
+    return /** @type {ViewName} */ (document.documentElement.dataset.view);
+  }
+
+  /** @param {string} name */
+  async #openStory(name) {
+    const [text, { isRecorded }] = await Promise.all([
+      fetchChosenScenario(name),
+      import('../story/recorded-scenes.js'),
+    ]);
+    if (text === undefined) return;
+    if (!(await this.#app.open('open', text, true, isRecorded(name)))) {
+      if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
+      return;
+    }
+    this.#story = { name, runId: this.#app.session.runId };
+  }
+
+  /**
+   * Opens a shipped lecture, a lecture file, or the lecture of another window.
+   *
+   * @param {{ name?: string | null, text?: string, presenter?: string | null, projector?: string | null }} source
+   */
+  async #openLecture({ name, text, presenter, projector } = { name: 'ten_minutes' }) {
+    const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
+      import('../lecture/present.js'),
+      loadLateStyles(),
+    ]);
+    await this.#show('stage');
+    const file = text ?? (name ? await fetchLecture(name) : undefined);
+    if (isNewerLecture(file)) return this.#refuse(NEWER.lecture);
+    this.#door?.close();
+    this.#lecture = await openLecture(this.#app, this.#stage, this.#page, { name, text: file, presenter, projector });
+    // Lecture halls have bad networks.
+    (await this.#loadQuestions()).preload().catch(() => {});
+  }
+
+  async #record() {
+    const [{ openRecorder }] = await Promise.all([import('../record/recorder.js'), loadLateStyles()]);
+    await openRecorder(find('dialogs'), this.#app, this.#stage);
+  }
+
+  /** @param {string} [text] of a story, which becomes a new part */
+  async #editLecture(text) {
+    const [{ openLectureEditor }] = await Promise.all([import('../lecture/editor.js'), loadLateStyles()]);
+    await openLectureEditor(find('dialogs'), this.#app, text);
+  }
+
+  async #loadQuestions() {
+    const [{ Questions }] = await Promise.all([import('../lecture/questions.js'), loadLateStyles()]);
+    const openStory = async (/** @type {string} */ text, /** @type {number} */ start) => {
+      if (this.#lecture) return this.#lecture.openStory(text, start);
+      await this.#app.open('open', text, true, true);
+      await this.#stage.whenReady();
+      await this.#stage.goTo(start);
+    };
+    const showAnswer = (/** @type {import('../story/controls.js').StageAnswer} */ answer) =>
+      this.#lecture ? this.#lecture.showAnswer(answer) : this.#stage.showAnswer(answer);
+    const { language } = this.#stage;
+    return (this.#questions ??= new Questions(this.#app, find('dialogs'), openStory, showAnswer, language));
+  }
+
+  async #toggleDiagram() {
+    const [{ toggleDiagram }] = await Promise.all([import('../diagram/beside-stage.js'), loadLateStyles()]);
+    toggleDiagram(this.#page, this.#stage, this.#app);
+  }
+
+  async #askAudience() {
+    const [{ askAudience }] = await Promise.all([import('../lecture/ask-audience.js'), loadLateStyles()]);
+    if (this.#current !== 'stage' || !(await this.#stage.question()))
+      this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
+    else await (this.#lecture ? this.#lecture.askAudience() : askAudience(this.#stage));
+  }
+
+  /** The name of the shipped story that is visible, if the user has changed nothing. */
+  get #visibleStory() {
+    const { runId, view } = this.#app.session;
+    const isUnchanged = this.#story?.runId === runId && view.timeline.branches === 1 && this.#scenes.isScripted;
+    // Only `say` lines give scenes numbers that last.
+    return isUnchanged && this.#scenes.total && this.#current === 'stage' ? this.#story?.name : undefined;
+  }
+
+  async #embed() {
+    const [{ openEmbed }] = await Promise.all([import('../dialogs/embed.js'), loadLateStyles()]);
+    const { session } = this.#app;
+    const { id, current } = this.#scenes;
+    const recording = { epoch: session.vocabulary.epoch, scenes: current ? [current] : [] };
+    const moment = { story: this.#visibleStory, scene: id, text: session.script(), recording };
+    openEmbed(find('dialogs'), this.#current === 'stage' ? this.#page : undefined, moment);
+  }
+
+  async #showQrCode() {
+    const [{ showQrCode }] = await Promise.all([import('./dialogs/qr-code.js'), loadLateStyles()]);
+    const story = this.#visibleStory;
+    const ofStory = story ? { story, scene: this.#scenes.id } : undefined;
+    const scene = this.#current === 'stage' && this.#lecture ? this.#lecture.shippedScene : ofStory;
+    await showQrCode(find('dialogs'), this.#app.session, scene);
+  }
+
+  #openLab() {
+    const load = () => Promise.all([import('../lab/lab.js'), loadLabStyles(), loadLateStyles()]);
+    return (this.#lab ??= load().then(([{ openLab }]) => openLab(this.#app)));
+  }
+
+  /** @param {ViewName} view */
+  #choose(view) {
+    savePreference('view', view);
+    return this.#show(view);
+  }
+
+  /** @param {ViewName} view */
+  async #show(view) {
+    document.documentElement.dataset.view = view;
+    this.#stage.setVisible(view === 'stage');
+    if (view === 'lab') await this.#openLab();
+  }
+}

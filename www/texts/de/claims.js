@@ -1,0 +1,144 @@
+// The claims that the reasons of questions consist of, in German, by the kinds of docs/kinds.md. See `translateClaims` in phrases.js.
+//
+// All protocols share some kinds. Their sentences do without "Amtszeit", which only Raft has.
+
+/** @typedef {import('../phrases.js').Values} Values */
+
+/** @param {Values[string]} nodes */
+const count = (nodes) => /** @type {string[]} */ (nodes).length;
+const are = (/** @type {Values} */ { nodes }) => (count(nodes) > 1 ? '{nodes} sind' : '{nodes} ist');
+
+/** `noch keiner`, `nur n1`, with the verb for one or for several. @param {Values[string]} nodes @param {string} name @param {string} one @param {string} several */
+const only = (nodes, name, one, several) =>
+  count(nodes) === 0 ? `${one} keiner` : `${count(nodes) > 1 ? several : one} nur {${name}}`;
+
+/** `Dafür: n1. `, or nothing for no nodes. @param {Values} values @param {Record<string, string>} labels by the name of the value */
+const groups = (values, labels) =>
+  Object.entries(labels)
+    .map(([name, label]) => (count(values[name]) > 0 ? ` ${label}: {${name}}.` : ''))
+    .join('');
+
+/** @type {Record<string, string>} */
+const ROLES = {
+  leader: 'Leader',
+  follower: 'Follower',
+  candidate: 'Kandidat',
+  'pre-candidate': 'Kandidat vor der Wahl',
+  learner: 'Learner',
+  outsider: 'kein Mitglied',
+};
+
+/** @type {import('../phrases.js').Kinds} */
+export const claims = {
+  // Nodes and links.
+  down: (values) => `${are(values)} abgestürzt.`,
+  paused: (values) => `${are(values)} angehalten.`,
+  'not-started': (values) => `${are(values)} noch nicht gestartet.`,
+  'cut-off': (values) => `${are(values)} von {node} abgeschnitten.`,
+  'links-cut': '{node} erreicht {nodes} nicht.',
+  writing: ({ nodes }) => `{nodes} ${count(nodes) > 1 ? 'schreiben' : 'schreibt'} noch auf die Platte.`,
+  role: ({ role, epoch }) =>
+    ROLES[`${role}`] && /^\d+$/.test(`${epoch}`) ? `{node} ist in Amtszeit {epoch} ${ROLES[`${role}`]}.` : undefined,
+  'not-member': 'Im Log des Leaders {leader} ist {node} kein Mitglied.',
+  'members-changing':
+    'Die Mitglieder wechseln von {old} zu {new}. Bis dahin braucht jede Entscheidung eine Mehrheit der alten und eine der neuen.',
+
+  // Elections.
+  leads: '{node} ist Leader.',
+  'later-epoch': '{node} ist schon weiter als der Leader {leader} und folgt ihm deshalb nicht.',
+  'other-leader': 'Auch {node} hält sich noch für den Leader, aber {leader} wurde später gewählt.',
+  voted: ({ node, candidate }) => `{node} stimmt für ${node === candidate ? 'sich selbst' : '{candidate}'}.`,
+  tally: (values) => `Stimmrecht haben {voters}.${groups(values, { granted: 'Bisher dafür', refused: 'Dagegen' })}`,
+  campaigning: (values) =>
+    `{node} ${values.pre ? 'fragt gerade, ob er Amtszeit {term} gewinnen würde' : 'bittet gerade in Amtszeit {term} um Stimmen'}.${groups(
+      values,
+      { granted: 'Dafür', refused: 'Dagegen', silent: 'Noch ohne Antwort' },
+    )}`,
+  'would-support': ({ votes }) =>
+    count(votes) === 0
+      ? '{node} braucht keinen anderen Server.'
+      : `Mit ${count(votes) > 1 ? 'den Stimmen' : 'der Stimme'} von {votes} hätte {node} eine Mehrheit.`,
+  'would-be-beaten': '{rival} würde vorher gewinnen, in einer Wahl, die schon läuft.',
+  'starts-no-election': '{node} beginnt in seiner Rolle keine Wahl.',
+  'leader-without-majority': '{node} erreicht keine Mehrheit.',
+  'entries-under-way':
+    'Es sind noch Einträge unterwegs, und diese Antwort probiert nur eine Reihenfolge der Nachrichten.',
+  'votes-too-late': 'Der Wahl-Timer von {node} läuft ab, bevor die Stimmen ankommen.',
+  'no-leader': 'Kein Server ist Leader.',
+  'no-candidate': 'Gerade bittet kein Server um Stimmen. Jeder wartet auf einen Leader, bis sein Timer abläuft.',
+  'no-voter-runs': 'Kein laufender Server hat Stimmrecht, also bittet keiner um Stimmen.',
+  'voters-down': ({ running }) =>
+    `Ein Leader braucht eine Mehrheit, also {needed} Stimmen von {voters}. Aber es ${only(running, 'running', 'läuft', 'laufen')}.`,
+  'no-majority-reachable':
+    'Kein Server erreicht eine Mehrheit. Am nächsten kommt ihr {node}: Von {voters} erreicht er {reached}.',
+  'log-too-old': ({ newer }) =>
+    `{node} erreicht eine Mehrheit, aber {newer} ${count(newer) > 1 ? 'haben ein aktuelleres Log und stimmen' : 'hat ein aktuelleres Log und stimmt'} nicht für ihn.`,
+  'removed-but-campaigning': ({ nodes }) =>
+    `{nodes} ${count(nodes) > 1 ? 'haben kein Stimmrecht mehr, beginnen' : 'hat kein Stimmrecht mehr, beginnt'} aber noch Wahlen.`,
+  'election-duration': 'Selbst beim schnellsten Server, {node}, dauert eine Wahl {total}.',
+  'timeout-too-short':
+    'Das ist länger als der Wahl-Timeout ({timeout}), also beginnt ein Kandidat die nächste Wahl, bevor die Stimmen ankommen.',
+  'timeout-tight': 'Das liegt nicht sicher unter dem Wahl-Timeout ({timeout}).',
+  'timeout-sufficient': 'Das ist kürzer als der Wahl-Timeout ({timeout}).',
+
+  // Entries.
+  committed: 'Eintrag {slot} ist bestätigt.',
+  'not-committed': 'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt.',
+  superseded:
+    'Eintrag {slot} von {node}, `{command}`, ist nicht bestätigt: An seiner Stelle ist ein anderer bestätigt.',
+  'differs-from-committed':
+    'Bis Eintrag {slot}, `{command}`, weicht das Log von {node} von etwas ab, das bestätigt wurde.',
+  'never-committed': 'Dieser wird dort also nie bestätigt.',
+  'never-overwritten': 'Er wird nie überschrieben, solange die Platten ihre Daten behalten.',
+  'can-be-overwritten': ({ votes, crashes }) => {
+    const condition = count(crashes) > 0 ? ', wenn ein Absturz von {crashes} dem Schreiben zuvorkommt' : '';
+    const winner = `kann ohne ihn mit ${count(votes) > 1 ? 'den Stimmen' : 'der Stimme'} von {votes} gewinnen`;
+    return `Er kann noch überschrieben werden${condition}: {node} ${count(votes) > 0 ? winner : 'ist Leader und hat ihn nicht'}.`;
+  },
+  'no-overwrite-found': 'Die Suche fand keinen Ablauf, der ihn überschreibt. Eine Garantie ist das nicht.',
+  'commit-unknown': 'Kein laufender Server weiß das, denn alle, die es wussten, sind seitdem abgestürzt.',
+  'commit-index': ({ knows }) =>
+    `Der commitIndex von {node} ist {index}, also weiß er${knows ? '' : ' nicht'}, dass Eintrag {slot} bestätigt ist.`,
+  lost: 'Aber er ist verloren: Kein Server hat ihn mehr.',
+  'no-entry': 'Kein Server hat Eintrag {slot}.',
+  'lacks-entry': '{node} hat Eintrag {slot} nicht.',
+  'only-leaders-commit': 'Nur ein Leader bestätigt Einträge, und kein Server ist Leader.',
+  'leader-lacks-entry': '{node}, der Leader der Amtszeit {term}, hat keinen Eintrag {slot}.',
+  'leader-has-other-entry':
+    '{node}, der Leader der Amtszeit {term}, hat einen anderen Eintrag {slot}, aus Amtszeit {entry_term}.',
+  'copies-missing': ({ have }) =>
+    `Eintrag {slot} muss auf {needed} der Platten von {voters} stehen, also auf einer Mehrheit. Soweit der Leader {node} weiß, ${only(have, 'have', 'hat ihn von diesen', 'haben ihn von diesen')}.`,
+  'entry-of-earlier-term': ({ majority }) =>
+    `${majority ? 'Eine Mehrheit hat Eintrag {slot}, aber er ist' : 'Außerdem ist Eintrag {slot}'} aus Amtszeit {entry_term}, und ein Leader zählt nur Kopien aus seiner eigenen. {node} bestätigt ihn also nur zusammen mit einem Eintrag aus Amtszeit {term}.`,
+  'leader-not-flushed': '{node} hat Eintrag {slot} noch nicht auf seiner Platte und zählt sich deshalb nicht mit.',
+  'accepts-missing': ({ have }) =>
+    `Der Leader mit Ballot {ballot} schlägt \`{command}\` für Slot {slot} vor. Das müssen {needed} Acceptors annehmen, eine Mehrheit. Er weiß es bisher von ${['keinem', 'einem'][count(have)] ?? count(have)}.`,
+
+  // Requests.
+  'no-request': '{client} hat noch keine Anfrage geschickt.',
+  answered: 'Anfrage {seq} von {client} ist beantwortet.',
+  waiting: '{client} wartet seit {since} auf die Antwort auf `{command}`.',
+  'in-log': '{node} hat die Anfrage als Eintrag {slot}.',
+  'in-flight': '{message} von {from} an {to} ist unterwegs und soll bei {due} ankommen.',
+  'message-held': '{to} hat {message} von {from} noch nicht gelesen.',
+  'message-lost': 'Die Nachricht von {from} an {to} ging bei {at} verloren.',
+  'answer-ignored': '{client} hat eine Antwort von {node} ignoriert, denn sie galt nicht seinem letzten Versuch.',
+  throttled: '{node} hat den letzten Versuch abgewiesen, denn er war überlastet.',
+  'turned-away': 'Der Server, den er zuletzt gefragt hat, war nicht Leader.',
+  retry: 'Der nächste Versuch ist bei {due} fällig.',
+  'held-for-transfer': '{node} hält die Anfrage zurück, denn er übergibt gerade die Führung an {target}.',
+  'read-behind': '{node} antwortet, sobald er Eintrag {index} ausgeführt hat, den Leseindex. Er ist bei {applied}.',
+  'read-index-missing': '{node} hat einen Leader nach dem Leseindex gefragt und noch keinen bekommen.',
+  'read-needs-commit': '{node} beantwortet das Lesen erst, wenn er einen Eintrag aus Amtszeit {term} bestätigt hat.',
+  'read-unconfirmed': ({ have }) =>
+    `Bevor {node} antwortet, müssen {needed} von {voters} anerkennen, dass er noch Leader ist. Bisher ${only(have, 'have', 'hat das', 'haben das')} getan.`,
+
+  // Guarantees and their assumptions.
+  violation: 'Die Garantie {invariant} ist seit {at} verletzt.',
+  'data-lost': ({ wiped }) =>
+    `Bei {at} wurde die Platte von {node} ${wiped ? 'gelöscht: Alle seine' : 'aus einer Sicherung wiederhergestellt: Neuere'} Daten sind verloren.`,
+  'cluster-forced': 'Bei {at} wurde {node} gezwungen, ohne Wahl einen neuen Cluster zu beginnen.',
+  'unsafe-option': 'In diesem Lauf galt die Einstellung `{option} = {value}`.',
+  'impossible-start': 'Dieser Lauf beginnt in einem Zustand, den das Protokoll nicht erreicht.',
+  'no-guarantee': 'Die Garantien des Protokolls gelten für diesen Lauf also nicht.',
+};

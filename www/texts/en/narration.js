@@ -1,0 +1,196 @@
+// The sentences with which the stage tells a run that has none of its own; story/highlights.js chooses among them.
+//
+// An event whose kind is not here keeps the sentence of the simulation. narration-de.js and kinds-de.js have the German.
+
+/** @typedef {import('../phrases.js').Values} Values */
+
+/** What Multi-Paxos calls the nodes of which it needs a majority. */
+export const VOTING_ROLE = 'acceptor';
+
+/** A command as a noun. */
+const command = (/** @type {Values} */ { verb }) =>
+  ({ put: '{key}={value}', get: 'a read of {key}', delete: 'the deletion of {key}' })[`${verb}`] ?? 'an empty command';
+
+const entries = (/** @type {Values} */ { first, last }) =>
+  first === last ? 'entry {first}' : `entries {first} ${Number(last) - Number(first) > 1 ? 'to' : 'and'} {last}`;
+
+/** @param {Values} values */
+function committed(values) {
+  const { content, first, last, joint, isRefused, lacking } = values;
+  if (isRefused) return '{who} commits {key}={value}, but its store refuses it: {key} has a value.';
+  const what = { command: command(values), empty: 'the no-op', '': 'entry {last}' }[`${content}`];
+  if (lacking) return `{who} commits ${entries(values)} without a majority.`;
+  if (values.isAlone) return `{who} needs no other server to commit ${what ?? 'the change of members'}.`;
+  const stores = joint ? 'Both majorities store' : 'A majority stores';
+  return `${stores} ${what ?? 'the change of members'}, so {who} commits ${first === last ? 'it' : entries(values)}.`;
+}
+
+/** @param {Values} values */
+function answered({ verb, outcome, found }) {
+  const text = `${outcome}`;
+  if (text.startsWith('key already exists')) return '{who} hears that {key}={value} is refused: {key} has a value.';
+  if (text.startsWith('key not found')) return '{who} hears that {key} has no value.';
+  if (found !== false) return '{who} hears that {key} is {found}.';
+  return verb === 'put' ? '{who} hears that {key}={value} is stored.' : '{who} hears that {key} is deleted.';
+}
+
+/** @param {Values} values */
+function noMajority({ cause, running, client, hasLeader }) {
+  const why = `Only {running} of {of} servers ${running === 1 ? 'runs' : 'run'}: no majority`;
+  const result = client ? '{client} must wait' : hasLeader ? 'nothing can be committed' : 'no election can be won';
+  return `${cause === 'count' ? why : `No server reaches a majority${cause === 'role' ? ' of the acceptors' : ''}`}, so ${result}.`;
+}
+
+/** @type {Record<string, string>} */
+const REFUSALS = {
+  'log-empty': ', whose log is empty',
+  'log-shorter': ', whose log is shorter than its own',
+  'log-older': ', whose log ends in an older term',
+  'already-voted': ': it has voted for {other}',
+  own: ': it has voted for itself',
+  'leader-heard': ': it has just heard from a leader',
+  'is-leader': ', because it is the leader',
+  'old-term': ', which is still in term {term}',
+  'lower-priority': ', whose priority is lower',
+};
+
+/** @type {Record<string, string>} */
+const CAMPAIGNS = {
+  timeout: '{who}’s election timer runs out, so it asks for votes in term {term}.',
+  retry: '{who} has not won in time, so it asks for votes in term {term}.',
+  operator: 'On an operator’s command, {who} asks for votes in term {term}.',
+  'pre-vote-won': 'Enough servers would vote for {who}, so it asks for votes in term {term}.',
+  transfer: '{leader} hands over, so {who} asks for votes in term {term}.',
+};
+
+/** @type {import('../phrases.js').Kinds} */
+export const narration = {
+  // Faults and repairs.
+  crashed: ({ lost }) => (lost ? undefined : '{who} crashes.'),
+  'leader-crashed': 'The leader {who} crashes.',
+  'several-crashed': '{nodes} crash.',
+  restarted: '{who} restarts with what is on its disk.',
+  'several-restarted': '{nodes} restart with what is on their disks.',
+  started: 'A new server, {who}, starts with an empty disk.',
+  'several-started': 'The new servers {nodes} start with empty disks.',
+  'several-resumed': '{nodes} resume.',
+  'disk-wiped': 'The disk of {who} is wiped, and all its data is lost.',
+  'disk-backed-up': 'The disk of {who} is backed up.',
+  'disk-restored': 'The disk of {who} is replaced by its backup.',
+  'disk-latency-set': ({ nodes }) =>
+    `A write to ${nodes === 'all' ? 'a disk' : 'the disk of {nodes}'} now takes {value}.`,
+  split: ({ sides }) =>
+    sides === 2
+      ? 'The network splits: {few} cannot reach {rest}.'
+      : sides
+        ? 'The network splits into {sides} parts.'
+        : 'All servers can reach each other.',
+  isolated: '{node} is cut off from all other servers.',
+  'links-healed': ({ links }) => (links === 'all' ? 'The network works again.' : undefined),
+  'several-links-cut': 'The links {links} are cut.',
+  'several-links-healed': 'The links {links} work again.',
+  lost: ({ count, from, to }) =>
+    `${count === 1 ? 'A message' : '{count} messages'}${from ? ' from {from}' : ''}${to ? ' to {to}' : ''} ${count === 1 ? 'is' : 'are'} lost.`,
+  'message-delayed': 'A message from {from} to {to} is delayed by {by}.',
+  'message-duplicated': 'A message from {from} to {to} is duplicated.',
+  'message-received': 'A message from {from} arrives at {who}.',
+  'timer-triggered': 'The {timer} timer of {who} runs out.',
+  'admin-command-received': 'An operator gives {who} the command `{command}`.',
+  later: 'This takes effect later.',
+  'not-linearizable': 'Linearizability is broken: no order of the requests explains all answers.',
+  broken: 'A guarantee is broken: {text}',
+
+  // Elections.
+  'election-started': ({ why }) => CAMPAIGNS[`${why}`],
+  'asks-too': '{who} asks for votes in term {term}, too.',
+  'several-ask': '{nodes} ask for votes at the same moment.',
+  'pre-vote-started': '{who} first asks who would vote for it in term {term}.',
+  'asks-in-vain': '{who} tries in vain to win a majority.',
+  'vote-counted': '{who} has {votes} of the {needed} votes that it needs.',
+  'joint-vote-counted':
+    '{who} has {votes} of the {needed} new votes that it needs, and {old_votes} of the {old_needed} old ones.',
+  'vote-refused': ({ why, pre, isOwn }) =>
+    `{who} ${pre ? 'would not' : 'does not'} vote for {candidate}${REFUSALS[isOwn ? 'own' : `${why}`] ?? ''}.`,
+  won: ({ isAlone, isJoint }) =>
+    isAlone
+      ? '{who} needs no other server, so it leads term {term}.'
+      : `${isJoint ? 'Both majorities vote' : 'A majority votes'} for {who}, so it leads term {term}.`,
+  'stepped-down': ({ led }) => `{who} hears of term {new}, and ${led ? 'no longer leads' : 'gives up its election'}.`,
+  'quorum-lost': '{who} has not heard from a majority for too long, and steps down.',
+  'leader-retired': '{who} is no longer a voter, so it steps down.',
+
+  // Requests and entries.
+  'client-asks': ({ verb }) =>
+    `{who} asks {to} ${{ put: 'to store {key}={value}', get: 'for the value of {key}' }[`${verb}`] ?? 'to delete {key}'}.`,
+  appended: (values) => `{who} appends ${command(values)} to its log.`,
+  committed,
+  answered: (values) =>
+    answered(values) + (['', ' One more request waits.'][Number(values.queued)] ?? ' {queued} more requests wait.'),
+  queued: (values) => `{who} sends one request at a time, so ${command(values)} must wait.`,
+  'request-expired': '{who} hears that its session has expired.',
+  'request-failed': '{who} hears that the cluster has given up on `{command}`.',
+  'request-timed-out': '{who} gets no answer from {node}, and tries again.',
+  'request-redirected': '{node} does not lead, and refers {who} to {leader}.',
+  'request-rejected': '{node} knows no leader, and turns {who} away.',
+  'request-throttled': '{node} is overloaded, and turns {who} away.',
+  'read-round-started': 'Before it answers the read, {who} checks that it still leads.',
+  uncommitted: ({ lacking, isJoint }) => {
+    if (!lacking) return 'A majority stores entry {last}, but {leader} has not committed it.';
+    return isJoint
+      ? 'Entry {last} still lacks a majority of {lacking}.'
+      : 'Only {holders} store entry {last}, so it is not committed.';
+  },
+  'caught-up': (values) => `{who} catches up: it copies ${entries(values)} from {leader}.`,
+  'entries-removed': (values) => `{who} removes ${entries(values)}, where the log of {leader} differs.`,
+  'log-mismatch': ({ why }) =>
+    `{who} refuses entries from {from}: ${why === 'entry-differs' ? 'their logs differ at' : 'it lacks'} entry {index}.`,
+  'entry-applied': '{who} applies entry {index} to its store.',
+  'entry-skipped': ({ why }) =>
+    why === 'duplicate' ? '{who} skips entry {index}: it has applied this request before.' : undefined,
+
+  // Members and snapshots.
+  'joint-change-started': '{who} now needs two majorities: of {old}, and of {new}.',
+  'new-members': ({ isAgreed, learners }) =>
+    learners
+      ? '{who} changes the members: {voters} with a vote, {learners} without.'
+      : isAgreed
+        ? 'Both majorities agree, so {who} now needs only one: of {voters}.'
+        : '{who} changes the members to {voters}.',
+  'member-removed': '{who} learns that its removal is committed.',
+  'snapshot-taken': '{who} takes a snapshot of its store up to entry {index}.',
+  'snapshot-sent': '{who} no longer has the entries that {to} needs, and sends its snapshot.',
+  'snapshot-installed': '{who} installs the snapshot of {from}, up to entry {index}.',
+  'snapshot-part-received': '{who} has {received} of the {total} bytes of the snapshot.',
+
+  // Multi-Paxos.
+  'prepare-sent': '{who} asks the acceptors to promise ballot {ballot}.',
+  'ballot-promised': '{who} promises ballot {ballot}.',
+  'ballot-rejected': '{who} rejects ballot {ballot}: it has promised {promised}.',
+  'ballot-won': 'A majority promises ballot {ballot}, so {who} leads.',
+  'ballot-preempted': '{who} hears of the higher ballot {higher}, and gives up its own.',
+  'ballot-abandoned': '{who} hears from no majority, and gives up ballot {ballot}.',
+  proposed: (values) => `{who} proposes ${command(values)} for slot {slot}.`,
+  'slot-accepted': '{who} accepts the proposal for slot {slot}.',
+  'slot-chosen': 'A majority accepts the proposal of {who}: slot {slot} is chosen.',
+  'slot-failed': 'No majority accepts `{command}` in time, so {who} gives it up.',
+  'slot-applied': '{who} applies slot {slot} to its store.',
+  'slots-requested': '{who} asks for the commands that it lacks, from slot {first} on.',
+
+  // How things stand.
+  'none-runs': ({ client }) => `No server runs, so ${client ? '{client} must wait' : 'nothing can happen'}.`,
+  'no-majority': noMajority,
+  'client-waits': '{who} still waits for its answer.',
+  'nobody-leads': 'No server leads at this moment.',
+  'stores-equal': 'All running servers hold the same values.',
+  'stores-differ': 'The servers hold different values.',
+  'two-lead': '{who} leads now, while {old} still believes that it does.',
+  believes: '{who} still believes that it leads.',
+  'leads-minority': '{who} still leads, but reaches no majority.',
+  'leads-despite': ({ isInVain }) => `{who} leads, while {seeker} asks for votes${isInVain ? ' in vain' : ''}.`,
+  'leads-enough': '{who} leads with {count} of {of} servers, which is still a majority.',
+  'leads-equal': '{who} leads, and all logs are equal.',
+  'leads-all': '{who} leads, and reaches all other servers.',
+  'leads-some': '{who} leads, and reaches {count} of the other servers.',
+  'leads-members': '{who} leads, and reaches all other members.',
+  'runs-alone': '{who} runs, and waits for requests.',
+};
