@@ -31,12 +31,11 @@ cleanups.push(() => server.close());
 await once(server, 'listening');
 const url = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
 
-test('in Node, the examples of the README and of docs/sim.md print what their comments say', () => {
-  for (const code of [readBlock('README.md', 'js'), readBlock('docs/sim.md', 'js')]) {
-    const comments = [...code.matchAll(/^console\.log.*; \/\/ (.*)/gm)].map(([, text]) => `${text}\n`);
-    assert.ok(comments.length > 0);
-    assert.equal(runInNode(code), comments.join(''));
-  }
+test('in Node, the example of docs/sim.md prints what its comments say', () => {
+  const code = readBlock('docs/sim.md', 'js');
+  const comments = [...code.matchAll(/^console\.log.*; \/\/ (.*)/gm)].map(([, text]) => `${text}\n`);
+  assert.ok(comments.length > 0);
+  assert.equal(runInNode(code), comments.join(''));
 });
 
 test('wrong arguments are refused with a sentence, and a number serves as a text', () => {

@@ -1,4 +1,4 @@
-// Runs the README's commands of the program as a newcomer would: in their order, in a shell, in an empty folder.
+// Runs the commands at the top of docs/command-line.md as a newcomer would: in their order, in a shell, in an empty folder.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { BARE, cleanUp, HOME, serve, TARGET } from '../crates/programs.js';
 
-const README = readFileSync('README.md', 'utf8');
-const lines = [...README.matchAll(/(?:^|`)(raft-playground [^`#\n]*[^`#\s])/gm)].map(([, line]) => line);
+const [INTRODUCTION] = readFileSync('docs/command-line.md', 'utf8').split('\n## ');
+const lines = [...INTRODUCTION.matchAll(/(?:^|`)(raft-playground [^`#\n]*[^`#\s])/gm)].map(([, line]) => line);
 const cwd = join(HOME, 'empty');
 mkdirSync(cwd);
 // The program of a clone may have to build its page first, so it keeps the tools and their home.
 const env = { ...process.env, XDG_DATA_HOME: HOME, TMPDIR: BARE.TMPDIR, PATH: `${TARGET}/debug:${process.env.PATH}` };
 
-test('the README has commands', () => assert.ok(lines.length >= 10, lines.join('\n')));
+test('the guide has commands', () => assert.ok(lines.length >= 10, lines.join('\n')));
 
 for (const line of lines) {
   test(line, { timeout: 600_000 }, async (t) => {
