@@ -1,4 +1,8 @@
 //! Catches panics, natively and in WebAssembly, so that a panic in a protocol does not end the program.
+//!
+//! Such a panic crashes one node and breaks the invariant `no-panic`, so searches, the shrinker and time travel need no
+//! code for panics. Wasm cannot unwind, so there each call of a node goes through JavaScript, which catches the trap.
+//! Raft and Multi-Paxos avoid that cost with `CATCH_PANICS = false`.
 
 use std::cell::Cell;
 use std::panic::PanicHookInfo;

@@ -5,6 +5,11 @@
 //! them out. A protocol has no clock, no random numbers, no I/O, no floats and no hash maps. So the same inputs give
 //! the same effects on every platform, and two states can be compared.
 //!
+//! A node names only the range of a timeout, from which the simulation draws the duration, and the node's clock may run
+//! too fast or too slow. Each input comes with the configuration, which keeps the state of a node small and lets nodes
+//! have different options, as in a rolling upgrade. A protocol describes its options, messages and roles in tables,
+//! from which the page, files, links and the command line take all names.
+//!
 //! # Writes to disk
 //!
 //! The simulation carries out effects in the order in which the node lists them. [`Effects::persist`] begins a write,

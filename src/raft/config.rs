@@ -1,4 +1,7 @@
 //! The configuration of a Raft cluster. `options` describes each field for users.
+//!
+//! Raft starts with the rules of Figure 2, which beginners learn first, and its extensions are options. The preset
+//! `practice` sets those of production clusters.
 
 use crate::kv::Read;
 use crate::protocol::{AddedRule, Bugs, FromSizes};

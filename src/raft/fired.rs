@@ -2,6 +2,8 @@
 //!
 //! A report has only numbers; `www/rules/report.js` names them, in the same order. It states what the node did, which
 //! differs from Figure 2 under some options and injected bugs. Unlike a note, it is no event of the run.
+//!
+//! Only an `ObservedRun` keeps reports, and only those of its last step, so they change neither hashes nor events.
 
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 

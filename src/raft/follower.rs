@@ -1,4 +1,7 @@
 //! Log replication, the follower's side (paper, §5.3; Figure 2, AppendEntries RPC).
+//!
+//! A follower acknowledges entries only once they are on its disk, because a majority must still have a committed entry
+//! after a crash.
 
 use crate::protocol::After;
 use crate::raft::bugs::RaftBug;

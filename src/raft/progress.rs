@@ -17,6 +17,8 @@
 //! - **Snapshot**: the follower needs entries that the leader has already compacted, so it receives a snapshot in
 //!   parts.
 //!
+//! The leader needs no timer for each message, because the answer to a later heartbeat shows which entries were lost.
+//!
 //! etcd has the same states in its `tracker` package.
 
 use std::collections::VecDeque;

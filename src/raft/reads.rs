@@ -12,6 +12,9 @@
 //! - **Follower**: the follower asks the leader for the read index, applies its log up to there and answers itself.
 //! - **Local**: any node answers at once. The result may be stale.
 //!
+//! A lease starts when the leader asks for it, not when the answers arrive, and it ends early by the bound on the
+//! drift, so it is over before any follower's promise is.
+//!
 //! [`Read::Log`] appends an entry like any other command; see `requests`.
 
 use std::sync::Arc;

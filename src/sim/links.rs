@@ -6,6 +6,10 @@
 //!
 //! A link delivers messages in order, except for a random share of them (`reordering`). After a change of the latency,
 //! new messages do not wait for older ones.
+//!
+//! The default is to keep the order because real clusters use TCP. A lost message disappears on its way, so a user can
+//! still deliver it until then. A partition cuts only links between nodes, so a client can still talk to an old leader,
+//! which is where stale reads come from.
 
 use serde::Serialize;
 

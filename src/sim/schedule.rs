@@ -6,6 +6,9 @@
 //!
 //! There is one exception. When a node resumes after a pause, its expired [deadlines](TimerName::is_deadline) come
 //! first. A process that was suspended checks its clock before it reads messages.
+//!
+//! There is no queue of events to keep up to date: timers, disks and clients are few, so the schedule compares them
+//! with each other and with the next message.
 
 use crate::protocol::{Protocol, TimerName};
 use crate::sim::{Cluster, Flight, Host, Refused, Step};

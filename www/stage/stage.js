@@ -1,6 +1,16 @@
 // The figure of the stage: it draws one scene at a time, and handles size, selection, pointers and keys.
 //
 // It knows neither panels nor pages nor the simulation: only frames, which a live run or a file can produce.
+//
+// A scene becomes a picture in four steps:
+// 1. frame.js makes a frame from the view after each step of the simulation.
+// 2. animation.js gives each frame a time, so that a message flies equally long whatever its latency is.
+// 3. layout.js places the nodes and their logs.
+// 4. picture.js computes the shapes of one moment with the files paint-*.js, and ui/svg.js changes the elements that
+//    differ.
+//
+// The picture depends only on the frames and the time, so going back needs no simulation, and a test can check any
+// moment without a browser. picture-file.js writes the same scene as a file, and scene-table.js as a table.
 
 import { detectLongPress } from '../ui/long-press.js';
 import { watchSize } from '../ui/resize.js';

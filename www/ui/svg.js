@@ -2,6 +2,8 @@
 //
 // Each mark keeps its element while its key exists, so that the focus and a screen reader's position survive. Between two
 // frames mostly transforms and opacities change.
+//
+// The figures are SVG and no canvas, so that focus, tooltips and clicks work as on any page.
 
 /** @typedef {[tag: string, attributes: Record<string, string | number>, text?: string]} Shape */
 

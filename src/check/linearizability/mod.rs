@@ -9,8 +9,10 @@
 //!
 //! - [`judge_by_model`] and [`find_conflict`] take any [`Model`]: [`Register`], [`Kv`], [`Create`], or your own.
 //! - [`check_history`] knows only the default store of the playground, which refuses a put of a key that has a value,
-//!   and [`check_overwriting_history`] only the one in which every put succeeds. This search is small enough for the
-//!   package that the page loads to run a cluster.
+//!   and [`check_overwriting_history`] only the one in which every put succeeds. This search stays beside the other
+//!   because released programs rely on its count of steps, and on conflicts that are never local.
+//!
+//! Both need a finished history. A third checker, `online.rs`, follows a run answer by answer.
 //!
 //! ```
 //! use raft_playground::check::linearizability::{Answer, History, Op, Request, Verdict, check_history};

@@ -7,6 +7,9 @@
 //! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
 //! a schedule that shows it. `tests/native/explain/oracle/` checks every kind of claim in runs with random faults.
 //!
+//! Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
+//! make that easy to get wrong: `futures.rs` lets it happen in a copy of the cluster, and the answer carries the steps.
+//!
 //! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a `Record`
 //! of them.
 //!

@@ -7,6 +7,10 @@
 //! A `Timeline` keeps a snapshot of the run every few thousand steps. To seek a moment it restores the last snapshot
 //! before it and replays the steps from there. A step that is applied in the past starts a new branch; the original
 //! branch stays as it is.
+//!
+//! Undo starts a branch in the same way. The steps of the schedule are never stored, since a replay repeats them,
+//! and snapshots share the parts of logs that are equal. A seek can proceed in slices, so that the page stays
+//! responsive and can cancel it.
 
 mod branch;
 mod event_log;

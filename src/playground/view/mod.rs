@@ -3,6 +3,9 @@
 //! A [`View`] uses the protocol-neutral terms of [`crate::protocol::view`]. Times are virtual microseconds. It has no
 //! positions: the page derives where a message is from the times at which it was sent and will arrive. Processes, links
 //! and messages have the same names as in steps.
+//!
+//! After each change the page gets a whole view and no differences, which is simple, and fast enough because a view has
+//! only a window of each log.
 
 mod build;
 mod timeline;

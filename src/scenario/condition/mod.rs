@@ -1,5 +1,7 @@
 //! The conditions that a script can use after `when` and `expect`.
 //!
+//! Conditions read the `View`, in its neutral words, so they work for every protocol.
+//!
 //! | condition | it holds if |
 //! | --- | --- |
 //! | `leader`, `leader n2`, `no leader`, `two leaders` | some node leads; n2 leads; no node leads; two nodes lead at once |

@@ -1,5 +1,9 @@
 //! Makes a failing run as small as possible.
 //!
+//! It removes and simplifies the actions of a recorded run (`drive::replay`) as long as the same invariant
+//! breaks. If the run has an injected bug, the actions must also break nothing without it, so that the result shows
+//! this bug.
+//!
 //! | module | what it does |
 //! | --- | --- |
 //! | `failing_run` | a run as a list of actions, any of which can be removed; checks whether it still fails |

@@ -2,6 +2,8 @@
 //
 // uPlot draws lines and bars on a canvas. A canvas does not know CSS variables, so this panel reads the colors, and
 // draws again when they change.
+//
+// The library spares us axes and scales, and loads only with this panel, which few visitors open.
 
 import { html, nothing, render } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
