@@ -94,7 +94,6 @@ pub mod rng;
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 mod room;
 pub mod scenario;
-#[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 #[doc(hidden)]
 pub mod search;
 #[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
@@ -136,11 +135,6 @@ pub fn main() -> std::process::ExitCode {
         std::process::ExitCode::SUCCESS
     }
 }
-
-/// Runs the example of the README as a test.
-#[cfg(doctest)]
-#[doc = include_str!("../README.md")]
-mod readme {}
 
 /// Runs the examples of the guide as tests.
 #[cfg(all(doctest, not(target_arch = "wasm32")))]

@@ -37,9 +37,6 @@ pub struct InvariantChecker<P: Protocol> {
     gaps: Gaps,
 }
 
-/// Whether this build checks linearizability. The wasm package that a page loads first leaves it out to stay small.
-const CHECKS_CLIENTS: bool = crate::protocol::FullBuild::HERE;
-
 impl<P: Protocol> Default for InvariantChecker<P> {
     fn default() -> Self {
         let dependents = std::array::from_fn(|part| {
@@ -53,7 +50,7 @@ impl<P: Protocol> Default for InvariantChecker<P> {
             dependents,
             checks: [0; MAX_INVARIANTS],
             detects_changes: true,
-            clients: CHECKS_CLIENTS.then(Box::default),
+            clients: Some(Box::default()),
             gaps: Gaps::default(),
         }
     }
@@ -73,7 +70,7 @@ impl<P: Protocol> InvariantChecker<P> {
     /// The checks that any protocol has, unless they are off: [`LINEARIZABILITY`] and [`NO_PANIC`]. Each is described like
     /// an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
     pub fn general_checks(&self, steps: u64) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
-        let clients = self.clients.as_ref().filter(|clients| CHECKS_CLIENTS && clients.is_enabled());
+        let clients = self.clients.as_ref().filter(|clients| clients.is_enabled());
         let clients = clients
             .map(|clients| (LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION, clients.checks()));
         clients.into_iter().chain(self.checks_panics().then_some((
@@ -92,9 +89,7 @@ impl<P: Protocol> InvariantChecker<P> {
     /// Stops checking an invariant, since one violation usually causes many more.
     pub(super) fn stop_after_violation(&mut self, name: &'static str) {
         self.disable(name);
-        if crate::protocol::FullBuild::HERE {
-            self.gaps.add(name, Gap::BROKEN, &format!("After its first violation, {name} is no longer checked."));
-        }
+        self.gaps.add(name, Gap::BROKEN, &format!("After its first violation, {name} is no longer checked."));
     }
 
     /// Stops checking linearizability in a search that has no reads.
@@ -173,8 +168,7 @@ impl<P: Protocol> InvariantChecker<P> {
         if cluster.changed_nodes().is_empty() {
             P::remember_requests(&mut self.invariant_state, cluster);
         }
-        if CHECKS_CLIENTS
-            && let Some(clients) = &mut self.clients
+        if let Some(clients) = &mut self.clients
             && let Err(text) = clients.check(cluster, &mut self.gaps)
         {
             let check = [LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION];

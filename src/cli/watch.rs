@@ -113,8 +113,7 @@ impl Watch {
         for timed in &self.steps {
             let has_at = timed.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at"));
             let text = if has_at { timed.clone() } else { format!("at {timed}") };
-            let line =
-                timed.contains(' ').then(|| Line::read(&text, &card, false, &mut |line| validator.check_line(line)));
+            let line = timed.contains(' ').then(|| Line::read(&text, &card, &mut |line| validator.check_line(line)));
             let Some(Some(Line { wait: Some(Wait::At(when)), action: Some(action) })) = line.transpose()? else {
                 let expected = "expected a time and a step, such as `400ms crash n3`";
                 return Err(Refused(format!("`{timed}` is not complete: {expected}")));

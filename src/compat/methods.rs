@@ -281,7 +281,6 @@ mod native {
     }
 }
 
-#[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 mod search {
     use crate::drive::replay::TimedStep;
     use crate::playground::explain::Record;
@@ -334,5 +333,16 @@ mod search {
         BugRecipe {
             chosen = apply_to(self: &Self, settings: Settings) -> Result<Settings, Refused>;
         }
+    }
+}
+
+#[doc(hidden)]
+impl crate::protocol::FullBuild {
+    /// Always true.
+    pub const HERE: bool = true;
+
+    /// Never fails.
+    pub fn get() -> Result<Self, String> {
+        Ok(Self)
     }
 }

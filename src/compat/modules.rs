@@ -22,7 +22,6 @@ pub mod explored {
     pub use crate::protocol::explore::{Explorable as Explored, TimerKind as Turn};
 }
 
-#[cfg(any(feature = "all-protocols", not(target_arch = "wasm32")))]
 #[deprecated = "use `raft_playground::search`"]
 pub mod hunt {
     use crate::playground::{Playground, Schedule};

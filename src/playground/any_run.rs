@@ -1,5 +1,5 @@
 //! A run at one moment, for any protocol. Below this trait code is generic over the protocol; everything above it is
-//! compiled once, which keeps the wasm packages small.
+//! compiled once, which keeps the wasm packages small and the build short.
 
 use std::any::Any;
 
@@ -13,9 +13,14 @@ use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, Transition, View};
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark};
-use crate::protocol::{FullBuild, NO_BUG, TimerName};
+use crate::protocol::{NO_BUG, TimerName};
 use crate::sim::{Links, Refusal, Refused, Step};
 use crate::types::{Gather, MessageId, Process, Time};
+
+/// Whether the model checker, fault runs and replays are compiled for each protocol. The page leaves searches to its workers, but
+/// the linker keeps every method of a trait object, and these would make the page's package a third larger.
+pub(super) const HAS_SEARCHES: bool = cfg!(any(feature = "all-protocols", not(target_arch = "wasm32")));
+pub(super) const NO_SEARCHES: &str = "searches in wasm need a build with the cargo feature `all-protocols`";
 
 /// An [`ObservedRun`] of any protocol. Most methods are those of [`super::Playground`].
 pub(super) trait AnyRun: RunState + Any {
@@ -42,14 +47,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId>;
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
     fn add_to_trace(&self, trace: &mut super::request_trace::RequestTrace);
-
-    /// The small build has no analysis, so that the compiler removes the code.
-    fn analysis(&self) -> Result<&dyn Analysis, String>;
-}
-
-/// What only the full build does with a run.
-pub(super) trait Analysis: ExplainSource {
     fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused>;
+    fn explain_source(&self) -> &dyn ExplainSource;
     /// An empty record that starts here.
     fn start_record(&self) -> Record;
     /// Adds the last step to a record.
@@ -137,15 +136,15 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
         trace.record_step(self.cluster());
     }
 
-    fn analysis(&self) -> Result<&dyn Analysis, String> {
-        FullBuild::get()?;
-        Ok(self)
-    }
-}
-
-impl<P: Explorable> Analysis for ObservedRun<P> {
     fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused> {
+        if !HAS_SEARCHES {
+            return Err(NO_SEARCHES.to_string().into());
+        }
         super::explore::explore(self, bounds, search)
+    }
+
+    fn explain_source(&self) -> &dyn ExplainSource {
+        self
     }
 
     fn start_record(&self) -> Record {

@@ -342,7 +342,7 @@ impl Playground {
 
     /// Why the current options do not guarantee linearizability; none if they do.
     pub(crate) fn why_not_linearizable(&self) -> Option<&'static str> {
-        self.present().analysis().ok()?.why_not_linearizable()
+        self.present().why_not_linearizable()
     }
 
     /// A hash of everything that has happened so far. Equal runs have equal hashes on every platform.
@@ -357,7 +357,7 @@ impl Playground {
     /// If an invariant is violated already, or schedules cannot be explored from this state.
     #[doc(hidden)]
     pub fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused> {
-        self.present().analysis()?.explore(bounds, search)
+        self.present().explore(bounds, search)
     }
 
     /// Checks whether the answers to clients since [`Playground::record`] are linearizable. `steps` limits the search

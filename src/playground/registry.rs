@@ -1,15 +1,14 @@
 //! The registry of protocols. It is the only place that goes from a protocol's name to its type.
 //!
-//! Builds without the feature `all-protocols` have only Raft: the code is compiled once for each protocol and is most of
-//! the wasm. So a page first loads a package with Raft alone, and the full package when it is needed. Other crates add
-//! protocols of their own with [`add`].
+//! Builds without the feature `protocols` have only Raft, because the simulation is compiled once for each protocol. Other
+//! crates add protocols of their own with [`add`].
 
 use std::marker::PhantomData;
 use std::sync::RwLock;
 
 use serde::Serialize;
 
-use super::any_run::{AnyRun, timers};
+use super::any_run::{AnyRun, HAS_SEARCHES, NO_SEARCHES, timers};
 use crate::drive::fault_run::{AnyFaultRun, FaultPlan, FaultRun};
 use crate::drive::replay::{self, ReplayedCluster};
 use crate::node::Member;
@@ -17,7 +16,7 @@ use crate::playground::settings::{CLIENTS, Settings, SettingsError};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::Vocabulary;
-use crate::protocol::{ADDED_RULES, Bug, FromSizes, FullBuild, Invariant, ProcessKind};
+use crate::protocol::{ADDED_RULES, Bug, FromSizes, Invariant, ProcessKind};
 use crate::protocols::{Eventual, TwoPhaseCommit, Viewstamped, multi_paxos::MultiPaxos, single_server::SingleServer};
 use crate::raft::Raft;
 use crate::sim::Refused;
@@ -35,7 +34,6 @@ pub(super) trait Runner: Sync {
     /// The options that a preset changes, with their values.
     fn preset_options(&self, preset: &str) -> Vec<(&'static str, String)>;
     fn invariants(&self) -> Vec<InvariantCard>;
-    /// The small build refuses this and `start_replay`, so that the compiler removes their code.
     fn start_fault_run(
         &self,
         settings: &Settings,
@@ -106,7 +104,9 @@ where
         faults: &FaultConfig,
         invariant: Option<&str>,
     ) -> Result<Box<dyn AnyFaultRun>, Refused> {
-        FullBuild::get()?;
+        if !HAS_SEARCHES {
+            return Err(NO_SEARCHES.to_string().into());
+        }
         let setup = settings.setup::<P>()?;
         let plan = FaultPlan::drawn::<P>(setup.seed, &setup.protocol, span, faults);
         let mut run = FaultRun::new(setup, plan);
@@ -117,7 +117,9 @@ where
     }
 
     fn start_replay(&self, settings: &Settings, invariant: &str) -> Result<Box<dyn ReplayedCluster>, Refused> {
-        FullBuild::get()?;
+        if !HAS_SEARCHES {
+            return Err(NO_SEARCHES.to_string().into());
+        }
         Ok(Box::new(replay::start(settings.setup::<P>()?, invariant)))
     }
 }
@@ -146,7 +148,7 @@ impl Entry {
             timers: timers::<P>,
             bugs: P::bugs,
             fuzzed_options: P::FUZZED_OPTIONS,
-            swarm_variants: if FullBuild::HERE { P::SWARM_VARIANTS } else { &[] },
+            swarm_variants: P::SWARM_VARIANTS,
             runner: &Typed::<P>(PhantomData),
         }
     }
@@ -161,7 +163,7 @@ impl Entry {
 }
 
 /// The built-in protocols.
-static BUILT_IN: &[Entry] = if cfg!(feature = "all-protocols") {
+static BUILT_IN: &[Entry] = if cfg!(feature = "protocols") {
     &[
         Entry::of::<Raft>(),
         Entry::of::<MultiPaxos>(),
@@ -217,7 +219,7 @@ pub(super) fn entry(protocol: &str) -> Result<Entry, SettingsError> {
         let known: Vec<&str> = all.iter().map(|entry| entry.vocabulary.protocol).gather();
         let mut why = unknown_name(protocol, "a protocol", &known.join(", "));
         if BUILT_IN.len() == 1 {
-            why = format!("{why}, or else {}", FullBuild::MISSING);
+            why += ", or else a build with the cargo feature `protocols`";
         }
         SettingsError::InvalidValue { name: "protocol".to_string(), why }
     })

@@ -2,7 +2,7 @@
 
 use crate::playground::registry::{self, Runner};
 use crate::playground::settings::{CLIENTS, OVERWRITE, Settings, SettingsError};
-use crate::protocol::{FullBuild, NO_BUG};
+use crate::protocol::NO_BUG;
 use crate::rng::Ratio;
 use crate::sim::{respell_names, respell_value};
 use crate::types::{Gather, PushAll, did_you_mean, fold_name};
@@ -15,10 +15,6 @@ impl Settings {
     /// If there is no such setting, or the value has the wrong syntax. What depends on the protocol, such as the highest
     /// number of nodes, is checked by [`open`](crate::playground::open).
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingsError> {
-        // The small build has no room for other spellings: the page gives what it refuses to the full one.
-        if !FullBuild::HERE {
-            return self.set_exactly(name, value);
-        }
         let name = &known_name(&respell_names(&name.trim().to_ascii_lowercase()), name, &setting_names());
         let value = &match name.as_str() {
             "protocol" => known_name(value, value, &protocol_names()),
@@ -231,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    #[cfg_attr(not(feature = "all-protocols"), ignore = "needs protocols other than Raft")]
+    #[cfg_attr(not(feature = "protocols"), ignore = "needs protocols other than Raft")]
     fn an_invalid_setting_is_refused_with_the_expected_values() {
         for (pairs, expected) in [
             (&[("seed", "-1")][..], "`seed = -1` is invalid: expected a whole number from 0 to 18446744073709551615"),

@@ -28,12 +28,12 @@ impl Explanations<'_> {
     }
 
     pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
-        Ok(explain::explain(self.cluster.present().analysis()?, &self.record, Some(&self.breaches), asked)?)
+        Ok(explain::explain(self.cluster.present().explain_source(), &self.record, Some(&self.breaches), asked)?)
     }
 
     /// Why a node, which must exist, would win an election now, or not.
     pub(crate) fn candidacy(&self, node: NodeId) -> Result<Vec<Claim>, Refused> {
-        let run = self.cluster.present().analysis()?;
+        let run = self.cluster.present().explain_source();
         Ok(explain::candidacy(run, &self.record, &run.view(None), node).1)
     }
 }
@@ -63,18 +63,18 @@ impl Playground {
     ///
     /// # Errors
     ///
-    /// In the small wasm package.
+    /// If the simulation refuses to repeat one of its own steps.
     #[doc(hidden)]
     pub fn explanations(&self) -> Result<Explanations<'_>, Refused> {
         let end = self.steps();
         let mut past = self.timeline.branch_copy_at(self.current_branch(), end.saturating_sub(RECORDED_STEPS))?;
-        let mut record = past.present().analysis()?.start_record();
+        let mut record = past.present().start_record();
         while past.present().steps() < end {
             let step = past.next_known_step().map(|next| next.step).unwrap_or_default();
             if !past.step()? {
                 break;
             }
-            past.present().analysis()?.add_to_record(&mut record, step);
+            past.present().add_to_record(&mut record, step);
         }
         let mut breaches = Breach::all(self.settings.bug.as_deref(), &self.options(), self.script());
         if !super::impossible_states(&self.settings).is_empty() {
@@ -102,6 +102,7 @@ impl Playground {
     /// Says for each node whether it would win an election at this moment, and why.
     #[doc(hidden)]
     pub fn candidacies(&self) -> Vec<Candidacy> {
-        self.present().analysis().map_or(Vec::new(), |run| explain::candidacies(run, &run.start_record()))
+        let run = self.present();
+        explain::candidacies(run.explain_source(), &run.start_record())
     }
 }

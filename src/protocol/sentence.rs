@@ -7,7 +7,6 @@ use std::fmt::{self, Write};
 use serde::{Serialize, Serializer};
 
 use crate::kv::{Command, Read};
-use crate::protocol::FullBuild;
 use crate::types::{ClientId, Gather, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Spread, Term, Time};
 
 /// Declares a kind with its values, and makes its [`Sentence`]:
@@ -165,7 +164,7 @@ impl Sentence {
                     values.0.push((name, Value::Text(kind.into())));
                 }
                 (Some(Value::Process(Process::Node(id))), _) => text.push_str(&name_of(*id)),
-                (Some(Value::Nodes(nodes)), _) if FullBuild::HERE => text.push_str(&listed(nodes.iter().map(name_of))),
+                (Some(Value::Nodes(nodes)), _) => text.push_str(&listed(nodes.iter().map(name_of))),
                 (Some(value), _) => drop(write!(text, "{value}")),
                 (None, _) => debug_assert!(after.is_empty(), "a value is missing: {self:?}"),
             }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::kv::Request;
-use crate::protocol::{Durable, FullBuild, InitialDisk};
+use crate::protocol::{Durable, InitialDisk};
 use crate::raft::{Config, Entry, Log, Members, Snapshot};
 use crate::rng::StableHasher;
 use crate::types::{Gather, LogIndex, NodeId, Term};
@@ -127,9 +127,9 @@ impl Disk {
         }
     }
 
-    /// What a scenario has given besides term, vote and log. The small build leaves out the code that uses it.
+    /// What a scenario has given besides term, vote and log.
     pub(super) fn given(&self) -> Option<&GivenStart> {
-        self.given.as_deref().filter(|_| FullBuild::HERE)
+        self.given.as_deref()
     }
 
     fn enter_term(&mut self, term: Option<Term>) {
@@ -192,7 +192,7 @@ impl Durable for Disk {
     }
 
     fn forget_first_start(&mut self) {
-        if let Some(given) = self.given.as_mut().filter(|_| FullBuild::HERE) {
+        if let Some(given) = &mut self.given {
             Arc::make_mut(given).commit = LogIndex::ZERO;
         }
     }

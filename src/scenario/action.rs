@@ -93,9 +93,9 @@ impl ScriptAction {
             ["note", text @ ..] => Ok(ScriptAction::Note(quoted(text, "note")?)),
             ["ask", rest @ ..] => Ask::parse(rest).map(ScriptAction::Ask),
             ["goal" | "limit" | "hint" | "solution", ..] => {
-                GoalLine::parse(words).map(|(line, proof)| ScriptAction::Goal(line, proof))
+                GoalLine::parse(words).map(|line| ScriptAction::Goal(line, FullBuild))
             }
-            [verb, ..] if FullBuild::HERE && !Step::is_first_word(verb) && *verb != "settle" => {
+            [verb, ..] if !Step::is_first_word(verb) && *verb != "settle" => {
                 let why = Step::read(verb, &card.timers, Roles::default()).err().unwrap_or_default();
                 let other = if why.ends_with('?') { String::new() } else { did_you_mean(verb, SCRIPT_WORDS) };
                 Err(why + &other)
@@ -143,14 +143,8 @@ impl ScriptAction {
         };
         let splits = (0..words.len().saturating_sub(1)).filter(|index| words[*index] == "because");
         for index in splits {
-            match parse_step(&words[..index]) {
-                Err(why) if why != FullBuild::MISSING => {}
-                step => {
-                    return Ok(ScriptAction::ExpectRefused {
-                        step: step?,
-                        because: Some(words[index + 1..].join(" ")),
-                    });
-                }
+            if let Ok(step) = parse_step(&words[..index]) {
+                return Ok(ScriptAction::ExpectRefused { step, because: Some(words[index + 1..].join(" ")) });
             }
         }
         Ok(ScriptAction::ExpectRefused { step: parse_step(words)?, because: None })
@@ -195,7 +189,6 @@ impl fmt::Display for ScriptAction {
             ScriptAction::Note(text) => write!(f, "note \"{text}\""),
             ScriptAction::Ask(ask) => ask.fmt(f),
             ScriptAction::Goal(line, _) => line.fmt(f),
-            ScriptAction::Expect(Condition::ByRole(whole)) if !FullBuild::HERE => f.write_str(whole),
             ScriptAction::Expect(condition) => write!(f, "expect {condition}"),
             ScriptAction::ExpectRefused { step, because: None } => write!(f, "expect refused {step}"),
             ScriptAction::ExpectRefused { step, because: Some(why) } => {

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::playground::explain::{Asked, Claim, Question};
 use crate::playground::{Explanations, Playground};
-use crate::protocol::{FullBuild, Listed, Sentence, Value, claim, node_id};
+use crate::protocol::{Listed, Sentence, Value, claim, node_id};
 use crate::scenario::goal_line::after_quoted;
 use crate::scenario::{Condition, NodeField};
 use crate::types::{Gather, NodeId, NodeSet};
@@ -35,8 +35,6 @@ pub struct Ask {
     /// The words of a condition. `?` stands for each choice; without it, the choices are yes and no.
     condition: Vec<String>,
     choices: Choices,
-    /// In the small build, no question can exist. So the compiler leaves out all code for them.
-    _proof: FullBuild,
 }
 
 /// What a learner can choose from.
@@ -92,12 +90,11 @@ pub struct Choice {
 impl Ask {
     /// Parses everything after `ask`.
     pub(super) fn parse(words: &[&str]) -> Result<Ask, String> {
-        let proof = FullBuild::get()?;
         let incomplete = "`ask` is not complete: expected `ask \"Who votes for n3?\" vote ? = n3`";
-        after_quoted(words, incomplete, |text, condition| Ask::new(text, condition, proof))
+        after_quoted(words, incomplete, Ask::new)
     }
 
-    fn new(text: &str, condition: &str, proof: FullBuild) -> Result<Ask, String> {
+    fn new(text: &str, condition: &str) -> Result<Ask, String> {
         let (is_now, condition) = match condition.strip_prefix("now ") {
             Some(rest) => (true, rest),
             None => (false, condition),
@@ -113,7 +110,7 @@ impl Ask {
             },
             _ => return Err(format!("`{}` has more than one `?`: expected one", condition.join(" "))),
         };
-        Ok(Ask { text: text.to_string(), is_now, condition, choices, _proof: proof })
+        Ok(Ask { text: text.to_string(), is_now, condition, choices })
     }
 
     /// The condition for the first choice, to check it before the run.

@@ -1,6 +1,6 @@
 //! Turns the entries of a scenario file, names with values, into a [`Scenario`].
 //!
-//! This module knows no file format. The page reads TOML in JavaScript, which keeps the wasm package small.
+//! This module knows no file format: entries come from the TOML of `file.rs`, or from a program that calls the wasm package.
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -8,7 +8,6 @@ use std::ops::Range;
 use crate::playground;
 use crate::playground::settings::{Settings, SettingsError};
 use crate::playground::timeline::Moment;
-use crate::protocol::FullBuild;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::{respell_names, respell_value};
@@ -46,13 +45,12 @@ impl Scenario {
     /// The first error in the order of the entries, or else a contradiction between entries. Without an error,
     /// [`Run::new`](crate::scenario::Run::new) accepts the scenario.
     pub fn from_entries(entries: &[Entry]) -> Result<Scenario, EntryError> {
-        let chosen = Scenario::choose(Scenario::candidates(entries, false)?);
+        let chosen = Scenario::choose(Scenario::candidates(entries)?);
         chosen.map_err(|why| EntryError { entry: None, location: ErrorLocation::Value, why: why.0 })
     }
 
-    /// The scenario in each format that the entries can have, the most likely first. There is at least one. For
-    /// `is_checked` see [`Line::read`].
-    pub(crate) fn candidates(entries: &[Entry], is_checked: bool) -> Result<Vec<Scenario>, EntryError> {
+    /// The scenario in each format that the entries can have, the most likely first. There is at least one.
+    pub(crate) fn candidates(entries: &[Entry]) -> Result<Vec<Scenario>, EntryError> {
         let (mut candidates, mut first_error) = (Vec::new(), None);
         let entries = &*respell_entries(entries)?;
         let formats = format::possible_formats(entries)?;
@@ -66,7 +64,7 @@ impl Scenario {
         for format in formats {
             let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
             let read = entries.iter().enumerate().try_for_each(|(index, entry)| reader.read(index, entry));
-            match read.and_then(|()| reader.finish(format, is_checked)) {
+            match read.and_then(|()| reader.finish(format)) {
                 Ok(scenario) => candidates.push(scenario),
                 Err(error) => first_error = first_error.or(Some(error)),
             }
@@ -90,7 +88,7 @@ impl Reader<'_> {
             hash.map(Some).ok_or_else(|| value_error(format!("`{text}` is not a hash: expected 16 digits of 0 to f")))
         };
         let moment = || {
-            let respelt = |why| if FullBuild::HERE { respell_value(&entry.value).parse() } else { Err(why) };
+            let respelt = |_| respell_value(&entry.value).parse();
             entry.value.parse::<Moment>().or_else(respelt).map(Some).map_err(value_error)
         };
         match name {
@@ -125,7 +123,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn finish(mut self, format: u64, is_checked: bool) -> Result<Scenario, EntryError> {
+    fn finish(mut self, format: u64) -> Result<Scenario, EntryError> {
         let settings = &mut self.scenario.settings;
         format::turn_off_later_rules(settings, format);
         let has_default_traffic =
@@ -139,23 +137,15 @@ impl Reader<'_> {
         let card = playground::card(&settings.protocol).map_err(|error| self.locate(&error))?;
         if let Some(index) = self.script {
             let is_saved = self.scenario.opens_at.is_some();
-            // The small build has no room for the validator: there an error shows when the run reaches its line.
-            let mut validator = match FullBuild::HERE {
-                true => Some(Validator::new(settings, &card, is_saved).map_err(|error| self.locate(&error))?),
-                false => None,
-            };
-            let mut check = |line: &Line| match &mut validator {
-                Some(validator) if FullBuild::HERE => validator.check_line(line),
-                _ => Ok(()),
-            };
+            let mut validator = Validator::new(settings, &card, is_saved).map_err(|error| self.locate(&error))?;
             for (bytes, text) in script_lines(&self.entries[index].value) {
-                let line = Line::read(text, &card, is_checked, &mut check);
+                let line = Line::read(text, &card, &mut |line| validator.check_line(line));
                 self.scenario
                     .script
                     .push_all(line.map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?);
             }
         }
-        if FullBuild::HERE && format < COMMITTED_FOR_GOOD {
+        if format < COMMITTED_FOR_GOOD {
             self.scenario.script.iter_mut().for_each(|line| keep_former_committed(line, card.words.protocol));
         }
         Ok(self.scenario)
@@ -165,10 +155,7 @@ impl Reader<'_> {
     fn locate(&self, error: &SettingsError) -> EntryError {
         let (SettingsError::UnknownName { name, .. } | SettingsError::InvalidValue { name, .. }) = error;
         let is_meant = |entry: &Entry| {
-            let (typed, name) = match FullBuild::HERE {
-                true => (fold_name(&respell_names(&entry.name.to_ascii_lowercase())), fold_name(name)),
-                false => (entry.name.clone(), name.clone()),
-            };
+            let (typed, name) = (fold_name(&respell_names(&entry.name.to_ascii_lowercase())), fold_name(name));
             typed.strip_prefix(&name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         let entry = self.entries.iter().position(is_meant);
@@ -188,9 +175,6 @@ pub(super) fn script_lines(script: &str) -> impl Iterator<Item = (Range<usize>, 
 /// The entries with `Title` as `title`. [`Settings::set`] does this for the names that only it needs.
 fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     let mut respelt = Cow::Borrowed(entries);
-    if !FullBuild::HERE {
-        return Ok(respelt);
-    }
     let mut names = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         let folded = fold_name(&respell_names(&entry.name.to_ascii_lowercase()));
@@ -214,7 +198,7 @@ fn unknown_name(name: &str, error: &str) -> String {
     let is_known = |name: &str| {
         NAMES.contains(&name) || !matches!(Settings::default().set(name, ""), Err(SettingsError::UnknownName { .. }))
     };
-    if let Some((table, own)) = name.rsplit_once('.').filter(|(_, own)| FullBuild::HERE && is_known(own)) {
+    if let Some((table, own)) = name.rsplit_once('.').filter(|(_, own)| is_known(own)) {
         return format!("`{own}` is below `[{table}]`, so it is a part of this table: move it above the first table");
     }
     let (error, setting) = error.split_at(error.rfind(". Did you mean").unwrap_or(error.len()));

@@ -133,7 +133,7 @@ impl Scenario {
             });
             ScenarioError::at(source, span, error.why)
         };
-        let candidates = Scenario::candidates(&entries, false).map_err(locate)?;
+        let candidates = Scenario::candidates(&entries).map_err(locate)?;
         let warnings = warnings(&entries, &candidates[0]).into_iter().map(locate).gather();
         Ok((candidates, warnings))
     }

@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use crate::protocol::FullBuild;
 use crate::scenario::Condition;
 use crate::sim::Step;
 use crate::types::Gather;
@@ -35,8 +34,7 @@ pub enum GoalLine {
 
 impl GoalLine {
     /// Parses a whole line.
-    pub(super) fn parse(words: &[&str]) -> Result<(GoalLine, FullBuild), String> {
-        let proof = FullBuild::get()?;
+    pub(super) fn parse(words: &[&str]) -> Result<GoalLine, String> {
         let line = match words {
             ["goal", rest @ ..] => {
                 let incomplete = "`goal` is not complete: expected `goal \"Make n5 the leader.\" leader n5`";
@@ -56,7 +54,7 @@ impl GoalLine {
             ["solution", ..] => return Err("`solution` has too many words: expected it alone in its line".to_string()),
             _ => return Err("`limit` is not complete: expected `limit 2 crash`".to_string()),
         };
-        Ok((line, proof))
+        Ok(line)
     }
 }
 

@@ -4,7 +4,6 @@
 use serde::Serialize;
 
 use crate::playground::timeline::{BranchScript, Moment, PlayedLine, RecordedStep};
-use crate::protocol::FullBuild;
 use crate::scenario::format::copy_rules;
 use crate::scenario::run_state::Stopped;
 use crate::scenario::{
@@ -202,7 +201,6 @@ impl Run {
             wait: Some(Wait::At(recorded.when)),
             action: Some(ScriptAction::Step(recorded.step.clone())),
         };
-        let first_by_hand = by_hand.peek().map_or(u64::MAX, |recorded| recorded.before);
         let mut lines = Vec::new();
         for played in played_lines {
             while let Some(recorded) = by_hand.next_if(|recorded| recorded.before < played.from) {
@@ -212,9 +210,6 @@ impl Run {
             match written.action {
                 // Otherwise the saved run would rest here.
                 Some(ScriptAction::Goal(GoalLine::Solution, _)) => {}
-                // The small build has passed this without a look. After a step of the user it may be false, and would
-                // then stop the saved run before its moment.
-                Some(ScriptAction::Expect(_)) if !FullBuild::HERE && first_by_hand < played.from => {}
                 Some(ScriptAction::ByRole(_)) => {
                     lines.push_all(with_nodes(written, script.iter().filter(|recorded| played.includes(recorded))));
                 }

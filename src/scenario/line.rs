@@ -27,7 +27,6 @@ use std::fmt;
 
 use crate::playground::ProtocolCard;
 use crate::playground::timeline::Moment;
-use crate::protocol::FullBuild;
 use crate::scenario::{Condition, GoalLine, ScriptAction};
 use crate::sim::read_as_typed;
 use crate::types::Gather;
@@ -61,30 +60,26 @@ impl Line {
     ///
     /// A sentence that says what is wrong and what was expected.
     pub fn parse(text: &str, card: &ProtocolCard) -> Result<Option<Line>, String> {
-        Line::read(text, card, false, &mut |_| Ok(()))
+        Line::read(text, card, &mut |_| Ok(()))
     }
 
     /// Like [`Line::parse`]. A line that `check` refuses is respelt like one that does not parse.
-    ///
-    /// If the script `is_checked`, a full build has played it. Then the small build does not refuse `expect` and `ask`,
-    /// which it cannot evaluate: it keeps the text of each as a check that always holds.
     pub(crate) fn read(
         text: &str,
         card: &ProtocolCard,
-        is_checked: bool,
         check: &mut dyn FnMut(&Line) -> Result<(), String>,
     ) -> Result<Option<Line>, String> {
         if text.len() > MAX_LINE_BYTES {
             return Err(format!("this line has {} bytes: expected at most {MAX_LINE_BYTES}", text.len()));
         }
         let read = |text: &str| {
-            let line = Line::read_exactly(text, card, is_checked)?;
+            let line = Line::read_exactly(text, card)?;
             line.as_ref().map_or(Ok(()), &mut *check).map(|()| line)
         };
         read_as_typed(text, || card.messages(), read)
     }
 
-    fn read_exactly(text: &str, card: &ProtocolCard, is_checked: bool) -> Result<Option<Line>, String> {
+    fn read_exactly(text: &str, card: &ProtocolCard) -> Result<Option<Line>, String> {
         let words: Vec<&str> = text.split_whitespace().gather();
         let (wait, rest) = match &words[..] {
             [] => return Ok(None),
@@ -99,15 +94,6 @@ impl Line {
         };
         let action = match rest {
             [] => None,
-            ["expect" | "ask", ..] if !FullBuild::HERE && is_checked => {
-                Some(ScriptAction::Expect(Condition::ByRole(rest.join(" "))))
-            }
-            // Otherwise this would show only when the run reaches the line.
-            ["set", "bug", ..] | ["expect", "refused", "set", "bug", ..]
-                if !FullBuild::HERE && !cfg!(feature = "bugs") =>
-            {
-                return Err(FullBuild::MISSING.to_string());
-            }
             _ => Some(ScriptAction::parse(rest, card)?),
         };
         Ok(Some(Line { wait, action }))

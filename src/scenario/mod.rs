@@ -57,7 +57,7 @@ pub use builtin::shipped;
 pub use file::ScenarioError;
 pub use run::{Observer, Run};
 pub use run_state::Failure;
-#[cfg(any(all(target_arch = "wasm32", feature = "all-protocols"), feature = "room"))]
+#[cfg(any(target_arch = "wasm32", feature = "room"))]
 pub(crate) use tidy::tidy_toml;
 #[doc(hidden)]
 pub use {

@@ -27,7 +27,6 @@ impl BugExploration {
         with_bug: bool,
         depth: u16,
     ) -> Result<BugExploration, Refused> {
-        // Not by way of a scenario file, because the wasm package would then contain a parser of TOML.
         let card = playground::card(recipe.protocol)?;
         let lines = bounds.after.lines().filter_map(|line| Line::parse(line, &card).transpose());
         let script = lines.gather::<Result<_, _>>()?;

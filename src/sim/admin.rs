@@ -17,8 +17,8 @@ impl<P: Protocol> Cluster<P> {
             Step::Start(node) => self.add_node(*node),
             Step::AdminCommand(node, command) => self.send_admin_command(*node, *command),
             Step::Set(name, value) => self.set_option(step, None, name, value),
-            Step::SetOn(node, name, value, full) => self.set_option(step, Some((*node, *full)), name, value),
-            Step::ChangeDisk(node, op, full) => self.change_disk(*node, *op, *full),
+            Step::SetOn(node, name, value, _) => self.set_option(step, Some(*node), name, value),
+            Step::ChangeDisk(node, op, _) => self.change_disk(*node, *op),
             Step::Restart(node) => self.restart(*node),
             Step::Pause(node) => self.pause(*node),
             Step::Resume(node) => self.resume(*node),
@@ -112,7 +112,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
-    fn change_disk(&mut self, node: NodeId, op: DiskOp, full: FullBuild) -> Result<(), Refusal> {
+    fn change_disk(&mut self, node: NodeId, op: DiskOp) -> Result<(), Refusal> {
         self.check_node(node)?;
         if op != DiskOp::Backup && self.states[node.index()].is_some() {
             return Err(refusal!("node-running"(node), "{node} runs: expected a node that is down"));
@@ -132,7 +132,7 @@ impl<P: Protocol> Cluster<P> {
                 .ok_or_else(|| refusal!("no-backup"(node), "{node} has no backup: expected `backup {node}` before"))?,
         };
         self.changed.insert(node);
-        self.emit(SimEvent::DiskChanged(node, op, backup_time, full));
+        self.emit(SimEvent::DiskChanged(node, op, backup_time, FullBuild));
         Ok(())
     }
 

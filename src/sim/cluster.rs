@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::protocol::{Durable, Effects, FullBuild, Protocol, Refusal, StepActivity, StepContext, TimerName};
+use crate::protocol::{Durable, Effects, Protocol, Refusal, StepActivity, StepContext, TimerName};
 use crate::rng::{Rng, StableHasher};
 use crate::sim::clients::ClientContext;
 use crate::sim::event::EventSummary;
@@ -27,11 +27,8 @@ pub struct Host<P: Protocol> {
     /// Messages that arrived while the node was paused, in order. It has not read them yet.
     pub held: VecDeque<Flight<P::Message>>,
     /// The node's own configuration, if it differs from that of the cluster.
-    pub(super) own_config: Option<OwnConfig<P>>,
+    pub(super) own_config: Option<Arc<P::Config>>,
 }
-
-/// The configuration of a single node.
-pub(super) type OwnConfig<P> = (Arc<<P as Protocol>::Config>, FullBuild);
 
 /// A whole cluster at one moment of virtual time.
 #[derive(Clone, Debug)]

@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
-use crate::protocol::{FullBuild, Input, Protocol, Refusal, refusal};
+use crate::protocol::{Input, Protocol, Refusal, refusal};
 use crate::sim::{Cluster, SimEvent, Step};
 use crate::types::{Gather, NodeId, NodeSet, did_you_mean};
 
 impl<P: Protocol> Cluster<P> {
     /// The configuration that a node uses.
     pub fn config_of(&self, node: NodeId) -> &P::Config {
-        self.hosts[node.index()].own_config.as_ref().map_or(&self.config, |own| &own.0)
+        self.hosts[node.index()].own_config.as_ref().unwrap_or(&self.config)
     }
 
     /// All configurations in use: that of the cluster, and those of single nodes.
     pub fn configs(&self) -> impl Iterator<Item = &P::Config> {
-        let own = self.hosts.iter().filter_map(|host| host.own_config.as_ref()).map(|own| &own.0);
+        let own = self.hosts.iter().filter_map(|host| host.own_config.as_ref());
         std::iter::once(&self.config).chain(own).map(|config| &**config)
     }
 
@@ -33,11 +33,11 @@ impl<P: Protocol> Cluster<P> {
     pub(super) fn set_option(
         &mut self,
         step: &Step,
-        only: Option<(NodeId, FullBuild)>,
+        only: Option<NodeId>,
         name: &str,
         value: &str,
     ) -> Result<(), Refusal> {
-        only.map_or(Ok(()), |(node, _)| self.check_node(node))?;
+        only.map_or(Ok(()), |node| self.check_node(node))?;
         let options = P::options();
         // Bugs are injected into the whole cluster.
         let bug = P::bug_option().filter(|_| only.is_none());
@@ -54,22 +54,22 @@ impl<P: Protocol> Cluster<P> {
         let config = if only.is_none() { changed(&self.config)? } else { self.config.clone() };
         let mut own_configs = Vec::new();
         for (id, host) in NodeId::all(self.count()).zip(&self.hosts) {
-            let (before, full) = match (&host.own_config, only) {
-                (_, Some((node, _))) if node != id => continue,
-                (Some((own, full)), _) => (own, *full),
-                (None, Some((_, full))) => (&self.config, full),
+            let before = match (&host.own_config, only) {
+                (_, Some(node)) if node != id => continue,
+                (Some(own), _) => own,
+                (None, Some(_)) => &self.config,
                 (None, None) => continue,
             };
-            own_configs.push((id, (changed(before)?, full)));
+            own_configs.push((id, changed(before)?));
         }
         self.config = config;
         for (id, own) in own_configs {
-            self.hosts[id.index()].own_config = Some(own).filter(|own| own.0 != self.config);
+            self.hosts[id.index()].own_config = Some(own).filter(|own| *own != self.config);
             // Even a node that is down has changed.
             self.changed.insert(id);
         }
         self.emit(SimEvent::EnvironmentChanged(step.clone()));
-        let affected = NodeId::all(self.count()).filter(|id| only.is_none_or(|(node, _)| node == *id));
+        let affected = NodeId::all(self.count()).filter(|id| only.is_none_or(|node| node == *id));
         affected.for_each(|id| self.handle(id, Input::ConfigChanged));
         Ok(())
     }

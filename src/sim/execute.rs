@@ -174,7 +174,7 @@ impl<P: Protocol> Cluster<P> {
         self.changed.insert(id);
         let host = &mut self.hosts[id.index()];
         host.disk.start_node();
-        let config = host.own_config.as_ref().map_or(&self.config, |own| &own.0);
+        let config = host.own_config.as_ref().unwrap_or(&self.config);
         match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut buffers.0)) {
             Ok(state) => self.states[id.index()] = Some(state),
             Err(text) => return self.crash_after_panic(id, text),
@@ -191,9 +191,7 @@ impl<P: Protocol> Cluster<P> {
     /// A panic ends the process of a node. The effects of its last input are lost.
     fn crash_after_panic(&mut self, id: NodeId, text: String) {
         panics::discard(self.states[id.index()].take());
-        if let Ok(full) = FullBuild::get() {
-            self.emit(SimEvent::Panicked(id, text, full));
-        }
+        self.emit(SimEvent::Panicked(id, text, FullBuild));
         self.stop_host(id);
     }
 
@@ -202,7 +200,7 @@ impl<P: Protocol> Cluster<P> {
         let mut buffers = self.buffers.take().unwrap_or_default();
         let Some(state) = &mut self.states[id.index()] else { return };
         self.changed.insert(id);
-        let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
+        let config = self.hosts[id.index()].own_config.as_ref().unwrap_or(&self.config);
         match call_node::<P, _>(|| state.handle(config, input, &mut buffers.0)) {
             Ok(()) => self.apply_effects(id, buffers),
             Err(text) => self.crash_after_panic(id, text),
@@ -247,7 +245,7 @@ impl<P: Protocol> Cluster<P> {
                 }
             }
             let Some(state) = self.states[id.index()].as_mut().filter(|_| !receipts.is_empty()) else { break };
-            let config = self.hosts[id.index()].own_config.as_ref().map_or(&self.config, |own| &own.0);
+            let config = self.hosts[id.index()].own_config.as_ref().unwrap_or(&self.config);
             for receipt in receipts.drain(..) {
                 if let Err(text) = call_node::<P, _>(|| state.handle(config, Input::Flushed(receipt), effects)) {
                     return self.crash_after_panic(id, text);

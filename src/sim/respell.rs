@@ -4,7 +4,6 @@
 //! Only what was refused is respelt, so a valid line keeps its meaning. Keys, values of the store and sentences are
 //! never changed.
 
-use crate::protocol::FullBuild;
 use crate::types::{CompactSort, Gather, PushAll, fold_name};
 
 /// What keyboards and word processors of several languages put around a text.
@@ -43,15 +42,13 @@ const UNITS: [(&str, &[&str]); 4] = [
 const COMMENT_TRIES: usize = 8;
 
 /// Reads a line as it is, or else respelt and without a comment at its end. `kinds` are the protocol's messages.
-///
-/// The small build has no room for this: the page gives what it refuses to the full one.
 pub(crate) fn read_as_typed<T>(
     line: &str,
     kinds: impl FnOnce() -> Vec<&'static str>,
     mut read: impl FnMut(&str) -> Result<T, String>,
 ) -> Result<T, String> {
     let as_it_is = read(line);
-    if !FullBuild::HERE || as_it_is.is_ok() {
+    if as_it_is.is_ok() {
         return as_it_is;
     }
     let (words, kinds): (Vec<&str>, _) = (line.split_whitespace().gather(), kinds());

@@ -108,7 +108,7 @@ impl<P: Protocol> Host<P> {
     pub fn fold(&self, hasher: &mut StableHasher) {
         let running = self.timers.running().fold(0, |bits: u64, runs| bits << 1 | u64::from(runs));
         hasher.fold(running << 1 | u64::from(self.paused));
-        if let Some((config, _)) = &self.own_config {
+        if let Some(config) = &self.own_config {
             config.hash(hasher);
         }
     }

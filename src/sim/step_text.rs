@@ -82,7 +82,7 @@ impl Step {
             ("set", [name, value @ .., node])
                 if !value.is_empty() && (node.parse::<NodeId>().is_ok() || Roles::named_in(node)) =>
             {
-                Step::SetOn(roles.node(node)?, (*name).into(), value.join(" ").into(), FullBuild::get()?)
+                Step::SetOn(roles.node(node)?, (*name).into(), value.join(" ").into(), FullBuild)
             }
             ("set", [name, value @ ..]) if !value.is_empty() => Step::Set((*name).into(), value.join(" ").into()),
             ("set", _) => return usage("pre_vote true"),
@@ -121,7 +121,7 @@ impl Step {
             ("spread", []) => Step::Spread,
             ("align" | "spread", _) => return Err(format!("`{line}` has too many words: expected `{verb}`")),
             _ => match (DiskOp::find(verb), rest) {
-                (Some(op), [node]) => Step::ChangeDisk(roles.node(node)?, op, FullBuild::get()?),
+                (Some(op), [node]) => Step::ChangeDisk(roles.node(node)?, op, FullBuild),
                 (Some(_), _) => return usage("n3"),
                 _ => return Err(unknown_name(verb, "a step", FIRST_WORDS)),
             },

@@ -12,8 +12,7 @@ pub(crate) fn fold_name(name: &str) -> String {
 /// The end of an error about an unknown name, ``. Did you mean `crash`?``, or the empty text if no name is similar.
 pub(crate) fn did_you_mean(typed: &str, names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     const LONGEST_NAME: usize = 64;
-    // The small wasm package has no room for this.
-    if cfg!(all(target_arch = "wasm32", not(feature = "all-protocols"))) || typed.len() > LONGEST_NAME {
+    if typed.len() > LONGEST_NAME {
         return String::new();
     }
     suggest(typed, &names.into_iter().map(|name| name.as_ref().to_string()).gather::<Vec<_>>())

@@ -158,12 +158,16 @@ impl Playground {
     }
 }
 
-#[cfg(feature = "all-protocols")]
-pub use full::*;
+pub(super) const ANSWER: Fields = &[("chain.event_numbers", "told")];
+pub(super) const EXPLORE_OPTIONS: Fields =
+    &[("limits.max", "most"), ("invariants", "properties"), ("suggested_bounds", "suited"), ("suited.bounds", "reach")];
 
-/// What only the full package had.
 #[cfg(feature = "all-protocols")]
-mod full {
+pub use workers::*;
+
+/// The old names in the workers' package.
+#[cfg(feature = "all-protocols")]
+mod workers {
     use wasm_bindgen::prelude::*;
 
     use super::{Fields, add, copy};
@@ -174,13 +178,6 @@ mod full {
     };
 
     pub(in crate::wasm) const FUZZER_STATUS: Fields = &[("found.invariant", "property")];
-    pub(in crate::wasm) const ANSWER: Fields = &[("chain.event_numbers", "told")];
-    pub(in crate::wasm) const EXPLORE_OPTIONS: Fields = &[
-        ("limits.max", "most"),
-        ("invariants", "properties"),
-        ("suggested_bounds", "suited"),
-        ("suited.bounds", "reach"),
-    ];
     pub(in crate::wasm) const EXPLORE_STATUS: Fields =
         &[("max_states", "most"), ("renamings", "namings"), ("found.invariant", "property")];
 

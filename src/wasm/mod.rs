@@ -4,27 +4,33 @@
 //! the console, and the instance must not be used afterwards. A function without a section on errors returns a `Result`
 //! only because the conversion to JavaScript does, or because the simulation could refuse its own schedule.
 //!
-//! If the small package refuses what the full one may accept, the error has the `kind` `needs-full-package`.
+//! The page's package is built with the features `protocols` and `bugs`. That of its workers adds `all-protocols` and `histories`.
 
 #[cfg(feature = "bugs")]
 mod bugs;
 mod compat;
-#[cfg(feature = "all-protocols")]
-mod full;
+mod explore_options;
+mod files;
 #[cfg(feature = "histories")]
 mod history;
 mod limits;
+mod questions;
 mod seek;
+#[cfg(feature = "all-protocols")]
+mod workers;
 
 #[cfg(feature = "bugs")]
 pub use bugs::*;
 #[doc(hidden)]
 pub use compat::*;
-#[cfg(feature = "all-protocols")]
-pub use full::*;
+pub use explore_options::*;
+pub use files::*;
 #[cfg(feature = "histories")]
 #[doc(hidden)]
 pub use history::JudgedHistory;
+pub use questions::*;
+#[cfg(feature = "all-protocols")]
+pub use workers::*;
 
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -34,7 +40,6 @@ use crate::playground::past_steps::StepReader;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::{self, Submission};
-use crate::protocol::FullBuild;
 use crate::protocol::{Refusal, Value, Values};
 use crate::scenario::{Entry, EntryError, ErrorLocation, ReplayCheck, Run, Scenario, SeekTarget};
 use crate::types::{Gather, Span};
@@ -100,18 +105,7 @@ pub(crate) fn start() {
 }
 
 fn refuse(why: impl std::fmt::Display) -> JsError {
-    new_error(&why.to_string())
-}
-
-/// The kind of an error that only the small package throws.
-const NEEDS_FULL_PACKAGE: &str = "needs-full-package";
-
-fn new_error(why: &str) -> JsError {
-    let error = JsError::new(why);
-    if why.ends_with(FullBuild::MISSING) {
-        set(&error.clone().into(), "kind", &NEEDS_FULL_PACKAGE.into());
-    }
-    error
+    JsError::new(&why.to_string())
 }
 
 /// Sets a property of an object that Rust has made, which cannot fail.
@@ -122,10 +116,8 @@ fn set(object: &JsValue, name: &str, value: &JsValue) {
 /// An `Error` with `kind` and `values`.
 #[inline(never)]
 fn refuse_step(why: Refusal) -> JsError {
-    let text = why.to_string();
-    let error = JsError::new(&text);
-    let kind = if text.ends_with(FullBuild::MISSING) { NEEDS_FULL_PACKAGE } else { why.kind() };
-    set_kind(&error.clone().into(), kind, why.values());
+    let error = refuse(&why);
+    set_kind(&error.clone().into(), why.kind(), why.values());
     error
 }
 
@@ -202,14 +194,15 @@ fn micros(number: f64) -> Result<Span, JsError> {
 }
 
 /// The scenario of the entries of its file.
+#[cfg(feature = "all-protocols")]
 fn scenario(entries: &JsEntries) -> Result<Scenario, JsValue> {
-    Ok(Scenario::choose(candidates(entries, false)?).map_err(refuse)?)
+    Ok(Scenario::choose(candidates(entries)?).map_err(refuse)?)
 }
 
 /// The scenario of the entries under each of the rules with which it can have been stored.
-fn candidates(entries: &JsEntries, is_checked: bool) -> Result<Vec<Scenario>, JsValue> {
+fn candidates(entries: &JsEntries) -> Result<Vec<Scenario>, JsValue> {
     let entries: Vec<Entry> = js_sys::Array::from(entries).iter().map(|each| entry(&each)).gather();
-    let candidates = Scenario::candidates(&entries, is_checked).map_err(|error| located_error(&entries, error))?;
+    let candidates = Scenario::candidates(&entries).map_err(|error| located_error(&entries, error))?;
     limits::check_scenario(&candidates[0]).map_err(refuse)?;
     Ok(candidates)
 }
@@ -222,7 +215,7 @@ fn entry(entry: &JsValue) -> Entry {
 
 /// An `Error` with the index of the entry in `entry`, and the index of the line of the script in `line`.
 fn located_error(entries: &[Entry], why: EntryError) -> JsValue {
-    let error = new_error(&why.why).into();
+    let error = JsError::new(&why.why).into();
     let line = match (&why.location, why.entry.and_then(|index| entries.get(index))) {
         (ErrorLocation::Line(bytes), Some(entry)) => Some(entry.value[..bytes.start].matches('\n').count()),
         _ => None,
@@ -277,17 +270,16 @@ impl Playground {
     /// If the scenario is invalid. The error has the index of the entry in `entry`, and the index of the line of the
     /// script in `line`.
     pub fn open(entries: &JsEntries) -> Result<Playground, JsValue> {
-        Playground::from_candidates(candidates(entries, false)?)
+        Playground::from_candidates(candidates(entries)?)
     }
 
-    /// Like `open`, for a scenario that the full package has played before, such as a shipped story. The small package
-    /// keeps its `expect` and `ask` lines without evaluating them, where `open` would ask for the full package.
+    /// The same as `open`.
     ///
     /// # Errors
     ///
     /// As `open`.
     pub fn open_checked(entries: &JsEntries) -> Result<Playground, JsValue> {
-        Playground::from_candidates(candidates(entries, true)?)
+        Playground::open(entries)
     }
 
     fn from_candidates(candidates: Vec<Scenario>) -> Result<Playground, JsValue> {
@@ -431,7 +423,7 @@ impl Playground {
         plain(&self.run.cluster().checks()).map(compat::with(compat::CHECKS))
     }
 
-    /// What these checks have left out. The small package never checks linearizability, and has no gap for it.
+    /// What these checks have left out.
     ///
     /// # Errors
     ///

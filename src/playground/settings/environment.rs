@@ -17,7 +17,7 @@ use std::fmt;
 use crate::kv::Command;
 use crate::playground::settings::given::{self, epoch};
 use crate::playground::settings::{SettingsError, TomlString};
-use crate::protocol::{FullBuild, InitialDisk, InitialState, Protocol};
+use crate::protocol::{InitialDisk, InitialState, Protocol};
 use crate::rng::Ratio;
 use crate::sim::{Drift, LinkRules, Setup};
 use crate::types::{Gather, NodeId, Spread};
@@ -77,10 +77,9 @@ impl Environment {
                 let log = slots(value)?;
                 let disk = entry(&mut self.given, node.parse()?);
                 let fields = given::split(disk).0;
-                disk.slots = if FullBuild::HERE { [fields, &log].concat() } else { log };
+                disk.slots = [fields, &log].concat();
             }
             ["given", node, name @ ("commit" | "members" | "snapshot")] => {
-                FullBuild::get()?;
                 let field = given::parse_field(name, value)?;
                 given::set_field(entry(&mut self.given, node.parse()?), field);
             }
@@ -137,7 +136,6 @@ impl Environment {
     ) -> Result<(), SettingsError> {
         let overwrites = overwrites && self.given_commands().any(|(.., command)| command.value().is_some());
         if overwrites || self.gives_more_than_disks() {
-            FullBuild::get().map_err(|why| SettingsError::value("given", why))?;
             for (node, state) in self.given_states(count)? {
                 // A node without a table can only fail because of the protocol.
                 let blamed = self.given.iter().find(|(own, _)| *own == node).unwrap_or(&self.given[0]).0;
@@ -154,7 +152,7 @@ impl Environment {
 
     /// Whether a commit index, members or a snapshot are given. Then the states of the nodes depend on each other.
     pub(crate) fn gives_more_than_disks(&self) -> bool {
-        FullBuild::HERE && self.given.iter().any(|(_, disk)| given::is_extended(disk))
+        self.given.iter().any(|(_, disk)| given::is_extended(disk))
     }
 
     /// The states in which the nodes of a cluster start, in any order.

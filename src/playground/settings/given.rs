@@ -1,4 +1,4 @@
-//! The parts of `given` that only the full build has: `commit`, `members`, `snapshot`, and entries that change members.
+//! The parts of `given` beyond term, vote and log: `commit`, `members`, `snapshot`, and entries that change members.
 //!
 //! [`InitialDisk`] is public and cannot get fields. So each of these is stored in its `slots` as a put whose key has a
 //! space, which no typed key has. Protocols never see them: they get an [`InitialState`].
@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use crate::kv::Command;
 use crate::playground::settings::SettingsError;
-use crate::protocol::{FullBuild, InitialContent, InitialDisk, InitialMembers, InitialState};
+use crate::protocol::{InitialContent, InitialDisk, InitialMembers, InitialState};
 use crate::types::{CompactSort, Gather, NodeId, NodeSet};
 
 /// The start of every such key. The rest is the name of the field, or [`CHANGE`].
@@ -24,9 +24,6 @@ fn store(name: &str, value: &impl ToString) -> Command {
 }
 
 fn stored(command: &Command) -> Option<(&str, &str)> {
-    if !FullBuild::HERE {
-        return None;
-    }
     Some((command.key()?.strip_prefix(PREFIX)?, command.value()?))
 }
 
@@ -49,7 +46,6 @@ pub(super) fn epoch(text: &str) -> Result<u64, String> {
 
 /// Parses the members of an entry.
 pub(super) fn parse_change(words: &[&str]) -> Result<Command, String> {
-    FullBuild::get()?;
     Ok(store(CHANGE, &words.join(" ").parse::<InitialMembers>()?))
 }
 
@@ -106,7 +102,7 @@ fn value<'a>(disk: &'a InitialDisk, name: &str) -> Option<&'a str> {
 
 /// The index and the term at which the log of a disk begins.
 pub(super) fn base(disk: &InitialDisk) -> (usize, u64) {
-    value(disk, "snapshot").filter(|_| FullBuild::HERE).and_then(|text| parse_snapshot(text).ok()).unwrap_or_default()
+    value(disk, "snapshot").and_then(|text| parse_snapshot(text).ok()).unwrap_or_default()
 }
 
 /// The states of all nodes, those with the smallest snapshots first.

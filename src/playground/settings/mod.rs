@@ -10,7 +10,7 @@ pub use environment::Environment;
 
 use std::fmt;
 
-use crate::protocol::{ADDED_RULES, FromSizes, FullBuild, ProcessKind, Protocol, ProtocolOption};
+use crate::protocol::{ADDED_RULES, FromSizes, ProcessKind, Protocol, ProtocolOption};
 use crate::sim::{Refused, Setup};
 use crate::types::{Gather, MAX_CLIENTS, PushAll};
 
@@ -183,7 +183,9 @@ impl Settings {
         let mut choose = |name: &str, option: Option<&ProtocolOption<P::Config>>, value: &str| match option {
             Some(option) => option.choose(&mut config, value).map_err(|why| SettingsError::value(name, why)),
             None if name == OVERWRITE => Ok(()),
-            None if name == "bug" && !cfg!(feature = "bugs") => Err(SettingsError::value(name, FullBuild::MISSING)),
+            None if name == "bug" && !cfg!(feature = "bugs") => {
+                Err(SettingsError::value(name, "this needs a build with the cargo feature `bugs`"))
+            }
             None => Err(SettingsError::value(name, format!("{} has no setting `{name}`", self.protocol))),
         };
         if self.practice {

@@ -73,10 +73,6 @@ pub trait RunState {
     fn has_violation(&self) -> bool;
 }
 
-/// Whether this build can record requests. The package that a page loads first cannot: it has no use for them and must
-/// be small.
-const CAN_RECORD_REQUESTS: bool = crate::protocol::FullBuild::HERE;
-
 /// So far back the refused commands are known: more than a view shows of the end of a log.
 const REFUSED_SLOTS: u64 = 32;
 
@@ -136,7 +132,7 @@ impl<P: Protocol> ObservedRun<P> {
                 remember_refused(&mut self.refused, &applied);
             }
         }
-        if CAN_RECORD_REQUESTS && let Some(requests) = &mut self.requests {
+        if let Some(requests) = &mut self.requests {
             requests.record_step(cluster);
         }
         // One step can break several invariants, and each check finds one.
@@ -190,14 +186,12 @@ impl<P: Protocol> ObservedRun<P> {
     /// From now on keeps every request of a client, see [`ObservedRun::requests`], and the details that a trace needs.
     pub fn record(&mut self) {
         self.checked.cluster.record();
-        if CAN_RECORD_REQUESTS {
-            self.requests.get_or_insert_default();
-        }
+        self.requests.get_or_insert_default();
     }
 
     /// Every client request since [`ObservedRun::record`].
     pub fn requests(&self) -> Vec<&RequestRow> {
-        self.requests.as_ref().filter(|_| CAN_RECORD_REQUESTS).map_or_else(Vec::new, RequestLog::rows)
+        self.requests.as_ref().map_or_else(Vec::new, RequestLog::rows)
     }
 
     /// The metrics of each node up to this moment.
@@ -256,7 +250,7 @@ impl<P: Protocol> RunState for ObservedRun<P> {
             metrics: self.metrics.clone(),
             last_event_at: self.last_event_at,
             muted: false,
-            requests: if CAN_RECORD_REQUESTS { self.requests.clone() } else { None },
+            requests: self.requests.clone(),
             rules: self.rules.clone(),
             refused: self.refused.clone(),
         }

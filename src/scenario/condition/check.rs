@@ -3,7 +3,6 @@
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::{ClientCard, NodeCard, View, WINDOW};
-use crate::protocol::FullBuild;
 use crate::protocol::view::{NodeView, Peer, Slot};
 use crate::scenario::condition::formula::{Number, number_in};
 use crate::scenario::condition::{Condition, Formula, NodeField};
@@ -35,9 +34,6 @@ impl Condition {
     ///
     /// If the condition can never hold, because this cluster does not have the node, the client or the store.
     pub(in crate::scenario) fn evaluate(&self, cluster: &Playground) -> Result<Result<(), String>, String> {
-        if !FullBuild::HERE {
-            return Ok(Ok(()));
-        }
         self.observe(cluster).map(|(holds, seen)| if holds { Ok(()) } else { Err(seen) })
     }
 

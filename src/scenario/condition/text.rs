@@ -3,7 +3,6 @@
 use std::fmt;
 
 use crate::kv::parse_word;
-use crate::protocol::FullBuild;
 use crate::scenario::condition::{Condition, Formula, NODE_FIELDS, NodeField};
 use crate::scenario::roles::read_with_roles;
 use crate::sim::{Roles, unquote, without_comment};
@@ -20,7 +19,6 @@ impl Condition {
     ///
     /// A sentence that says what is wrong and what was expected.
     pub fn parse<'a>(words: &'a [&'a str]) -> Result<(Condition, &'a [&'a str]), String> {
-        FullBuild::get()?;
         let (by_role, (formula, remaining)) = read_with_roles(|roles| Formula::parse(words, roles))?;
         let (own, rest) = words.split_at(words.len() - remaining);
         Ok((if by_role || !formula.is_plain() { Condition::ByRole(own.join(" ")) } else { formula.plain }, rest))
@@ -200,9 +198,6 @@ fn parse_sides<'a>(words: &'a [&'a str]) -> Result<(Vec<NodeSet>, &'a [&'a str])
 
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !FullBuild::HERE {
-            return Ok(());
-        }
         match self {
             Condition::ByRole(text) => f.write_str(text),
             Condition::Leader(None) => f.write_str("leader"),

@@ -97,7 +97,7 @@ impl<P: Protocol> Fault<'_, P> {
     pub(super) fn set_option_of_node(&mut self) -> Option<()> {
         let (name, value) = self.draws.pick(self.run.aimed.options.iter().copied()).filter(|_| !self.needs_clocks())?;
         let node = self.any_node();
-        self.take(Step::SetOn(node, name.into(), value.into(), FullBuild::get().ok()?))
+        self.take(Step::SetOn(node, name.into(), value.into(), FullBuild))
     }
 
     /// Makes the leader's clock as slow as it may be, and all others as fast.

@@ -126,7 +126,7 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
             continue;
         }
         history.check_promises();
-        let explanations = history.run.explanations().expect("the full build");
+        let explanations = history.run.explanations().expect("a run repeats");
         let answers: Vec<_> = questions(&history, &mut draw)
             .iter()
             .map(|question| explanations.explain(question).expect(question))

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::search::{Exploration, ExploreConfig, ExploreOptions};
+use crate::search::{Exploration, ExploreConfig};
 use crate::wasm::{JsEntries, compat, entries, plain, refuse, scenario};
 
 #[wasm_bindgen]
@@ -10,22 +10,9 @@ extern "C" {
     /// The status of an exploration.
     #[wasm_bindgen(typescript_type = "ExploreStatus")]
     pub type JsExploreStatus;
-    /// What a form for an exploration can offer.
-    #[wasm_bindgen(typescript_type = "ExploreOptions")]
-    pub type JsExploreOptions;
     /// The settings of an exploration.
     #[wasm_bindgen(typescript_type = "ExploreConfig")]
     pub type JsExploreConfig;
-}
-
-/// The limits, guarantees and suggested bounds for explorations of a protocol.
-///
-/// # Errors
-///
-/// If the protocol does not exist.
-#[wasm_bindgen]
-pub fn explore_options(protocol: &str) -> Result<JsExploreOptions, JsError> {
-    plain(&ExploreOptions::new(protocol).map_err(refuse)?).map(compat::with(compat::EXPLORE_OPTIONS))
 }
 
 /// About how many simulated steps take as long as one move. A move also copies, compares and restores the cluster.
