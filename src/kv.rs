@@ -32,7 +32,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::rng::StableHasher;
-use crate::types::{ClientId, Gather, KeyMap, Text, unknown_name};
+use crate::types::{ClientId, KeyMap, Text, unknown_name};
 
 #[doc(hidden)]
 pub use crate::compat::kv::*;
@@ -418,7 +418,7 @@ impl Store {
     pub(crate) fn texts(&self, keys: ShownKeys<'_>) -> Vec<(String, String)> {
         let texts = |(key, value): (&Text, &Text)| (key.to_string(), value.to_string());
         match keys {
-            ShownKeys::All => self.iter().map(texts).gather(),
+            ShownKeys::All => self.iter().map(texts).collect(),
             ShownKeys::Only(key) => self.values.get(key).map_or(Vec::new(), |value| vec![texts((key, value))]),
             ShownKeys::None => Vec::new(),
         }

@@ -9,7 +9,7 @@ use super::violation::Violation;
 use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
-use crate::types::{Gather, NodeId};
+use crate::types::NodeId;
 
 /// The most invariants that a protocol may have.
 const MAX_INVARIANTS: usize = 16;
@@ -131,7 +131,7 @@ impl<P: Protocol> InvariantChecker<P> {
             let bit = Self::bit(name).or_else(|| (name == LINEARIZABILITY).then_some(0));
             bit.ok_or_else(|| {
                 let known = P::invariants().iter().map(|invariant| invariant.name).chain([LINEARIZABILITY]);
-                let known: Vec<&str> = known.chain(P::CATCH_PANICS.then_some(NO_PANIC)).gather();
+                let known: Vec<&str> = known.chain(P::CATCH_PANICS.then_some(NO_PANIC)).collect();
                 format!("{} has no invariant `{name}`: expected {}", P::VOCABULARY.title, known.join(", "))
             })
         };

@@ -11,7 +11,7 @@ use crate::check::{MissingProgress, Violation};
 use crate::protocol::Protocol;
 use crate::protocol::view::{RoleMark, Window};
 use crate::sim::{Client, Cluster, LastAnswer, LinkRules};
-use crate::types::{Gather, NodeId, NodeSet, Process, Span, Time};
+use crate::types::{NodeId, NodeSet, Process, Span, Time};
 
 /// The virtual time that a cluster has to make progress after all faults end.
 pub const PATIENCE: Span = Span::secs(10);
@@ -107,7 +107,7 @@ impl LivenessCheck {
     /// text.
     pub(crate) fn start<P: Protocol>(cluster: &Cluster<P>, links_stay_cut: bool) -> LivenessCheck {
         LivenessCheck {
-            unserved: cluster.clients().iter().map(|client| Some(client.answered)).gather(),
+            unserved: cluster.clients().iter().map(|client| Some(client.answered)).collect(),
             electable: links_stay_cut.then(|| NodeId::all(cluster.count()).collect()),
             next_poll: cluster.now(),
             deadline: cluster.now() + PATIENCE,

@@ -9,7 +9,7 @@ use super::linearizability;
 use crate::kv::{Command, KvError, Outcome, Read};
 use crate::protocol::{Answer, Protocol};
 use crate::sim::{Cluster, LastAnswer, SimEvent, StepEvent};
-use crate::types::{ClientId, Gather, PersistentVec, Time};
+use crate::types::{ClientId, PersistentVec, Time};
 
 /// A position in a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -119,7 +119,7 @@ pub struct RequestLog {
 impl RequestLog {
     /// All rows, in order.
     pub fn rows(&self) -> Vec<&RequestRow> {
-        self.rows.iter().gather()
+        self.rows.iter().collect()
     }
 
     /// Records what clients sent and received in the last step.

@@ -17,7 +17,7 @@ use crate::protocol::Protocol;
 use crate::rng::{Purpose, Rng};
 use crate::sim::faults::{self, FaultConfig, FaultKind, PlannedStep};
 use crate::sim::{Setup, Step};
-use crate::types::{NodeId, PushAll, Span, Time};
+use crate::types::{NodeId, Span, Time};
 
 /// Figures of a run without a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -93,7 +93,7 @@ impl FaultPlan {
             links_stay_cut = !partition.is_empty();
             let lasting =
                 if links_stay_cut { partition } else { remove_nodes(seed, nodes, P::tolerated_failures(nodes)) };
-            steps.push_all(lasting.into_iter().map(|step| (end, step)));
+            steps.extend(lasting.into_iter().map(|step| (end, step)));
         }
         FaultPlan { steps, end, links_stay_cut }
     }

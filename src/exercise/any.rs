@@ -10,7 +10,6 @@ use super::draw::Draw;
 use super::question::AnyQuestion;
 use super::{Exercise, ExerciseKind, MAX_LEVEL, protocols, quorums, reads, retries, snapshots};
 use crate::rng::Rng;
-use crate::types::Gather;
 
 type DrawQuestion = fn(&mut Draw, u8) -> Option<AnyQuestion>;
 
@@ -72,7 +71,7 @@ impl FromStr for AnyKind {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let names = || AnyKind::all().map(AnyKind::name).gather::<Vec<_>>().join(", ");
+        let names = || AnyKind::all().map(AnyKind::name).collect::<Vec<_>>().join(", ");
         let kind = AnyKind::all().find(|kind| kind.name() == text);
         kind.ok_or_else(|| format!("`{text}` is not a kind of exercise: expected {}", names()))
     }

@@ -6,7 +6,7 @@ use crate::playground::open;
 use crate::playground::settings::Settings;
 use crate::scenario::Choice;
 use crate::sim::Refused;
-use crate::types::{CompactSort, Gather, Span};
+use crate::types::{CompactSort, Span};
 
 /// The time after each event. It is enough to elect a leader, and to answer a client.
 const PAUSE: Span = Span::secs(2);
@@ -24,8 +24,8 @@ fn play(servers: u8, events: &[ExerciseEvent]) -> Result<Vec<bool>, Refused> {
         let steps = match event {
             ExerciseEvent::ClientRequest { client, is_read: true } => vec![format!("get c{client} a")],
             ExerciseEvent::ClientRequest { client, .. } => vec![format!("put c{client} a {client}")],
-            ExerciseEvent::Down { servers } => servers.iter().map(|server| format!("crash n{server}")).gather(),
-            ExerciseEvent::Up { servers } => servers.iter().map(|server| format!("restart n{server}")).gather(),
+            ExerciseEvent::Down { servers } => servers.iter().map(|server| format!("crash n{server}")).collect(),
+            ExerciseEvent::Up { servers } => servers.iter().map(|server| format!("restart n{server}")).collect(),
             _ => unreachable!("this event is about a single node or an election"),
         };
         for step in steps {
@@ -64,7 +64,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         _ => u8::try_from(draw.between(4, 7)).ok()?,
     };
     let majority = u64::from(servers / 2 + 1);
-    let (mut up, mut down): (Vec<u8>, Vec<u8>) = ((1..=servers).gather(), Vec::new());
+    let (mut up, mut down): (Vec<u8>, Vec<u8>) = ((1..=servers).collect(), Vec::new());
     let mut events = Vec::new();
     let mut counts = Vec::new();
     for client in 1..=CLIENTS {
@@ -106,6 +106,6 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         ),
     };
     let text = format!("{cluster} A long time passes between two events. Which clients have to wait for a restart?");
-    let question = ExerciseQuestion::new(text, AnswerForm::Several, choices.gather());
+    let question = ExerciseQuestion::new(text, AnswerForm::Several, choices.collect());
     Some(ExerciseQuestion { events, ..question })
 }

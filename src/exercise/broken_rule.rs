@@ -6,7 +6,6 @@ use super::past::{Past, draw_past};
 use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::{Gather, PushAll};
 
 /// A typical mistake: the injected bug, and what the node does wrong.
 pub(super) const MISTAKES: [(&str, &str); 9] = [
@@ -24,7 +23,7 @@ pub(super) const MISTAKES: [(&str, &str); 9] = [
 /// What a node with this bug does.
 fn replay(node: &ExerciseNode, nodes: usize, events: &[ExerciseEvent], bug: &str) -> Vec<ExerciseEvent> {
     let mut node = RaftNode::new(1, nodes, node.term.unwrap_or(0), &node.log, bug);
-    events.iter().map(|event| node.react(event)).gather()
+    events.iter().map(|event| node.react(event)).collect()
 }
 
 /// The number of the first event that is different.
@@ -69,7 +68,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let mut events: Vec<ExerciseEvent> = Vec::new();
     for _ in 0..draw.between(1, 3) {
         let what = draw.between(0, 5);
-        events.push_all(draw_event(draw, &past, what));
+        events.extend(draw_event(draw, &past, what));
     }
     // The last event shows the mistake.
     events.push(draw_event(draw, &past, if sentence.contains("vote") { 1 } else { 4 })?);
@@ -97,7 +96,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         };
         Choice { id: (*sentence).to_string(), is_right: difference.is_none(), reason }
     };
-    let choices: Vec<Choice> = mistakes.iter().map(choice).gather();
+    let choices: Vec<Choice> = mistakes.iter().map(choice).collect();
     let text = "n1 makes one mistake, again and again. Which one explains all of this?";
     let is_clear = choices.iter().filter(|choice| choice.is_right).count() == 1;
     let question = ExerciseQuestion::new(text, AnswerForm::One, choices);

@@ -5,16 +5,16 @@ use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
 use super::raft_node::RaftNode;
 use crate::quorum::reached_by_majority;
 use crate::scenario::Choice;
-use crate::types::{CompactSort, Gather};
+use crate::types::CompactSort;
 
 /// n1 as the leader of the last term of its log, after it has heard the `matchIndex` of each other node. With its
 /// `commitIndex`.
 pub(super) fn leader_with(log: &[u64], matches: &[u64]) -> (RaftNode, u64) {
     let term = log.last().copied().unwrap_or(1);
-    let earlier: Vec<u64> = log.iter().copied().filter(|entry| *entry < term).gather();
+    let earlier: Vec<u64> = log.iter().copied().filter(|entry| *entry < term).collect();
     let mut leader = RaftNode::new(1, matches.len() + 1, term - 1, &earlier, "");
     leader.lead((log.len() - earlier.len()) as u64);
-    let committed = (2..).zip(matches).map(|(other, index)| leader.hear_match(other, *index)).greatest().unwrap_or(0);
+    let committed = (2..).zip(matches).map(|(other, index)| leader.hear_match(other, *index)).max().unwrap_or(0);
     (leader, committed)
 }
 
@@ -43,7 +43,7 @@ pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
         };
         Choice { id: index.to_string(), is_right: index == committed, reason }
     };
-    let choices = (0..=log.len() as u64).map(choice).gather();
+    let choices = (0..=log.len() as u64).map(choice).collect();
     let leader = ExerciseNode { term: Some(term), is_leader: true, ..ExerciseNode::new("n1", log) };
     let followers = (2..).zip(matches).map(|(number, matched)| ExerciseNode {
         match_index: Some(*matched),
@@ -56,7 +56,7 @@ pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
         "n1 leads term {term}. For each follower, matchIndex says how many of n1's entries it is known to have. The \
          commitIndex of n1 began at 0. What is it now?"
     );
-    let nodes = [leader].into_iter().chain(followers).gather();
+    let nodes = [leader].into_iter().chain(followers).collect();
     ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Number, choices) }
 }
 
@@ -64,10 +64,10 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let (count, length) = [(3, 4), (5, 6), (7, 7)][usize::from(level) - 1];
     // At the first level, all entries are of one term.
     let older = if level == 1 { 0 } else { draw.between(1, length as u64 - 2) };
-    let mut terms: Vec<u64> = (0..older).map(|_| draw.between(1, 2)).gather();
+    let mut terms: Vec<u64> = (0..older).map(|_| draw.between(1, 2)).collect();
     terms.compact_sort();
-    let log: Vec<u64> = terms.into_iter().chain(std::iter::repeat(3)).take(length).gather();
-    let matches: Vec<u64> = (1..count).map(|_| draw.between(0, length as u64)).gather();
+    let log: Vec<u64> = terms.into_iter().chain(std::iter::repeat(3)).take(length).collect();
+    let matches: Vec<u64> = (1..count).map(|_| draw.between(0, length as u64)).collect();
     let question = commit_index(&log, &matches);
     let answer: u64 = question.answer().first()?.parse().ok()?;
     // At the highest level, it is sometimes not enough to count copies.

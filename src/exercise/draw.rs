@@ -1,7 +1,7 @@
 //! Random choices of one attempt to make up an exercise.
 
 use crate::rng::{Purpose, Rng};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 /// A sequence of random numbers. It is equal on every platform.
 pub(super) struct Draw {
@@ -47,7 +47,7 @@ impl Draw {
 
     /// From `min` to `max` of these nodes.
     pub(super) fn subset(&mut self, nodes: NodeSet, min: u32, max: u32) -> NodeSet {
-        let mut ids: Vec<NodeId> = nodes.iter().gather();
+        let mut ids: Vec<NodeId> = nodes.iter().collect();
         self.shuffle(&mut ids);
         let count = min as usize + self.place((max - min) as usize + 1);
         ids[..count].iter().copied().collect()

@@ -6,23 +6,22 @@ use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
 use super::raft_node::voters;
 use crate::protocol::listed;
 use crate::scenario::Choice;
-use crate::types::Gather;
 
 /// The places of the nodes that are up.
 fn up(nodes: &[ExerciseNode]) -> Vec<usize> {
-    (0..nodes.len()).filter(|place| !nodes[*place].is_down).gather()
+    (0..nodes.len()).filter(|place| !nodes[*place].is_down).collect()
 }
 
 fn names(nodes: &[ExerciseNode], places: &[usize]) -> Vec<String> {
-    places.iter().map(|place| nodes[*place].name.clone()).gather()
+    places.iter().map(|place| nodes[*place].name.clone()).collect()
 }
 
 /// The nodes that vote for each node that is up.
 fn all_voters(nodes: &[ExerciseNode]) -> Vec<(usize, Vec<usize>)> {
-    let logs: Vec<Vec<u64>> = nodes.iter().map(|node| node.log.clone()).gather();
-    let term = logs.iter().flatten().greatest().copied().unwrap_or(0);
+    let logs: Vec<Vec<u64>> = nodes.iter().map(|node| node.log.clone()).collect();
+    let term = logs.iter().flatten().max().copied().unwrap_or(0);
     let up = up(nodes);
-    up.iter().map(|candidate| (*candidate, voters(&logs, &up, term, *candidate))).gather()
+    up.iter().map(|candidate| (*candidate, voters(&logs, &up, term, *candidate))).collect()
 }
 
 /// Asks which nodes can win the next election.
@@ -31,7 +30,7 @@ pub fn who_can_win(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
     let choice = |(candidate, voters): (usize, Vec<usize>)| {
         let name = &nodes[candidate].name;
         let is_right = voters.len() >= majority;
-        let refusing: Vec<usize> = up(&nodes).into_iter().filter(|node| !voters.contains(node)).gather();
+        let refusing: Vec<usize> = up(&nodes).into_iter().filter(|node| !voters.contains(node)).collect();
         let got = if voters.len() == 1 {
             format!("{name} gets only its own vote")
         } else {
@@ -47,8 +46,8 @@ pub fn who_can_win(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
         };
         Choice { id: name.clone(), is_right, reason }
     };
-    let choices = all_voters(&nodes).into_iter().map(choice).gather();
-    let text = match &*names(&nodes, &(0..nodes.len()).filter(|place| nodes[*place].is_down).gather::<Vec<_>>()) {
+    let choices = all_voters(&nodes).into_iter().map(choice).collect();
+    let text = match &*names(&nodes, &(0..nodes.len()).filter(|place| nodes[*place].is_down).collect::<Vec<_>>()) {
         [] => "No node leads. Which nodes can win the next election?".to_string(),
         [one] => format!("{one} is down. Which nodes can win the next election?"),
         down => format!("{} are down. Which nodes can win the next election?", listed(down)),
@@ -57,7 +56,7 @@ pub fn who_can_win(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
 }
 
 pub(super) fn cluster(logs: &[Vec<u64>]) -> Vec<ExerciseNode> {
-    (1..).zip(logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).gather()
+    (1..).zip(logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).collect()
 }
 
 pub(super) fn draw_who_can_win(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
@@ -69,7 +68,7 @@ pub(super) fn draw_who_can_win(draw: &mut Draw, level: u8) -> Option<ExerciseQue
     }
     let question = who_can_win(nodes);
     // At the highest level, the longest log does not always win.
-    let longest = question.nodes.iter().filter(|node| !node.is_down).greatest_by(|node| node.log.len())?;
+    let longest = question.nodes.iter().filter(|node| !node.is_down).max_by_key(|node| node.log.len())?;
     (level < 3 || !question.answer().contains(&longest.name.as_str())).then_some(question)
 }
 
@@ -80,11 +79,11 @@ pub fn safe_to_apply(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
     let majority = nodes.len() / 2 + 1;
     let voters = all_voters(&nodes);
     let winners: Vec<usize> =
-        voters.into_iter().filter(|(_, voters)| voters.len() >= majority).map(|(id, _)| id).gather();
+        voters.into_iter().filter(|(_, voters)| voters.len() >= majority).map(|(id, _)| id).collect();
     let choice = |index: usize| {
         let has = |node: &usize| nodes[*node].log.starts_with(&log[..index]);
         let copies = (0..nodes.len()).filter(has).count();
-        let lacking: Vec<usize> = winners.iter().copied().filter(|node| !has(node)).gather();
+        let lacking: Vec<usize> = winners.iter().copied().filter(|node| !has(node)).collect();
         let reason = match lacking.first() {
             None => format!("Every node that can win an election has it: {}.", listed(names(&nodes, &winners))),
             Some(one) => {
@@ -97,7 +96,7 @@ pub fn safe_to_apply(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
         };
         Choice { id: index.to_string(), is_right: lacking.is_empty(), reason }
     };
-    let choices = (1..=log.len()).map(choice).gather();
+    let choices = (1..=log.len()).map(choice).collect();
     let text = format!(
         "No node leads now. An entry is safe to apply if no later leader can lack it. Which entries of {} are safe?",
         nodes[0].name

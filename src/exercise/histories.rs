@@ -6,7 +6,7 @@ use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check
 use crate::kv::{Command, Store};
 use crate::protocol::listed;
 use crate::scenario::Choice;
-use crate::types::{CompactSort, Gather, PushAll};
+use crate::types::CompactSort;
 
 /// More than enough for a few requests.
 const MAX_STEPS: u64 = 1_000_000;
@@ -45,7 +45,7 @@ fn judge(requests: &[Request], answer: Answer) -> Choice {
     let last = requests.last_mut().expect("there is a get");
     last.returned = last.returned.take().map(|(end, _)| (end, answer.clone()));
     let clients =
-        |places: &[usize]| places.iter().map(|place| format!("c{}", requests[*place].client)).gather::<Vec<_>>();
+        |places: &[usize]| places.iter().map(|place| format!("c{}", requests[*place].client)).collect::<Vec<_>>();
     let (is_right, reason) = match check_history(&History { requests: requests.clone() }, MAX_STEPS) {
         Verdict::Linearizable { orders } => {
             let order = orders.first().map(|(_, order)| clients(order)).unwrap_or_default();
@@ -66,22 +66,22 @@ fn judge(requests: &[Request], answer: Answer) -> Choice {
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let (puts, deletes) = [(2, 0), (2, 1), (3, 2)][usize::from(level) - 1];
-    let values: Vec<String> = (1..=puts).map(|value: u8| value.to_string()).gather();
-    let mut ops: Vec<Op> = values.iter().map(|value| Op::Put(value.as_str().into())).gather();
-    ops.push_all((0..deletes).map(|_| Op::Delete));
+    let values: Vec<String> = (1..=puts).map(|value: u8| value.to_string()).collect();
+    let mut ops: Vec<Op> = values.iter().map(|value| Op::Put(value.as_str().into())).collect();
+    ops.extend((0..deletes).map(|_| Op::Delete));
     draw.shuffle(&mut ops);
     ops.push(Op::Get);
 
     // Each client sends one request. Twice the time leaves room for the moment at which a request takes effect.
-    let mut times: Vec<u64> = (1..=2 * ops.len() as u64).gather();
+    let mut times: Vec<u64> = (1..=2 * ops.len() as u64).collect();
     draw.shuffle(&mut times);
-    let spans: Vec<(u64, u64)> = times.chunks(2).map(|pair| (pair[0].min(pair[1]), pair[0].max(pair[1]))).gather();
+    let spans: Vec<(u64, u64)> = times.chunks(2).map(|pair| (pair[0].min(pair[1]), pair[0].max(pair[1]))).collect();
     let mut effects: Vec<(u64, usize)> =
-        (0..).zip(&spans).map(|(place, (start, end))| (draw.between(2 * start, 2 * end), place)).gather();
+        (0..).zip(&spans).map(|(place, (start, end))| (draw.between(2 * start, 2 * end), place)).collect();
     effects.compact_sort();
     let mut store = Store::default();
     let mut answers: Vec<(usize, Answer)> =
-        effects.iter().map(|(_, place)| (*place, answer(&mut store, &ops[*place]))).gather();
+        effects.iter().map(|(_, place)| (*place, answer(&mut store, &ops[*place]))).collect();
     answers.compact_sort_by_key(|(place, _)| *place);
     let requests: Vec<Request> = (1..)
         .zip(ops.into_iter().zip(spans).zip(answers))
@@ -92,10 +92,10 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
             call,
             returned: Some((end, answer)),
         })
-        .gather();
+        .collect();
 
     let possible = values.iter().map(|value| Answer::Value(value.as_str().into()));
-    let choices = [Answer::NotFound].into_iter().chain(possible).map(|answer| judge(&requests, answer)).gather();
+    let choices = [Answer::NotFound].into_iter().chain(possible).map(|answer| judge(&requests, answer)).collect();
     let get = requests.len() - 1;
     let shown = |(place, request): (usize, &Request)| {
         let (end, answer) =
@@ -112,6 +112,6 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         "The store is linearizable, and a has no value at first. A put works only if a has no value. What can c{} get?",
         get + 1
     );
-    let shown = requests.iter().enumerate().map(shown).gather();
+    let shown = requests.iter().enumerate().map(shown).collect();
     Some(ExerciseQuestion { requests: shown, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
 }

@@ -4,13 +4,12 @@
 use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
 use crate::scenario::Choice;
-use crate::types::Gather;
 
 /// The names of logs that belong to no certain node.
 const NAMES: [&str; 4] = ["a", "b", "c", "d"];
 
 fn named(logs: &[Vec<u64>]) -> Vec<ExerciseNode> {
-    logs.iter().zip(NAMES).map(|(log, name)| ExerciseNode::new(name, log)).gather()
+    logs.iter().zip(NAMES).map(|(log, name)| ExerciseNode::new(name, log)).collect()
 }
 
 /// Asks which of up to four logs a node can have. A term of 0 stands for a missing entry.
@@ -25,7 +24,7 @@ pub fn legal_log(logs: &[Vec<u64>]) -> ExerciseQuestion {
         };
         Choice { id: name.to_string(), is_right: problem.is_none(), reason: problem.unwrap_or(reason.to_string()) }
     };
-    let choices = logs.iter().zip(NAMES).map(choice).gather();
+    let choices = logs.iter().zip(NAMES).map(choice).collect();
     let text = "Each row is a log, with the term of each entry. Which of them can a node have?";
     ExerciseQuestion { nodes: named(logs), ..ExerciseQuestion::new(text, AnswerForm::Several, choices) }
 }
@@ -48,7 +47,7 @@ fn draw_log(draw: &mut Draw, length: u64, highest_step: u64) -> Vec<u64> {
         term += if draw.coin() { draw.between(1, highest_step) } else { 0 };
         term
     };
-    (0..length).map(&mut next).gather()
+    (0..length).map(&mut next).collect()
 }
 
 pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
@@ -79,7 +78,7 @@ pub fn coexist(log: &[u64], others: &[Vec<u64>]) -> ExerciseQuestion {
         let id = name.to_string();
         Choice { id, is_right: conflict.is_none(), reason: conflict.unwrap_or_else(|| harmony(log, other)) }
     };
-    let choices = others.iter().zip(NAMES).map(choice).gather();
+    let choices = others.iter().zip(NAMES).map(choice).collect();
     let text = "n1 has the first log. Which of the others can another node have at the same time?";
     let nodes = [vec![ExerciseNode::new("n1", log)], named(others)].concat();
     ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) }

@@ -7,7 +7,7 @@ use crate::playground::settings::Settings;
 use crate::protocol::listed;
 use crate::scenario::Choice;
 use crate::sim::Refused;
-use crate::types::{CompactSort, Gather, NodeId, NodeSet, Span};
+use crate::types::{CompactSort, NodeId, NodeSet, Span};
 
 /// After this time, each part of the cluster that can elect a leader has one.
 const PATIENCE: Span = Span::secs(1);
@@ -99,7 +99,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let (goal, sentence) = draw.pick_once(&GOALS);
     let mut faults: Vec<Fault> = Vec::new();
     while faults.len() < 4 {
-        let mut ids: Vec<NodeId> = NodeId::all(nodes).gather();
+        let mut ids: Vec<NodeId> = NodeId::all(nodes).collect();
         draw.shuffle(&mut ids);
         ids.truncate(draw.place(most) + 1);
         // At the highest level, both can happen.
@@ -110,13 +110,13 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
             faults.push(fault);
         }
     }
-    let choices = faults.into_iter().map(|fault| fault.judge(nodes, goal)).gather();
+    let choices = faults.into_iter().map(|fault| fault.judge(nodes, goal)).collect();
     let text = format!("n1 leads. What makes this happen within a few seconds: {sentence}?");
     let node = |id: NodeId| ExerciseNode {
         term: Some(1),
         is_leader: id == NodeId(1),
         ..ExerciseNode::new(id.to_string(), &[1])
     };
-    let nodes = NodeId::all(nodes).map(node).gather();
+    let nodes = NodeId::all(nodes).map(node).collect();
     Some(ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
 }

@@ -4,7 +4,7 @@ use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion, log_text};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::{CompactSort, Gather};
+use crate::types::CompactSort;
 
 /// One term: a node wins the election and adds an entry. Then these nodes get its whole log.
 #[derive(Clone, PartialEq, Eq)]
@@ -19,7 +19,7 @@ fn number(place: usize) -> u8 {
 
 /// The logs after these terms. An error says why a node cannot win.
 fn replay(nodes: usize, reigns: &[&Reign]) -> Result<Vec<Vec<u64>>, String> {
-    let mut cluster: Vec<RaftNode> = (0..nodes).map(|place| RaftNode::new(number(place), nodes, 0, &[], "")).gather();
+    let mut cluster: Vec<RaftNode> = (0..nodes).map(|place| RaftNode::new(number(place), nodes, 0, &[], "")).collect();
     for (term, Reign { leader, followers }) in (1..).zip(reigns) {
         let log = cluster[*leader].log();
         let last = (log.len() as u64, log.last().copied().unwrap_or(0));
@@ -37,7 +37,7 @@ fn replay(nodes: usize, reigns: &[&Reign]) -> Result<Vec<Vec<u64>>, String> {
             cluster[*follower].append(number(*leader), term, (0, 0), &log);
         }
     }
-    Ok(cluster.iter().map(RaftNode::log).gather())
+    Ok(cluster.iter().map(RaftNode::log).collect())
 }
 
 /// All orders of the numbers below `count`.
@@ -50,7 +50,7 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
             order
         })
     };
-    let mut all: Vec<Vec<usize>> = orders(last).into_iter().flat_map(with_last).gather();
+    let mut all: Vec<Vec<usize>> = orders(last).into_iter().flat_map(with_last).collect();
     all.compact_sort();
     all
 }
@@ -60,18 +60,18 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let mut reigns: Vec<Reign> = Vec::new();
     for _ in 0..terms {
         let leader = draw.place(nodes);
-        let followers = (0..nodes).filter(|place| *place != leader && draw.between(0, 2) == 0).gather();
+        let followers = (0..nodes).filter(|place| *place != leader && draw.between(0, 2) == 0).collect();
         let reign = Reign { leader, followers };
         if reigns.contains(&reign) {
             return None;
         }
         reigns.push(reign);
     }
-    let logs = replay(nodes, &reigns.iter().gather::<Vec<_>>()).ok()?;
+    let logs = replay(nodes, &reigns.iter().collect::<Vec<_>>()).ok()?;
     draw.shuffle(&mut reigns);
 
     let choice = |order: Vec<usize>| {
-        let result = replay(nodes, &order.iter().map(|place| &reigns[*place]).gather::<Vec<_>>());
+        let result = replay(nodes, &order.iter().map(|place| &reigns[*place]).collect::<Vec<_>>());
         let is_right = result.as_ref() == Ok(&logs);
         let reason = match result {
             Err(why) => why,
@@ -81,16 +81,16 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
                 format!("This order leads to another log of n{}: {}.", place + 1, log_text(&other[place]))
             }
         };
-        let id = order.iter().map(|place| (place + 1).to_string()).gather::<Vec<_>>().join(" ");
+        let id = order.iter().map(|place| (place + 1).to_string()).collect::<Vec<_>>().join(" ");
         Choice { id, is_right, reason }
     };
-    let choices = orders(terms).into_iter().map(choice).gather();
+    let choices = orders(terms).into_iter().map(choice).collect();
     let event = |Reign { leader, followers }: &Reign| ExerciseEvent::Term {
         leader: number(*leader),
-        followers: followers.iter().map(|place| number(*place)).gather(),
+        followers: followers.iter().map(|place| number(*place)).collect(),
     };
     let text = "All logs were empty. Then these events happened, one in each term. What was their order?";
-    let nodes = (1..).zip(&logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).gather();
-    let events = reigns.iter().map(event).gather();
+    let nodes = (1..).zip(&logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).collect();
+    let events = reigns.iter().map(event).collect();
     Some(ExerciseQuestion { nodes, events, ..ExerciseQuestion::new(text, AnswerForm::Order, choices) })
 }

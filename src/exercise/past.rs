@@ -1,7 +1,6 @@
 //! Draws logs that a cluster can have after a few terms.
 
 use super::draw::Draw;
-use crate::types::Gather;
 
 /// What a cluster did in its first terms.
 pub(super) struct Past {
@@ -22,7 +21,7 @@ pub(super) fn draw_past(draw: &mut Draw, nodes: usize, terms: u64, most_new: u64
     let mut leaders = Vec::new();
     for term in 1..=terms {
         let votes = |candidate: &usize| logs.iter().filter(|voter| is_up_to_date(&logs[*candidate], voter)).count();
-        let winners: Vec<usize> = (0..nodes).filter(|candidate| votes(candidate) * 2 > nodes).gather();
+        let winners: Vec<usize> = (0..nodes).filter(|candidate| votes(candidate) * 2 > nodes).collect();
         let leader = draw.pick(&winners);
         for _ in 0..draw.between(0, most_new) {
             logs[leader].push(term);

@@ -6,7 +6,7 @@ use serde::{Serialize, Serializer};
 
 use crate::protocol::listed;
 use crate::scenario::Choice;
-use crate::types::{Gather, NodeSet};
+use crate::types::NodeSet;
 
 /// A situation, and a question about it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -154,7 +154,7 @@ impl ExerciseQuestion {
 
     /// The right choices.
     pub fn answer(&self) -> Vec<&str> {
-        self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).gather()
+        self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).collect()
     }
 }
 
@@ -168,7 +168,7 @@ impl ExerciseNode {
 /// A log as text: `1 1 3`. A dash stands for a missing entry.
 pub(super) fn log_text(log: &[u64]) -> String {
     let entry = |term: &u64| if *term == 0 { "-".to_string() } else { term.to_string() };
-    if log.is_empty() { "empty".to_string() } else { log.iter().map(entry).gather::<Vec<_>>().join(" ") }
+    if log.is_empty() { "empty".to_string() } else { log.iter().map(entry).collect::<Vec<_>>().join(" ") }
 }
 
 /// The names of these servers: `n1, n2 and n3`.
@@ -253,12 +253,12 @@ impl AnyQuestion {
 
     /// The right choices.
     pub fn answer(&self) -> Vec<&str> {
-        self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).gather()
+        self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).collect()
     }
 }
 
 impl From<ExerciseQuestion> for AnyQuestion {
     fn from(ExerciseQuestion { text, form, nodes, events, requests, choices }: ExerciseQuestion) -> AnyQuestion {
-        AnyQuestion { text, form, nodes, events: events.iter().map(ToString::to_string).gather(), requests, choices }
+        AnyQuestion { text, form, nodes, events: events.iter().map(ToString::to_string).collect(), requests, choices }
     }
 }

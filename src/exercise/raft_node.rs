@@ -10,7 +10,7 @@ use crate::protocol::{
     Protocol,
 };
 use crate::raft::{AppendEntries, AppendResult, Applied, Config, Disk, Entry, Message, Note, Raft, RequestVote, Timer};
-use crate::types::{ClientId, Gather, LogIndex, NodeId, NodeSet, PushAll, Term};
+use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Term};
 
 /// A node with its disk.
 pub(super) struct RaftNode {
@@ -62,7 +62,7 @@ impl RaftNode {
         if let Some(option) = Raft::bug_option().filter(|_| !bug.is_empty()) {
             (option.set)(&mut config, bug).expect("the name of a bug");
         }
-        let slots = log.iter().map(|term| (*term, Command::Noop)).gather();
+        let slots = log.iter().map(|term| (*term, Command::Noop)).collect();
         let initial = InitialDisk { epoch: Some(term), vote: None, slots };
         let disk = Raft::initial_disk(&config, &initial).expect("terms never fall");
         let id = NodeId(id);
@@ -87,7 +87,7 @@ impl RaftNode {
 
     /// A node that has committed and applied the first `commit` entries of its log.
     pub(super) fn with_commit(id: u8, nodes: u8, term: u64, log: &[u64], commit: usize) -> RaftNode {
-        let slots = log.iter().map(|term| (*term, InitialContent::Command(Command::Noop))).gather();
+        let slots = log.iter().map(|term| (*term, InitialContent::Command(Command::Noop))).collect();
         let members = InitialMembers { voters: NodeSet::first(nodes), ..InitialMembers::default() };
         RaftNode::new(id, usize::from(nodes), 0, &[], "").given(term, slots, commit, members)
     }
@@ -121,7 +121,7 @@ impl RaftNode {
             if let Effect::Persist(write) = &effects[done] {
                 let (receipt, mut out) = (self.disk.write(write), Effects::default());
                 self.raft.handle(&self.config, Input::Flushed(receipt), &mut out);
-                effects.push_all(out.drain());
+                effects.extend(out.drain());
             }
             done += 1;
         }
@@ -140,7 +140,7 @@ impl RaftNode {
     /// The terms of all entries.
     pub(super) fn log(&self) -> Vec<u64> {
         let view = self.raft.observe(&self.config, Window { from: 1, count: 100 });
-        view.slots.iter().map(|slot| slot.epoch.text.parse().expect("a term is a number")).gather()
+        view.slots.iter().map(|slot| slot.epoch.text.parse().expect("a term is a number")).collect()
     }
 
     /// Whether the node votes for a candidate. `last`: index and term of the last entry of the candidate.
@@ -278,7 +278,7 @@ impl RaftNode {
         for (round, followers) in (2..).zip(answers) {
             for from in followers.iter() {
                 let (last, result) = (LogIndex::ZERO, AppendResult::Matched(LogIndex::ZERO));
-                effects.push_all(self.deliver(from, Message::AppendEntriesReply { term, round, last, result }));
+                effects.extend(self.deliver(from, Message::AppendEntriesReply { term, round, last, result }));
             }
         }
         while let Some(effect) = effects.pop() {
@@ -303,5 +303,5 @@ pub(super) fn voters(logs: &[Vec<u64>], up: &[usize], term: u64, candidate: usiz
         let mut node = RaftNode::new(number(*voter), logs.len(), term, &logs[*voter], "");
         *voter == candidate || node.votes_for(number(candidate), term + 1, last)
     };
-    up.iter().copied().filter(votes).gather()
+    up.iter().copied().filter(votes).collect()
 }

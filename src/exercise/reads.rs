@@ -4,7 +4,7 @@ use super::draw::Draw;
 use super::question::{AnswerForm, AnyQuestion, ExerciseNode, names_of};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 const SERVERS: u8 = 5;
 const TERM: u64 = 3;
@@ -102,7 +102,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
         return draw_answers(draw);
     }
     let (first, older) = (draw.place(2) + 1, draw.place(2) + 3);
-    let log: Vec<u64> = (0..older + 2).map(|place| 1 + u64::from(place >= first) + u64::from(place >= older)).gather();
+    let log: Vec<u64> = (0..older + 2).map(|place| 1 + u64::from(place >= first) + u64::from(place >= older)).collect();
     let followers = NodeSet::first(SERVERS).without(LEADER);
     let mut choices: Vec<Choice> = Vec::new();
     for _ in 0..4 {

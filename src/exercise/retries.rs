@@ -5,7 +5,7 @@ use super::question::{AnswerForm, AnyQuestion};
 use super::raft_node::{RaftNode, Treatment};
 use crate::kv::{Command, Request};
 use crate::scenario::Choice;
-use crate::types::{ClientId, Gather};
+use crate::types::ClientId;
 
 /// One for each entry. None of them looks like a serial number.
 const VALUES: [u64; 7] = [10, 20, 30, 40, 50, 60, 70];
@@ -135,5 +135,5 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
         "These entries are committed, and x has no value before them. {rule} The state machine keeps {sessions}. {question}"
     );
     let event = |sent: &Sent| format!("c{}, serial number {}: {}.", sent.client, sent.serial, sent.command());
-    Some(AnyQuestion { events: log.iter().map(event).gather(), ..AnyQuestion::new(text, form, choices) })
+    Some(AnyQuestion { events: log.iter().map(event).collect(), ..AnyQuestion::new(text, form, choices) })
 }

@@ -8,15 +8,14 @@ use super::past::draw_past;
 use super::question::{AnswerForm, AnyQuestion};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::Gather;
 
 const SERVERS: usize = 5;
 const TERM: u64 = 4;
 
 fn draw_how_far(draw: &mut Draw) -> Option<AnyQuestion> {
     let older = draw.between(1, 3);
-    let log: Vec<u64> = (0..7).map(|place| if place < older { 1 } else { 2 }).gather();
-    let matches: Vec<u64> = (1..SERVERS).map(|_| draw.between(0, 7)).gather();
+    let log: Vec<u64> = (0..7).map(|place| if place < older { 1 } else { 2 }).collect();
+    let matches: Vec<u64> = (1..SERVERS).map(|_| draw.between(0, 7)).collect();
     let end = leader_with(&log, &matches).0.compact();
     // Neither the end of the log nor the slowest follower gives the answer.
     if end == 0 || end == 7 || matches.iter().all(|matched| *matched >= end) {
@@ -38,7 +37,7 @@ fn draw_how_far(draw: &mut Draw) -> Option<AnyQuestion> {
     };
     let text = "n1 leads term 2, and applies each entry as soon as it is committed. Now it takes a snapshot. What is the \
                 highest lastIncludedIndex that the snapshot can have?";
-    let question = AnyQuestion::new(text.to_string(), AnswerForm::Number, (0..=7).map(choice).gather());
+    let question = AnyQuestion::new(text.to_string(), AnswerForm::Number, (0..=7).map(choice).collect());
     Some(AnyQuestion { nodes: commit_index(&log, &matches).nodes, ..question })
 }
 

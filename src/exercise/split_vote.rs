@@ -4,7 +4,7 @@ use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseEvent, ExerciseQuestion, server_names};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::{CompactSort, Gather};
+use crate::types::CompactSort;
 
 /// How long a message takes, in milliseconds.
 const LATENCY: u64 = 10;
@@ -14,8 +14,8 @@ const TIE: &str = "no server";
 /// The votes for each candidate. `requests` has a candidate and a voter for each request, in the order of arrival.
 fn votes(servers: u8, candidates: &[u8], requests: &[(u8, u8)]) -> Vec<(u8, Vec<u8>)> {
     let mut voters: Vec<RaftNode> =
-        (1..=servers).map(|server| RaftNode::new(server, usize::from(servers), 0, &[], "")).gather();
-    let mut votes: Vec<(u8, Vec<u8>)> = candidates.iter().map(|candidate| (*candidate, vec![*candidate])).gather();
+        (1..=servers).map(|server| RaftNode::new(server, usize::from(servers), 0, &[], "")).collect();
+    let mut votes: Vec<(u8, Vec<u8>)> = candidates.iter().map(|candidate| (*candidate, vec![*candidate])).collect();
     for (candidate, voter) in requests {
         if voters[usize::from(*voter) - 1].votes_for(*candidate, 1, (0, 0)) {
             votes.iter_mut().filter(|(other, _)| other == candidate).for_each(|(_, votes)| votes.push(*voter));
@@ -56,27 +56,27 @@ fn question(
             None => format!("No candidate gets {majority} of {servers} votes. The next term brings a new election."),
         },
     };
-    let choices = choices.iter().map(choice).chain([tie]).gather();
+    let choices = choices.iter().map(choice).chain([tie]).collect();
     ExerciseQuestion { events, ..ExerciseQuestion::new(text, AnswerForm::One, choices) }
 }
 
 /// Two servers ask for votes, and their requests arrive in any order.
 fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     let servers = draw.pick(&[4, 5]);
-    let mut all: Vec<u8> = (1..=servers).gather();
+    let mut all: Vec<u8> = (1..=servers).collect();
     draw.shuffle(&mut all);
     let (candidates, voters) = all.split_at_mut(2);
     candidates.compact_sort();
     let (candidates, voters) = (&*candidates, &*voters);
     let mut requests: Vec<(u8, u8)> =
-        candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).gather();
+        candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).collect();
     draw.shuffle(&mut requests);
     let text = format!(
         "The servers n1 to n{servers} elect a leader. {} ask for votes in the same term. Their requests arrive in this order. \
          Which server wins?",
         server_names(candidates)
     );
-    let events = requests.iter().map(|(from, to)| ExerciseEvent::Request { from: *from, to: *to }).gather();
+    let events = requests.iter().map(|(from, to)| ExerciseEvent::Request { from: *from, to: *to }).collect();
     question(text, servers, candidates, &votes(servers, candidates, &requests), events)
 }
 
@@ -85,7 +85,7 @@ fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let (least, most, most_down) = if level == 2 { (3, 5, 1) } else { (5, 7, 3) };
     let servers = u8::try_from(draw.between(least, most)).ok()?;
     let down = u8::try_from(draw.between(1, most_down)).ok()?;
-    let up: Vec<u8> = (down + 1..=servers).gather();
+    let up: Vec<u8> = (down + 1..=servers).collect();
     let mut order = up.clone();
     draw.shuffle(&mut order);
     // At the highest level, it is never enough to find the first timer.
@@ -102,12 +102,12 @@ fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         return None;
     }
     let (candidates, voters) = times.split_at(usize::try_from(candidates).ok()?);
-    let candidates: Vec<u8> = candidates.iter().map(|(server, _)| *server).gather();
+    let candidates: Vec<u8> = candidates.iter().map(|(server, _)| *server).collect();
     // Earlier requests arrive first. A candidate has voted for itself, so requests to it change nothing.
     let requests: Vec<(u8, u8)> =
-        candidates.iter().flat_map(|from| voters.iter().map(move |(to, _)| (*from, *to))).gather();
-    let events = times.iter().map(|(server, after)| ExerciseEvent::Timer { server: *server, after: *after }).gather();
-    let crashed: Vec<u8> = (1..=down).gather();
+        candidates.iter().flat_map(|from| voters.iter().map(move |(to, _)| (*from, *to))).collect();
+    let events = times.iter().map(|(server, after)| ExerciseEvent::Timer { server: *server, after: *after }).collect();
+    let crashed: Vec<u8> = (1..=down).collect();
     let text = format!(
         "Of the servers n1 to n{servers}, {} crashed. Unless something resets them, the timers of the others run out after \
          these times. A message takes {LATENCY} ms. Which server wins the first election?",

@@ -6,7 +6,7 @@
 
 use serde::Serialize;
 
-use crate::types::{Gather, SortedMap, Span};
+use crate::types::{SortedMap, Span};
 
 /// Counts durations in buckets.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -111,7 +111,7 @@ impl Histogram {
             median: self.quantile(50),
             p99: self.quantile(99),
             longest: (self.count > 0).then_some(self.longest),
-            buckets: buckets.gather(),
+            buckets: buckets.collect(),
         }
     }
 }

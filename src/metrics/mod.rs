@@ -53,7 +53,7 @@ use crate::kv::ShownKeys;
 use crate::protocol::view::{DescribeMessage, DescribeNote, Epoch, LeadAttempt, Window};
 use crate::protocol::{Answer, Protocol};
 use crate::sim::{Cluster, SimEvent, StepEvent};
-use crate::types::{ClientId, Gather, NodeId, Process, Span, Time};
+use crate::types::{ClientId, NodeId, Process, Span, Time};
 use series::Series;
 
 /// The most groups of uncommitted slots that a leader is timed for. An isolated leader may add more and more slots that
@@ -229,7 +229,7 @@ impl MetricsCollector {
         let mut series = self.series.clone();
         while series.due() <= now {
             let due = series.due();
-            series.push(self.nodes.iter().map(|counters| counters.totals_at(due)).gather());
+            series.push(self.nodes.iter().map(|counters| counters.totals_at(due)).collect());
         }
         series
     }

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::metrics::{Distribution, Histogram, LeaderPeriod, MetricsCollector, NodeCounters, Totals};
 use crate::protocol::Protocol;
 use crate::sim::Cluster;
-use crate::types::{CompactSort, Gather, NodeId, Span, Time};
+use crate::types::{CompactSort, NodeId, Span, Time};
 
 /// The metrics of a cluster from the start of the run up to a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -99,7 +99,7 @@ impl MetricsCollector {
             // The last sample was due at this very moment, which is added below.
             samples.pop();
         }
-        let mut times: Vec<Time> = (1..).take(samples.len()).map(|count| Time(interval.0 * count)).gather();
+        let mut times: Vec<Time> = (1..).take(samples.len()).map(|count| Time(interval.0 * count)).collect();
         times.push(now);
         let node = |(index, counters): (usize, &NodeCounters)| {
             let id = NodeId(u8::try_from(index + 1).expect("at most MAX_NODES"));
@@ -126,13 +126,13 @@ impl MetricsCollector {
             sum.distribution()
         };
         let present = self.nodes.iter().filter_map(|counters| counters.leading.as_ref());
-        let mut leader_periods: Vec<LeaderPeriod> = self.leader_periods.iter().chain(present).cloned().gather();
+        let mut leader_periods: Vec<LeaderPeriod> = self.leader_periods.iter().chain(present).cloned().collect();
         leader_periods.compact_sort_by_key(|period| (period.from, period.node));
         Metrics {
             now,
             interval,
             times,
-            nodes: self.nodes.iter().enumerate().map(node).gather(),
+            nodes: self.nodes.iter().enumerate().map(node).collect(),
             commit: sum(|counters| &counters.commit),
             answer: sum(|counters| &counters.answer),
             leader_periods,

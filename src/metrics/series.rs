@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::metrics::Totals;
-use crate::types::{Gather, Span, Time};
+use crate::types::{Span, Time};
 
 /// The interval at the start of a run.
 const FIRST_INTERVAL: Span = Span::millis(250);
@@ -42,14 +42,14 @@ impl Series {
     pub(super) fn push(&mut self, sample: Vec<Totals>) {
         Arc::make_mut(&mut self.samples).push(Arc::new(sample));
         if self.samples.len() == MAX_SAMPLES {
-            self.samples = Arc::new((1..=MAX_SAMPLES / 2).map(|at| self.samples[2 * at - 1].clone()).gather());
+            self.samples = Arc::new((1..=MAX_SAMPLES / 2).map(|at| self.samples[2 * at - 1].clone()).collect());
             self.interval.0 *= 2;
         }
     }
 
     /// All samples, in order.
     pub(super) fn samples(&self) -> Vec<&Arc<Vec<Totals>>> {
-        self.samples.iter().gather()
+        self.samples.iter().collect()
     }
 }
 

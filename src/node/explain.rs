@@ -2,7 +2,7 @@
 
 use super::{Member, Node};
 use crate::protocol::{ClusterState, Explanation, Protocol, Reason, listed};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 pub(super) fn uncommitted<N: Node>(
     state: &ClusterState<'_, Member<N>>,
@@ -11,7 +11,7 @@ pub(super) fn uncommitted<N: Node>(
 ) -> Explanation {
     let (running, role) = (|| state.nodes.iter().filter_map(Option::as_ref), N::ROLES[0]);
     let leaders = running().filter(|member| member.is_leader());
-    let Some(leader) = leaders.greatest_by(|member| (Some(member.id) == asked, member.epoch())) else {
+    let Some(leader) = leaders.max_by_key(|member| (Some(member.id) == asked, member.epoch())) else {
         return Explanation::because("", format!("No running server knows that entry {slot} is committed."));
     };
     let id = leader.id;
@@ -27,7 +27,7 @@ pub(super) fn uncommitted<N: Node>(
     let down = NodeId::all(count).filter(|id| state.nodes[id.index()].is_none());
     let unknown = down.map(|id| format!("The log of {id} is not counted while {id} is down."));
     Explanation {
-        reasons: reasons.into_iter().chain(unknown).map(|text| Reason::new("", text)).gather(),
+        reasons: reasons.into_iter().chain(unknown).map(|text| Reason::new("", text)).collect(),
         waiting: Some(id),
         waiting_for: NodeSet::first(count).minus(holders),
         ..Explanation::default()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Entry, Member, Node};
 use crate::kv::Request;
 use crate::protocol::{ANY_CHANGE, CheckResult, Contradiction, Invariant, NodeChange, Protocol};
-use crate::types::{NodeId, PushAll, SortedMap};
+use crate::types::{NodeId, SortedMap};
 
 /// What the checks remember of earlier states.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -93,7 +93,7 @@ impl Past {
     pub fn remember<P: HasMember>(&mut self, change: &NodeChange<'_, P>) {
         let Some(Member { node, .. }) = change.state().map(P::member) else { return };
         let new = node.log().iter().take(node.committed()).skip(self.committed.len());
-        self.committed.push_all(new.map(|entry| entry.request.clone()));
+        self.committed.extend(new.map(|entry| entry.request.clone()));
         if node.leader() == Some(change.node) {
             self.leaders.add(node.epoch(), change.node);
         }

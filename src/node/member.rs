@@ -12,7 +12,7 @@ use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, Protocol,
 };
 use crate::rng::StableHasher;
-use crate::types::{ClientId, Gather, NodeId, NodeSet, SortedMap};
+use crate::types::{ClientId, NodeId, NodeSet, SortedMap};
 
 /// The configuration of a [`Member`]: the number of servers. [`FromSizes`] creates it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -153,7 +153,7 @@ impl<N: Node> Protocol for Member<N> {
     }
 
     fn client_endpoints(cluster: &Cluster) -> Vec<NodeId> {
-        NodeId::all(cluster.count).gather()
+        NodeId::all(cluster.count).collect()
     }
 
     fn from_disk(id: NodeId, cluster: &Cluster, disk: &Saved<N::Disk>, out: &mut Effects<Self>) -> Self {
@@ -216,12 +216,12 @@ impl<N: Node> Protocol for Member<N> {
         let mut view = NodeView {
             epoch: (self.node.epoch() > 0).then(|| epoch(self.node.epoch())),
             leader: self.node.leader(),
-            slots: slots.gather(),
+            slots: slots.collect(),
             last_slot: self.last_slot(),
             committed: self.committed(),
             applied: self.applied as u64,
             store: self.node.store().or_else(|| Some(self.store.texts(ShownKeys::All))),
-            facts: self.node.facts().into_iter().map(|(name, value)| Fact::new(name, value)).gather(),
+            facts: self.node.facts().into_iter().map(|(name, value)| Fact::new(name, value)).collect(),
             ..NodeView::new(role, mark)
         };
         self.node.show(&mut view);

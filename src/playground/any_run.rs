@@ -15,7 +15,7 @@ use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark};
 use crate::protocol::{NO_BUG, TimerName};
 use crate::sim::{Links, Refusal, Refused, Step};
-use crate::types::{Gather, MessageId, Process, Time};
+use crate::types::{MessageId, Process, Time};
 
 /// Whether the model checker, fault runs and replays are compiled for each protocol. The page leaves searches to its workers, but
 /// the linker keeps every method of a trait object, and these would make the page's package a third larger.
@@ -220,5 +220,5 @@ impl RunState for Box<dyn AnyRun> {
 
 /// The names of a protocol's timers.
 pub(super) fn timers<P: Explorable>() -> Vec<&'static str> {
-    P::Timer::ALL.iter().map(|timer| timer.name()).gather()
+    P::Timer::ALL.iter().map(|timer| timer.name()).collect()
 }

@@ -6,7 +6,7 @@ use super::Playground;
 use crate::check::RunPosition;
 use crate::check::linearizability::{History, KeyVerdict, Op, Request, check_key, explain_in_store, places_by_key};
 use crate::kv::Command;
-use crate::types::{ClientId, Gather, PushAll, Text};
+use crate::types::{ClientId, Text};
 
 /// The requests of all clients up to a moment, and the verdict for each key.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -67,7 +67,7 @@ pub struct KeyReport {
 /// Checks the requests of a recorded run. `steps` limits the search for each key.
 pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
     let rows = run.requests();
-    let mut history = History { requests: rows.iter().filter_map(|row| row.request()).gather() };
+    let mut history = History { requests: rows.iter().filter_map(|row| row.request()).collect() };
     let request = |row: &&crate::check::RequestRow| ClientRequest {
         client: row.client,
         text: row.read.map_or(row.command.to_string(), |read| format!("{} by {read}", row.command)),
@@ -78,9 +78,9 @@ pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
         asked: row.asked,
         ended: row.ended,
     };
-    let requests: Vec<ClientRequest> = rows.iter().map(request).gather();
+    let requests: Vec<ClientRequest> = rows.iter().map(request).collect();
     let count = history.requests.len();
-    history.requests.push_all(initial_writes(run));
+    history.requests.extend(initial_writes(run));
     let overwrites = run.settings.overwrites();
     let report = |(key, places): (Text, Vec<usize>)| {
         let (verdict, order, conflict) = match check_key(&history, overwrites, &places, steps) {
@@ -89,16 +89,16 @@ pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
             KeyVerdict::Undecided => ("undecided", Vec::new(), Vec::new()),
         };
         KeyReport {
-            requests: places.into_iter().filter(|index| *index < count).gather(),
+            requests: places.into_iter().filter(|index| *index < count).collect(),
             key,
             verdict,
-            order: order.into_iter().filter(|index| *index < count).gather(),
+            order: order.into_iter().filter(|index| *index < count).collect(),
             why: (!conflict.is_empty()).then(|| explain_in_store(&history, overwrites, &conflict)),
             conflict,
         }
     };
     let reports = places_by_key(&history).into_iter().map(report);
-    let keys = reports.filter(|report| !report.requests.is_empty()).gather();
+    let keys = reports.filter(|report| !report.requests.is_empty()).collect();
     let now = RunPosition { steps: run.steps(), at: run.moment().at };
     let not_guaranteed_because = run.why_not_linearizable();
     LinearizabilityReport { now, requests, keys, not_guaranteed_because }
@@ -116,7 +116,7 @@ fn initial_writes(run: &Playground) -> Vec<Request> {
         let op = Op::of(command).filter(|op| *op != Op::Get)?;
         Some(Request { client: 0, key: command.key()?.clone(), op, call: 0, returned: None })
     };
-    writes.into_iter().filter_map(request).gather()
+    writes.into_iter().filter_map(request).collect()
 }
 
 #[cfg(test)]

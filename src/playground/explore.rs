@@ -9,7 +9,6 @@ use crate::drive::explore::{Bounds, ExploreProgress, Explorer, Search, Status};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
 use crate::sim::Refused;
-use crate::types::Gather;
 
 /// An [`Explorer`] of any protocol.
 pub trait AnyExplorer: Debug {
@@ -108,7 +107,7 @@ impl<P: Explorable> AnyExplorer for Explorer<P> {
             sentence: violation.sentence,
             section: violation.section,
             text: violation.text.clone(),
-            steps: found.steps.iter().map(ToString::to_string).gather(),
+            steps: found.steps.iter().map(ToString::to_string).collect(),
             moves: found.moves,
         })
     }

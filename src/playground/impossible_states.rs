@@ -3,7 +3,7 @@
 use super::registry::card;
 use crate::playground::settings::Settings;
 use crate::protocol::{InitialMembers, InitialState};
-use crate::types::{CompactSort, Gather, NodeId, NodeSet};
+use crate::types::{CompactSort, NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
 
@@ -29,7 +29,7 @@ pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
         in_pairs(different_members),
         in_nodes(vote_for_outsider).or_else(|| in_nodes(vote_without_candidate)),
     ];
-    found.into_iter().flatten().map(|(node, why)| (node, format!("Raft cannot reach this state: {why}"))).gather()
+    found.into_iter().flatten().map(|(node, why)| (node, format!("Raft cannot reach this state: {why}"))).collect()
 }
 
 /// How many entries two logs share from their start.
@@ -68,7 +68,7 @@ fn two_leaders((a, one): &Node, (b, other): &Node) -> Option<String> {
     let starts = |state: &InitialState| {
         let term_at = |index: usize| index.checked_sub(1).map_or(0, |position| state.slots[position].0);
         let indexes = state.snapshot + 1..=state.slots.len();
-        indexes.filter(|index| term_at(index - 1) < term_at(*index)).map(|index| (term_at(index), index)).gather()
+        indexes.filter(|index| term_at(index - 1) < term_at(*index)).map(|index| (term_at(index), index)).collect()
     };
     let (first, second): (Vec<_>, Vec<_>) = (starts(one), starts(other));
     first.into_iter().find_map(|(term, own)| {

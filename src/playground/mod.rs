@@ -65,7 +65,7 @@ use crate::playground::timeline::{LoggedEvent, Moment, ObservedRun, RecordedStep
 use crate::playground::view::{CheckCard, EventLine, MessageDetails, OptionCard, TimelineStatus, Transition, View};
 use crate::protocol::Protocol;
 use crate::sim::{Links, Refusal, Refused, Roles, Step};
-use crate::types::{Gather, MessageId, Process, Span, Time};
+use crate::types::{MessageId, Process, Span, Time};
 use any_run::AnyRun;
 pub(crate) use impossible_states::impossible_states;
 #[doc(hidden)]
@@ -245,7 +245,7 @@ impl Playground {
 
     /// The events with a number above `since`; only the latest ones are kept.
     pub fn events(&self, since: u64) -> Vec<EventLine> {
-        self.logged_events(since).into_iter().map(|event| event.line).gather()
+        self.logged_events(since).into_iter().map(|event| event.line).collect()
     }
 
     /// Like [`Playground::events`], with the kind and the values of each event.

@@ -21,7 +21,7 @@ use crate::protocols::{Eventual, TwoPhaseCommit, Viewstamped, multi_paxos::Multi
 use crate::raft::Raft;
 use crate::sim::Refused;
 use crate::sim::faults::FaultConfig;
-use crate::types::{Gather, Span, unknown_name};
+use crate::types::{Span, unknown_name};
 
 /// What the registry knows of a protocol.
 pub(super) trait Runner: Sync {
@@ -52,7 +52,7 @@ fn default_config<P: Explorable>() -> P::Config
 where
     P::Config: FromSizes,
 {
-    let sizes: Vec<u8> = P::Config::PROCESSES.iter().map(|kind| kind.value).gather();
+    let sizes: Vec<u8> = P::Config::PROCESSES.iter().map(|kind| kind.value).collect();
     P::Config::from_sizes(&sizes)
 }
 
@@ -69,7 +69,7 @@ where
     }
 
     fn options(&self) -> Vec<(&'static str, bool)> {
-        P::options().iter().map(|option| (option.name, option.safety)).gather()
+        P::options().iter().map(|option| (option.name, option.safety)).collect()
     }
 
     fn normalize_option(&self, name: &str, value: &str) -> Result<String, String> {
@@ -89,12 +89,12 @@ where
         // An unknown preset changes nothing.
         let _ = option.choose(&mut after, preset);
         let values = P::options().iter().map(|option| (option.name, (option.get)(&before), (option.get)(&after)));
-        values.filter(|(_, before, after)| before != after).map(|(name, _, after)| (name, after)).gather()
+        values.filter(|(_, before, after)| before != after).map(|(name, _, after)| (name, after)).collect()
     }
 
     fn invariants(&self) -> Vec<InvariantCard> {
         let all = P::invariants().iter();
-        all.map(|&Invariant { name, sentence, section, .. }| InvariantCard { name, sentence, section }).gather()
+        all.map(|&Invariant { name, sentence, section, .. }| InvariantCard { name, sentence, section }).collect()
     }
 
     fn start_fault_run(
@@ -156,7 +156,7 @@ impl Entry {
     fn card(&self) -> ProtocolCard {
         ProtocolCard {
             words: *self.vocabulary,
-            counts: self.processes.iter().copied().chain([CLIENTS]).gather(),
+            counts: self.processes.iter().copied().chain([CLIENTS]).collect(),
             timers: (self.timers)(),
         }
     }
@@ -207,7 +207,7 @@ pub fn own_protocol() -> Option<&'static str> {
 pub(super) fn entries() -> Vec<Entry> {
     let added = ADDED.read().unwrap_or_else(std::sync::PoisonError::into_inner).clone();
     let is_kept = |entry: &&Entry| added.iter().all(|own| own.vocabulary.protocol != entry.vocabulary.protocol);
-    BUILT_IN.iter().filter(is_kept).chain(&added).copied().gather()
+    BUILT_IN.iter().filter(is_kept).chain(&added).copied().collect()
 }
 
 /// # Errors
@@ -216,7 +216,7 @@ pub(super) fn entries() -> Vec<Entry> {
 pub(super) fn entry(protocol: &str) -> Result<Entry, SettingsError> {
     let all = entries();
     all.iter().find(|entry| entry.vocabulary.protocol == protocol).copied().ok_or_else(|| {
-        let known: Vec<&str> = all.iter().map(|entry| entry.vocabulary.protocol).gather();
+        let known: Vec<&str> = all.iter().map(|entry| entry.vocabulary.protocol).collect();
         let mut why = unknown_name(protocol, "a protocol", &known.join(", "));
         if BUILT_IN.len() == 1 {
             why += ", or else a build with the cargo feature `protocols`";
@@ -242,7 +242,7 @@ pub struct ProtocolCard {
 impl ProtocolCard {
     /// The kinds of messages that a script can name. The legend's `AppendEntries, empty` is the kind `AppendEntries`.
     pub fn messages(&self) -> Vec<&'static str> {
-        let mut kinds: Vec<&str> = self.words.messages.iter().filter_map(|word| word.name.split(',').next()).gather();
+        let mut kinds: Vec<&str> = self.words.messages.iter().filter_map(|word| word.name.split(',').next()).collect();
         kinds.dedup();
         kinds
     }
@@ -250,7 +250,7 @@ impl ProtocolCard {
 
 /// Every protocol of this build, and then those that were added.
 pub fn protocols() -> Vec<ProtocolCard> {
-    entries().iter().map(Entry::card).gather()
+    entries().iter().map(Entry::card).collect()
 }
 
 /// The protocol with this name.

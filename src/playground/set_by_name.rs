@@ -5,7 +5,7 @@ use crate::playground::settings::{CLIENTS, OVERWRITE, Settings, SettingsError};
 use crate::protocol::NO_BUG;
 use crate::rng::Ratio;
 use crate::sim::{respell_names, respell_value};
-use crate::types::{Gather, PushAll, did_you_mean, fold_name};
+use crate::types::{did_you_mean, fold_name};
 
 impl Settings {
     /// Sets a setting by its name. Letter case does not matter, and neither does a space before a unit.
@@ -80,7 +80,7 @@ impl Settings {
 
     /// Sets an option of a protocol. Returns false if no protocol has it.
     fn set_option(&mut self, name: &str, value: &str) -> Result<bool, SettingsError> {
-        let names: Vec<&str> = all_options().into_iter().map(|(name, _)| name).gather();
+        let names: Vec<&str> = all_options().into_iter().map(|(name, _)| name).collect();
         let Some(index) = names.iter().position(|known| *known == name) else { return Ok(false) };
         let runners = registry::entries().into_iter().map(|entry| entry.runner);
         // The protocol may be set later, so another protocol with this option will do.
@@ -155,7 +155,7 @@ fn process_kinds() -> Vec<&'static str> {
 
 /// The options of all protocols, each with whether changing it can be unsafe.
 fn all_options() -> Vec<(&'static str, bool)> {
-    registry::entries().iter().flat_map(|entry| entry.runner.options()).gather()
+    registry::entries().iter().flat_map(|entry| entry.runner.options()).collect()
 }
 
 /// Sets the value for a name in a list that has the order of `names`.
@@ -168,9 +168,9 @@ fn set_in_order<T>(list: &mut Vec<(&'static str, T)>, names: &[&'static str], in
 /// The names of the settings that are in no table.
 fn setting_names() -> Vec<&'static str> {
     let mut names = vec!["protocol", "seed"];
-    names.push_all(process_kinds());
-    names.push_all(["requests_per_client", "traffic", "deletes", OVERWRITE, "preset", "bug"]);
-    names.push_all(all_options().into_iter().map(|(name, _)| name));
+    names.extend(process_kinds());
+    names.extend(["requests_per_client", "traffic", "deletes", OVERWRITE, "preset", "bug"]);
+    names.extend(all_options().into_iter().map(|(name, _)| name));
     names
 }
 
@@ -193,15 +193,15 @@ fn known_name(otherwise: &str, typed: &str, names: &[&str]) -> String {
 }
 
 fn protocol_names() -> Vec<&'static str> {
-    registry::entries().iter().map(|entry| entry.vocabulary.protocol).gather()
+    registry::entries().iter().map(|entry| entry.vocabulary.protocol).collect()
 }
 
 /// The names of bugs in their usual spelling, separated by spaces.
 fn known_bugs(typed: &str) -> String {
     let bugs = protocol_names().into_iter().flat_map(|protocol| registry::bugs(protocol).unwrap_or_default());
-    let names: Vec<&str> = bugs.map(|bug| bug.name).chain([NO_BUG]).gather();
+    let names: Vec<&str> = bugs.map(|bug| bug.name).chain([NO_BUG]).collect();
     let words = typed.split(|c: char| c == ',' || c.is_whitespace()).filter(|word| !word.is_empty());
-    words.map(|word| known_name(word, word, &names)).gather::<Vec<_>>().join(" ")
+    words.map(|word| known_name(word, word, &names)).collect::<Vec<_>>().join(" ")
 }
 
 /// The error for a number where a percentage belongs: `0.01` can mean 1% or 0.01%.

@@ -2,7 +2,7 @@
 
 use super::{Durable, Protocol};
 use crate::kv::{Outcome, Request};
-use crate::types::{ClientId, NodeId, PushAll, Spread};
+use crate::types::{ClientId, NodeId, Spread};
 
 /// Something that a node wants done. Nodes create effects with the methods of [`Effects`].
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -168,7 +168,7 @@ impl<P: Protocol> Effects<P> {
     {
         let mut inner = Effects { keep_notes: self.keep_notes, ..Effects::default() };
         let result = call(&mut inner);
-        self.list.push_all(inner.drain().map(|effect| match effect {
+        self.list.extend(inner.drain().map(|effect| match effect {
             Effect::Persist(write) => Effect::Persist(write.into()),
             Effect::Send { to, message, after } => Effect::Send { to, message: message.into(), after },
             Effect::Arm { timer, within } => Effect::Arm { timer: timer.into(), within },

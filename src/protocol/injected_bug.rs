@@ -7,7 +7,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::types::{Gather, did_you_mean};
+use crate::types::did_you_mean;
 
 /// The description of an injected bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
@@ -179,7 +179,7 @@ impl Bugs {
         for word in text.split_whitespace().filter(|word| *word != NO_BUG) {
             let index = all.iter().position(|bug| bug.name == word).and_then(|index| u8::try_from(index).ok());
             let Some(index) = index else {
-                let known: Vec<&str> = all.iter().map(|bug| bug.name).gather();
+                let known: Vec<&str> = all.iter().map(|bug| bug.name).collect();
                 return Err(format!("{NO_BUG}, or some of {}{}", known.join(", "), did_you_mean(word, &known)));
             };
             bugs = bugs.with(index);
@@ -190,7 +190,7 @@ impl Bugs {
 
     /// The names of the bugs, separated by spaces, in the order of `all`; `none` for the empty set.
     pub fn names(self, all: &[Bug]) -> String {
-        let names: Vec<&str> = (0..).zip(all).filter(|(index, _)| self.has(*index)).map(|(_, bug)| bug.name).gather();
+        let names: Vec<&str> = (0..).zip(all).filter(|(index, _)| self.has(*index)).map(|(_, bug)| bug.name).collect();
         if names.is_empty() { NO_BUG.to_string() } else { names.join(" ") }
     }
 }

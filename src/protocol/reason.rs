@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use crate::protocol::{NodeName, Protocol, Sentence, claim};
-use crate::types::{ClientId, Gather, NodeId, NodeSet, Spread};
+use crate::types::{ClientId, NodeId, NodeSet, Spread};
 
 /// The state of the cluster that a protocol explains.
 pub struct ClusterState<'a, P: Protocol> {
@@ -103,14 +103,14 @@ impl Claims {
 
     pub(crate) fn write(self, name: NodeName<'_>) -> Explanation {
         let Claims { list, waiting, waiting_for, electable } = self;
-        let reasons = list.iter().map(|(section, claim)| Reason::new(section, claim.write(name).2)).gather();
+        let reasons = list.iter().map(|(section, claim)| Reason::new(section, claim.write(name).2)).collect();
         Explanation { reasons, waiting, waiting_for, electable }
     }
 }
 
 impl From<Explanation> for Claims {
     fn from(Explanation { reasons, waiting, waiting_for, electable }: Explanation) -> Claims {
-        let list = reasons.into_iter().map(|reason| (reason.section, claim!("note"(), "{}", reason.text))).gather();
+        let list = reasons.into_iter().map(|reason| (reason.section, claim!("note"(), "{}", reason.text))).collect();
         Claims { list, waiting, waiting_for, electable }
     }
 }

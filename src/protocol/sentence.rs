@@ -7,7 +7,7 @@ use std::fmt::{self, Write};
 use serde::{Serialize, Serializer};
 
 use crate::kv::{Command, Read};
-use crate::types::{ClientId, Gather, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Spread, Term, Time};
+use crate::types::{ClientId, LogIndex, MessageId, NodeId, NodeSet, Process, Span, Spread, Term, Time};
 
 /// Declares a kind with its values, and makes its [`Sentence`]:
 /// `sentence!("entries-stored"(first, last, leader = self.leader), "stores {} from {leader}", entries(first, last))`.
@@ -125,7 +125,7 @@ pub(crate) struct Sentence {
 impl Sentence {
     #[inline(never)]
     pub(crate) fn new(declaration: &'static str, parts: &[&dyn Part]) -> Sentence {
-        Sentence { declaration, parts: parts.iter().map(|part| part.value()).gather(), reason: None }
+        Sentence { declaration, parts: parts.iter().map(|part| part.value()).collect(), reason: None }
     }
 
     /// Adds the clause for `{why}`. Its kind becomes the value `why`, and its values become those of this sentence.
@@ -228,7 +228,7 @@ impl Listed {
 
 /// Joins names for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. Without names: `none`.
 pub fn listed<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
-    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).gather();
+    let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
     match &names[..] {
         [] => "none".to_string(),
         [one] => one.clone(),

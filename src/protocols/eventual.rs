@@ -13,7 +13,7 @@ use std::sync::Arc;
 use crate::kv::{Command, KvError, Outcome, Request};
 use crate::node::{Context, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::types::{Gather, NodeId, SortedMap, Text};
+use crate::types::{NodeId, SortedMap, Text};
 
 /// How often a server tells the others what it has, in milliseconds.
 const PERIOD: u64 = 100;
@@ -44,7 +44,7 @@ impl Eventual {
     }
 
     fn write(&mut self, key: &Text, value: Option<Text>, context: &mut Context<Self>) {
-        let highest = self.writes.iter().map(|(_, ((count, _), _))| *count).greatest().unwrap_or(0);
+        let highest = self.writes.iter().map(|(_, ((count, _), _))| *count).max().unwrap_or(0);
         self.merge(key, &((highest + 1, context.id()), value));
         context.save(self.writes.clone());
         context.send_to_all(self.writes.clone());
@@ -64,7 +64,7 @@ impl Node for Eventual {
     type Disk = Writes;
 
     fn show_message(writes: &Writes, view: &mut MessageView) {
-        (view.shape, view.label) = match writes.iter().gather::<Vec<_>>()[..] {
+        (view.shape, view.label) = match writes.iter().collect::<Vec<_>>()[..] {
             [] => (Shape::Dot, String::new()),
             [(key, (_, Some(value)))] => (Shape::Square, format!("put {key} {value}")),
             [(key, _)] => (Shape::Square, format!("delete {key}")),
@@ -108,7 +108,7 @@ impl Node for Eventual {
 
     fn store(&self) -> Option<Vec<(String, String)>> {
         let value = |(key, (_, value)): (&Text, &Write)| Some((key.to_string(), value.as_ref()?.to_string()));
-        Some(self.writes.iter().filter_map(value).gather())
+        Some(self.writes.iter().filter_map(value).collect())
     }
 
     fn can_serve(_: NodeId, _: usize, _: usize) -> bool {

@@ -27,7 +27,7 @@ use crate::protocol::{
     Protocol, TimerName,
 };
 use crate::rng::StableHasher;
-use crate::types::{ClientId, Gather, NodeId, PersistentVec};
+use crate::types::{ClientId, NodeId, PersistentVec};
 
 /// The state of the server in memory. A crash deletes it, and [`Protocol::from_disk`] restores it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -262,7 +262,7 @@ impl Protocol for SingleServer {
         });
         let last = self.last_slot();
         NodeView {
-            slots: slots.gather(),
+            slots: slots.collect(),
             last_slot: last,
             committed: self.flushed,
             applied: last,

@@ -14,7 +14,7 @@ use crate::kv::Request;
 use crate::node::{Context, Entry, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
 use crate::quorum::reached_by_majority;
-use crate::types::{Gather, NodeId, NodeSet, SortedMap, Term};
+use crate::types::{NodeId, NodeSet, SortedMap, Term};
 
 /// How often the primary sends something, in milliseconds.
 const HEARTBEAT: u64 = 50;
@@ -117,8 +117,8 @@ impl Viewstamped {
             return;
         }
         let offers = || self.offers.iter().map(|(_, disk)| disk);
-        let best = offers().greatest_by(|disk| (disk.log_view, disk.log.len())).expect("a majority").log.clone();
-        let committed = offers().map(|disk| disk.committed).greatest().expect("a majority");
+        let best = offers().max_by_key(|disk| (disk.log_view, disk.log.len())).expect("a majority").log.clone();
+        let committed = offers().map(|disk| disk.committed).max().expect("a majority");
         self.adopt(best, committed, context);
         self.stored = vec![0; self.count];
         self.heard = (NodeSet::EMPTY, 0);

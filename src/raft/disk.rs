@@ -8,7 +8,7 @@ use crate::kv::Request;
 use crate::protocol::{Durable, InitialDisk};
 use crate::raft::{Config, Entry, Log, Members, Snapshot};
 use crate::rng::StableHasher;
-use crate::types::{Gather, LogIndex, NodeId, Term};
+use crate::types::{LogIndex, NodeId, Term};
 
 /// The disk of a Raft node. Empty before its first start.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -203,7 +203,7 @@ impl Durable for Disk {
             Write::TermAndVote { term, vote: None } => format!("term {term}"),
             Write::TermAndVote { term, vote: Some(vote) } => format!("term {term}, vote {vote}"),
             Write::Entries { term, after, entries } => {
-                let terms: Vec<String> = entries.iter().map(|entry| entry.term.to_string()).gather();
+                let terms: Vec<String> = entries.iter().map(|entry| entry.term.to_string()).collect();
                 format!("{}entries after {after}: terms {}", new_term(term), terms.join(" "))
             }
             Write::Compact { snapshot, .. } => format!("snapshot up to {}", snapshot.index),

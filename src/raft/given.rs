@@ -6,7 +6,7 @@ use crate::kv::{Command, Request};
 use crate::protocol::{InitialContent, InitialDisk, InitialMembers, InitialState};
 use crate::raft::disk::GivenStart;
 use crate::raft::{Config, Content, Disk, Entry, Log, Members, Snapshot, StateMachine};
-use crate::types::{Gather, LogIndex, Span, Term};
+use crate::types::{LogIndex, Span, Term};
 
 fn members(given: InitialMembers) -> Members {
     Members { voters: given.outgoing, ..Members::default() }.joint_with(given.voters, given.learners, false)
@@ -14,7 +14,7 @@ fn members(given: InitialMembers) -> Members {
 
 /// The disk from which a node starts in this state.
 pub(super) fn disk(config: &Config, state: &InitialState) -> Result<Disk, String> {
-    let slots = state.slots.iter().map(|(term, _)| (*term, Command::Noop)).gather();
+    let slots = state.slots.iter().map(|(term, _)| (*term, Command::Noop)).collect();
     let mut disk = Disk::with_initial(config, &InitialDisk { epoch: state.epoch, vote: state.vote, slots })?;
     let (mut log, mut machine) = (Log::default(), StateMachine::default());
     for (position, (term, content)) in state.slots.iter().enumerate() {

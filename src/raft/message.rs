@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::kv::Request;
 use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
 use crate::raft::{Base, Entry, Members};
-use crate::types::{ClientId, Gather, LogIndex, Term};
+use crate::types::{ClientId, LogIndex, Term};
 
 /// A message between two nodes. Each one contains a term, see [`Message::term`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -229,7 +229,7 @@ impl DescribeMessage for Message {
             }
             Message::AppendEntries(append) => {
                 let texts: Vec<String> =
-                    append.entries.iter().map(|entry| format!("{} (term {})", entry.text(), entry.term)).gather();
+                    append.entries.iter().map(|entry| format!("{} (term {})", entry.text(), entry.term)).collect();
                 let label = match &*append.entries {
                     [] => String::new(),
                     [one] => one.text(),
@@ -271,7 +271,7 @@ impl DescribeMessage for Message {
             Message::TimeoutNow { .. } => (Shape::Diamond, false, None, "take over".to_string(), Vec::new()),
             Message::Forward { request, .. } => {
                 let origin = request.origin.map(|(client, seq)| Fact::new("request", format!("{seq} of {client}")));
-                let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).gather();
+                let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).collect();
                 (Shape::Tag, false, None, request.command.to_string(), facts)
             }
             Message::ReadIndex { request: (client, seq), .. } => {

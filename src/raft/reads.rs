@@ -26,7 +26,7 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
 use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader, Role};
 use crate::raft::{Config, Message, Note, Out, Raft, Timer};
-use crate::types::{ClientId, Gather, LogIndex, NodeId, NodeSet, Span, Spread};
+use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Spread};
 
 impl Config {
     /// The length of a lease on the leader's clock. Followers withhold their votes for the minimum election timeout. So
@@ -148,7 +148,7 @@ impl Raft {
         let Some(leader) = self.as_leader() else { return };
         let confirmed = leader.confirmed_round;
         let ready = leader.reads.iter().take_while(|read| read.round.is_some_and(|round| round <= confirmed)).count();
-        for read in leader.reads.drain(..ready).gather::<Vec<_>>() {
+        for read in leader.reads.drain(..ready).collect::<Vec<_>>() {
             if config.has_bug(RaftBug::ReadIndexAcksKeyedByCaller)
                 && let (Some(leader), Some((client, _))) = (self.as_leader(), read.reader.origin())
             {

@@ -20,7 +20,7 @@ use crate::raft::config::{IGNORE_OLD_ACKS, IGNORE_REMOVED, TELL_REMOVED};
 use crate::raft::progress::Progress;
 use crate::raft::state::{Leader, RemovedNode, Role};
 use crate::raft::{Config, Message, Note, Out, Raft};
-use crate::types::{Gather, LogIndex, NodeId, NodeSet, PushAll};
+use crate::types::{LogIndex, NodeId, NodeSet};
 
 /// How many rounds a leader keeps sending the log to a removed node that does not answer.
 const ROUNDS_AFTER_REMOVAL: u64 = 100;
@@ -29,7 +29,7 @@ impl Leader {
     /// Sends the log to these nodes until they know that the entry at `index` is committed.
     pub(super) fn start_telling(&mut self, nodes: NodeSet, index: LogIndex) {
         let until_round = self.round + ROUNDS_AFTER_REMOVAL;
-        self.removed.push_all(nodes.iter().map(|node| RemovedNode { node, index, until_round }));
+        self.removed.extend(nodes.iter().map(|node| RemovedNode { node, index, until_round }));
     }
 
     /// Called when a node is added. If this leader has sent it anything before, only answers to later messages count.
@@ -138,7 +138,7 @@ impl Raft {
         }
         if let Some(leader) = self.as_leader() {
             let up_to_date = |id: &NodeId| (leader.matched(*id), Reverse(*id));
-            let successor = members.electorate().iter().greatest_by(up_to_date);
+            let successor = members.electorate().iter().max_by_key(up_to_date);
             out.note(Note::LeaderRetired { successor });
             self.tell_before_retiring(config, out);
             if let Some(successor) = successor {

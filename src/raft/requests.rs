@@ -11,7 +11,7 @@ use crate::raft::config::COUNT_INHERITED_BYTES;
 use crate::raft::fired::fired;
 use crate::raft::state::Leader;
 use crate::raft::{Config, Content, Message, Note, Out, Raft};
-use crate::types::{LogIndex, NodeId, PushAll};
+use crate::types::{LogIndex, NodeId};
 
 impl Raft {
     /// Handles a request of a client, or one that the follower `forwarded_by` has passed on.
@@ -40,7 +40,7 @@ impl Raft {
             if !self.is_leader() || self.is_read_without_entry(config, request) {
                 self.handle_request(config, request, None, out);
             } else {
-                batch.push_all(self.admit(config, request, None, out));
+                batch.extend(self.admit(config, request, None, out));
             }
         }
         if !batch.is_empty() {

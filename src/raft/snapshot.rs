@@ -14,7 +14,7 @@ use crate::raft::log::Base;
 use crate::raft::state_machine::Session;
 use crate::raft::{Members, StateMachine};
 use crate::rng::StableHasher;
-use crate::types::{ClientId, LogIndex, PushAll, Span, Term, Text};
+use crate::types::{ClientId, LogIndex, Span, Term, Text};
 
 /// The state of a node after it has applied all entries up to `index`.
 #[derive(Clone, Debug)]
@@ -132,7 +132,7 @@ struct Writer(Vec<u8>);
 
 impl Writer {
     fn word(&mut self, word: u64) {
-        self.0.push_all(word.to_le_bytes());
+        self.0.extend(word.to_le_bytes());
     }
 
     fn count(&mut self, count: usize) {

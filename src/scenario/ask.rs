@@ -13,7 +13,7 @@ use crate::playground::{Explanations, Playground};
 use crate::protocol::{Listed, Sentence, Value, claim, node_id};
 use crate::scenario::goal_line::after_quoted;
 use crate::scenario::{Condition, NodeField};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 /// Stands for each choice in the condition of a question.
 const CHOICE: &str = "?";
@@ -99,7 +99,7 @@ impl Ask {
             Some(rest) => (true, rest),
             None => (false, condition),
         };
-        let condition: Vec<String> = condition.split(' ').map(ToString::to_string).gather();
+        let condition: Vec<String> = condition.split(' ').map(ToString::to_string).collect();
         let count = condition.iter().filter(|word| *word == CHOICE).count();
         let parse = |choice: &str| fill(&condition, choice);
         let choices = match count {
@@ -129,17 +129,17 @@ impl Ask {
 
     pub(crate) fn grade_with_claims(&self, cluster: &Playground) -> Result<ExplainedQuestion, String> {
         let view = cluster.view_without_messages(None);
-        let last_slot = view.nodes.iter().map(|card| card.node.last_slot).greatest().unwrap_or_default();
+        let last_slot = view.nodes.iter().map(|card| card.node.last_slot).max().unwrap_or_default();
         let ids: Vec<String> = match self.choices {
-            Choices::Nodes => view.nodes.iter().map(|card| card.id.to_string()).gather(),
-            Choices::Entries => (1..=last_slot).map(|slot| slot.to_string()).gather(),
+            Choices::Nodes => view.nodes.iter().map(|card| card.id.to_string()).collect(),
+            Choices::Entries => (1..=last_slot).map(|slot| slot.to_string()).collect(),
             Choices::YesNo => vec!["yes".to_string(), "no".to_string()],
         };
         let why = cluster.explanations().map_err(|error| error.to_string())?;
         let (mut choices, mut all) = (Vec::new(), Vec::new());
         for id in ids {
             let (holds, claims) = explain(&fill(&self.condition, &id)?, cluster, &why)?;
-            let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).gather();
+            let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).collect();
             choices.push(Choice { is_right: holds != (id == "no"), id, reason: texts.join(" ") });
             all.push(claims);
         }
@@ -152,7 +152,7 @@ impl FromStr for Ask {
     type Err = String;
 
     fn from_str(line: &str) -> Result<Self, String> {
-        let words: Vec<&str> = line.split_whitespace().gather();
+        let words: Vec<&str> = line.split_whitespace().collect();
         match &words[..] {
             ["ask", rest @ ..] => Ask::parse(rest),
             _ => Err(format!("`{line}` is not a question: expected `ask \"Who votes for n3?\" vote ? = n3`")),
@@ -162,7 +162,7 @@ impl FromStr for Ask {
 
 /// Puts a choice into the condition of a question.
 fn fill(condition: &[String], choice: &str) -> Result<Condition, String> {
-    let words: Vec<&str> = condition.iter().map(|word| if word == CHOICE { choice } else { word.as_str() }).gather();
+    let words: Vec<&str> = condition.iter().map(|word| if word == CHOICE { choice } else { word.as_str() }).collect();
     match Condition::parse(&words)? {
         (condition, []) => Ok(condition),
         (condition, rest) => {

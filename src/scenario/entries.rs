@@ -11,7 +11,7 @@ use crate::playground::timeline::Moment;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::{respell_names, respell_value};
-use crate::types::{CompactSort, Gather, PushAll};
+use crate::types::CompactSort;
 use crate::types::{did_you_mean, fold_name};
 
 /// The names of a file that are no settings.
@@ -142,7 +142,7 @@ impl Reader<'_> {
                 let line = Line::read(text, &card, &mut |line| validator.check_line(line));
                 self.scenario
                     .script
-                    .push_all(line.map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?);
+                    .extend(line.map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?);
             }
         }
         if format < COMMITTED_FOR_GOOD {
@@ -186,7 +186,7 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     }
     names.compact_sort();
     let same = names.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| (pair[1].1, &entries[pair[0].1].name));
-    if let Some((index, first)) = same.filter(|(index, first)| entries[*index].name != **first).least() {
+    if let Some((index, first)) = same.filter(|(index, first)| entries[*index].name != **first).min() {
         let why = format!("`{}` and `{first}` are the same setting: expected only one of them", entries[index].name);
         return Err(EntryError::new(index, ErrorLocation::Name, why));
     }

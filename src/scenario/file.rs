@@ -13,7 +13,7 @@ use crate::scenario::tidy::{plain_line_ends, tidy_toml};
 use crate::scenario::warnings::suspect;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
 use crate::sim::respell_names;
-use crate::types::{CompactSort, Gather, excerpt, fold_name};
+use crate::types::{CompactSort, excerpt, fold_name};
 
 /// How many characters of a line an error shows.
 const SHOWN_WIDTH: usize = 200;
@@ -87,7 +87,7 @@ fn shorten(why: &str) -> String {
     let parts = why.splitn(MOST_PARTS, '`').enumerate();
     // The other parts are lists of names, unless the file has backticks.
     let is_kept = |at: usize, part: &str| at.is_multiple_of(2) && part.len() < 10 * SHOWN_WIDTH;
-    parts.map(|(at, part)| if is_kept(at, part) { part.into() } else { excerpt(part) }).gather::<Vec<_>>().join("`")
+    parts.map(|(at, part)| if is_kept(at, part) { part.into() } else { excerpt(part) }).collect::<Vec<_>>().join("`")
 }
 
 /// The last start of a character at or before `at`.
@@ -116,7 +116,7 @@ impl Scenario {
     pub(crate) fn read_candidates(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
         let (candidates, warnings) =
             Scenario::read_tidy(&tidy_toml(source)).map_err(|error| error.with_line_of(source))?;
-        Ok((candidates, warnings.into_iter().map(|warning| warning.with_line_of(source)).gather()))
+        Ok((candidates, warnings.into_iter().map(|warning| warning.with_line_of(source)).collect()))
     }
 
     fn read_tidy(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {
@@ -134,7 +134,7 @@ impl Scenario {
             ScenarioError::at(source, span, error.why)
         };
         let candidates = Scenario::candidates(&entries).map_err(locate)?;
-        let warnings = warnings(&entries, &candidates[0]).into_iter().map(locate).gather();
+        let warnings = warnings(&entries, &candidates[0]).into_iter().map(locate).collect();
         Ok((candidates, warnings))
     }
 
@@ -160,7 +160,7 @@ fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ScenarioError> {
     let table = DeTable::parse(source).map_err(|error| {
         // Only the error about a name with too many dots has no place.
         let dots = |(_, line): &(_, &str)| line.split('=').next().map(|name| name.matches('.').count());
-        let span = error.span().or_else(|| Some(script_lines(source).greatest_by(dots)?.0));
+        let span = error.span().or_else(|| Some(script_lines(source).max_by_key(dots)?.0));
         ScenarioError::at(source, span.unwrap_or(0..0), format!("this is not TOML: {}", error.message()))
     })?;
     if let Some(span) = parts(table.get_ref()) {
@@ -196,7 +196,7 @@ fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
         let is_in_table = |entry: &Entry| respell_names(&entry.name.to_ascii_lowercase()).starts_with(&table);
         EntryError { entry: entries.iter().position(is_in_table), location: ErrorLocation::Name, why }
     });
-    about_state.chain(script_warnings(entries, scenario)).take(MAX_WARNINGS).gather()
+    about_state.chain(script_warnings(entries, scenario)).take(MAX_WARNINGS).collect()
 }
 
 fn script_warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
@@ -209,7 +209,7 @@ fn script_warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
         let why = suspect(&Line::parse(text, &card).ok()??)?;
         Some(EntryError::new(index, ErrorLocation::Line(bytes), why))
     };
-    script_lines(&entries[index].value).filter_map(warning).take(MAX_WARNINGS).gather()
+    script_lines(&entries[index].value).filter_map(warning).take(MAX_WARNINGS).collect()
 }
 
 /// An entry with the places of its name and its value in the file.

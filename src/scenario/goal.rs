@@ -17,7 +17,6 @@ use crate::playground::timeline::{Moment, PlayedLine, RecordedStep};
 use crate::scenario::goal_line::{ALL_STEPS, GoalLine};
 use crate::scenario::{Failure, Line, Run};
 use crate::sim::Refused;
-use crate::types::Gather;
 
 /// A task, and how far the learner is.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -58,7 +57,7 @@ impl Run {
         let start = self.goal_start()?;
         let (lines, solution) = self.goal_lines();
         let is_own = |recorded: &&RecordedStep| recorded.before >= start.to;
-        let own: Vec<String> = self.cluster.script().iter().filter(is_own).map(|each| each.step.to_string()).gather();
+        let own: Vec<String> = self.cluster.script().iter().filter(is_own).map(|each| each.step.to_string()).collect();
         let mut card = GoalCard {
             text: String::new(),
             missing: None,

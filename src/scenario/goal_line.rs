@@ -4,7 +4,6 @@ use std::fmt;
 
 use crate::scenario::Condition;
 use crate::sim::Step;
-use crate::types::Gather;
 
 /// Stands for every step in a limit.
 pub(super) const ALL_STEPS: &str = "steps";
@@ -75,7 +74,7 @@ pub(super) fn after_quoted<T>(
 }
 
 fn parse_conditions(text: &str) -> Result<Vec<Condition>, String> {
-    let words: Vec<&str> = text.split(' ').gather();
+    let words: Vec<&str> = text.split(' ').collect();
     let (condition, mut rest) = Condition::parse(&words)?;
     let mut conditions = vec![condition];
     while let ["and", more @ ..] = rest {

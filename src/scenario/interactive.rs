@@ -10,7 +10,7 @@ use crate::scenario::{
     Failure, GoalLine, Line, ReplayCheck, Run, Scenario, ScriptAction, SeekTarget, StepOutcome, Wait,
 };
 use crate::sim::Refused;
-use crate::types::{Gather, PushAll, Span, Time};
+use crate::types::{Span, Time};
 
 /// How far a script has been played at a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -46,7 +46,7 @@ impl Run {
         // The solution of a task is a secret until the user asks for it.
         let solution = script.iter().position(GoalLine::starts_solution);
         let end = solution.filter(|start| self.next_line_index() <= *start).unwrap_or(script.len());
-        let lines = script[..end].iter().map(ToString::to_string).gather();
+        let lines = script[..end].iter().map(ToString::to_string).collect();
         Story { title: title.clone(), story: story.clone(), lines }
     }
 
@@ -211,14 +211,14 @@ impl Run {
                 // Otherwise the saved run would rest here.
                 Some(ScriptAction::Goal(GoalLine::Solution, _)) => {}
                 Some(ScriptAction::ByRole(_)) => {
-                    lines.push_all(with_nodes(written, script.iter().filter(|recorded| played.includes(recorded))));
+                    lines.extend(with_nodes(written, script.iter().filter(|recorded| played.includes(recorded))));
                 }
                 _ => lines.push(written.clone()),
             }
         }
-        lines.push_all(by_hand.map(line));
+        lines.extend(by_hand.map(line));
         let next = played_lines.last().map_or(0, |played| played.line + 1);
-        lines.push_all(original.script.iter().skip(next).cloned());
+        lines.extend(original.script.iter().skip(next).cloned());
         Scenario {
             title: original.title.clone(),
             story: original.story.clone(),
@@ -278,11 +278,11 @@ impl Run {
 /// The steps of a line that names a role, with the nodes that had the role.
 fn with_nodes<'a>(line: &Line, steps: impl Iterator<Item = &'a RecordedStep>) -> Vec<Line> {
     let steps = steps.map(|recorded| Line { wait: None, action: Some(ScriptAction::Step(recorded.step.clone())) });
-    let mut lines: Vec<Line> = steps.gather();
+    let mut lines: Vec<Line> = steps.collect();
     match lines.first_mut() {
         Some(first) => first.wait.clone_from(&line.wait),
         // `deliver all leader->n2` has no steps if no message is on its way. Then the line has only waited.
-        None => lines.push_all(line.wait.is_some().then(|| Line { wait: line.wait.clone(), action: None })),
+        None => lines.extend(line.wait.is_some().then(|| Line { wait: line.wait.clone(), action: None })),
     }
     lines
 }

@@ -29,7 +29,6 @@ use crate::playground::ProtocolCard;
 use crate::playground::timeline::Moment;
 use crate::scenario::{Condition, GoalLine, ScriptAction};
 use crate::sim::read_as_typed;
-use crate::types::Gather;
 
 /// The parser tries each possible end of a sentence, so a line takes quadratic time.
 const MAX_LINE_BYTES: usize = 10_000;
@@ -80,7 +79,7 @@ impl Line {
     }
 
     fn read_exactly(text: &str, card: &ProtocolCard) -> Result<Option<Line>, String> {
-        let words: Vec<&str> = text.split_whitespace().gather();
+        let words: Vec<&str> = text.split_whitespace().collect();
         let (wait, rest) = match &words[..] {
             [] => return Ok(None),
             [comment, ..] if comment.starts_with('#') => return Ok(None),

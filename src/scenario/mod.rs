@@ -83,7 +83,6 @@ use std::fmt;
 use crate::playground::Playground;
 use crate::playground::settings::{Settings, TomlString};
 use crate::playground::timeline::Moment;
-use crate::types::Gather;
 
 /// How a run starts, what happens in it, and what the result must be.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -119,7 +118,7 @@ impl Scenario {
         Scenario {
             settings: cluster.settings().clone(),
             length: Some(cluster.moment()),
-            script: steps.map(|timed| line(timed.when, timed.step.clone())).gather(),
+            script: steps.map(|timed| line(timed.when, timed.step.clone())).collect(),
             hash: Some(cluster.hash()),
             ..Scenario::default()
         }

@@ -7,7 +7,6 @@ use crate::scenario::former_texts;
 use crate::scenario::run::refused;
 use crate::scenario::{Failure, Line, Observer, Run, ScriptAction};
 use crate::sim::{Links, MAX_SETTLED_MESSAGES, Refusal, Step};
-use crate::types::Gather;
 
 impl Run {
     /// Carries out the action of a line, which has finished waiting.
@@ -53,7 +52,7 @@ impl Run {
             ScriptAction::Step(step) => self.apply_step(step.clone(), observer),
             ScriptAction::ByRole(text) => {
                 let card = playground::card(&self.cluster.settings().protocol).map_err(|error| error.to_string());
-                let words: Vec<&str> = text.split(' ').gather();
+                let words: Vec<&str> = text.split(' ').collect();
                 let roles = self.cluster.brief_view(Some(1), ShownKeys::None).roles();
                 let action = card.and_then(|card| ScriptAction::parse_step(&words, &card, roles));
                 self.carry_out(&action.map_err(Refusal::unreadable)?, observer)
@@ -70,7 +69,7 @@ impl Run {
                     Step::Deliver(id) if *drop => Step::Drop(id),
                     step => step,
                 });
-                steps.gather::<Vec<_>>().into_iter().try_for_each(|step| self.apply_step(step, observer))
+                steps.collect::<Vec<_>>().into_iter().try_for_each(|step| self.apply_step(step, observer))
             }
             // `Run::step_until` delivers these messages one by one.
             ScriptAction::Settle => Ok(()),

@@ -7,7 +7,7 @@ use crate::scenario::run::MAX_WAIT;
 use crate::scenario::run_state::Trial;
 use crate::scenario::{ReplayCheck, Run, Scenario, ScriptAction, StepOutcome, Wait};
 use crate::sim::Refused;
-use crate::types::{Gather, Span, Time};
+use crate::types::{Span, Time};
 
 impl Run {
     /// A run that opens as the first candidate that replays as the stored run, or else as the first one.
@@ -91,7 +91,7 @@ impl Scenario {
             Some(Wait::At(moment)) => Some(moment),
             _ => None,
         });
-        waits.chain(self.length).map(|moment| moment.at).greatest().unwrap_or(Time::START)
+        waits.chain(self.length).map(|moment| moment.at).max().unwrap_or(Time::START)
     }
 
     /// The first candidate that replays as the stored run. If none does within the limits, the first one.

@@ -12,7 +12,7 @@ use crate::scenario::condition::{Formula, client_card, node_card};
 use crate::scenario::roles::{first_success, possible_roles};
 use crate::scenario::{Condition, GoalLine, Line, NodeField, ScriptAction, Wait};
 use crate::sim::{Links, Refused, Roles, Step};
-use crate::types::{Gather, MessageId, NodeId, PushAll, unknown_name};
+use crate::types::{MessageId, NodeId, unknown_name};
 
 /// Checks the lines of a script in their order.
 pub struct Validator<'a> {
@@ -78,7 +78,7 @@ impl<'a> Validator<'a> {
             ScriptAction::Message { from, to, .. } => self.check_links(Links::One(*from, *to)),
             ScriptAction::AllMessages { links, .. } => self.check_links(*links),
             ScriptAction::ByRole(text) => {
-                let words: Vec<&str> = text.split(' ').gather();
+                let words: Vec<&str> = text.split(' ').collect();
                 let card = self.card;
                 first_success(self.possible_roles().into_iter().map(|roles| {
                     let action = ScriptAction::parse_step(&words, card, roles)?;
@@ -107,7 +107,7 @@ impl<'a> Validator<'a> {
     fn possible_roles(&self) -> Vec<Roles> {
         let has_followers = self.card.words.roles.iter().any(|role| role.name == "follower");
         let count = u8::try_from(self.cluster.view(Some(1)).nodes.len()).unwrap_or(u8::MAX);
-        possible_roles(count).filter(|roles| has_followers || roles.follower.is_none()).gather()
+        possible_roles(count).filter(|roles| has_followers || roles.follower.is_none()).collect()
     }
 
     fn check_step(&mut self, step: &Step) -> Result<(), String> {
@@ -171,12 +171,12 @@ impl<'a> Validator<'a> {
             }
             Condition::Node(_, NodeField::Role, role) => {
                 let roles = self.card.words.roles.iter().map(|role| role.name);
-                one_of("a role", role, roles.chain(["down"]).gather())?;
+                one_of("a role", role, roles.chain(["down"]).collect())?;
             }
             Condition::Violation(Some(name)) => {
                 let checks = self.cluster.checks();
-                let mut known: Vec<&str> = checks.iter().map(|check| check.invariant).gather();
-                known.push_all((!known.contains(&LINEARIZABILITY)).then_some(LINEARIZABILITY));
+                let mut known: Vec<&str> = checks.iter().map(|check| check.invariant).collect();
+                known.extend((!known.contains(&LINEARIZABILITY)).then_some(LINEARIZABILITY));
                 one_of("a guarantee", name, known)?;
             }
             _ => {}

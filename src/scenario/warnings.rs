@@ -4,7 +4,7 @@ use crate::scenario::condition::Formula;
 use crate::scenario::roles::read_with_roles;
 use crate::scenario::{Condition, Line, ScriptAction, Wait};
 use crate::sim::{INVISIBLE, QUOTES, Step, starts_comment, unquote};
-use crate::types::{Gather, Text};
+use crate::types::Text;
 
 /// What looks like a mistake in a line, in one sentence.
 pub(super) fn suspect(line: &Line) -> Option<String> {
@@ -14,7 +14,7 @@ pub(super) fn suspect(line: &Line) -> Option<String> {
     };
     in_wait.or_else(|| match line.action.as_ref()? {
         ScriptAction::Step(Step::Request { command, .. }) => in_data(command.key(), command.value()),
-        ScriptAction::ByRole(text) => match text.split(' ').gather::<Vec<_>>()[..] {
+        ScriptAction::ByRole(text) => match text.split(' ').collect::<Vec<_>>()[..] {
             ["put", _, key, value, ..] => in_word("key", key).or_else(|| in_word("value", value)),
             ["get" | "delete", _, key, ..] => in_word("key", key),
             _ => None,

@@ -6,7 +6,6 @@ use crate::scenario::{Line, Run, Scenario};
 use crate::search::bug_recipes::{BugRecipe, RecipeBounds};
 use crate::search::{FailingRun, counterexample_scenario};
 use crate::sim::Refused;
-use crate::types::Gather;
 
 /// An exploration that looks for an injected bug.
 pub(super) struct BugExploration {
@@ -29,11 +28,11 @@ impl BugExploration {
     ) -> Result<BugExploration, Refused> {
         let card = playground::card(recipe.protocol)?;
         let lines = bounds.after.lines().filter_map(|line| Line::parse(line, &card).transpose());
-        let script = lines.gather::<Result<_, _>>()?;
+        let script = lines.collect::<Result<_, _>>()?;
         let mut run = Run::new(&Scenario { settings: recipe.settings(with_bug)?, script, ..Scenario::default() })?;
         run.play(&mut |_| ()).map_err(|failure| Refused(failure.to_string()))?;
         let cluster = run.cluster();
-        let extra_steps = bounds.may.iter().map(|text| cluster.parse_step(text)).gather::<Result<_, _>>()?;
+        let extra_steps = bounds.may.iter().map(|text| cluster.parse_step(text)).collect::<Result<_, _>>()?;
         let invariants = vec![recipe.invariant.to_string()];
         let bounds = Bounds { extra_steps, invariants, depth, ..bounds.bounds() };
         let explorer = cluster.explore(bounds, Search::Breadth)?;

@@ -8,7 +8,7 @@ use crate::drive::explore::Bounds;
 use crate::playground::settings::Settings;
 use crate::playground::{bugs, protocols};
 use crate::sim::Refused;
-use crate::types::{Gather, did_you_mean};
+use crate::types::did_you_mean;
 
 /// How to find a run that shows an injected bug.
 #[derive(Clone, Copy)]
@@ -121,7 +121,7 @@ pub fn recipes() -> Vec<BugRecipe> {
 pub fn recipe_for(bug: &str) -> Result<BugRecipe, Refused> {
     let all = recipes();
     all.iter().find(|recipe| recipe.bug == bug).copied().ok_or_else(|| {
-        let known: Vec<&str> = all.iter().map(|recipe| recipe.bug).gather();
+        let known: Vec<&str> = all.iter().map(|recipe| recipe.bug).collect();
         let hint = did_you_mean(bug, &known);
         Refused(format!("there is no recipe to find the bug `{bug}`: expected {}{hint}", known.join(", ")))
     })

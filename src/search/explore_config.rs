@@ -11,7 +11,6 @@ use crate::protocol::view::Vocabulary;
 #[cfg(feature = "bugs")]
 use crate::search::{SuggestedBounds, suggested_bounds};
 use crate::sim::Refused;
-use crate::types::Gather;
 
 /// How often one kind of event may happen. A form shows a number field for each.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -148,7 +147,7 @@ impl ExploreConfig {
             Limit { name, label, sentence, max: MAX_LIMIT, value }
         };
         // A single server has no epochs.
-        LIMITS.into_iter().filter(|(name, _)| *name != "epochs" || !words.epoch.is_empty()).map(limit).gather()
+        LIMITS.into_iter().filter(|(name, _)| *name != "epochs" || !words.epoch.is_empty()).map(limit).collect()
     }
 
     /// Sets a limit, or one of these:
@@ -180,7 +179,7 @@ impl ExploreConfig {
             "late" => self.late = value.parse().map_err(|_| invalid("true or false"))?,
             "may" => {
                 let steps = value.split(';').map(|step| step.trim().to_string());
-                self.extra_steps = steps.filter(|step| !step.is_empty()).gather();
+                self.extra_steps = steps.filter(|step| !step.is_empty()).collect();
             }
             "invariant" => self.invariant = Some(value.to_string()).filter(|name| !name.is_empty()),
             "depth" if value.is_empty() => self.depth = u16::MAX,
@@ -224,7 +223,7 @@ impl ExploreConfig {
     /// If one of the steps in `may` is not a step.
     pub fn bounds(&self, cluster: &Playground) -> Result<Bounds, Refused> {
         let view = cluster.view(None);
-        let epoch = view.nodes.iter().filter_map(|card| card.node.epoch.as_ref()).map(|epoch| epoch.number).greatest();
+        let epoch = view.nodes.iter().filter_map(|card| card.node.epoch.as_ref()).map(|epoch| epoch.number).max();
         let [epochs, slots, requests, reads, crashes, losses, duplicates, beats, retries] = self.limits;
         Ok(Bounds {
             epochs: epoch.unwrap_or(0) + u64::from(epochs),
@@ -238,8 +237,8 @@ impl ExploreConfig {
             retries,
             in_order: self.in_order,
             late: self.late,
-            extra_steps: self.extra_steps.iter().map(|text| cluster.parse_step(text)).gather::<Result<_, _>>()?,
-            invariants: self.invariant.iter().cloned().gather(),
+            extra_steps: self.extra_steps.iter().map(|text| cluster.parse_step(text)).collect::<Result<_, _>>()?,
+            invariants: self.invariant.iter().cloned().collect(),
             depth: self.depth,
             states: self.states,
             ..Bounds::default()

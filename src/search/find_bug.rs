@@ -6,7 +6,7 @@ use crate::search::bug_exploration::BugExploration;
 use crate::search::bug_recipes::{BUG_RECIPES, BugRecipe, RecipeBounds, SearchMethod, recipe_for};
 use crate::search::{FailedSeed, FailingRun, Shrinker, SwarmConfig};
 use crate::sim::Refused;
-use crate::types::{Gather, Span};
+use crate::types::Span;
 
 /// How many moves an exploration tries at a time.
 const MOVES_PER_SLICE: u64 = 20_000;
@@ -184,7 +184,7 @@ fn run_seeds(
     };
     let mut searched = 0;
     for first in (1..=seeds).step_by(SEEDS_PER_BATCH) {
-        let batch: Vec<u64> = (first..=seeds).take(SEEDS_PER_BATCH).gather();
+        let batch: Vec<u64> = (first..=seeds).take(SEEDS_PER_BATCH).collect();
         for (seed, result) in batch.iter().zip(run_parallel(&batch, threads, &run)) {
             let (steps, failed) = result?;
             searched += steps;
@@ -210,14 +210,14 @@ fn run_parallel<T: Send>(seeds: &[u64], threads: usize, run: &(impl Fn(u64) -> T
         }
     };
     let mut results: Vec<(usize, T)> = std::thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads.min(seeds.len()).max(1)).map(|_| scope.spawn(worker)).gather();
-        workers.into_iter().flat_map(|thread| thread.join().expect("no thread panics")).gather()
+        let workers: Vec<_> = (0..threads.min(seeds.len()).max(1)).map(|_| scope.spawn(worker)).collect();
+        workers.into_iter().flat_map(|thread| thread.join().expect("no thread panics")).collect()
     });
     results.sort_by_key(|(index, _)| *index);
-    results.into_iter().map(|(_, result)| result).gather()
+    results.into_iter().map(|(_, result)| result).collect()
 }
 
 #[cfg(target_arch = "wasm32")]
 fn run_parallel<T>(seeds: &[u64], _: usize, run: &impl Fn(u64) -> T) -> Vec<T> {
-    seeds.iter().map(|seed| run(*seed)).gather()
+    seeds.iter().map(|seed| run(*seed)).collect()
 }

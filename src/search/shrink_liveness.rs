@@ -7,7 +7,7 @@ use crate::check::LIVENESS;
 use crate::search::swarm::Start;
 use crate::search::{FailedSeed, SwarmConfig};
 use crate::sim::faults::PlannedStep;
-use crate::types::{Gather, Time};
+use crate::types::Time;
 
 impl SwarmConfig {
     /// Removes faults from a run of this swarm that breaks `liveness`, as long as it still does.
@@ -51,7 +51,7 @@ impl SwarmConfig {
         // These repairs restore the settings, so they change nothing unless a fault of their kind is left.
         for kind in ["latency", "disk", "drift", "traffic"] {
             let is_of_kind = |(_, step): &PlannedStep| step.to_string().starts_with(kind);
-            let others: Vec<_> = repairs.iter().filter(|step| !is_of_kind(step)).cloned().gather();
+            let others: Vec<_> = repairs.iter().filter(|step| !is_of_kind(step)).cloned().collect();
             if moments.is_empty() && !faults.iter().any(is_of_kind) && keep_if_stuck(&faults, &others, &moments) {
                 repairs = others;
             }

@@ -7,7 +7,6 @@ use crate::playground::bugs;
 use crate::protocol::Need;
 use crate::search::bug_recipes::{BUG_RECIPES, BugRecipe, RecipeBounds, SearchMethod};
 use crate::sim::Refused;
-use crate::types::Gather;
 
 /// The bounds and settings that show an injected bug.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -52,9 +51,9 @@ pub fn suggested_bounds(protocol: &str) -> Result<Vec<SuggestedBounds>, Refused>
         ];
         // The size of a running cluster cannot change.
         let can_change = |setting: &&(&str, &str)| !setting.0.starts_with("num_");
-        Some(SuggestedBounds { bug: recipe.bug, bounds, with: recipe.set.iter().filter(can_change).copied().gather() })
+        Some(SuggestedBounds { bug: recipe.bug, bounds, with: recipe.set.iter().filter(can_change).copied().collect() })
     };
-    Ok(BUG_RECIPES.iter().filter(|recipe| recipe.protocol == protocol).filter_map(suggest).gather())
+    Ok(BUG_RECIPES.iter().filter(|recipe| recipe.protocol == protocol).filter_map(suggest).collect())
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

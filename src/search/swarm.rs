@@ -16,7 +16,7 @@ use crate::search::shrink::cluster_size::cluster_sizes;
 use crate::search::shrink::to_scenario::missing_progress;
 use crate::sim::faults::{Draws, FaultConfig, FaultKind};
 use crate::sim::{Links, Refused, Rule, Step};
-use crate::types::{Gather, Span, Time};
+use crate::types::{Span, Time};
 
 /// The value of [`SwarmConfig::invariant`] that checks all invariants.
 pub const ANY_INVARIANT: &str = "any";
@@ -78,7 +78,7 @@ impl SwarmConfig {
                 "clocks.n1" => base.environment.clocks.is_empty(),
                 _ => !chosen_options(&base).iter().any(|chosen| chosen == name),
             };
-            let open: Vec<_> = ONE_FAST_NODE.iter().filter(|(name, _)| is_open(name)).gather();
+            let open: Vec<_> = ONE_FAST_NODE.iter().filter(|(name, _)| is_open(name)).collect();
             open.into_iter().try_for_each(|(name, value)| base.set(name, value))?;
         }
         if is_aimed {
@@ -88,7 +88,7 @@ impl SwarmConfig {
         rng.options(&base, &mut settings)?;
         rng.environment(&base, &mut settings)?;
         let needed: Vec<FaultKind> =
-            bug.iter().flat_map(|bug| bug.needs).flat_map(|need| kinds(*need)).copied().gather();
+            bug.iter().flat_map(|bug| bug.needs).flat_map(|need| kinds(*need)).copied().collect();
         let faults = FaultConfig::random(seed, &needed)
             .with_fixed_options(chosen_options(&base))
             .with_final_steps(initial_conditions(&base));
@@ -190,7 +190,7 @@ fn can_have_one_fast_node(protocol: &str) -> bool {
 
 /// The names of the protocol options that are set.
 fn chosen_options(settings: &Settings) -> Vec<String> {
-    settings.options.iter().map(|(name, _)| (*name).to_string()).gather()
+    settings.options.iter().map(|(name, _)| (*name).to_string()).collect()
 }
 
 /// Steps that restore the initial links, disks and clocks after the faults.
@@ -200,7 +200,7 @@ fn initial_conditions(settings: &Settings) -> Vec<Step> {
     let disk = environment.disk.map(|takes| Step::Disk(None, takes));
     let disks = environment.disks.iter().map(|(node, takes)| Step::Disk(Some(*node), *takes));
     let clocks = environment.clocks.iter().map(|(node, drift)| Step::Drift(*node, *drift));
-    latency.into_iter().chain(disk).chain(disks).chain(clocks).gather()
+    latency.into_iter().chain(disk).chain(disks).chain(clocks).collect()
 }
 
 /// The kinds of faults that cause what a bug needs.
@@ -284,7 +284,7 @@ impl FailedSeed {
     pub fn scenario(&self, span: Span) -> Scenario {
         let at = |when: Time, action| Line { wait: Some(Wait::At(when.into())), action: Some(action) };
         let mut script: Vec<Line> =
-            self.taken.iter().map(|taken| at(taken.at, ScriptAction::Step(taken.step.clone()))).gather();
+            self.taken.iter().map(|taken| at(taken.at, ScriptAction::Step(taken.step.clone()))).collect();
         let seed = self.settings.seed;
         let mut title = format!("Seed {seed}: {}", self.failure);
         match &self.failure {
@@ -338,7 +338,7 @@ impl SeedRng {
             let most = size.most.min(if size.name == "num_clients" { 5 } else { 7 });
             let any = size.least + self.below(most - size.least + 1);
             let usual = [3, 5].into_iter().filter(|n| (size.least..=most).contains(n));
-            let usual: Vec<u64> = usual.chain([size.value]).gather();
+            let usual: Vec<u64> = usual.chain([size.value]).collect();
             let usual = usual[self.index(usual.len())];
             settings = settings.with(size.name, if self.below(3) == 0 { any } else { usual });
         }
@@ -354,7 +354,7 @@ impl SeedRng {
             let is_new = std::mem::replace(&mut previous, name) != *name;
             if is_new && self.below(2) == 0 && !chosen_options(base).iter().any(|chosen| chosen == name) {
                 let values: Vec<&str> =
-                    options.iter().filter(|(other, _)| other == name).map(|(_, value)| *value).gather();
+                    options.iter().filter(|(other, _)| other == name).map(|(_, value)| *value).collect();
                 settings.set(name, values[self.index(values.len())])?;
             }
         }

@@ -7,7 +7,7 @@ use crate::sim::clients::ClientContext;
 use crate::sim::cluster::{Cluster, Host};
 use crate::sim::execute::no_pending_write;
 use crate::sim::{DiskOp, LossReason, QueuedRequest, SimEvent, Step, StepEvent};
-use crate::types::{ClientId, Gather, MAX_NODES, MessageId, NodeId, PushAll, Span, Time};
+use crate::types::{ClientId, MAX_NODES, MessageId, NodeId, Span, Time};
 
 impl<P: Protocol> Cluster<P> {
     pub(super) fn apply_admin(&mut self, step: &Step) -> Result<(), Refusal> {
@@ -97,7 +97,7 @@ impl<P: Protocol> Cluster<P> {
         // Messages that a paused node has not read yet were in memory only.
         let held = std::mem::take(&mut host.held);
         self.emit(SimEvent::Crashed(node, lost));
-        self.events.push_all(held.into_iter().map(|flight| StepEvent::Lost(flight, LossReason::Down)));
+        self.events.extend(held.into_iter().map(|flight| StepEvent::Lost(flight, LossReason::Down)));
     }
 
     fn crash_during_write(&mut self, node: NodeId) -> Result<(), Refusal> {
@@ -201,7 +201,7 @@ impl<P: Protocol> Cluster<P> {
     fn resume_all(&mut self) -> Result<(), Refusal> {
         let stopped: Vec<NodeId> = NodeId::all(self.count())
             .filter(|id| self.states[id.index()].is_none() || self.hosts[id.index()].paused)
-            .gather();
+            .collect();
         if stopped.is_empty() {
             return Err(refusal!("all-running"(), "no node is down or paused"));
         }
@@ -235,7 +235,7 @@ impl<P: Protocol> Cluster<P> {
             return Err(refusal!("unsupported-read"(read), "{} has no reads by {read}", P::VOCABULARY.title));
         }
         if let Some(node) = request.to.filter(|node| !self.client_endpoints().contains(node)) {
-            let endpoints: Vec<String> = self.client_endpoints().iter().map(NodeId::to_string).gather();
+            let endpoints: Vec<String> = self.client_endpoints().iter().map(NodeId::to_string).collect();
             return Err(refusal!(
                 "not-an-endpoint"(node),
                 "{node} takes no requests: expected {}",
@@ -259,8 +259,8 @@ impl<P: Protocol> Cluster<P> {
         let running: Vec<(Time, NodeId)> = NodeId::all(self.count())
             .filter(|id| !self.hosts[id.index()].paused)
             .filter_map(|id| self.hosts[id.index()].timers.get(main).map(|timer| (timer.due, id)))
-            .gather();
-        let Some(first) = running.iter().map(|(due, _)| *due).least() else {
+            .collect();
+        let Some(first) = running.iter().map(|(due, _)| *due).min() else {
             return Err(refusal!("no-timer-running"(timer = name), "no {timer} timer is running"));
         };
         for timer in &running {

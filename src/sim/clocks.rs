@@ -7,7 +7,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use crate::rng::{Purpose, Rng};
-use crate::types::{Gather, NodeId, Span, Spread, Time};
+use crate::types::{NodeId, Span, Spread, Time};
 
 /// How much faster (or slower, if negative) than virtual time a clock runs. At most 50%. Its text is `+5%`, `-0.25%` or
 /// `0%`.
@@ -147,7 +147,7 @@ impl Timers {
 
     fn find_first(&mut self) {
         let running = self.running.iter().enumerate();
-        self.first = running.filter_map(|(index, timer)| timer.map(|timer| (timer.due, index))).least();
+        self.first = running.filter_map(|(index, timer)| timer.map(|timer| (timer.due, index))).min();
     }
 }
 

@@ -13,7 +13,7 @@ use crate::sim::clients::ClientContext;
 use crate::sim::event::EventSummary;
 use crate::sim::flights::Slot;
 use crate::sim::{Client, Disk, Flight, Network, Payload, Refused, Setup, SimEvent, Step, StepEvent, Timers};
-use crate::types::{ClientId, Gather, MAX_CLIENTS, MAX_NODES, MessageId, NodeId, NodeSet, Process, Time};
+use crate::types::{ClientId, MAX_CLIENTS, MAX_NODES, MessageId, NodeId, NodeSet, Process, Time};
 
 /// The machine that a node runs on. It exists while the node is down, too.
 #[derive(Clone, Debug)]
@@ -100,9 +100,9 @@ impl<P: Protocol> Cluster<P> {
             rng,
             now: Time::START,
             states: vec![None; usize::from(count)],
-            hosts: NodeId::all(count).map(host).gather(),
+            hosts: NodeId::all(count).map(host).collect(),
             network: Network::new(count, setup.clients, setup.link),
-            clients: (1..=setup.clients).map(|n| Client::new(ClientId(n), context.clone(), setup.traffic)).gather(),
+            clients: (1..=setup.clients).map(|n| Client::new(ClientId(n), context.clone(), setup.traffic)).collect(),
             trace: StableHasher::default(),
             steps: 0,
             events: Vec::new(),
@@ -308,7 +308,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Saves memory before a copy of the cluster is kept, see [`Protocol::share`].
     pub fn share(&mut self) {
-        P::share(&mut self.states, self.hosts.iter_mut().map(|host| host.disk.durable_mut()).gather());
+        P::share(&mut self.states, self.hosts.iter_mut().map(|host| host.disk.durable_mut()).collect());
     }
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::protocol::{Input, Protocol, Refusal, refusal};
 use crate::sim::{Cluster, SimEvent, Step};
-use crate::types::{Gather, NodeId, NodeSet, did_you_mean};
+use crate::types::{NodeId, NodeSet, did_you_mean};
 
 impl<P: Protocol> Cluster<P> {
     /// The configuration that a node uses.
@@ -42,7 +42,7 @@ impl<P: Protocol> Cluster<P> {
         // Bugs are injected into the whole cluster.
         let bug = P::bug_option().filter(|_| only.is_none());
         let Some(option) = options.iter().chain(P::preset()).chain(bug).find(|option| option.name == name) else {
-            let known: Vec<&str> = options.iter().map(|option| option.name).gather();
+            let known: Vec<&str> = options.iter().map(|option| option.name).collect();
             return Err(unknown_option(name, &known, P::VOCABULARY.title, only.is_some()));
         };
         let changed = |config: &Arc<P::Config>| {

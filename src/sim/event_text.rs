@@ -9,7 +9,7 @@ use crate::protocol::view::Weight::{self, Detail, Key, Story};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark};
 use crate::protocol::{Answer, NodeName, Protocol, Sentence, impl_part, node_id, reason, sentence};
 use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SimEvent, Step, StepEvent};
-use crate::types::{Gather, MessageId, NodeId, NodeSet, Process};
+use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 /// The process that an event is about, if any, and the event.
 type About = (Option<Process>, Description);
@@ -177,8 +177,8 @@ fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
     match step {
         Step::Partition(groups) => {
             let sides = |name: NodeName<'_>| {
-                let side = |group: &NodeSet| group.iter().map(name).gather::<Vec<_>>().join(" ");
-                groups.iter().map(side).gather::<Vec<_>>().join(" | ")
+                let side = |group: &NodeSet| group.iter().map(name).collect::<Vec<_>>().join(" ");
+                groups.iter().map(side).collect::<Vec<_>>().join(" | ")
             };
             let others = if groups.len() == 1 { " | all others" } else { "" };
             let groups = sides(&node_id);

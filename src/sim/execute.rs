@@ -10,7 +10,7 @@ use crate::protocol::{Answer, Effect, Effects, FullBuild, Input, Protocol, Refus
 use crate::sim::clients::ClientAction;
 use crate::sim::cluster::Buffers;
 use crate::sim::{ClientState, Cluster, Flight, LossReason, Payload, SimEvent, Step, StepEvent, schedule};
-use crate::types::{ClientId, MessageId, NodeId, Process, PushAll, Time};
+use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 /// Calls the code of a node. Returns the text of its panic, see [`Protocol::CATCH_PANICS`].
 #[inline(always)]
@@ -218,7 +218,7 @@ impl<P: Protocol> Cluster<P> {
                         if self.recorded {
                             self.events.push(StepEvent::Persisted(id, write.clone()));
                         }
-                        receipts.push_all(host.disk.write(self.rng, id, write, self.now));
+                        receipts.extend(host.disk.write(self.rng, id, write, self.now));
                     }
                     Effect::Arm { timer, within } => host.timers.arm(self.rng, id, timer.index(), within, self.now),
                     Effect::Disarm(timer) => drop(host.timers.disarm(timer.index())),

@@ -7,7 +7,7 @@
 use crate::protocol::{AdminCommand, Protocol};
 use crate::rng::{Purpose, Ratio, Rng};
 use crate::sim::{Drift, LinkRules, Links, Rule, Step};
-use crate::types::{Gather, MAX_NODES, NodeId, NodeSet, PushAll, Span, Spread, Time};
+use crate::types::{MAX_NODES, NodeId, NodeSet, Span, Spread, Time};
 
 #[doc(hidden)]
 pub use crate::compat::faults::*;
@@ -29,7 +29,7 @@ pub fn plan<P: Protocol>(seed: u64, nodes: u8, end: Time) -> Vec<PlannedStep> {
 pub fn plan_with<P: Protocol>(seed: u64, nodes: u8, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
     let mut plan = draw_plan(seed, nodes, &config.open_options::<P>(), end, config);
     let recovery = P::RECOVERY_OPTIONS.iter().map(|(name, value)| Step::Set((*name).into(), (*value).into()));
-    plan.push_all(recovery.chain(config.final_steps.iter().cloned()).map(|step| (end, step)));
+    plan.extend(recovery.chain(config.final_steps.iter().cloned()).map(|step| (end, step)));
     plan
 }
 
@@ -145,7 +145,7 @@ impl FaultConfig {
     /// The options that operators may change, with their values.
     pub(crate) fn open_options<P: Protocol>(&self) -> Vec<(&'static str, &'static str)> {
         let is_fixed = |name: &str| self.fixed_options.iter().any(|fixed| fixed == name);
-        P::FUZZED_OPTIONS.iter().filter(|(name, _)| !is_fixed(name)).copied().gather()
+        P::FUZZED_OPTIONS.iter().filter(|(name, _)| !is_fixed(name)).copied().collect()
     }
 
     /// Whether faults of this kind can happen.
@@ -199,7 +199,7 @@ fn draw_plan(seed: u64, nodes: u8, options: Options<'_>, end: Time, config: &Fau
                 nodes += 1;
                 plan.push((now, Step::Start(NodeId(nodes))));
             }
-            plan.push_all(steps.into_iter().filter(|step| config.allows(step)).map(|step| (now, step)));
+            plan.extend(steps.into_iter().filter(|step| config.allows(step)).map(|step| (now, step)));
             continue;
         }
         let step = draw_fault(&mut draws, nodes);
@@ -218,7 +218,7 @@ fn draw_plan(seed: u64, nodes: u8, options: Options<'_>, end: Time, config: &Fau
             plan.push((now.min(end), restart));
         }
     }
-    plan.push_all(repair_steps(nodes).into_iter().map(|step| (end, step)));
+    plan.extend(repair_steps(nodes).into_iter().map(|step| (end, step)));
     plan
 }
 
@@ -248,7 +248,7 @@ fn draw_admin_steps(draws: &mut Draws, nodes: u8, options: Options<'_>) -> Vec<S
             return vec![Step::Set(name.into(), value.into())];
         }
     };
-    NodeId::all(nodes).map(|node| Step::AdminCommand(node, command)).gather()
+    NodeId::all(nodes).map(|node| Step::AdminCommand(node, command)).collect()
 }
 
 /// A fault, or the repair of one.
@@ -294,7 +294,7 @@ pub(crate) fn repair_steps(nodes: u8) -> Vec<Step> {
         Step::Rule(Links::All, Rule::Reordering(rules.reordering)),
         Step::Disk(None, Spread::exactly(Span::ZERO)),
     ];
-    steps.push_all(NodeId::all(nodes).map(|id| Step::Drift(id, Drift::default())));
+    steps.extend(NodeId::all(nodes).map(|id| Step::Drift(id, Drift::default())));
     steps
 }
 
@@ -376,7 +376,7 @@ impl Draws {
 
     /// One of these items, if there is any.
     pub(crate) fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
-        let items: Vec<T> = items.into_iter().gather();
+        let items: Vec<T> = items.into_iter().collect();
         let index = usize::try_from(self.below(items.len().max(1) as u64)).ok()?;
         items.into_iter().nth(index)
     }

@@ -4,7 +4,7 @@
 use crate::protocol::Protocol;
 use crate::protocol::view::DescribeMessage;
 use crate::sim::{Cluster, Flight, Links, Step};
-use crate::types::{CompactSort, Gather, MessageId, NodeId, Process, Span, Time};
+use crate::types::{CompactSort, MessageId, NodeId, Process, Span, Time};
 
 /// The highest number of messages that one `settle` delivers. It only matters for a protocol that never stops sending.
 pub const MAX_SETTLED_MESSAGES: u64 = 10_000;
@@ -64,7 +64,7 @@ impl<P: Protocol> Cluster<P> {
             let is_cut = self.network().links.get(id.from, id.to).cut;
             if is_cut { Step::Drop(id) } else { Step::Deliver(id) }
         };
-        oldest_first.into_iter().map(step).gather()
+        oldest_first.into_iter().map(step).collect()
     }
 
     /// The oldest message on a link, of this kind or of any.

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use crate::kv::{KvError, Request, outcome_text};
 use crate::protocol::Answer;
 use crate::protocol::view::{DescribeMessage, Fact, MessageView, Shape, Sign};
-use crate::types::Gather;
 
 /// The content of a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -57,7 +56,7 @@ fn answer_bytes(answer: &Answer) -> u64 {
 fn request_view(request: &Request) -> MessageView {
     let origin = request.origin.map(|(client, seq)| Fact::new("request", format!("{seq} of {client}")));
     let read = request.read.map(|read| Fact::new("read by", read));
-    let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).chain(read).gather();
+    let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).chain(read).collect();
     client_message("request", None, request.command.to_string(), facts)
 }
 

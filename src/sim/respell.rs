@@ -4,7 +4,7 @@
 //! Only what was refused is respelt, so a valid line keeps its meaning. Keys, values of the store and sentences are
 //! never changed.
 
-use crate::types::{CompactSort, Gather, PushAll, fold_name};
+use crate::types::{CompactSort, fold_name};
 
 /// What keyboards and word processors of several languages put around a text.
 pub(crate) const QUOTES: [char; 10] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»'];
@@ -51,10 +51,10 @@ pub(crate) fn read_as_typed<T>(
     if as_it_is.is_ok() {
         return as_it_is;
     }
-    let (words, kinds): (Vec<&str>, _) = (line.split_whitespace().gather(), kinds());
+    let (words, kinds): (Vec<&str>, _) = (line.split_whitespace().collect(), kinds());
     let is_comment = |at: &usize| words[*at].trim_start_matches(INVISIBLE).starts_with('#') || words[*at] == "//";
     let comments = (0..words.len()).filter(is_comment).take(COMMENT_TRIES);
-    let mut ends: Vec<usize> = comments.chain([words.len()]).gather();
+    let mut ends: Vec<usize> = comments.chain([words.len()]).collect();
     // `Put c1 tag #1` is whole, but in `Say "A" # not "B"` the first `#` ends the line.
     ends.compact_sort_by_key(|end| words.get(*end).is_some_and(|word| !starts_comment(word)));
     let mut results = ends.into_iter().map(|end| read(&respell(&words[..end], &kinds).join(" ")));
@@ -90,7 +90,7 @@ fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
     let mut done = 0;
     let mut is_option = false;
     while let [word, after @ ..] = rest {
-        let open: Vec<&str> = words[done..].iter().rev().take(4).rev().map(String::as_str).gather();
+        let open: Vec<&str> = words[done..].iter().rev().take(4).rev().map(String::as_str).collect();
         let is_client = |word: &str| word.parse::<crate::types::ClientId>().is_ok();
         let (taken, kept): (usize, String) = match open[..] {
             [.., "put", client] if is_client(client) => (rest.len().min(2), rest[..rest.len().min(2)].join(" ")),
@@ -114,7 +114,7 @@ fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
                 // The value of `set priority n1=2` has its own `=`.
                 match is_option {
                     true if fresh.last().is_some_and(|last| last == "set") => {
-                        fresh.push_all(word.splitn(2, '=').filter(|part| !part.is_empty()).map(|part| {
+                        fresh.extend(word.splitn(2, '=').filter(|part| !part.is_empty()).map(|part| {
                             let is_name = word.starts_with(part);
                             if is_name { part.to_ascii_lowercase().replace('-', "_") } else { respell_value(part) }
                         }));

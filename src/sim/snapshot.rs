@@ -9,7 +9,7 @@ use crate::rng::StableHasher;
 use crate::sim::clients::ClientContext;
 use crate::sim::event::EventSummary;
 use crate::sim::{Client, ClientState, Cluster, Disk, Host, Network};
-use crate::types::{Gather, NodeId, NodeSet, Renaming, Time};
+use crate::types::{NodeId, NodeSet, Renaming, Time};
 
 /// A saved state of a cluster. Snapshots share the memory of nodes that are equal.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ impl<P: Protocol> Cluster<P> {
         };
         let clients = base.filter(|base| *base.clients == self.clients).map(|base| base.clients.clone());
         ClusterSnapshot {
-            nodes: NodeId::all(self.count()).map(node).gather(),
+            nodes: NodeId::all(self.count()).map(node).collect(),
             clients: clients.unwrap_or_else(|| Arc::new(self.clients.clone())),
             network: self.network.clone(),
             config: self.config.clone(),

@@ -25,7 +25,7 @@ use std::str::FromStr;
 use crate::kv::Command;
 use crate::protocol::{AdminCommand, FullBuild};
 use crate::sim::{DiskOp, Links, Roles, Rule, Step};
-use crate::types::{Gather, NodeId, NodeSet, unknown_name};
+use crate::types::{NodeId, NodeSet, unknown_name};
 
 /// The first words of all steps, for error messages.
 const FIRST_WORDS: &str = "crash, restart, pause, resume, timeout, isolate, partition, cut, heal, deliver, drop, \
@@ -53,7 +53,7 @@ impl Step {
     ///
     /// As [`Step::parse`], or if no node has the role.
     pub fn read(line: &str, timers: &[&'static str], roles: Roles) -> Result<Step, String> {
-        let words: Vec<&str> = line.split_whitespace().gather();
+        let words: Vec<&str> = line.split_whitespace().collect();
         let Some((&verb, rest)) = words.split_first() else {
             return Err(format!("the step is empty: expected {FIRST_WORDS}"));
         };

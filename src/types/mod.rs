@@ -3,7 +3,6 @@
 //! Each kind of value has its own type, so the compiler rejects a term where an index belongs. Each value has exactly
 //! one text, such as `n3` or `150ms`, which `Step` writes and reads.
 
-mod gather;
 mod ids;
 mod message_id;
 mod persistent_vec;
@@ -17,7 +16,6 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-pub(crate) use gather::{Gather, PushAll};
 pub use ids::{ClientId, MAX_NODES, NodeId, NodeSet, Process};
 pub use message_id::MessageId;
 pub use renaming::Renaming;

@@ -1,7 +1,7 @@
 //! Renaming of nodes, for symmetry reduction: the model checker explores only one of several states that differ only in
 //! the IDs of their nodes.
 
-use crate::types::{Gather, MAX_NODES, NodeId, NodeSet};
+use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 /// A permutation of all node IDs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,15 +39,15 @@ impl Renaming {
     pub fn all_within(groups: &[NodeSet], limit: usize) -> Vec<Renaming> {
         let mut all = vec![Renaming::IDENTITY];
         for group in groups {
-            let mut members: Vec<NodeId> = group.iter().gather();
+            let mut members: Vec<NodeId> = group.iter().collect();
             while all.len() * factorial(members.len()) > limit {
                 members.pop();
             }
             let permutations = permutations(&members);
             let combine = |permuted: &Vec<NodeId>| -> Vec<Renaming> {
-                all.iter().map(|renaming| renaming.with(&members, permuted)).gather()
+                all.iter().map(|renaming| renaming.with(&members, permuted)).collect()
             };
-            all = permutations.iter().flat_map(combine).gather();
+            all = permutations.iter().flat_map(combine).collect();
         }
         all
     }
@@ -72,9 +72,9 @@ fn permutations(members: &[NodeId]) -> Vec<Vec<NodeId>> {
     for _ in members {
         let extend = |start: &Vec<NodeId>| -> Vec<Vec<NodeId>> {
             let rest = members.iter().filter(|id| !start.contains(id));
-            rest.map(|id| start.iter().copied().chain([*id]).gather()).gather()
+            rest.map(|id| start.iter().copied().chain([*id]).collect()).collect()
         };
-        all = all.iter().flat_map(extend).gather();
+        all = all.iter().flat_map(extend).collect();
     }
     all
 }

@@ -5,8 +5,6 @@
 
 use std::cmp::Ordering;
 
-use crate::types::Gather;
-
 const SHARES_CODE: bool = cfg!(target_arch = "wasm32");
 
 /// Sorts a slice.
@@ -41,7 +39,7 @@ fn sort_by_positions<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
 
 /// For each position in turn, the position to swap it with, so that the items end up sorted.
 fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut from: Vec<usize> = (0..count).gather();
+    let mut from: Vec<usize> = (0..count).collect();
     merge_sort(&mut from, &mut vec![0; count / 2], compare);
     for place in 0..count {
         // An item before this place was swapped away already.

@@ -2,8 +2,6 @@
 
 use std::borrow::Cow;
 
-use crate::types::Gather;
-
 /// A name without what people write in different ways: `Pre-Vote`, `preVote` and `pre_vote` all give `prevote`.
 pub(crate) fn fold_name(name: &str) -> String {
     name.chars().filter(|c| !matches!(c, '-' | '_') && !c.is_whitespace()).map(|c| c.to_ascii_lowercase()).collect()
@@ -15,13 +13,13 @@ pub(crate) fn did_you_mean(typed: &str, names: impl IntoIterator<Item = impl AsR
     if typed.len() > LONGEST_NAME {
         return String::new();
     }
-    suggest(typed, &names.into_iter().map(|name| name.as_ref().to_string()).gather::<Vec<_>>())
+    suggest(typed, &names.into_iter().map(|name| name.as_ref().to_string()).collect::<Vec<_>>())
 }
 
 fn suggest(typed: &str, names: &[String]) -> String {
     let folded = fold_name(typed);
     let similar = names.iter().filter_map(|name| Some((distance(&folded, name)?, name)));
-    match similar.least_by(|(distance, _)| *distance) {
+    match similar.min_by_key(|(distance, _)| *distance) {
         Some((_, name)) if name != typed => format!(". Did you mean `{name}`?"),
         _ => String::new(),
     }

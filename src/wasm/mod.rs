@@ -42,7 +42,7 @@ use crate::playground::timeline::LoggedEvent;
 use crate::playground::{self, Submission};
 use crate::protocol::{Refusal, Value, Values};
 use crate::scenario::{Entry, EntryError, ErrorLocation, ReplayCheck, Run, Scenario, SeekTarget};
-use crate::types::{Gather, Span};
+use crate::types::Span;
 
 /// TypeScript declarations of what Rust returns. A test makes this file from the Rust types.
 #[wasm_bindgen(typescript_custom_section)]
@@ -165,7 +165,7 @@ fn entries(object: &JsValue) -> Result<Vec<(String, String)>, JsError> {
     // A getter can throw.
     let all = object_entries(object).map_err(|_| refuse("the settings cannot be read"))?;
     let pairs = all.iter().map(|pair| js_sys::Array::from(&pair)).filter(|pair| !pair.get(1).is_undefined());
-    Ok(pairs.map(|pair| (text(&pair.get(0)), text(&pair.get(1)))).gather())
+    Ok(pairs.map(|pair| (text(&pair.get(0)), text(&pair.get(1)))).collect())
 }
 
 fn settings(object: &JsValue) -> Result<Settings, JsError> {
@@ -201,7 +201,7 @@ fn scenario(entries: &JsEntries) -> Result<Scenario, JsValue> {
 
 /// The scenario of the entries under each of the rules with which it can have been stored.
 fn candidates(entries: &JsEntries) -> Result<Vec<Scenario>, JsValue> {
-    let entries: Vec<Entry> = js_sys::Array::from(entries).iter().map(|each| entry(&each)).gather();
+    let entries: Vec<Entry> = js_sys::Array::from(entries).iter().map(|each| entry(&each)).collect();
     let candidates = Scenario::candidates(&entries).map_err(|error| located_error(&entries, error))?;
     limits::check_scenario(&candidates[0]).map_err(refuse)?;
     Ok(candidates)

@@ -12,7 +12,7 @@ use std::cell::Cell;
 use super::history::{Answer, History, Op};
 use super::key_history::{KeyHistory, may_write};
 use super::search::{SearchResult, search};
-use crate::types::{CompactSort, Gather, PushAll};
+use crate::types::CompactSort;
 
 /// Among this many requests, all pairs are tried, and each request is removed on its own.
 const FEW: usize = 300;
@@ -28,7 +28,7 @@ pub(super) fn find_minimal(
     max_steps: u64,
 ) -> (Vec<usize>, bool) {
     let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
-    let mut answered: Vec<usize> = places.iter().copied().filter(|place| end(place).is_some()).gather();
+    let mut answered: Vec<usize> = places.iter().copied().filter(|place| end(place).is_some()).collect();
     answered.compact_sort_by_key(|place| (end(place), *place));
     let guess = answered.partition_point(|place| end(place) <= Some(blocked_at));
     let reducer = Reducer::new(history, overwrites, places, max_steps);
@@ -41,7 +41,7 @@ pub(super) fn find_minimal(
 /// outcome of all others.
 pub(super) fn fits_overwriting(history: &History, conflict: &[usize]) -> bool {
     let is_same_key = |place: &usize| history.requests[*place].key == history.requests[conflict[0]].key;
-    let places: Vec<usize> = (0..history.requests.len()).filter(is_same_key).gather();
+    let places: Vec<usize> = (0..history.requests.len()).filter(is_same_key).collect();
     !Reducer::new(history, true, &places, u64::MAX).is_conflict(conflict)
 }
 
@@ -60,7 +60,7 @@ struct Reducer<'a> {
 impl<'a> Reducer<'a> {
     fn new(history: &'a History, overwrites: bool, places: &[usize], max_steps: u64) -> Self {
         let mut writes: Vec<usize> =
-            places.iter().copied().filter(|place| may_write(&history.requests[*place])).gather();
+            places.iter().copied().filter(|place| may_write(&history.requests[*place])).collect();
         writes.compact_sort_by_key(|place| history.requests[*place].call);
         let (mut deletes, mut puts, mut values) = (Vec::new(), Vec::new(), Vec::new());
         for place in writes {
@@ -137,19 +137,19 @@ impl<'a> Reducer<'a> {
     fn with_useful_writes(&self, selected: &[usize]) -> Vec<usize> {
         let is_other = |place: &usize| selected.binary_search(place).is_err();
         let mut places = selected.to_vec();
-        places.push_all(self.deletes.iter().copied().filter(is_other).take(selected.len()));
+        places.extend(self.deletes.iter().copied().filter(is_other).take(selected.len()));
         let first_puts = (0..self.puts.len()).filter(|at| is_other(&self.puts[*at])).take(selected.len());
         let later = first_puts.inspect(|at| places.push(self.puts[*at])).last().map_or(0, |at| at + 1);
         let found = |place: &usize| match &self.history.requests[*place].returned {
             Some((_, Answer::Value(value))) => Some(&**value),
             _ => None,
         };
-        let mut found: Vec<&str> = selected.iter().filter_map(found).gather();
+        let mut found: Vec<&str> = selected.iter().filter_map(found).collect();
         found.compact_sort();
         for gets in found.chunk_by(|one, other| one == other) {
             let start = self.values.partition_point(|put| *put < (gets[0], later));
             let same = self.values[start..].iter().take_while(|(value, _)| *value == gets[0]);
-            places.push_all(same.map(|(_, at)| self.puts[*at]).filter(is_other).take(gets.len()));
+            places.extend(same.map(|(_, at)| self.puts[*at]).filter(is_other).take(gets.len()));
         }
         places.compact_sort();
         places

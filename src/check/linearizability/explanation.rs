@@ -2,7 +2,7 @@
 
 use super::conflict::fits_overwriting;
 use super::history::{Answer, History, Op, Request};
-use crate::types::{Gather, excerpt};
+use crate::types::excerpt;
 
 /// Explains why no order of these requests gives their answers.
 ///
@@ -35,7 +35,7 @@ pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[
         let request = &history.requests[*place];
         request.returned.as_ref().map(|(end, answer)| (*place, *end, answer))
     };
-    let last = conflict.iter().filter_map(answered).greatest_by(|(_, end, answer)| (**answer != Answer::Done, *end));
+    let last = conflict.iter().filter_map(answered).max_by_key(|(_, end, answer)| (**answer != Answer::Done, *end));
     let Some((place, _, answer)) = last else { return "No order explains these answers.".to_string() };
     let Request { key, op, .. } = &history.requests[place];
     let key = excerpt(key);
@@ -59,7 +59,7 @@ pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[
 
 /// The end of a sentence about the request at `place`: the role of the others in its conflict.
 pub(super) fn wherever(conflict: &[usize], place: usize, name: &dyn Fn(usize) -> String) -> String {
-    let others: Vec<&usize> = conflict.iter().filter(|other| **other != place).gather();
+    let others: Vec<&usize> = conflict.iter().filter(|other| **other != place).collect();
     match others[..] {
         [] => "because no request could have caused that".to_string(),
         [one] => format!("wherever {} is placed", name(*one)),
@@ -87,7 +87,7 @@ pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<
     let puts = || {
         conflict.iter().map(|place| &history.requests[*place]).filter(|request| is_put(request) && succeeded(request))
     };
-    let end = puts().filter_map(|put| put.returned.as_ref().map(|(end, _)| *end)).greatest()?;
+    let end = puts().filter_map(|put| put.returned.as_ref().map(|(end, _)| *end)).max()?;
     // Every delete that was called by then may have taken effect between two of the puts.
     let may_delete = |request: &&Request| {
         let was_refused = matches!(request.returned, Some((_, Answer::NotFound)));

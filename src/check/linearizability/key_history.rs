@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::types::{CompactSort, Gather, PushAll};
+use crate::types::CompactSort;
 
 use super::history::{Answer, History, Op, Request};
 
@@ -102,7 +102,7 @@ impl KeyHistory {
                 };
                 let index = result.answered.len();
                 result.answered.push(Answered { place, constraint, end: *end });
-                result.events.push_all([
+                result.events.extend([
                     Event { request: index, is_return: false, time: request.call },
                     Event { request: index, is_return: true, time: (*end).max(request.call) },
                 ]);
@@ -119,7 +119,7 @@ impl KeyHistory {
         result.unknown_deletes.compact_sort();
         unknown_puts.compact_sort();
         let by_value = unknown_puts.chunk_by(|one, other| one.0 == other.0);
-        result.unknown_puts = by_value.map(|same| (same[0].0, same.iter().map(|(_, put)| *put).gather())).gather();
+        result.unknown_puts = by_value.map(|same| (same[0].0, same.iter().map(|(_, put)| *put).collect())).collect();
         result
     }
 }

@@ -1,7 +1,5 @@
 //! Doubly linked lists from which the search removes items, and to which it restores them when it backtracks.
 
-use crate::types::Gather;
-
 /// Circular lists of the numbers below a count. Each list has one of the numbers as its head.
 #[derive(Debug)]
 pub(super) struct Lists {
@@ -12,7 +10,7 @@ pub(super) struct Lists {
 impl Lists {
     /// At first each number is a list of its own.
     pub(super) fn new(count: usize) -> Lists {
-        Lists { next: (0..count).gather(), previous: (0..count).gather() }
+        Lists { next: (0..count).collect(), previous: (0..count).collect() }
     }
 
     pub(super) fn push(&mut self, head: usize, item: usize) {

@@ -59,7 +59,7 @@ pub(crate) use store::{Store, shown as value_text};
 #[doc(hidden)]
 pub use crate::compat::linearizability::*;
 
-use crate::types::{CompactSort, Gather, Text};
+use crate::types::{CompactSort, Text};
 use key_history::KeyHistory;
 use search::{SearchResult, search};
 
@@ -132,15 +132,15 @@ pub fn check_each_key(history: &History, max_steps: u64) -> Vec<(Text, KeyVerdic
     places_by_key(history)
         .into_iter()
         .map(|(key, places)| (key, check_key(history, false, &places, max_steps)))
-        .gather()
+        .collect()
 }
 
 /// The keys in their order, each with the places of its requests.
 pub(crate) fn places_by_key(history: &History) -> Vec<(Text, Vec<usize>)> {
     let key = |place: &usize| &history.requests[*place].key;
-    let mut places: Vec<usize> = (0..history.requests.len()).gather();
+    let mut places: Vec<usize> = (0..history.requests.len()).collect();
     places.compact_sort_by_key(key);
-    places.chunk_by(|one, other| key(one) == key(other)).map(|same| (key(&same[0]).clone(), same.to_vec())).gather()
+    places.chunk_by(|one, other| key(one) == key(other)).map(|same| (key(&same[0]).clone(), same.to_vec())).collect()
 }
 
 pub(crate) fn check_key(history: &History, overwrites: bool, places: &[usize], max_steps: u64) -> KeyVerdict {

@@ -9,7 +9,7 @@ use std::collections::HashSet;
 
 use super::history::{Answer, Op};
 use crate::rng::StableHasher;
-use crate::types::{Gather, PushAll, Text};
+use crate::types::Text;
 
 /// The most states to keep for a key.
 pub(in crate::check) const MAX_STATES: usize = 2_000;
@@ -81,7 +81,7 @@ impl OnlineChecker {
             }
         }
         let distinct: HashSet<State> = self.states.drain(..).collect();
-        self.states.push_all(distinct);
+        self.states.extend(distinct);
         if self.pending[place].op == Op::Get {
             self.pending.remove(place);
         } else {
@@ -119,7 +119,7 @@ impl OnlineChecker {
         }
         let mut known: HashSet<State> = self.states.iter().cloned().collect();
         // If a request that was given up has led to a state, the value before it comes along.
-        let mut open: Vec<(State, Option<Option<Text>>)> = self.states.drain(..).map(|state| (state, None)).gather();
+        let mut open: Vec<(State, Option<Option<Text>>)> = self.states.drain(..).map(|state| (state, None)).collect();
         let mut found: HashSet<State> = HashSet::new();
         while let Some((state, before)) = open.pop() {
             if let Ok(at) = state.place(id) {
@@ -155,7 +155,7 @@ impl OnlineChecker {
                 return true;
             }
         }
-        self.states.push_all(found);
+        self.states.extend(found);
         !self.states.is_empty()
     }
 }

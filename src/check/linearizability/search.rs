@@ -33,7 +33,7 @@ use crate::rng::StableHasher;
 use super::key_history::{Constraint, KeyHistory, Value};
 use super::lists::Lists;
 use super::spare_puts::SparePuts;
-use crate::types::{CompactSort, Gather, PushAll};
+use crate::types::CompactSort;
 
 /// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -183,7 +183,7 @@ impl<'a> Search<'a> {
             self.undo();
         }
         let events = self.events.items(self.history.events.len());
-        let open: Vec<usize> = events.take_while(|at| !self.history.events[*at].is_return).gather();
+        let open: Vec<usize> = events.take_while(|at| !self.history.events[*at].is_return).collect();
         let choices = self.choices(&open, tried + 2);
         if choices.len() > tried + 1 {
             choice_points.push(ChoicePoint { length, tried: tried + 1 });
@@ -239,16 +239,16 @@ impl<'a> Search<'a> {
         let mut choices: Vec<(u64, Option<Reverse<usize>>, Choice)> = Vec::new();
         if self.value != 0 {
             let first = |constraint: Constraint| {
-                open.iter().filter(|at| request_of(at).constraint == constraint).least_by(|at| request_of(at).end)
+                open.iter().filter(|at| request_of(at).constraint == constraint).min_by_key(|at| request_of(at).end)
             };
             let answered = first(Constraint::Deleted);
             let can_delete = unknown_deletes.get(self.deletes_applied).is_some_and(|(call, _)| *call <= horizon);
             let delete = answered.map(|at| Choice::Answered(*at)).or(can_delete.then_some(Choice::UnknownDelete));
             if !self.history.overwrites {
-                return delete.into_iter().gather();
+                return delete.into_iter().collect();
             }
-            let end = [answered, first(Constraint::Absent(0))].iter().flatten().map(|at| request_of(at).end).least();
-            choices.push_all(delete.zip(end).map(|(delete, end)| (end, None, delete)));
+            let end = [answered, first(Constraint::Absent(0))].iter().flatten().map(|at| request_of(at).end).min();
+            choices.extend(delete.zip(end).map(|(delete, end)| (end, None, delete)));
         }
         let (mut wanted, mut offered) = (Vec::new(), Vec::new());
         let mut unread: Option<(u64, usize)> = None;
@@ -263,7 +263,7 @@ impl<'a> Search<'a> {
             match request.constraint {
                 // No put helps these.
                 Constraint::Absent(0) | Constraint::Present | Constraint::Deleted if self.value != 0 => {}
-                Constraint::Absent(1) => unread = unread.into_iter().chain([(request.end, *at)]).least(),
+                Constraint::Absent(1) => unread = unread.into_iter().chain([(request.end, *at)]).min(),
                 Constraint::Absent(value) => {
                     let end = self.first_reader(value).map_or(request.end, |end| end.min(request.end));
                     choices.push((end, None, Choice::Answered(*at)));
@@ -272,11 +272,11 @@ impl<'a> Search<'a> {
                     present = Some(present.map_or(request.end, |end| end.min(request.end)));
                 }
                 Constraint::Has(value) => {
-                    wanted.push_all(unknown_puts.binary_search_by_key(&value, |(value, _)| *value));
+                    wanted.extend(unknown_puts.binary_search_by_key(&value, |(value, _)| *value));
                 }
             }
         }
-        choices.push_all(unread.map(|(end, at)| (end, None, Choice::Answered(at))));
+        choices.extend(unread.map(|(end, at)| (end, None, Choice::Answered(at))));
         offered.compact_sort();
         wanted.compact_sort();
         wanted.dedup();
@@ -285,17 +285,17 @@ impl<'a> Search<'a> {
         let is_useful = |place: &&usize| offered.binary_search(&unknown_puts[**place].0).is_err();
         let choice = |place: &usize, end: u64| (end, Some(Reverse(*place)), Choice::UnknownPut(*place));
         for place in wanted.iter().filter(|place| self.spare_puts.is_called(**place)).filter(is_useful) {
-            let end = self.first_reader(unknown_puts[*place].0).into_iter().chain(present).least();
-            choices.push_all(end.map(|end| choice(place, end)));
+            let end = self.first_reader(unknown_puts[*place].0).into_iter().chain(present).min();
+            choices.extend(end.map(|end| choice(place, end)));
         }
         if let Some(end) = present {
             // Any put serves an answer that only needs some value.
             let others =
                 self.spare_puts.called().rev().filter(is_useful).filter(|place| wanted.binary_search(place).is_err());
-            choices.push_all(others.take(count).map(|place| choice(place, end)));
+            choices.extend(others.take(count).map(|place| choice(place, end)));
         }
         choices.compact_sort_by_key(|(end, rank, _)| Reverse((*end, *rank)));
-        choices.into_iter().rev().take(count).map(|(.., choice)| choice).gather()
+        choices.into_iter().rev().take(count).map(|(.., choice)| choice).collect()
     }
 
     /// The time of the first return that is not explained yet.
@@ -389,6 +389,6 @@ impl<'a> Search<'a> {
             Choice::UnknownPut(place) => self.history.unknown_puts[*place].1[next(&mut puts[*place])].1,
             Choice::UnknownDelete => self.history.unknown_deletes[next(&mut deletes)].1,
         };
-        self.order.iter().map(|(choice, _)| choice).map(place).gather()
+        self.order.iter().map(|(choice, _)| choice).map(place).collect()
     }
 }

@@ -14,7 +14,6 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, OnceLock};
 
 use crate::rng::StableHasher;
-use crate::types::Gather;
 
 use super::moves::Move;
 use super::outline::{Core, Message, Outline, mix};
@@ -146,7 +145,7 @@ impl Memo {
         if is_too_large {
             (old, slots, *self.bytes.get_mut()) = (Vec::new(), wanted(0), 0);
         }
-        (self.slots, *self.len.get_mut()) = ((0..slots).map(|_| Slot::new()).gather(), 0);
+        (self.slots, *self.len.get_mut()) = ((0..slots).map(|_| Slot::new()).collect(), 0);
         for slot in &mut old {
             if let Some((key, fact)) = slot.take() {
                 self.insert(key, fact, 0);

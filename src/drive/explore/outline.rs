@@ -9,7 +9,7 @@
 //! only in the ids of their nodes.
 
 use crate::rng::StableHasher;
-use crate::types::{MAX_CLIENTS, MAX_NODES, NodeId, Process, PushAll, Renaming};
+use crate::types::{MAX_CLIENTS, MAX_NODES, NodeId, Process, Renaming};
 
 use super::bounds::SearchSpace;
 use super::moves::Move;
@@ -157,8 +157,8 @@ impl Outline {
             let is_open = self.core.receivers[usize::from(message.to)].senders & 1 << message.from != 0;
             if is_open && !self.messages[..place].iter().any(blocks) {
                 moves.push(Move::Deliver(place));
-                moves.push_all(self.core.can_duplicate.then_some(Move::Duplicate(place)));
-                moves.push_all(self.core.can_drop.then_some(Move::Drop(place)));
+                moves.extend(self.core.can_duplicate.then_some(Move::Duplicate(place)));
+                moves.extend(self.core.can_drop.then_some(Move::Drop(place)));
             }
         }
         moves.extend_from_slice(&self.core.moves);

@@ -10,7 +10,7 @@ use crate::protocol::TimerName;
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, ClusterSnapshot, Payload, SimEvent, Step, StepEvent};
-use crate::types::{Gather, MessageId, NodeId, NodeSet, Process, PushAll, Renaming};
+use crate::types::{MessageId, NodeId, NodeSet, Process, Renaming};
 
 use super::bounds::{Bounds, SearchSpace, Usage};
 use super::moves::Move;
@@ -66,7 +66,7 @@ impl<P: Explorable> State<P> {
     /// `trace`, if there is one. Fails if one of the answers is wrong.
     pub(super) fn new(checked: CheckedCluster<P>, trace: &mut Option<Vec<Step>>) -> Result<Self, String> {
         let cluster = &checked.cluster;
-        let messages = cluster.network().flights().map(|flight| InFlight::new(flight.id, &flight.payload)).gather();
+        let messages = cluster.network().flights().map(|flight| InFlight::new(flight.id, &flight.payload)).collect();
         let mut state = State {
             dirty_nodes: NodeSet::first(cluster.count()),
             checked,
@@ -170,7 +170,7 @@ impl<P: Explorable> State<P> {
             match event {
                 StepEvent::Sim(SimEvent::Sent(id) | SimEvent::Duplicated { copy: id, .. }) => {
                     let flight = self.checked.cluster.network().flight(*id);
-                    self.messages.push_all(flight.map(|flight| InFlight::new(*id, &flight.payload)));
+                    self.messages.extend(flight.map(|flight| InFlight::new(*id, &flight.payload)));
                 }
                 StepEvent::Delivered(flight) | StepEvent::Lost(flight, _) => {
                     self.messages.retain(|message| message.id != flight.id);
@@ -218,7 +218,7 @@ impl<P: Explorable> State<P> {
     pub(super) fn outline(&mut self, space: &SearchSpace, Outline { core, messages }: &mut Outline) {
         self.update_hashes(space);
         messages.clear();
-        messages.push_all(self.messages.iter().map(|in_flight| in_flight.message));
+        messages.extend(self.messages.iter().map(|in_flight| in_flight.message));
         let (CheckedCluster { cluster, checker, .. }, width) = (&self.checked, space.renamings.len());
         let mut environment = StableHasher::default();
         if !space.bounds.extra_steps.is_empty() {
@@ -356,13 +356,13 @@ fn enable_moves<P: Explorable>(bounds: &Bounds, state: &State<P>, core: &mut Cor
                 && cluster.client_endpoints().contains(node)
         };
         for node in nodes().filter(accepts_requests) {
-            moves.push_all(can_write.then_some(Move::Request(client.id, node)));
-            moves.push_all(can_read.then_some(Move::Read(client.id, node)));
+            moves.extend(can_write.then_some(Move::Request(client.id, node)));
+            moves.extend(can_read.then_some(Move::Read(client.id, node)));
         }
     }
     if used.retries < bounds.retries {
         let waiting = cluster.clients().iter().filter(|client| client.pending.is_some());
-        moves.push_all(waiting.map(|client| Move::Retry(client.id)));
+        moves.extend(waiting.map(|client| Move::Retry(client.id)));
     }
-    moves.push_all((0..bounds.extra_steps.len()).filter(|place| used.extra_steps & 1 << place == 0).map(Move::Extra));
+    moves.extend((0..bounds.extra_steps.len()).filter(|place| used.extra_steps & 1 << place == 0).map(Move::Extra));
 }

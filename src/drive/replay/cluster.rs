@@ -6,7 +6,7 @@ use crate::drive::replay::Action;
 use crate::protocol::Protocol;
 use crate::protocol::view::DescribeMessage;
 use crate::sim::{Client, Cluster, Links, MessageOp, Setup, SimEvent, Step, StepEvent, message_kind, schedule};
-use crate::types::{Gather, MessageId, NodeId, Process, Time};
+use crate::types::{MessageId, NodeId, Process, Time};
 
 /// A new cluster in which only this invariant is checked: one bug may break several, but only this one counts.
 pub(crate) fn start<P: Protocol>(setup: Setup<P>, invariant: &str) -> CheckedCluster<P> {
@@ -85,7 +85,7 @@ impl<P: Protocol> ReplayedCluster for CheckedCluster<P> {
     }
 
     fn events(&self) -> Vec<&SimEvent> {
-        sim_events(&self.cluster).gather()
+        sim_events(&self.cluster).collect()
     }
 
     fn next_scheduled(&self) -> Option<(Time, Step)> {

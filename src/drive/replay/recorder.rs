@@ -5,7 +5,7 @@ use crate::drive::replay::replayer::Replayer;
 use crate::drive::replay::{Action, MessageOrigin, NumberedAction, ReplayResult, ReplayedAction, TimedStep};
 use crate::protocol::Protocol;
 use crate::sim::{MessageOp, Setup, SimEvent, Step};
-use crate::types::{ClientId, Gather, MessageId, Time};
+use crate::types::{ClientId, MessageId, Time};
 
 /// How to record a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -145,7 +145,7 @@ impl Recorder<'_> {
 
     /// Records an action for each copy that the network made at random in the last step.
     fn record_random_copies(&mut self) {
-        let copies: Vec<MessageId> = self.replayer.cluster.events().into_iter().filter_map(random_copy).gather();
+        let copies: Vec<MessageId> = self.replayer.cluster.events().into_iter().filter_map(random_copy).collect();
         for copy in copies {
             let original = MessageId { copy: 0, ..copy };
             let Some(origin) = self.replayer.origins.of(original) else { continue };

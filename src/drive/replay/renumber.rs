@@ -3,7 +3,7 @@
 use crate::drive::replay::{Action, MessageOrigin, NumberedAction};
 use crate::protocol::AdminCommand;
 use crate::sim::{Links, Step};
-use crate::types::{ClientId, Gather, MessageId, NodeId, NodeSet, Process};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 /// A change of ids. Actions that name a removed node or client are removed, too. A set of nodes only loses that node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -96,7 +96,7 @@ impl Renumber {
             Step::Isolate(id) => Step::Isolate(self.node(*id)?),
             Step::Partition(groups) => {
                 let groups = groups.iter().map(|group| self.set(*group)).filter(|group| !group.is_empty());
-                Step::Partition(Some(groups.gather::<Vec<_>>()).filter(|groups| !groups.is_empty())?)
+                Step::Partition(Some(groups.collect::<Vec<_>>()).filter(|groups| !groups.is_empty())?)
             }
             Step::Rule(links, rule) => Step::Rule(self.links(*links)?, *rule),
             Step::Drift(id, drift) => Step::Drift(self.node(*id)?, *drift),
@@ -132,6 +132,6 @@ impl Renumber {
     pub fn actions(self, actions: &[NumberedAction]) -> Vec<NumberedAction> {
         let renumbered =
             |numbered: &NumberedAction| Some(NumberedAction { action: self.action(&numbered.action)?, ..*numbered });
-        actions.iter().filter_map(renumbered).gather()
+        actions.iter().filter_map(renumbered).collect()
     }
 }

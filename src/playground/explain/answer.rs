@@ -7,7 +7,7 @@ use super::source::ExplainSource;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{EventText, Slot, Vocabulary};
 use crate::protocol::{Claims, Sentence, Topic, Values, claim};
-use crate::types::{CompactSort, Gather, NodeId, Process, PushAll};
+use crate::types::{CompactSort, NodeId, Process};
 
 /// Answers a question about one moment.
 pub(super) struct Explainer<'a> {
@@ -51,7 +51,7 @@ impl<'a> Explainer<'a> {
 
     /// All leaders, that of the latest epoch first.
     pub(super) fn leaders(&self) -> Vec<&'a NodeCard> {
-        let mut leaders: Vec<&NodeCard> = self.view.nodes.iter().filter(|card| card.is_leader()).gather();
+        let mut leaders: Vec<&NodeCard> = self.view.nodes.iter().filter(|card| card.is_leader()).collect();
         // Two leaders of Multi-Paxos can be in the same round. Then the ballot of the higher node is higher.
         leaders.compact_sort_by_key(|card| (card.epoch_number(), card.id));
         leaders.reverse();
@@ -83,7 +83,7 @@ impl<'a> Explainer<'a> {
         }
         match waiting {
             Some(waiting) => self.add_obstacles(waiting, waiting_for),
-            None => waiting_for.iter().for_each(|id| self.events.push_all(self.stop_event(id))),
+            None => waiting_for.iter().for_each(|id| self.events.extend(self.stop_event(id))),
         }
     }
 

@@ -4,7 +4,7 @@ use super::answer::Explainer;
 use super::breach::Breach;
 use crate::protocol::{Topic, claim};
 use crate::sim::DiskOp;
-use crate::types::{NodeId, PushAll};
+use crate::types::NodeId;
 
 /// An answer names no more breaches than this.
 const MAX_NAMED: usize = 3;
@@ -61,7 +61,7 @@ impl Explainer<'_> {
                 "restored from a backup, so it lost all that it had stored since"
             }
         ));
-        self.events.push_all(
+        self.events.extend(
             self.record
                 .last_event_of(id.into(), usize::MAX, |event| event.has("disk-wiped") || event.has("disk-restored")),
         );

@@ -4,7 +4,7 @@ use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
 use crate::protocol::{AdminCommand, NO_BUG};
 use crate::sim::{DiskOp, Step};
-use crate::types::{Gather, NodeId, PushAll, Time};
+use crate::types::{NodeId, Time};
 
 /// Something in a run that the guarantees assume not to happen.
 pub(crate) enum Breach {
@@ -26,12 +26,12 @@ impl Breach {
             };
             is_unsafe.then(|| Breach::Option(name.to_string(), value.to_string()))
         };
-        let mut breaches: Vec<Breach> = bug.and_then(|bug| setting("bug", bug)).into_iter().gather();
+        let mut breaches: Vec<Breach> = bug.and_then(|bug| setting("bug", bug)).into_iter().collect();
         for option in options {
-            breaches.push_all(setting(option.name, &option.initial));
+            breaches.extend(setting(option.name, &option.initial));
         }
         for RecordedStep { when, step, .. } in script {
-            breaches.push_all(match step {
+            breaches.extend(match step {
                 Step::ChangeDisk(node, op, _) if *op != DiskOp::Backup => Some(Breach::Disk(*node, *op, when.at)),
                 Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
                     Some(Breach::ForcedCluster(*node, when.at))

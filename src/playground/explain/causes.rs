@@ -14,7 +14,7 @@ use crate::playground::explain::record::{Changed, Event, Record, Rule};
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
-use crate::types::{CompactSort, Gather, MessageId, Process, PushAll, Time};
+use crate::types::{CompactSort, MessageId, Process, Time};
 
 /// The maximum length of a chain. A longer one is hard to follow.
 pub const LINKS: usize = 12;
@@ -73,12 +73,12 @@ impl Record {
         let all = self.nearest_first(of, MAX_ALL + 1, |event| self.all_causes(event));
         let mut steps: Vec<u64> = Vec::new();
         if all.len() <= MAX_ALL {
-            steps.push_all(all.iter().map(|event| self.events[*event].steps));
+            steps.extend(all.iter().map(|event| self.events[*event].steps));
             steps.compact_sort();
         }
         CausalPast {
             more: (relevant.len() - chain.len()) as u64,
-            chain: chain.into_iter().map(|event| self.link(event, name)).gather(),
+            chain: chain.into_iter().map(|event| self.link(event, name)).collect(),
             all: steps,
         }
     }
@@ -111,7 +111,10 @@ impl Record {
     fn all_causes(&self, index: usize) -> Vec<Cause> {
         let previous =
             self.events[index].who.iter().filter_map(|process| self.last_event_of(*process, index, |_| true));
-        previous.chain(self.relevant_causes(index).into_iter().map(|(event, _)| event)).map(|event| (event, 1)).gather()
+        previous
+            .chain(self.relevant_causes(index).into_iter().map(|(event, _)| event))
+            .map(|event| (event, 1))
+            .collect()
     }
 
     /// The direct causes that help to explain an event: the sending of the messages that arrived or were lost, and the
@@ -120,7 +123,7 @@ impl Record {
         let event = &self.events[index];
         let mut causes: Vec<Cause> = Vec::new();
         let mut add = |cause: Option<usize>, distance: u32| {
-            causes.push_all(cause.filter(|cause| *cause < index).map(|cause| (cause, distance)));
+            causes.extend(cause.filter(|cause| *cause < index).map(|cause| (cause, distance)));
         };
         for id in &event.arrived {
             add(self.sent_in(*id, index), 2);
@@ -216,7 +219,7 @@ impl Event {
     }
 
     fn highest_weight(&self) -> Option<Weight> {
-        self.lines.iter().map(|line| line.line.event.weight).greatest()
+        self.lines.iter().map(|line| line.line.event.weight).max()
     }
 
     /// The rules that explain [`Event::main_lines`].
@@ -228,7 +231,7 @@ impl Event {
     /// The most important lines that the event list has for this step, without those of others than `of`.
     pub(super) fn main_lines(&self, of: Option<Process>) -> impl Iterator<Item = &LoggedEvent> {
         let own = self.lines.iter().filter(move |line| of.zip(line.line.who).is_none_or(|(of, who)| of == who));
-        let weight = own.clone().map(|line| line.line.event.weight).greatest();
+        let weight = own.clone().map(|line| line.line.event.weight).max();
         own.filter(move |line| Some(line.line.event.weight) == weight).take(MAX_TEXTS)
     }
 
@@ -239,7 +242,7 @@ impl Event {
             None => line.event.text.clone(),
         };
         let section = self.main_lines(None).map(|line| line.line.event.section).find(|section| !section.is_empty());
-        let texts: Vec<String> = self.main_lines(None).map(text).gather();
+        let texts: Vec<String> = self.main_lines(None).map(text).collect();
         (if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") }, section.unwrap_or(""))
     }
 }

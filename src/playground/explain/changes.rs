@@ -5,7 +5,7 @@ use super::record::{Attempt, Challenge};
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Claims, Topic, claim};
 use crate::sim::LossReason;
-use crate::types::{Gather, MAX_NODES, NodeId, NodeSet, PushAll, Span};
+use crate::types::{MAX_NODES, NodeId, NodeSet, Span};
 
 /// Elections belong to one stretch if they are no further apart than this, or than five election timeouts.
 const CALM: Span = Span::secs(2);
@@ -38,8 +38,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn add_recent_changes(&mut self) {
         let stretch = self.last_stretch();
         let epochs = || stretch.iter().map(|attempt| attempt.epoch);
-        if !self.is_over(stretch) && epochs().greatest().unwrap_or(0) + 1 >= epochs().least().unwrap_or(0) + MANY_EPOCHS
-        {
+        if !self.is_over(stretch) && epochs().max().unwrap_or(0) + 1 >= epochs().min().unwrap_or(0) + MANY_EPOCHS {
             self.add_stretch(stretch);
             self.add_bad_timing(None);
         }
@@ -108,7 +107,7 @@ impl<'a> Explainer<'a> {
                 if crashed { "crashed" } else { "stepped down for lack of a majority" },
                 if count == 1 { "" } else { ", the first time" }
             ));
-            self.events.push_all(ends.next_back().map(|(event, _)| *event));
+            self.events.extend(ends.next_back().map(|(event, _)| *event));
         }
         for why in Challenge::ALL {
             for card in &self.view.nodes {
@@ -127,7 +126,7 @@ impl<'a> Explainer<'a> {
     /// Names a node that started most elections of a stretch and won none, and what keeps it from winning.
     fn add_disturber(&mut self, stretch: &[Attempt], started: u64) {
         let count = |node: NodeId, step| stretch.iter().filter(|it| (it.node, it.step) == (node, step)).count() as u64;
-        let Some(card) = self.view.nodes.iter().greatest_by(|card| count(card.id, LeadAttempt::Started)) else {
+        let Some(card) = self.view.nodes.iter().max_by_key(|card| count(card.id, LeadAttempt::Started)) else {
             return;
         };
         let (node, count, won) = (card.id, count(card.id, LeadAttempt::Started), count(card.id, LeadAttempt::Won));

@@ -7,7 +7,7 @@ use super::answer::Explainer;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::Shape;
 use crate::protocol::{Listed, Value, claim};
-use crate::types::{NodeSet, PushAll};
+use crate::types::NodeSet;
 
 impl Explainer<'_> {
     /// The answer to the question `elections`.
@@ -46,7 +46,7 @@ impl Explainer<'_> {
                 )),
                 Some(false) => self.say(claim!("would-lose"(node = card.id), "{node} would not win an election now.")),
             }
-            self.claims.push_all(reasons);
+            self.claims.extend(reasons);
         }
     }
 

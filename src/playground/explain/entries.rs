@@ -7,7 +7,7 @@ use super::futures::{Fate, Future, Search};
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Listed, Topic, claim, listed};
-use crate::types::{Gather, MAX_NODES, NodeId, NodeSet, PushAll};
+use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 /// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
 fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
@@ -71,8 +71,8 @@ impl Explainer<'_> {
         if self.assumptions_hold() && !self.run.claims(Topic::Committed(slot)).list.is_empty() {
             self.say(claim!("never-committed"(node, slot), "So this one is never committed there."));
         }
-        self.events.push_all(self.commit_event(slot));
-        self.events.push_all(self.arrival_of_slot(node, slot));
+        self.events.extend(self.commit_event(slot));
+        self.events.extend(self.arrival_of_slot(node, slot));
     }
 
     /// Says whether a committed entry stays.
@@ -95,7 +95,7 @@ impl Explainer<'_> {
         // Without a node, the entry of the latest leader is meant, or else the one with the most copies.
         let leader = self.leaders().into_iter().next();
         let copies = self.view.nodes.iter().rev().filter_map(|card| Some((card, card.slot(slot)?)));
-        let meant = copies.greatest_by(|(card, entry)| {
+        let meant = copies.max_by_key(|(card, entry)| {
             let is = |other: Option<&NodeCard>| other.is_some_and(|other| other.id == card.id);
             (is(of), is(leader), self.holders(entry).0.len(), entry.epoch.number)
         });
@@ -199,7 +199,7 @@ impl Explainer<'_> {
             ),
         };
         let mut claim = self.write("", &claim);
-        claim.schedule = steps.iter().map(ToString::to_string).gather();
+        claim.schedule = steps.iter().map(ToString::to_string).collect();
         self.push(claim);
         true
     }
@@ -208,7 +208,7 @@ impl Explainer<'_> {
     pub(super) fn add_uncommitted(&mut self, of: Option<NodeId>, slot: u64) {
         let claims = self.run.claims(Topic::Uncommitted(slot, of));
         for id in [of, claims.waiting].into_iter().flatten() {
-            self.events.push_all(self.arrival_of_slot(id, slot));
+            self.events.extend(self.arrival_of_slot(id, slot));
         }
         let leader = claims.waiting.map(|id| &self.view.nodes[id.index()]);
         self.add_claims(claims);
@@ -272,7 +272,7 @@ impl Explainer<'_> {
             return;
         }
         self.add_if_no_member(node);
-        self.events.push_all(self.arrival_of_slot(node, slot));
+        self.events.extend(self.arrival_of_slot(node, slot));
         match self.leaders().first() {
             Some(leader) if leader.id == node => self.add_uncommitted(Some(node), slot),
             Some(leader) if leader.epoch_number() < card.epoch_number() => self.add_later_epoch(card, leader),

@@ -9,7 +9,7 @@ use crate::kv::Command;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{RoleMark, Slot};
 use crate::sim::{Links, Step};
-use crate::types::{CompactSort, Gather, MessageId, NodeId, NodeSet, Process};
+use crate::types::{CompactSort, MessageId, NodeId, NodeSet, Process};
 
 /// How often the chosen node starts an election or sends heartbeats. It may need one election to learn the current term,
 /// two more against nodes of a higher priority, and then a few rounds to replicate its log.
@@ -62,7 +62,7 @@ pub(super) struct Search<'a> {
 impl Search<'_> {
     pub(super) fn find(&self, fate: Fate) -> Option<Future> {
         // The most telling schedules come first: a leader that needs no election, then a node with a rival entry.
-        let mut cards: Vec<&NodeCard> = self.view.nodes.iter().gather();
+        let mut cards: Vec<&NodeCard> = self.view.nodes.iter().collect();
         let rank = |card: &&NodeCard| {
             let is_other = fate == Fate::Committed && card.id != self.holder;
             (!card.is_leader(), card.slot(self.entry.index).is_none(), is_other, card.id)
@@ -140,7 +140,7 @@ impl Search<'_> {
                     play.send_request(&view);
                 }
                 (lost, led) = (0, led + 1);
-                let heartbeat = own.timers.iter().least_by(|timer| timer.due.since(timer.started));
+                let heartbeat = own.timers.iter().min_by_key(|timer| timer.due.since(timer.started));
                 if let Some(timer) = heartbeat {
                     play.take(Step::Timeout(node, timer.name));
                 }

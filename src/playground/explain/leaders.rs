@@ -5,7 +5,7 @@ use super::record::Event;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::{Landmark, RoleMark};
 use crate::protocol::{Topic, claim};
-use crate::types::{Gather, NodeId, Process, PushAll};
+use crate::types::{NodeId, Process};
 
 impl Explainer<'_> {
     pub(super) fn explain_leader(&mut self) {
@@ -47,7 +47,7 @@ impl Explainer<'_> {
 
     /// Says if a running node is in a later epoch than a leader.
     pub(super) fn add_latest_epoch(&mut self, leader: &NodeCard) {
-        let latest = self.view.nodes.iter().filter(|card| card.up).greatest_by(|card| card.epoch_number());
+        let latest = self.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number());
         if let Some(card) = latest.filter(|card| card.epoch_number() > leader.epoch_number()) {
             self.add_later_epoch(card, leader);
         }
@@ -90,7 +90,7 @@ impl Explainer<'_> {
         let claims = self.run.claims(Topic::NoLeader);
         let candidates = self.view.nodes.iter().filter(|card| !card.paused && claims.electable.contains(card.id));
         let timers = candidates.flat_map(|card| card.timers.iter().map(|timer| (timer.due, card.id, timer.name)));
-        let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).least();
+        let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).min();
         // Other protocols than Raft and Multi-Paxos do not say which nodes they miss.
         let is_vague = claims.list.iter().all(|(_, claim)| claim.kind() == "note");
         self.add_claims(claims);
@@ -111,7 +111,7 @@ impl Explainer<'_> {
             self.add_event(election + 1 + end);
         }
         for card in self.view.nodes.iter().filter(|card| card.up && card.node.mark == RoleMark::Seeking) {
-            self.events.push_all(self.last_election_event(card.id.into()));
+            self.events.extend(self.last_election_event(card.id.into()));
         }
     }
 

@@ -61,7 +61,7 @@ use serde::Serialize;
 
 use crate::playground::view::View;
 use crate::protocol::Reason;
-use crate::types::{CompactSort, Gather, NodeId};
+use crate::types::{CompactSort, NodeId};
 use answer::Explainer;
 
 /// The answer to a question.
@@ -114,9 +114,9 @@ pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
     let view = run.view(None);
     let candidacy = |node: NodeId| {
         let (wins, claims) = candidacy(run, record, &view, node);
-        Candidacy { node, wins, reasons: claims.iter().map(Claim::reason).gather() }
+        Candidacy { node, wins, reasons: claims.iter().map(Claim::reason).collect() }
     };
-    view.nodes.iter().map(|card| candidacy(card.id)).gather()
+    view.nodes.iter().map(|card| candidacy(card.id)).collect()
 }
 
 /// Whether a node of the view would win an election, and why.
@@ -159,7 +159,7 @@ pub(crate) fn explain(
     let answer = Answer {
         question: asked.to_string(),
         moment: format!("{}#{}", view.now, view.steps),
-        reasons: it.claims.iter().map(Claim::reason).gather(),
+        reasons: it.claims.iter().map(Claim::reason).collect(),
         past: record.causal_past(&it.events, &|process| it.name(process)),
     };
     Ok(Explained { claims: it.claims, answer })

@@ -4,7 +4,7 @@ use super::answer::Explainer;
 use super::causes::stops;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::protocol::{Listed, claim};
-use crate::types::{MAX_NODES, MessageId, NodeId, NodeSet, Process, PushAll};
+use crate::types::{MAX_NODES, MessageId, NodeId, NodeSet, Process};
 
 impl<'a> Explainer<'a> {
     fn is_cut(&self, from: Process, to: Process) -> bool {
@@ -75,7 +75,7 @@ impl<'a> Explainer<'a> {
             self.say(claim!("paused"(nodes = paused), "{nodes} {} paused.", paused.verb("is", "are")));
         }
         let stopped = down.0.or(paused.0);
-        stopped.iter().for_each(|id| self.events.push_all(self.stop_event(id)));
+        stopped.iter().for_each(|id| self.events.extend(self.stop_event(id)));
         stopped
     }
 

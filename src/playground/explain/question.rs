@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::types::{ClientId, Gather, MessageId, NodeId};
+use crate::types::{ClientId, MessageId, NodeId};
 
 /// A question about a moment of a run.
 ///
@@ -70,7 +70,7 @@ impl FromStr for Question {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let words: Vec<&str> = text.split_whitespace().gather();
+        let words: Vec<&str> = text.split_whitespace().collect();
         Ok(match words[..] {
             ["leader"] => Question::Leader,
             ["violation"] => Question::Violation,
@@ -113,7 +113,7 @@ impl FromStr for Asked {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        match text.split_whitespace().gather::<Vec<_>>()[..] {
+        match text.split_whitespace().collect::<Vec<_>>()[..] {
             ["changes"] | ["leader", "changes"] => Ok(Asked::Changes),
             _ => text.parse().map(Asked::About),
         }

@@ -8,7 +8,7 @@ use crate::protocol::view::{
 };
 use crate::protocol::{Answer, Protocol, Value};
 use crate::sim::{LossReason, SimEvent, StepEvent};
-use crate::types::{ClientId, Gather, MessageId, NodeId, NodeSet, Process, PushAll, SortedMap, Time};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// One step with its effects.
 #[derive(Clone, Debug, Default)]
@@ -93,7 +93,7 @@ impl NodeSummary {
         let epoch = node.epoch.map_or(0, |epoch| epoch.number);
         NodeSummary {
             election: (up, node.role, epoch, node.vote, node.leader, node.tally),
-            slots: (node.last_slot, node.peers.iter().map(|peer| peer.matched).gather()),
+            slots: (node.last_slot, node.peers.iter().map(|peer| peer.matched).collect()),
             committed: node.committed,
             leads: node.mark == RoleMark::Crown,
             voters: node.quorums.into_iter().fold(NodeSet::EMPTY, NodeSet::or),
@@ -180,7 +180,7 @@ impl Record {
     /// An empty record that starts at the present moment of a run.
     pub fn start<P: Protocol>(run: &ObservedRun<P>) -> Record {
         Record {
-            nodes: NodeId::all(run.cluster().count()).map(|id| NodeSummary::of(run, id)).gather(),
+            nodes: NodeId::all(run.cluster().count()).map(|id| NodeSummary::of(run, id)).collect(),
             event_count: run.event_count(),
             committed_before: run.view(None).committed,
             is_complete: run.steps() == 0,
@@ -196,7 +196,7 @@ impl Record {
             at: run.now(),
             step,
             lines: run.logged_events(self.event_count),
-            who: cluster.changed_nodes().iter().map(Process::from).gather(),
+            who: cluster.changed_nodes().iter().map(Process::from).collect(),
             ..Event::default()
         };
         self.event_count = run.event_count();
@@ -231,7 +231,7 @@ impl Record {
         silence: &dyn Fn(NodeId, NodeId) -> Challenge,
     ) {
         let leaders = NodeId::all(count).zip(&self.nodes).filter(|(_, node)| node.leads);
-        let leader = leaders.greatest_by(|(_, node)| node.election.2).map(|(id, node)| (id, node.voters));
+        let leader = leaders.max_by_key(|(_, node)| node.election.2).map(|(id, node)| (id, node.voters));
         let known = self.nodes.len();
         for id in NodeId::all(count).filter(|id| changed.contains(*id) || id.index() >= known) {
             self.compare(&mut event, id, NodeSummary::of(run, id));
@@ -328,12 +328,12 @@ impl Event {
 
     fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {
         let rule = note.rule();
-        self.rules.push_all(rule.map(|text| {
+        self.rules.extend(rule.map(|text| {
             let Description { weight, section, .. } = note.describe_with_kind();
             Rule { text, section, weight }
         }));
-        self.applied.push_all(note.applied_request().map(|applied| (node, applied)));
-        self.attempts.push_all(note.lead_attempt().map(|step| (node, step)));
+        self.applied.extend(note.applied_request().map(|applied| (node, applied)));
+        self.attempts.extend(note.lead_attempt().map(|step| (node, step)));
         if note.is_refusal() {
             self.refusals.push((node, note.describe_with_kind(), rule));
         }
@@ -350,7 +350,7 @@ impl Event {
             SimEvent::RequestAnswered(client, request, _, answer) => {
                 self.add_process((*client).into());
                 if matches!(answer, Answer::Done(_) | Answer::Failed | Answer::Expired) {
-                    self.answered.push_all(request.origin.map(|(_, seq)| (*client, seq)));
+                    self.answered.extend(request.origin.map(|(_, seq)| (*client, seq)));
                 }
             }
             SimEvent::Crashed(node, _)
@@ -377,9 +377,9 @@ impl Event {
     fn add_other_changes(&mut self) {
         let is_new = |process: &Process| self.changed.iter().all(|(other, _)| other != process);
         let matters = |process: &Process| matches!(process, Process::Client(_)) || self.is_logged_for(*process);
-        let more: Vec<Process> = self.who.iter().copied().filter(|who| is_new(who) && matters(who)).gather();
+        let more: Vec<Process> = self.who.iter().copied().filter(|who| is_new(who) && matters(who)).collect();
         let changed = Changed { logged: true, ..Changed::default() };
-        self.changed.push_all(more.into_iter().map(|process| (process, changed)));
+        self.changed.extend(more.into_iter().map(|process| (process, changed)));
     }
 
     /// Whether the event log mentions the process, not only in a detail.

@@ -4,7 +4,7 @@ use super::answer::Explainer;
 use crate::kv::{Command, KvError, outcome_text};
 use crate::protocol::claim;
 use crate::protocol::view::AppliedRequest;
-use crate::types::{ClientId, NodeId, PushAll};
+use crate::types::{ClientId, NodeId};
 
 impl<'a> Explainer<'a> {
     pub(super) fn explain_request(&mut self, client: ClientId, seq: Option<u64>) -> Result<(), String> {
@@ -52,7 +52,7 @@ impl<'a> Explainer<'a> {
             ),
         });
         self.events.push(applied_in);
-        self.events.push_all(self.commit_event(slot));
+        self.events.extend(self.commit_event(slot));
         if self.assumptions_hold() {
             self.add_earlier_command(applied);
         }

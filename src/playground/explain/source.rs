@@ -6,7 +6,7 @@ use crate::playground::view::View;
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, NodeView, RoleMark, Vocabulary, Window};
 use crate::protocol::{Claims, ClusterState, Explanation, Protocol, Topic};
 use crate::sim::{Cluster, Links, Payload, Step, StepEvent};
-use crate::types::{ClientId, Gather, MessageId, NodeId, NodeSet, PushAll, Spread};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Spread};
 
 /// A run at the moment of the question, for any protocol.
 pub trait ExplainSource {
@@ -112,7 +112,7 @@ impl TriedElection {
         if from == Some(candidate) {
             let latest = trial.refusals();
             self.refusals.retain(|(node, _)| Some(*node) != to || latest.is_empty());
-            self.refusals.push_all(latest);
+            self.refusals.extend(latest);
         }
         let Some(node) = to.filter(|to| *to == candidate).and_then(|id| trial.node(id)) else { return };
         self.wins = node.mark == RoleMark::Crown;
@@ -141,7 +141,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
             let node = node.as_ref()?;
             Some((node.is_leader(), node.epoch(), node.slot_of(origin)?, id))
         });
-        slots.greatest().map(|(_, _, slot, id)| (id, slot))
+        slots.max().map(|(_, _, slot, id)| (id, slot))
     }
 
     fn knows_committed(&self, slot: u64) -> Option<NodeId> {
@@ -165,7 +165,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
     fn message_content(&self, message: MessageId) -> Option<String> {
         let Payload::Protocol(message) = &self.cluster().network().flight(message)?.payload else { return None };
         let facts: Vec<String> =
-            message.view().facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).gather();
+            message.view().facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect();
         Some(facts.join(", "))
     }
 
@@ -184,7 +184,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
                 _ => cluster.config(),
             },
             nodes: cluster.states(),
-            disks: NodeId::all(cluster.count()).map(|id| cluster.host(id).disk.durable()).gather(),
+            disks: NodeId::all(cluster.count()).map(|id| cluster.host(id).disk.durable()).collect(),
             connected: &|a, b| responds(a) && responds(b) && open(a, b) && open(b, a),
         };
         P::claims(&state, topic)
@@ -235,6 +235,6 @@ fn config_of_leader<P: Protocol>(cluster: &Cluster<P>, of: Option<NodeId>) -> &P
         let leader = cluster.states()[id.index()].as_ref().filter(|node| node.is_leader());
         leader.map(|node| (of == Some(*id), node.epoch()))
     };
-    let leader = NodeId::all(cluster.count()).greatest_by(rank).filter(|id| rank(id).is_some());
+    let leader = NodeId::all(cluster.count()).max_by_key(rank).filter(|id| rank(id).is_some());
     leader.map_or(cluster.config(), |id| cluster.config_of(id))
 }

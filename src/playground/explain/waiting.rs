@@ -5,7 +5,7 @@ use super::entries::superseded_entry;
 use super::record::Event;
 use crate::playground::view::{ClientCard, RunningRequest};
 use crate::protocol::{Topic, Value, claim};
-use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, PushAll};
+use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 impl Explainer<'_> {
     pub(super) fn explain_waiting(&mut self, card: &ClientCard, running: &RunningRequest) {
@@ -49,7 +49,7 @@ impl Explainer<'_> {
             self.add_superseded(node, entry);
         } else if card.slot(slot).is_some_and(|entry| entry.committed) {
             self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
-            self.events.push_all(self.commit_event(slot));
+            self.events.extend(self.commit_event(slot));
         }
         let waits = card.node.applied < slot;
         // A stale leader still tries to commit an entry that has lost its place.

@@ -20,7 +20,7 @@ use crate::playground::settings::{SettingsError, TomlString};
 use crate::protocol::{InitialDisk, InitialState, Protocol};
 use crate::rng::Ratio;
 use crate::sim::{Drift, LinkRules, Setup};
-use crate::types::{Gather, NodeId, Spread};
+use crate::types::{NodeId, Spread};
 
 /// The environment of a run at its start. Values that are not set have the default.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -61,7 +61,7 @@ impl Environment {
     }
 
     fn parse(&mut self, name: &str, value: &str) -> Result<bool, String> {
-        let path: Vec<&str> = name.split('.').gather();
+        let path: Vec<&str> = name.split('.').collect();
         match path[..] {
             ["network", "latency"] => self.latency = Some(value.parse()?),
             ["network", "loss"] => self.loss = Some(value.parse()?),
@@ -180,15 +180,15 @@ fn entry<T: Default>(list: &mut Vec<(NodeId, T)>, id: NodeId) -> &mut T {
 /// Parses a log.
 fn slots(text: &str) -> Result<Vec<(u64, Command)>, String> {
     let entries: Vec<&str> = match text.contains(',') || text.bytes().any(|b| b.is_ascii_alphabetic()) {
-        true => text.split(',').map(str::trim).gather(),
-        false => text.split_whitespace().gather(),
+        true => text.split(',').map(str::trim).collect(),
+        false => text.split_whitespace().collect(),
     };
     let invalid = |entry: &str| {
         let expected = "expected terms, `1 1 2`, or terms with commands and commas, `1 put a val_1, 2, 2 delete a`";
         format!("`{entry}` is not a log entry: {expected}")
     };
     let entry = |entry: &str| -> Result<(u64, Command), String> {
-        let words: Vec<&str> = entry.split_whitespace().gather();
+        let words: Vec<&str> = entry.split_whitespace().collect();
         let (term, command) = words.split_first().ok_or_else(|| invalid(entry))?;
         let command = match command {
             [] => Command::Noop,
@@ -197,7 +197,7 @@ fn slots(text: &str) -> Result<Vec<(u64, Command)>, String> {
         };
         Ok((epoch(term).map_err(|_| invalid(entry))?, command))
     };
-    entries.into_iter().map(entry).gather()
+    entries.into_iter().map(entry).collect()
 }
 
 /// A log as [`slots`] parses it.
@@ -210,7 +210,7 @@ fn slots_text(slots: &[(u64, Command)]) -> String {
             None if *command == Command::Noop => term.to_string(),
             None => format!("{term} {command}"),
         })
-        .gather();
+        .collect();
     texts.join(if has_commands { ", " } else { " " })
 }
 

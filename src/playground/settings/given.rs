@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use crate::kv::Command;
 use crate::playground::settings::SettingsError;
 use crate::protocol::{InitialContent, InitialDisk, InitialMembers, InitialState};
-use crate::types::{CompactSort, Gather, NodeId, NodeSet};
+use crate::types::{CompactSort, NodeId, NodeSet};
 
 /// The start of every such key. The rest is the name of the field, or [`CHANGE`].
 const PREFIX: &str = "given ";
@@ -64,7 +64,7 @@ pub(super) fn parse_field(name: &str, text: &str) -> Result<Slot, String> {
 
 /// The index and the term of the last entry in a snapshot. Both are 0 if there is none.
 fn parse_snapshot(text: &str) -> Result<(usize, u64), String> {
-    let numbers = match text.split_whitespace().gather::<Vec<_>>()[..] {
+    let numbers = match text.split_whitespace().collect::<Vec<_>>()[..] {
         ["none" | "0"] | ["0", "term", "0"] => return Ok((0, 0)),
         [index, "term", term] => index.parse::<u64>().ok().zip(epoch(term).ok()),
         _ => None,
@@ -109,7 +109,7 @@ pub(super) fn base(disk: &InitialDisk) -> (usize, u64) {
 pub(super) fn states(given: &[(NodeId, InitialDisk)], count: u8) -> Result<Vec<(NodeId, InitialState)>, SettingsError> {
     let empty = InitialDisk::default();
     let disk_of = |id| (id, given.iter().find(|(node, _)| *node == id).map_or(&empty, |(_, disk)| disk));
-    let mut disks: Vec<(NodeId, &InitialDisk)> = NodeId::all(count).map(disk_of).gather();
+    let mut disks: Vec<(NodeId, &InitialDisk)> = NodeId::all(count).map(disk_of).collect();
     disks.compact_sort_by_key(|(id, disk)| (base(disk).0, *id));
     let all = InitialMembers { voters: NodeSet::first(count), ..InitialMembers::default() };
     let usual = disks.iter().find_map(|(_, disk)| value(disk, "members")?.parse().ok()).unwrap_or(all);
@@ -167,7 +167,7 @@ fn replaced_slots(
     };
     let candidates = others.iter().map(|(id, state)| (id, state, fitting(state))).filter(|(.., length)| *length > 0);
     // Entries of the snapshot's term are certainly in it, and so are committed ones. Others may be.
-    let best = candidates.greatest_by(|(id, state, length)| {
+    let best = candidates.max_by_key(|(id, state, length)| {
         let last = state.slots[length - 1].0;
         (if last == term { *length } else { 0 }, state.commit.min(*length), last, *length, Reverse(**id))
     });

@@ -12,7 +12,7 @@ use std::fmt;
 
 use crate::protocol::{ADDED_RULES, FromSizes, ProcessKind, Protocol, ProtocolOption};
 use crate::sim::{Refused, Setup};
-use crate::types::{Gather, MAX_CLIENTS, PushAll};
+use crate::types::MAX_CLIENTS;
 
 /// The settings of a run. Settings that are not set have the protocol's default.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -114,14 +114,14 @@ impl Settings {
     /// The names and values of the settings that the page's form shows. Options and the environment are not among them.
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut pairs = vec![("protocol", self.protocol.clone()), ("seed", self.seed.to_string())];
-        pairs.push_all(self.sizes.iter().map(|(name, size)| (*name, size.to_string())));
+        pairs.extend(self.sizes.iter().map(|(name, size)| (*name, size.to_string())));
         if self.traffic {
             pairs.push(("traffic", "true".to_string()));
         }
         if self.asks_to_overwrite() {
             pairs.push((OVERWRITE, "true".to_string()));
         }
-        pairs.push_all(self.bug.clone().map(|bug| ("bug", bug)));
+        pairs.extend(self.bug.clone().map(|bug| ("bug", bug)));
         pairs
     }
 
@@ -145,11 +145,11 @@ impl Settings {
     }
 
     fn sizes_of(&self, kinds: &[ProcessKind]) -> Result<Vec<u8>, SettingsError> {
-        let sizes: Vec<u8> = kinds.iter().map(|kind| self.size(kind)).gather::<Result<_, _>>()?;
+        let sizes: Vec<u8> = kinds.iter().map(|kind| self.size(kind)).collect::<Result<_, _>>()?;
         let has_size = |name: &str| name == CLIENTS.name || kinds.iter().any(|kind| kind.name == name);
         // To ignore settings of another protocol would hide a mistake.
         if let Some((name, _)) = self.sizes.iter().find(|(name, _)| !has_size(name)) {
-            let expected: Vec<&str> = kinds.iter().map(|kind| kind.name).chain([CLIENTS.name]).gather();
+            let expected: Vec<&str> = kinds.iter().map(|kind| kind.name).chain([CLIENTS.name]).collect();
             let why = format!("{} has no setting `{name}`: expected {}", self.protocol, expected.join(", "));
             return Err(SettingsError::value(name, why));
         }

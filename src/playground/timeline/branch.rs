@@ -9,7 +9,7 @@ use crate::playground::timeline::Moment;
 use crate::playground::timeline::observed_run::RunState;
 use crate::protocol::view::{Epoch, Landmark};
 use crate::sim::Step;
-use crate::types::{Gather, PersistentVec, PushAll, Time};
+use crate::types::{PersistentVec, Time};
 
 /// How many steps lie between two checkpoints.
 ///
@@ -151,11 +151,11 @@ impl<M: RunState> Branch<M> {
             parent: Some(self.id),
             fork: at,
             created_by_undo: false,
-            script: self.script.iter().take_while(|recorded| recorded.before < at.steps).cloned().gather(),
+            script: self.script.iter().take_while(|recorded| recorded.before < at.steps).cloned().collect(),
             played_lines: self.lines_played_by(at).to_vec(),
-            checkpoints: self.checkpoints.iter().take_while(|kept| up_to(&kept.steps())).cloned().gather(),
+            checkpoints: self.checkpoints.iter().take_while(|kept| up_to(&kept.steps())).cloned().collect(),
             key_events,
-            epochs: self.epochs.iter().take_while(|(_, steps, _)| up_to(steps)).cloned().gather(),
+            epochs: self.epochs.iter().take_while(|(_, steps, _)| up_to(steps)).cloned().collect(),
             end: at,
         }
     }
@@ -183,7 +183,7 @@ impl<M: RunState> Branch<M> {
             self.key_events.push(KeyEvent { at: position.at, steps: position.steps, kind: *kind });
         }
         let highest = self.epochs.last().map_or(0, |(_, _, epoch)| epoch.number);
-        self.epochs.push_all(run.epoch_above(highest).map(|epoch| (position.at, position.steps, epoch)));
+        self.epochs.extend(run.epoch_above(highest).map(|epoch| (position.at, position.steps, epoch)));
         let last = self.checkpoints.last().map_or(0, |kept| kept.steps());
         let idle = self.key_events.last().is_none_or(|event| event.steps <= last);
         let distance = if idle { CHECKPOINT_EVERY_IDLE } else { CHECKPOINT_EVERY };

@@ -9,7 +9,7 @@ use crate::check::Violation;
 use crate::protocol::view::{Description, EventText, Landmark, Weight};
 use crate::protocol::{NodeName, Protocol, Values, sentence};
 use crate::sim::{Cluster, FlightView, StepEvent};
-use crate::types::{Gather, Process, PushAll, Span, Time};
+use crate::types::{Process, Span, Time};
 
 /// How many events are kept, and how many details. They have separate limits, because an idle cluster logs only
 /// details, and those must not displace the events that matter.
@@ -127,7 +127,7 @@ impl EventLog {
 
     fn push(&mut self, at: Time, who: Option<Process>, event: Description) {
         self.count += 1;
-        self.landmarks.push_all(event.landmark);
+        self.landmarks.extend(event.landmark);
         let lines = if event.weight == Weight::Detail { &mut self.details } else { &mut self.story };
         lines.push_back(Entry { number: self.count, at, who, event, line: OnceLock::new() });
         if lines.len() > KEPT_EVENTS {
@@ -159,7 +159,7 @@ impl EventLog {
 
     /// The same with their texts.
     pub(super) fn write(&self, since: u64, name: NodeName<'_>) -> Vec<LoggedEvent> {
-        self.events(since).map(|entry| entry.write(name)).gather()
+        self.events(since).map(|entry| entry.write(name)).collect()
     }
 
     /// The lost messages that are still visible.

@@ -10,7 +10,7 @@ use crate::playground::timeline::event_log::{EventLine, EventLog, LoggedEvent};
 use crate::protocol::view::{AppliedRequest, DescribeNote, Epoch, Landmark, Window};
 use crate::protocol::{Protocol, Refusal, refusal};
 use crate::sim::{Cluster, FlightView, Refused, Setup, Step, StepEvent, schedule};
-use crate::types::{Gather, Time};
+use crate::types::Time;
 
 /// A run at one moment, as time travel sees it.
 pub trait RunState {
@@ -309,7 +309,7 @@ impl<P: Protocol> RunState for ObservedRun<P> {
     fn epoch_above(&self, number: u64) -> Option<Epoch> {
         let changed =
             self.cluster().changed_nodes().iter().filter_map(|id| self.cluster().states()[id.index()].as_ref());
-        let highest = changed.greatest_by(|state| state.epoch()).filter(|state| state.epoch() > number)?;
+        let highest = changed.max_by_key(|state| state.epoch()).filter(|state| state.epoch() > number)?;
         highest.observe_keys(self.cluster().config(), Window { from: 1, count: 0 }, ShownKeys::None).epoch
     }
 

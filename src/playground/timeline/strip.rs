@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::playground::timeline::{RunState, Timeline};
 use crate::protocol::view::{Epoch, Landmark};
-use crate::types::{Gather, Time};
+use crate::types::Time;
 
 /// A branch as a strip.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -58,6 +58,6 @@ impl<M: RunState> Timeline<M> {
             }
         }
         let epochs = branch.epochs.iter().map(|(at, _, epoch)| EpochSpan { at: *at, epoch: epoch.clone() });
-        Strip { end: branch.end.at, epochs: epochs.gather(), key_events }
+        Strip { end: branch.end.at, epochs: epochs.collect(), key_events }
     }
 }

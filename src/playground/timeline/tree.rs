@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::playground::timeline::branch::{Branch, Position};
 use crate::playground::timeline::{Moment, PlayedLine, RecordedStep, RunState, Timeline};
 use crate::sim::Refused;
-use crate::types::{Gather, Time};
+use crate::types::Time;
 
 /// The longest name of a branch, in characters.
 const LONGEST_NAME: usize = 60;
@@ -73,7 +73,7 @@ impl<M: RunState> Timeline<M> {
         self.undone.clear();
         self.branch_mut().created_by_undo = false;
         let unused: Vec<u32> =
-            self.branches.iter().filter(|branch| branch.created_by_undo).map(|branch| branch.id).gather();
+            self.branches.iter().filter(|branch| branch.created_by_undo).map(|branch| branch.id).collect();
         unused.into_iter().for_each(|id| self.remove_branch(id));
     }
 
@@ -113,7 +113,7 @@ impl<M: RunState> Timeline<M> {
             manual_steps: branch.script.iter().filter(|recorded| branch.by_hand(recorded)).count() as u64,
             current: branch.id == current,
         };
-        self.branches.iter().filter(is_listed).map(card).gather()
+        self.branches.iter().filter(is_listed).map(card).collect()
     }
 
     /// The id of the current branch.
@@ -255,7 +255,7 @@ impl<M: RunState> Timeline<M> {
         self.branches.push(branch);
         let common = |branch: &Branch<M>| Some((self.common_steps(branch.id, self.last_id).ok()?, branch.id));
         let rest = &self.branches[..self.branches.len() - 1];
-        let Some((steps, parent)) = rest.iter().filter_map(common).greatest_by(|(steps, id)| (*steps, u32::MAX - id))
+        let Some((steps, parent)) = rest.iter().filter_map(common).max_by_key(|(steps, id)| (*steps, u32::MAX - id))
         else {
             return;
         };

@@ -15,7 +15,7 @@ use crate::playground::view::{
 use crate::protocol::view::{DescribeMessage, NodeView, RoleMark, Window};
 use crate::protocol::{Invariant, Protocol, TimerName};
 use crate::sim::{Client, ClientState, Cluster, FlightView, LinkRules, LinkTable, Timers};
-use crate::types::{Gather, MessageId, NodeId, Process, PushAll, Time};
+use crate::types::{MessageId, NodeId, Process, Time};
 
 /// The maximum number of slots of each log in a view.
 pub const WINDOW: u64 = 24;
@@ -36,8 +36,8 @@ impl View {
     ) -> View {
         let cluster = run.cluster();
         let links = &cluster.network().links;
-        let states: Vec<Option<Cow<'_, P>>> = ids(cluster).map(|id| state(cluster, id)).gather();
-        let last_slot = states.iter().filter_map(Option::as_ref).map(|state| state.last_slot()).greatest().unwrap_or(0);
+        let states: Vec<Option<Cow<'_, P>>> = ids(cluster).map(|id| state(cluster, id)).collect();
+        let last_slot = states.iter().filter_map(Option::as_ref).map(|state| state.last_slot()).max().unwrap_or(0);
         let from = from_slot.unwrap_or((last_slot + 1).saturating_sub(WINDOW)).max(1);
         let window = Window { from, count: WINDOW };
         let observe = |id: NodeId| {
@@ -51,7 +51,7 @@ impl View {
         let node = |id| node_card(machine(cluster, id), observe(id), cluster.client_endpoints(), links);
         let mut messages: Vec<MessageCard> = Vec::new();
         if with_messages {
-            messages.push_all(run.recently_lost().map(|(at, message)| message_card(message.clone(), Some(*at), false)));
+            messages.extend(run.recently_lost().map(|(at, message)| message_card(message.clone(), Some(*at), false)));
             let held: usize = ids(cluster).map(|id| cluster.host(id).held.len()).sum();
             for (index, flight) in cluster.pending_messages().enumerate() {
                 messages.push(message_card(flight.view(), None, index < held));
@@ -65,11 +65,11 @@ impl View {
             event_count: run.event_count(),
             hash: format!("{:016x}", cluster.trace_hash()),
             traffic: cluster.traffic(),
-            nodes: ids(cluster).map(node).gather(),
+            nodes: ids(cluster).map(node).collect(),
             messages,
             links: link_cards(links),
             network: link_properties(&links.ordinary),
-            clients: cluster.clients().iter().map(client_card).gather(),
+            clients: cluster.clients().iter().map(client_card).collect(),
             committed: states
                 .iter()
                 .filter_map(Option::as_ref)
@@ -77,7 +77,7 @@ impl View {
                 .fold(P::last_committed(run.invariant_state()), u64::max),
             last_slot,
             violation: run.violation().map(violation_card),
-            broken: run.violations().iter().map(|violation| violation.invariant).gather(),
+            broken: run.violations().iter().map(|violation| violation.invariant).collect(),
             timeline: TimelineStatus::default(),
         }
     }
@@ -128,7 +128,7 @@ fn machine<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> Machine<'_> {
         paused: host.paused,
         unflushed: host.disk.unflushed(),
         timers: &host.timers,
-        timer_names: P::Timer::ALL.iter().map(|timer| timer.name()).gather(),
+        timer_names: P::Timer::ALL.iter().map(|timer| timer.name()).collect(),
     }
 }
 
@@ -145,7 +145,7 @@ fn node_card(machine: Machine<'_>, node: NodeView, client_endpoints: &[NodeId], 
         accepts_clients: client_endpoints.contains(&id),
         drift: timers.drift.is_off().then(|| timers.drift.to_string()),
         unflushed: unflushed as u64,
-        timers: timer_names.into_iter().enumerate().filter_map(timer).gather(),
+        timers: timer_names.into_iter().enumerate().filter_map(timer).collect(),
         node,
     }
 }

@@ -16,7 +16,7 @@ use serde::Serialize;
 use crate::protocol::view::{Epoch, Fact, Kind, NodeView, RoleMark, Shape, Sign};
 use crate::protocol::{Claim, Protocol, ProtocolOption};
 use crate::sim::{Cluster, Roles};
-use crate::types::{ClientId, Gather, MessageId, NodeId, Process, Time};
+use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 #[cfg(test)]
 pub(crate) use build::MESSAGE_CARDS;
@@ -111,7 +111,7 @@ impl View {
     pub fn roles(&self) -> Roles {
         let leaders = self.nodes.iter().filter(|card| card.is_leader());
         // Two leaders of Multi-Paxos can be in the same round. Then the ballot of the higher node is higher.
-        let leader = leaders.greatest_by(|card| (card.node.epoch.as_ref().map(|epoch| epoch.number), card.id));
+        let leader = leaders.max_by_key(|card| (card.node.epoch.as_ref().map(|epoch| epoch.number), card.id));
         let follower = self.nodes.iter().find(|card| card.up && card.node.role == "follower");
         Roles { leader: leader.map(|card| card.id), follower: follower.map(|card| card.id) }
     }
@@ -289,7 +289,7 @@ impl OptionCard {
             let value = (option.get)(cluster.config());
             let own = cluster.nodes_with_own_config().iter().map(|id| (id, (option.get)(cluster.config_of(id))));
             let own = own.filter(|(_, own)| *own != value).map(|(id, own)| format!("{id} {own}"));
-            own.gather::<Vec<_>>().join(", ")
+            own.collect::<Vec<_>>().join(", ")
         };
         let card = |option: &ProtocolOption<P::Config>| OptionCard {
             name: option.name,
@@ -304,7 +304,7 @@ impl OptionCard {
             default: (option.get)(&default),
             node_values: node_values(option),
         };
-        P::preset().into_iter().chain(P::options()).map(card).gather()
+        P::preset().into_iter().chain(P::options()).map(card).collect()
     }
 }
 

@@ -7,7 +7,7 @@ use crate::playground::timeline::ObservedRun;
 use crate::protocol::view::{DescribeMessage, MessageView};
 use crate::protocol::{Durable, Protocol};
 use crate::sim::{LossReason, SimEvent, StepEvent};
-use crate::types::{MessageId, NodeId, NodeSet, PushAll, Time};
+use crate::types::{MessageId, NodeId, NodeSet, Time};
 
 /// The effects of one step. Compare two views to see how it changed the nodes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -91,7 +91,7 @@ impl Transition {
                 StepEvent::Sim(SimEvent::Flushed(node)) => transition.flushed.push(*node),
                 StepEvent::Sim(SimEvent::Sent(id) | SimEvent::Duplicated { copy: id, .. }) => {
                     let flight = cluster.network().flights().find(|flight| flight.id == *id);
-                    transition.sent.push_all(flight.map(|flight| Message { id: *id, message: flight.payload.view() }));
+                    transition.sent.extend(flight.map(|flight| Message { id: *id, message: flight.payload.view() }));
                 }
                 StepEvent::Outgoing { .. } | StepEvent::Noted(..) | StepEvent::Sim(_) => {}
             }

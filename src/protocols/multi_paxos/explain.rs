@@ -6,7 +6,7 @@ use crate::protocols::multi_paxos::leader::Phase;
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Kind, Leader, MultiPaxos, SlotId};
 use crate::quorum::majority;
-use crate::types::{ClientId, Gather, NodeId, NodeSet};
+use crate::types::{ClientId, NodeId, NodeSet};
 
 const SYNOD: &str = "Paxos Made Simple §2.2";
 const MULTI: &str = "Paxos Made Simple §3";
@@ -66,7 +66,7 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
     let config = state.config;
     let leading = leaders(state.nodes).filter(|leader| leader.is_leader());
     let is_asked_for = |leader: &&Leader| of == Some(config.leader(leader.number));
-    let Some(leader) = leading.greatest_by(|leader| (is_asked_for(leader), leader.highest)) else {
+    let Some(leader) = leading.max_by_key(|leader| (is_asked_for(leader), leader.highest)) else {
         return out
             .add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
     };
@@ -124,7 +124,7 @@ fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
     let running = Listed(all.iter().filter(|id| state.nodes[id.index()].is_some()).collect());
     out.electable = leaders(state.nodes).map(|leader| config.leader(leader.number)).collect();
     let reached = |id: NodeId| -> NodeSet { all.iter().filter(|acceptor| (state.connected)(id, *acceptor)).collect() };
-    let best = out.electable.iter().least_by(|id| all.len() - reached(*id).len());
+    let best = out.electable.iter().min_by_key(|id| all.len() - reached(*id).len());
     if running.0.len() < needed {
         let claim = claim!(
             "voters-down"(needed, voters = Listed(all), running),

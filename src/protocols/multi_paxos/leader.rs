@@ -9,7 +9,7 @@ use crate::protocols::multi_paxos::config::STEP_DOWN;
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Accepted, Ballot, Config, Disk, Kind, Message, Note, Out, SlotId, Timer, Write};
 use crate::quorum::majority;
-use crate::types::{Gather, NodeId, NodeSet, SortedMap, Spread};
+use crate::types::{NodeId, NodeSet, SortedMap, Spread};
 
 /// A process that can lead.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -255,7 +255,7 @@ impl Leader {
         let accepted = if config.has_bug(PaxosBug::IgnorePhase1) { Accepted::default() } else { accepted };
         let last = accepted.last().max(self.learned.chosen.last());
         let open: Vec<SlotId> =
-            (1..=last.0).map(SlotId).filter(|slot| self.learned.chosen.get(*slot).is_none()).gather();
+            (1..=last.0).map(SlotId).filter(|slot| self.learned.chosen.get(*slot).is_none()).collect();
         out.note(Note::Leads { ballot, promises, of: config.acceptors, open: open.len() as u64 });
         self.phase = Phase::Leading { ballot, next: last.next(), open: SortedMap::default() };
         for slot in open {

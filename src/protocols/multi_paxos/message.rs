@@ -5,7 +5,6 @@ use std::sync::Arc;
 use crate::kv::Request;
 use crate::protocol::view::{DescribeMessage, Epoch, Fact, MessageView, Shape, Sign};
 use crate::protocols::multi_paxos::{Accepted, Ballot, SlotId};
-use crate::types::Gather;
 
 /// A message between two processes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -141,7 +140,7 @@ impl DescribeMessage for Message {
                 (Shape::Diamond, true, None, None, String::new(), vec![Fact::new("from slot", from)])
             }
         };
-        let facts = ballot.map(|ballot| Fact::new("ballot", ballot)).into_iter().chain(facts).gather();
+        let facts = ballot.map(|ballot| Fact::new("ballot", ballot)).into_iter().chain(facts).collect();
         MessageView { kind: self.kind(), shape, reply, sign, epoch: ballot.map(Epoch::from), label, facts }
     }
 }

@@ -60,7 +60,7 @@ use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
     TimerName, Topic,
 };
-use crate::types::{ClientId, Gather, NodeId, NodeSet};
+use crate::types::{ClientId, NodeId, NodeSet};
 
 /// The number of a leader's attempt to lead. Ballots are ordered by round, then by leader, so no two leaders have the
 /// same one. At the beginning all acceptors have promised ballot (0, 0).
@@ -209,7 +209,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn client_endpoints(config: &Config) -> Vec<NodeId> {
-        config.all(Kind::Leader).gather()
+        config.all(Kind::Leader).collect()
     }
 
     fn from_disk(id: NodeId, config: &Config, disk: &Disk, out: &mut Effects<Self>) -> Self {

@@ -8,7 +8,7 @@ use crate::protocols::multi_paxos::leader::Phase;
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Acceptor, Ballot, Config, Kind, Leader, Replica, SlotId};
 use crate::quorum::majority;
-use crate::types::{Gather, NodeSet};
+use crate::types::NodeSet;
 
 pub(super) const VOCABULARY: Vocabulary = Vocabulary {
     protocol: "multi_paxos",
@@ -133,7 +133,7 @@ impl Acceptor {
         });
         NodeView {
             epoch: epoch(self.promised),
-            slots: slots.gather(),
+            slots: slots.collect(),
             last_slot: self.accepted.last().0,
             facts: vec![Fact::new("promised", self.promised), Fact::new("slots accepted", self.accepted.len())],
             // An acceptor does not know which commands are chosen.
@@ -196,7 +196,7 @@ impl Learned {
         });
         NodeView {
             epoch: epoch(ballot),
-            slots: slots.gather(),
+            slots: slots.collect(),
             last_slot: self.chosen.last().0,
             committed: self.chosen.last().0,
             applied: self.applied.0,

@@ -6,7 +6,7 @@
 use crate::quorum::{VoteResult, joint_result, majority, reached_by, vote_result_with};
 use crate::raft::bugs::RaftBug;
 use crate::raft::{Config, Members};
-use crate::types::{Gather, LogIndex, MAX_NODES, NodeId, NodeSet};
+use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet};
 
 impl Config {
     /// How many of these voters must agree: a majority.
@@ -79,6 +79,6 @@ impl Config {
             counted.iter().zip(values.iter_mut()).for_each(|(id, value)| *value = value_of(id));
             reached_by(self.quorum_size(voters) as usize, &values[..(counted.len() as usize).min(values.len())])
         };
-        members.quorums().map(reached).least().unwrap_or_default()
+        members.quorums().map(reached).min().unwrap_or_default()
     }
 }

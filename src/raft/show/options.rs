@@ -13,7 +13,7 @@ use crate::raft::config::{
     TELL_REMOVED, TIMER_LIMITS,
 };
 use crate::rng::Ratio;
-use crate::types::{Gather, NodeId, SortedMap, Span, Spread};
+use crate::types::{NodeId, SortedMap, Span, Spread};
 
 // The headings in the page.
 const ELECTIONS: &str = "elections";
@@ -498,7 +498,7 @@ fn set_election(config: &mut Config, text: &str) -> Result<(), String> {
 
 /// `n1=2 n3=1`, or `none`.
 fn priority_text(config: &Config) -> String {
-    let texts: Vec<String> = config.priority.iter().map(|(id, number)| format!("{id}={number}")).gather();
+    let texts: Vec<String> = config.priority.iter().map(|(id, number)| format!("{id}={number}")).collect();
     if texts.is_empty() { "none".to_string() } else { texts.join(" ") }
 }
 

@@ -7,7 +7,7 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::{Candidate, Leader, Role};
 use crate::raft::{Config, Content, Entry, Raft};
-use crate::types::{Gather, LogIndex, NodeId, NodeSet, PushAll};
+use crate::types::{LogIndex, NodeId, NodeSet};
 
 impl Raft {
     /// Everything that the page shows, with the part of the log that is in `window`.
@@ -40,7 +40,7 @@ impl Raft {
             applied: self.applied.0,
             durable: Some(self.flushed.0),
             snapshot,
-            quorums: members.quorums().gather(),
+            quorums: members.quorums().collect(),
             learners: members.learners.or(members.demoted),
             peers: self.peer_views(),
             store: Some(self.state_machine.store.texts(keys)),
@@ -89,7 +89,7 @@ impl Raft {
         }
         facts.push(Fact::new("sessions", self.state_machine.open_sessions()));
         if let Role::Leader(leader) = &self.role {
-            facts.push_all(leader.facts(config));
+            facts.extend(leader.facts(config));
         }
         facts
     }
@@ -99,13 +99,13 @@ impl Raft {
         let first = window.from.max(self.log.base().index.0 + 1);
         let indexes = first..window.from.saturating_add(window.count);
         let entries = indexes.map_while(|index| self.log.get(LogIndex(index)).map(|entry| (index, entry)));
-        entries.map(|(index, entry)| entry.slot(index, entry.text())).gather()
+        entries.map(|(index, entry)| entry.slot(index, entry.text())).collect()
     }
 
     fn peer_views(&self) -> Vec<Peer> {
         let Role::Leader(leader) = &self.role else { return Vec::new() };
         let view = |node: NodeId| leader.progress.get(node.index()).map(|peer| peer.view(node));
-        self.replication_targets().filter_map(view).gather()
+        self.replication_targets().filter_map(view).collect()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::raft::state::{Candidate, Role};
 use crate::raft::{Log, Raft};
-use crate::types::{Gather, LogIndex, NodeId, Term};
+use crate::types::{LogIndex, NodeId, Term};
 
 /// The variables that `raft.tla` keeps for a server.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ impl Raft {
             // The specification has no pre-vote.
             Role::Follower { .. } | Role::Candidate(Candidate { pre: true, .. }) => ("Follower", Vec::new()),
             Role::Candidate(_) => ("Candidate", Vec::new()),
-            Role::Leader(leader) => ("Leader", leader.progress.iter().map(|peer| peer.matched).gather()),
+            Role::Leader(leader) => ("Leader", leader.progress.iter().map(|peer| peer.matched).collect()),
         };
         TlaVariables { term: self.term, state, vote: self.vote, log: &self.log, commit: self.commit, matched }
     }

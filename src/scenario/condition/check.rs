@@ -7,7 +7,7 @@ use crate::protocol::view::{NodeView, Peer, Slot};
 use crate::scenario::condition::formula::{Number, number_in};
 use crate::scenario::condition::{Condition, Formula, NodeField};
 use crate::scenario::former_texts::has_value;
-use crate::types::{ClientId, Gather, NodeId, NodeSet, PushAll};
+use crate::types::{ClientId, NodeId, NodeSet};
 
 /// What a plain condition finds in a cluster.
 struct Seen {
@@ -85,11 +85,11 @@ impl Condition {
             Condition::Electable(node) => {
                 node_card(&view, *node)?;
                 let own = cluster.candidacies().into_iter().find(|each| each.node == *node);
-                let reasons: Vec<&str> = own.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).gather();
+                let reasons: Vec<&str> = own.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).collect();
                 result(own.as_ref().is_none_or(|own| own.wins), reasons.join(" "))
             }
             Condition::Node(node, field, expected) => {
-                let highest = || view.nodes.iter().greatest_by(|card| field.number(&field.value(card)));
+                let highest = || view.nodes.iter().max_by_key(|card| field.number(&field.value(card)));
                 let seen = field.value(is_highest.then(highest).flatten().map_or_else(|| node_card(&view, *node), Ok)?);
                 if let (NodeField::Vote, Ok(vote)) = (field, expected.parse()) {
                     node_card(&view, vote)?;
@@ -168,7 +168,7 @@ impl Condition {
             }
             Condition::SameKv => {
                 let running: Vec<&NodeCard> =
-                    view.nodes.iter().filter(|card| card.up && card.node.store.is_some()).gather();
+                    view.nodes.iter().filter(|card| card.up && card.node.store.is_some()).collect();
                 match running.iter().find(|card| card.node.store != running[0].node.store) {
                     None => result(true, "no two running nodes have different stores".to_string()),
                     Some(other) => {
@@ -241,7 +241,7 @@ fn leaders(view: &View) -> impl Iterator<Item = &NodeCard> {
 }
 
 fn leader_text(view: &View) -> String {
-    let names: Vec<&str> = leaders(view).map(|card| card.name.as_str()).gather();
+    let names: Vec<&str> = leaders(view).map(|card| card.name.as_str()).collect();
     match names[..] {
         [] => "no node leads".to_string(),
         [one] => format!("{one} leads"),
@@ -268,7 +268,7 @@ fn log(cluster: &Playground, node: NodeId) -> Result<Vec<String>, String> {
     for from in (1..).step_by(usize::try_from(WINDOW).unwrap_or(1)) {
         let view = cluster.brief_view(Some(from), ShownKeys::None);
         let node = &node_card(&view, node)?.node;
-        epochs.push_all(node.slots.iter().map(|Slot { epoch, .. }| epoch.text.clone()));
+        epochs.extend(node.slots.iter().map(|Slot { epoch, .. }| epoch.text.clone()));
         if from + WINDOW > node.last_slot {
             break;
         }
@@ -288,7 +288,7 @@ fn peer_text(leader: NodeId, of: NodeId, seen: Option<impl std::fmt::Display>) -
 
 /// The voters, in the syntax of the condition: `n1 n2 | n1 n2 n3`, the old configuration first.
 fn members_text(node: NodeId, seen: &[NodeSet]) -> String {
-    let sides: Vec<String> = seen.iter().rev().map(NodeSet::to_string).gather();
+    let sides: Vec<String> = seen.iter().rev().map(NodeSet::to_string).collect();
     let sides = if sides.is_empty() { "none".to_string() } else { sides.join(" | ") };
     format!("the voters in the log of {node}: {sides}")
 }

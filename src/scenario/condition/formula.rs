@@ -7,7 +7,7 @@ use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 use crate::scenario::condition::{Condition, NODE_FIELDS, NodeField};
 use crate::sim::{Roles, without_comment};
-use crate::types::{Gather, NodeId, Span};
+use crate::types::{NodeId, Span};
 
 /// Each sign, with how the value that is seen may compare with the one that is written. `!=` is a negated `=`.
 const SIGNS: [(&str, &[Ordering]); 6] = [
@@ -40,7 +40,7 @@ impl From<Condition> for Formula {
 impl Formula {
     /// Parses the text of a [`Condition::ByRole`].
     pub(in crate::scenario) fn read(text: &str, roles: Roles) -> Result<Formula, String> {
-        Formula::parse(&text.split(' ').gather::<Vec<_>>(), roles).map(|(formula, _)| formula)
+        Formula::parse(&text.split(' ').collect::<Vec<_>>(), roles).map(|(formula, _)| formula)
     }
 
     /// Parses a formula at the start of these words. Returns it, and how many words remain.

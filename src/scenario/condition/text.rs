@@ -6,7 +6,7 @@ use crate::kv::parse_word;
 use crate::scenario::condition::{Condition, Formula, NODE_FIELDS, NodeField};
 use crate::scenario::roles::read_with_roles;
 use crate::sim::{Roles, unquote, without_comment};
-use crate::types::{Gather, NodeId, NodeSet, Span, unknown_name};
+use crate::types::{NodeId, NodeSet, Span, unknown_name};
 
 /// The first words of all conditions, for error messages.
 const FIRST_WORDS: &str = "not, leader, no, two leaders, electable, role, term, vote, log, first, last, snapshot, commit, applied, \
@@ -52,7 +52,7 @@ impl Condition {
                 if let Some(word) = epochs.clone().find(|epoch| !epoch.starts_with(|c: char| c.is_ascii_digit())) {
                     number(word)?;
                 }
-                (Condition::Log(roles.node(node)?, epochs.map(ToString::to_string).gather()), rest)
+                (Condition::Log(roles.node(node)?, epochs.map(ToString::to_string).collect()), rest)
             }
             ["log", ..] => return incomplete("log n3 = 1 1 2"),
             ["committed", slot, rest @ ..] => (Condition::Committed(number(slot)?), rest),
@@ -149,7 +149,7 @@ impl NodeField {
 /// is dropped, and a single word is a value.
 fn answer(typed: &str) -> String {
     let text = unquote(without_comment(typed)).filter(|inner| inner.contains(' ')).unwrap_or(typed);
-    let words: Vec<&str> = text.split(' ').gather();
+    let words: Vec<&str> = text.split(' ').collect();
     let is_end = |rest: &[&str]| rest.first().is_none_or(|word| word.starts_with('#') || *word == "//");
     let start = |count: usize| words[..count].join(" ").to_ascii_lowercase();
     match words[..] {

@@ -4,7 +4,7 @@ use crate::drive::replay::Renumber;
 use crate::playground;
 use crate::playground::settings::Settings;
 use crate::protocol::ProcessKind;
-use crate::types::{Gather, NodeId};
+use crate::types::NodeId;
 
 /// A setting for the number of processes of one kind: `num_nodes`, `num_clients`.
 pub(in crate::search) struct Size {
@@ -23,7 +23,7 @@ pub(in crate::search) fn cluster_sizes(settings: &Settings) -> Vec<Size> {
         least: u64::from(kind.min),
         most: u64::from(kind.max),
     };
-    card.counts.iter().map(size).gather()
+    card.counts.iter().map(size).collect()
 }
 
 /// How many nodes a cluster has, of all kinds.
@@ -47,5 +47,5 @@ pub(super) fn remove_process(settings: &Settings, size: &Size, renumber: Renumbe
 }
 
 fn renumber_all<T: Clone>(per_node: &mut Vec<(NodeId, T)>, renumber: Renumber) {
-    *per_node = per_node.iter().filter_map(|(id, value)| Some((renumber.node(*id)?, value.clone()))).gather();
+    *per_node = per_node.iter().filter_map(|(id, value)| Some((renumber.node(*id)?, value.clone()))).collect();
 }

@@ -7,7 +7,7 @@ use crate::playground::settings::{Environment, Settings};
 use crate::rng::StableHasher;
 use crate::scenario::{Condition, Failure, Run, Scenario, ScriptAction};
 use crate::sim::{Refused, Step};
-use crate::types::{Gather, Time};
+use crate::types::Time;
 
 /// A run that breaks an invariant.
 ///
@@ -70,7 +70,7 @@ impl FailingRun {
             before: Some(timed.before),
             step: timed.step.clone(),
         });
-        let steps: Vec<TimedStep> = steps.gather();
+        let steps: Vec<TimedStep> = steps.collect();
         FailingRun::from_steps(cluster.settings(), &steps, cluster.moment().at, invariant)
     }
 
@@ -91,7 +91,7 @@ impl FailingRun {
     ) -> Result<FailingRun, Refused> {
         let record = |mode| -> Result<Vec<NumberedAction>, Refused> {
             let replayed = playground::record_actions(settings, steps, end, invariant, mode)?;
-            Ok(replayed.done.into_iter().map(|done| done.action).gather())
+            Ok(replayed.done.into_iter().map(|done| done.action).collect())
         };
         let timeless = FailingRun {
             settings: without_timing(settings),
@@ -163,7 +163,7 @@ impl FailingRun {
 
     /// The same run without injected bugs and with all safety rules.
     fn control_run(&self) -> FailingRun {
-        let actions = self.actions.iter().filter(|numbered| !sets_unsafe_option(numbered)).cloned().gather();
+        let actions = self.actions.iter().filter(|numbered| !sets_unsafe_option(numbered)).cloned().collect();
         FailingRun { settings: self.settings.clone().without_unsafe_options(), actions, ..self.clone() }
     }
 
@@ -181,7 +181,7 @@ impl FailingRun {
 
     /// Removes actions that had no effect, and everything after the violation.
     pub(super) fn trim(self, failure: &ConfirmedFailure) -> FailingRun {
-        let actions = failure.done.iter().map(|done| done.action.clone()).gather();
+        let actions = failure.done.iter().map(|done| done.action.clone()).collect();
         FailingRun { actions, end: self.end.min(failure.violation.at), ..self }
     }
 
@@ -192,7 +192,7 @@ impl FailingRun {
             Action::Wait(time) => Some(time),
             _ => None,
         });
-        let end = waits.greatest().unwrap_or(Time::START) + PATIENCE;
+        let end = waits.max().unwrap_or(Time::START) + PATIENCE;
         (self.invariant == LIVENESS && end < self.end).then(|| FailingRun { end, ..self.clone() })
     }
 
@@ -234,7 +234,7 @@ fn depends_on_clocks(settings: &Settings, steps: &[TimedStep], end: Time, invari
     }
     let mut settings = settings.clone();
     settings.environment.clocks.clear();
-    let steps: Vec<TimedStep> = steps.iter().filter(|timed| !is_drift(timed)).cloned().gather();
+    let steps: Vec<TimedStep> = steps.iter().filter(|timed| !is_drift(timed)).cloned().collect();
     let replayed = playground::record_actions(&settings, &steps, end, invariant, RecordMode::Waits);
     replayed.is_ok_and(|replayed| replayed.violation.is_none())
 }

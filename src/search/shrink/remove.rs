@@ -7,7 +7,7 @@ use crate::search::FailingRun;
 use crate::search::shrink::cluster_size::{cluster_sizes, node_count, remove_process};
 use crate::search::shrink::failing_run::Candidate;
 use crate::search::shrink::simpler_settings::simpler_settings;
-use crate::types::{ClientId, Gather, NodeId};
+use crate::types::{ClientId, NodeId};
 
 /// Removes the chunk of actions at the cursor, or replaces it with one action. Chunks have at least `min_size` actions.
 pub(super) fn remove_chunk(
@@ -19,7 +19,7 @@ pub(super) fn remove_chunk(
     let chunk = chunk_at(run.actions.len(), min_size, cursor)?;
     let number = run.actions[chunk.start].number;
     let replacement: Vec<NumberedAction> =
-        replacement.into_iter().map(|action| NumberedAction { number, action: action.clone() }).gather();
+        replacement.into_iter().map(|action| NumberedAction { number, action: action.clone() }).collect();
     let actions = [&run.actions[..chunk.start], &replacement, &run.actions[chunk.end..]].concat();
     Some(Some(FailingRun { actions, ..run.clone() }))
 }

@@ -8,7 +8,7 @@ use crate::search::FailingRun;
 use crate::search::shrink::cluster_size::node_count;
 use crate::search::shrink::failing_run::Candidate;
 use crate::sim::{Links, MessageOp, Step};
-use crate::types::{CompactSort, Gather, NodeId, Process, PushAll, SortedMap, Text, Time};
+use crate::types::{CompactSort, NodeId, Process, SortedMap, Text, Time};
 
 /// Removes the deliveries and disk writes in a chunk, and adds a `settle` after each other action. `None` if this is
 /// not shorter.
@@ -22,7 +22,7 @@ pub(super) fn settle_between_actions(run: &FailingRun, chunk: Range<usize>) -> O
     // Each `settle` takes the number of a removed action.
     let settle = |arrival: &NumberedAction| NumberedAction { number: arrival.number, action: Action::Settle };
     let pairs = others.into_iter().zip(arrivals);
-    let settled: Vec<NumberedAction> = pairs.flat_map(|(action, arrival)| [action.clone(), settle(arrival)]).gather();
+    let settled: Vec<NumberedAction> = pairs.flat_map(|(action, arrival)| [action.clone(), settle(arrival)]).collect();
     let actions = [&run.actions[..chunk.start], &settled, &run.actions[chunk.end..]].concat();
     Some(FailingRun { actions, ..run.clone() })
 }
@@ -162,7 +162,7 @@ pub(super) fn shorten_keys(run: &FailingRun, at: usize) -> Candidate {
     for command in commands {
         for (word, known) in [(command.key(), &mut keys), (command.value(), &mut values)] {
             let new = word.filter(|word| !known.contains(word)).cloned();
-            known.push_all(new);
+            known.extend(new);
         }
     }
     let mut new_keys: SortedMap<Text, Text> = SortedMap::default();
@@ -238,7 +238,7 @@ fn delivery_sequences(actions: &[NumberedAction]) -> Vec<(usize, usize)> {
         }
         let is_last = actions.get(index + 1).is_none_or(|next| !is_delivery(next));
         if actions.len() <= MAX_ACTIONS_FOR_ALL_SEQUENCES {
-            sequences.push_all((start..index).map(|from| (from, index + 1)));
+            sequences.extend((start..index).map(|from| (from, index + 1)));
         } else if is_last && start < index {
             sequences.push((start, index + 1));
         }

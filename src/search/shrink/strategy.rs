@@ -5,7 +5,7 @@ use crate::search::FailingRun;
 use crate::search::shrink::failing_run::ConfirmedFailure;
 use crate::search::shrink::passes::Pass;
 use crate::search::shrink::remove::Cursor;
-use crate::types::{Gather, SortedMap};
+use crate::types::SortedMap;
 
 /// The passes of the first round, in one order per strategy. No order is best for all runs.
 const FIRST_ROUND: [&[Pass]; 3] = [
@@ -169,7 +169,7 @@ impl ShrinkStrategy {
             let action = if fits(&done.script_action) { &done.script_action } else { &done.action.action };
             NumberedAction { number: done.action.number, action: action.clone() }
         };
-        let actions = self.failure.done.iter().map(renamed).gather();
+        let actions = self.failure.done.iter().map(renamed).collect();
         self.try_candidate(FailingRun { actions, ..self.run.clone() }, attempts).0
     }
 

@@ -4,7 +4,7 @@
 use super::{Fault, Kind};
 use crate::protocol::Protocol;
 use crate::sim::{Flight, Step};
-use crate::types::{Gather, MessageId, NodeId, Span};
+use crate::types::{MessageId, NodeId, Span};
 
 /// The delay of a held message. It is so long that what is still held at the end has no part in the recovery.
 const HOLD: Span = Span::secs(1_000);
@@ -69,7 +69,7 @@ impl<P: Protocol> Fault<'_, P> {
     }
 
     fn release_all(&mut self, is_chosen: impl Fn(&MessageId) -> bool) {
-        for id in self.run.aimed.held.iter().copied().filter(is_chosen).gather::<Vec<_>>() {
+        for id in self.run.aimed.held.iter().copied().filter(is_chosen).collect::<Vec<_>>() {
             self.release(id);
         }
     }
@@ -77,7 +77,7 @@ impl<P: Protocol> Fault<'_, P> {
     /// Those of the messages in flight that are chosen and not held.
     pub(super) fn messages(&self, is_chosen: impl Fn(&Flight<P::Message>) -> bool) -> Vec<MessageId> {
         let ids = self.cluster().network().flights().filter(|flight| is_chosen(flight)).map(|flight| flight.id);
-        ids.filter(|id| !self.run.aimed.held.contains(id)).gather()
+        ids.filter(|id| !self.run.aimed.held.contains(id)).collect()
     }
 
     fn hold(&mut self, id: MessageId) -> Option<()> {

@@ -16,7 +16,7 @@ use crate::drive::fault_run::FaultRun;
 use crate::protocol::Protocol;
 use crate::sim::faults::{Draws, FaultConfig, FaultKind};
 use crate::sim::{Cluster, Step, schedule};
-use crate::types::{Gather, MessageId, NodeId, NodeSet, Span, Time};
+use crate::types::{MessageId, NodeId, NodeSet, Span, Time};
 
 /// A kind of aimed fault.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -89,14 +89,14 @@ impl<P: Protocol> FaultRun<P> {
         // Without this kind, the plan may end with nodes that stay down, and the others must be a majority.
         let changes_members = P::VOCABULARY.can_add_nodes && config.has(FaultKind::Members);
         let is_possible = |kind: &Kind| changes_members || !matches!(kind, Kind::Replace | Kind::Change);
-        self.aimed.kinds = KINDS.into_iter().filter(|_| draws.one_in(2)).filter(is_possible).gather();
+        self.aimed.kinds = KINDS.into_iter().filter(|_| draws.one_in(2)).filter(is_possible).collect();
         self.aimed.options = config.open_options::<P>();
 
         let longest_gap = draws.pick([40, 150, 600]).unwrap_or_default();
         let after = |at: &Time| Some(*at + Span::millis(1 + draws.below(longest_gap)));
         let moments = std::iter::successors(Some(Time::START), after).skip(1);
         let last = last_moment(end);
-        self.aimed.moments = moments.take_while(|at| *at < last).chain([last]).gather();
+        self.aimed.moments = moments.take_while(|at| *at < last).chain([last]).collect();
         self.aimed.moments.reverse();
 
         // A fault of many steps seldom gets to its end among all the planned ones.

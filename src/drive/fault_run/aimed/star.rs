@@ -2,7 +2,7 @@
 
 use crate::sim::faults::Draws;
 use crate::sim::{Links, Step};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 /// The stream of random numbers, which is that of no other part of a run.
 const STREAM: u64 = 5;
@@ -18,5 +18,5 @@ pub(in crate::drive::fault_run) fn star(seed: u64, nodes: u8, endpoints: &[NodeI
     let pairs = NodeId::all(nodes).flat_map(|b| NodeId::all(b.0 - 1).map(move |a| (a, b)));
     let is_cut =
         |(a, b): &(NodeId, NodeId)| !(majority.contains(*a) && majority.contains(*b) && [*a, *b].contains(&hub));
-    Some(pairs.filter(is_cut).map(|(a, b)| Step::Cut(Links::Both(a.into(), b.into()))).gather())
+    Some(pairs.filter(is_cut).map(|(a, b)| Step::Cut(Links::Both(a.into(), b.into()))).collect())
 }

@@ -10,7 +10,7 @@ use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Ballot, Kind, Message, MultiPaxos, Note, SlotId, Slots};
 use crate::quorum::majority;
 use crate::rng::StableHasher;
-use crate::types::{Gather, MAX_NODES, NodeId, NodeSet, Renaming};
+use crate::types::{MAX_NODES, NodeId, NodeSet, Renaming};
 use parts::{LEARNED, NOTED, PROMISED, SENT};
 
 /// The parts of a process that a step can change, as bits for [`Invariant::depends_on`].
@@ -201,7 +201,7 @@ fn add_different_commands(
     let own = chosen_at(change, change.node, slot);
     let found = own.into_iter().fold(found, |found, request| add(found, change.node, request));
     let all = (1u8..).take(change.nodes.len()).map(NodeId).filter_map(|id| Some((id, chosen_at(change, id, slot)?)));
-    let others: Vec<_> = all.filter(|(_, request)| request.digest() != digest).gather();
+    let others: Vec<_> = all.filter(|(_, request)| request.digest() != digest).collect();
     if others.is_empty() {
         return found.was(slot.0, format_args!("a different command, earlier"));
     }

@@ -9,7 +9,7 @@ use crate::protocol::{Claims, ClusterState, Listed, Topic, claim};
 use crate::quorum::VoteResult;
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 type State<'a> = ClusterState<'a, Raft>;
 
@@ -86,7 +86,7 @@ fn leaders<'a>(state: &State<'a>) -> impl Iterator<Item = (&'a Raft, &'a Leader)
 
 /// The leader whose view counts: `asked` if it leads, else the leader of the latest term.
 fn relevant_leader<'a>(state: &State<'a>, asked: Option<NodeId>) -> Option<(&'a Raft, &'a Leader)> {
-    leaders(state).greatest_by(|(node, _)| (Some(node.id) == asked, node.term))
+    leaders(state).max_by_key(|(node, _)| (Some(node.id) == asked, node.term))
 }
 
 /// The sets of voters that each need a majority, with the words before their names. In a joint configuration there are

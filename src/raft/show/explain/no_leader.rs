@@ -8,7 +8,7 @@ use crate::protocol::{Claims, Effects, Listed, Protocol, claim, listed};
 use crate::quorum::VoteResult;
 use crate::raft::state::{Candidate, Role};
 use crate::raft::{Config, Members, Raft};
-use crate::types::{Gather, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 const ELECTION: &str = "Raft §5.2";
 
@@ -50,7 +50,7 @@ fn current_members(state: &State<'_>) -> Members {
         None => Cow::Owned(Raft::from_disk(id, state.config, disk, &mut Effects::default())),
     });
     let known = nodes.filter(|node| !node.members().electorate().is_empty());
-    let newest = known.greatest_by(|node| (node.log.last_term(), node.log.last_index()));
+    let newest = known.max_by_key(|node| (node.log.last_term(), node.log.last_index()));
     newest.map(|node| *node.members()).unwrap_or_default()
 }
 
@@ -93,7 +93,7 @@ fn can_win(state: &State<'_>, members: &Members, out: &mut Claims) -> bool {
     }
     let mut with_majority = candidates().filter(|node| wins(node, reachable(node))).peekable();
     if with_majority.peek().is_none()
-        && let Some(best) = candidates().rev().greatest_by(|node| reachable(node).len())
+        && let Some(best) = candidates().rev().max_by_key(|node| reachable(node).len())
     {
         let claim = claim!(
             "no-majority-reachable"(
@@ -136,7 +136,7 @@ fn describe_candidates(state: &State<'_>, can_win: bool, out: &mut Claims) {
         })
     };
     // The closest one to winning has the most votes in the latest term.
-    let Some((closest, votes)) = candidates().greatest_by(|(node, candidate)| (node.term, candidate.granted.len()))
+    let Some((closest, votes)) = candidates().max_by_key(|(node, candidate)| (node.term, candidate.granted.len()))
     else {
         let claim = claim!(
             "no-candidate"(),

@@ -3,7 +3,7 @@
 use super::State;
 use crate::protocol::{Claims, Delays, claim};
 use crate::raft::Raft;
-use crate::types::{Gather, NodeId, Span, Spread};
+use crate::types::{NodeId, Span, Spread};
 
 const TIMING: &str = "Raft §5.6";
 
@@ -41,7 +41,7 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
         .filter_map(Option::as_ref)
         .filter(|raft| raft.may_campaign() && of.is_none_or(|id| id == raft.id));
     let elections = candidates.filter_map(|raft| Some((raft.id, last_voter(state, raft, delays)?)));
-    let fastest = elections.least_by(|(node, voter)| time_of_vote(*node, *voter, delays).min);
+    let fastest = elections.min_by_key(|(node, voter)| time_of_vote(*node, *voter, delays).min);
     let Some((node, voter)) = fastest else { return };
     let ((there, own_write), (back, voter_write)) = (delays(node, voter), delays(voter, node));
     let (total, round_trip) = (time_of_vote(node, voter, delays), sum(there, back));
