@@ -10,7 +10,7 @@ fn main() {
         ["CARGO_MANIFEST_DIR", "OUT_DIR"].map(|name| PathBuf::from(env::var_os(name).expect("cargo sets it")));
     for (name, code) in [
         ("scenarios.rs", scenarios(&root.join("www/scenarios"))),
-        ("bug_runs.rs", bug_runs(&root.join("src/cli/bug_runs"))),
+        ("bug_runs.rs", bug_runs(&root.join("src/host/bug_runs"))),
         ("source.rs", source(&root)),
     ] {
         fs::write(out.join(name), code).expect("the build folder can be written");
@@ -47,7 +47,7 @@ fn bug_runs(folder: &Path) -> String {
     format!("&[{files}]")
 }
 
-/// The files for src/cli/source.rs: those of a packed crate, or of cargo's copy of a git repository. A clone gives none,
+/// The files for src/host/source.rs: those of a packed crate, or of cargo's copy of a git repository. A clone gives none,
 /// because each edit of the page would then compile the program again.
 fn source(root: &Path) -> String {
     let mut files = String::new();

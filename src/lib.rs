@@ -65,9 +65,6 @@
 #[doc(hidden)]
 pub mod bench;
 pub mod check;
-#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-#[doc(hidden)]
-pub mod cli;
 mod compat;
 #[doc(hidden)]
 pub mod drive;
@@ -106,6 +103,15 @@ pub mod types;
 mod typescript_tests;
 #[cfg(target_arch = "wasm32")]
 pub mod wasm;
+
+// Last, because `host` replaces `println!` and its relatives in all modules that follow it.
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+#[macro_use]
+mod host;
+
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+#[doc(hidden)]
+pub mod cli;
 
 #[doc(hidden)]
 pub use crate::compat::modules::*;

@@ -6,8 +6,9 @@ use std::process::ExitCode;
 use clap::Args;
 use serde_json::json;
 
+use crate::cli::master;
 use crate::cli::master_client::MasterArgs;
-use crate::cli::{input, master};
+use crate::host::input;
 use crate::room::definitions::{Applied, Definitions};
 use crate::sim::Refused;
 

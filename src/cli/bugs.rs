@@ -14,7 +14,8 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use crate::cli::stop::{Stop, StopArgs};
-use crate::cli::{cores, memory, program};
+use crate::host::bug_runs::{RUN_PREFIX, stored_run};
+use crate::host::{cores, memory, program};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -44,21 +45,6 @@ pub(crate) struct Bugs {
     /// Print a JSON array of objects
     #[arg(long)]
     json: bool,
-}
-
-/// For each built-in bug, a scenario `NAME.toml` in which it breaks its guarantee.
-const RUNS: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bug_runs.rs"));
-const RUN_PREFIX: &str = "bug/";
-
-/// The text of the scenario with a name such as `bug/forget_vote`.
-pub(super) fn stored_run(name: &str) -> Option<&'static str> {
-    let file = format!("{}.toml", name.strip_prefix(RUN_PREFIX)?);
-    RUNS.iter().find(|(known, _)| *known == file).and_then(|(_, text)| std::str::from_utf8(text).ok())
-}
-
-/// The names of all these scenarios.
-pub(super) fn stored_run_names() -> impl Iterator<Item = String> {
-    RUNS.iter().map(|(file, _)| format!("{RUN_PREFIX}{}", file.trim_end_matches(".toml")))
 }
 
 /// A bug with its protocol: the name in files, and the name for people.

@@ -3,9 +3,9 @@
 use std::process::ExitCode;
 
 use crate::check::linearizability::{Judgement, Store};
-use crate::cli::{input, output};
 use crate::compat::json::with_former_fields;
 use crate::history::{FORMAT, HistoryFile, Refusal, STEPS};
+use crate::host::{input, output};
 use crate::playground::Playground;
 use crate::playground::timeline::RequestRow;
 use crate::sim::Refused;

@@ -2,7 +2,7 @@
 
 use std::sync::mpsc::Receiver;
 
-use crate::cli::output::print_styled;
+use crate::host::output::print_styled;
 use crate::playground::Playground;
 use crate::protocol::view::Weight;
 use crate::scenario::{Line, ScriptAction};

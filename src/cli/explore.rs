@@ -15,12 +15,13 @@ use clap::{Args, ValueEnum};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
-use crate::cli::memory::{self, MB};
-use crate::cli::output::{self, Outputs};
-use crate::cli::run::read_scenario;
+use crate::cli::SettingArgs;
 use crate::cli::shrink::write_finding;
 use crate::cli::stop::{Stop, StopArgs, Stopper};
-use crate::cli::{SettingArgs, cores, limits};
+use crate::host::memory::{self, MB};
+use crate::host::output::{self, Outputs};
+use crate::host::scenario_file::read_scenario;
+use crate::host::{cores, limits};
 
 /// The fewest moves to try before the progress is updated and the memory is measured.
 const MIN_SLICE: u64 = 1_000;

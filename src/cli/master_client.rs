@@ -14,8 +14,8 @@ use tungstenite::stream::MaybeTlsStream;
 use tungstenite::{ClientRequestBuilder, Error, HandshakeError, Message, WebSocket};
 
 use crate::cli::master::store::{Address, KEY_FILE};
-use crate::cli::output::quoted_path;
-use crate::cli::{input, program};
+use crate::host::output::quoted_path;
+use crate::host::{input, program};
 use crate::sim::Refused;
 use crate::types::excerpt;
 

@@ -6,10 +6,6 @@
 //! Help texts are the doc comments of arguments. Each is a single short paragraph, so that `--help` has one line per
 //! option.
 
-// First, because its macros apply only to what follows.
-#[macro_use]
-mod output;
-
 #[cfg(feature = "room")]
 mod apply;
 mod bugs;
@@ -19,33 +15,22 @@ mod cluster;
 mod event_printer;
 mod exercise;
 mod explore;
-mod input;
 mod lab_mistakes;
-mod limits;
 mod manual;
 #[cfg(feature = "room")]
 mod master;
 #[cfg(feature = "room")]
 mod master_client;
-mod memory;
 mod metrics;
-#[cfg(feature = "room")]
-mod net;
 mod new_crate;
 mod new_lab;
 mod new_protocol;
 #[cfg(feature = "cluster")]
 mod node;
-#[cfg(feature = "room")]
-mod private_files;
 mod run;
-mod scenario_file;
 mod scenarios;
 mod serve;
 mod shrink;
-#[cfg(feature = "room")]
-mod site;
-mod source;
 #[cfg(feature = "room")]
 mod steer;
 mod stop;
@@ -59,6 +44,7 @@ mod why;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
+use crate::host::output;
 use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
 use crate::sim::Refused;
@@ -164,16 +150,6 @@ impl SettingArgs {
         let incomplete = |pair: &str| Refused(format!("`--set {pair}` is not complete: expected NAME=VALUE"));
         self.set.iter().map(|pair| pair.split_once('=').ok_or_else(|| incomplete(pair))).collect()
     }
-}
-
-/// How the user starts this program, for commands that it prints.
-fn program() -> &'static str {
-    if own_protocol().is_some() { "cargo run --" } else { "raft-playground" }
-}
-
-/// The default number of threads.
-fn cores() -> usize {
-    std::thread::available_parallelism().map_or(1, usize::from)
 }
 
 fn set_color(choice: ColorChoice) {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
-use crate::cli::source;
+use crate::host::source;
 use crate::playground::settings::TomlString;
 use crate::sim::Refused;
 

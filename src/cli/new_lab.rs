@@ -7,7 +7,7 @@ use clap::Args;
 
 use crate::cli::lab_mistakes::{MISTAKES, Mistake};
 use crate::cli::new_crate::NewCrate;
-use crate::cli::output::quoted_path;
+use crate::host::output::quoted_path;
 use crate::sim::Refused;
 
 /// What students get.

@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use crate::playground::Playground;
-use crate::playground::timeline::Moment;
 use crate::playground::view::ViolationCard;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
@@ -12,11 +11,12 @@ use crate::types::{Span, Time};
 use clap::Args;
 
 use crate::cli::event_printer::{EventPrinter, Scene};
-use crate::cli::input;
-use crate::cli::output::{self, OutputFile, Outputs, quoted, quoted_path};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{bugs, check, limits, metrics, program, scenario_file, summary};
+use crate::cli::{check, metrics, summary};
+use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
+use crate::host::scenario_file::{parse_file, read_scenario, read_text, replay};
+use crate::host::{limits, program};
 
 /// The most that a trace may have. One second of a busy cluster adds half a megabyte.
 const MAX_TRACE_GIGABYTES: u64 = 2;
@@ -184,47 +184,6 @@ impl Replay {
                 output::report(difference);
                 Ok(ExitCode::from(1))
             }
-        }
-    }
-}
-
-/// Plays a saved run. Returns its end if it has the saved hash, and otherwise a sentence.
-fn replay(file: &str, scenario: &Scenario, saved: u64) -> Result<Result<Moment, String>, Refused> {
-    let mut run = scenario::Run::new(scenario)?;
-    let result = limits::play(&mut run, |_| Ok(()))?;
-    let (hash, end) = (run.cluster().hash(), run.cluster().moment());
-    let difference = match result {
-        // A saved run that broke an invariant breaks it again. Only the hash says whether the run is the same.
-        Ok(()) | Err(Failure::Broken { .. }) if hash == saved => return Ok(Ok(end)),
-        Ok(()) | Err(Failure::Broken { .. }) => format!("hash {hash:016x} at {end}, but {file} has {saved:016x}"),
-        Err(failure) => failure.to_string(),
-    };
-    let cause = "a bug was corrected since an earlier version saved it, or the file was changed";
-    Ok(Err(format!("the run is different: {difference}; {cause}")))
-}
-
-/// Reads a scenario file or a shipped scenario, and warns if it is a saved run that replays differently.
-pub(crate) fn read_scenario(file: &str) -> Result<Scenario, Refused> {
-    let scenario = parse_file(file)?;
-    if let Some(saved) = scenario.hash
-        && let Err(difference) = replay(file, &scenario, saved)?
-    {
-        output::report(difference);
-    }
-    Ok(scenario)
-}
-
-fn parse_file(file: &str) -> Result<Scenario, Refused> {
-    scenario_file::parse(file, &read_text(file)?)
-}
-
-/// A file wins over a shipped scenario with the same name.
-fn read_text(file: &str) -> Result<String, Refused> {
-    let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
-    match shipped.or_else(|| bugs::stored_run(file)).filter(|_| !Path::new(file).exists()) {
-        Some(text) => Ok(text.to_string()),
-        None => {
-            input::read_text(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &scenario_file::suggest(file)))
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::sim::Refused;
 use clap::Args;
 use serde_json::{Value, json};
 
-use crate::cli::output::Outputs;
+use crate::host::output::Outputs;
 
 const TEMPLATE: &str = include_str!("template.toml");
 

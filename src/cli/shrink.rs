@@ -11,11 +11,11 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
-use crate::cli::limits;
-use crate::cli::memory::MB;
-use crate::cli::output::{self, OutputFile, Outputs};
-use crate::cli::run::read_scenario;
 use crate::cli::stop::{Stop, StopArgs, Stopper};
+use crate::host::limits;
+use crate::host::memory::MB;
+use crate::host::output::{self, OutputFile, Outputs};
+use crate::host::scenario_file::read_scenario;
 
 /// How many steps to simulate before the progress is updated.
 const STEPS_PER_SLICE: u64 = 2_000;

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 
-use crate::cli::memory::{self, MB};
+use crate::host::memory::{self, MB};
 
 /// What a shell reports for a program that was ended by SIGINT.
 const INTERRUPTED: u8 = 128 + 2;

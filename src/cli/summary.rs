@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use crate::cli::event_printer::Scene;
-use crate::cli::output;
 use crate::compat::json::with_former_fields;
+use crate::host::output;
 use crate::playground::timeline::RequestRow;
 use crate::playground::view::NodeCard;
 use crate::playground::{self, Playground};

@@ -20,10 +20,12 @@ use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
 
 use crate::cli::explore::nothing_to_check;
-use crate::cli::output::{self, Outputs};
 use crate::cli::shrink::{check_length, shrink_with_progress};
 use crate::cli::stop::{Stop, StopArgs, Stopper};
-use crate::cli::{SettingArgs, bugs, cores, memory, own_protocol, program};
+use crate::cli::{SettingArgs, bugs};
+use crate::host::output::{self, Outputs};
+use crate::host::{cores, memory, program};
+use crate::playground::own_protocol;
 
 /// How many seeds each thread may be ahead of the report. With fewer, threads would wait for a slow seed.
 const SEEDS_AHEAD: usize = 16;

@@ -1,6 +1,6 @@
 //! `run --tla`: writes a Raft run for the TLA+ specification `raft.tla`, one JSON object per action.
 
-use crate::cli::output::OutputFile;
+use crate::host::output::OutputFile;
 use crate::playground::Playground;
 use crate::playground::tla_trace::TlaTrace;
 use crate::sim::Refused;

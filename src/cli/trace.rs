@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::cli::output::OutputFile;
+use crate::host::output::OutputFile;
 use crate::playground::Playground;
 use crate::playground::view::{NodeCard, WINDOW};
 use serde_json::{Map, Value, json};

@@ -11,8 +11,9 @@ use crate::types::Time;
 use clap::Args;
 
 use crate::cli::event_printer::EventPrinter;
-use crate::cli::limits::Limits;
-use crate::cli::{SettingArgs, metrics, output, summary};
+use crate::cli::{SettingArgs, metrics, summary};
+use crate::host::limits::Limits;
+use crate::host::output;
 
 const EXAMPLES: &str = "\
 Examples:

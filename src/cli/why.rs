@@ -9,8 +9,8 @@ use crate::scenario::{self, Failure};
 use crate::sim::Refused;
 use clap::Args;
 
-use crate::cli::run::read_scenario;
-use crate::cli::{limits, output};
+use crate::host::scenario_file::read_scenario;
+use crate::host::{limits, output};
 
 const EXAMPLES: &str = "\
 Questions:

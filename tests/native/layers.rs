@@ -24,7 +24,7 @@ const LAYERS: [&[&str]; 19] = [
     &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
-    &["search", "exercise", "room", "server"],
+    &["search", "exercise", "room", "server", "host"],
     &["test_cluster"],
     &["bench", "compat::json"],
     &["wasm", "cli"],

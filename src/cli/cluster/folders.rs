@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use crate::cli::private_files;
+use crate::host::private_files;
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 

@@ -13,9 +13,9 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use crate::cli::node::access::{self, Addresses, Secret, SecretArgs};
 use crate::cli::node::{self, Tuning, failed, log, number_in};
-use crate::cli::serve::{Files, page};
-use crate::cli::site::{Site, read_site};
-use crate::cli::{net, output};
+use crate::host::site::compressed::{Site, read_site};
+use crate::host::site::{Files, page};
+use crate::host::{net, output};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 use folders::Folders;

@@ -10,7 +10,7 @@ use std::process::{Child, Command, Stdio};
 use tokio::task::JoinSet;
 
 use crate::cli::node::{failed, log};
-use crate::cli::output;
+use crate::host::output;
 use crate::sim::Refused;
 use crate::types::NodeId;
 

@@ -13,10 +13,10 @@ use tokio::io::AsyncReadExt;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
-use crate::cli::net::lock;
 use crate::cli::node::access::{Addresses, Secret, Unreachable, is_address, names_loopback};
-use crate::cli::serve::routes::{file_name, not_found, redirect};
-use crate::cli::site::Site;
+use crate::host::net::lock;
+use crate::host::site::compressed::Site;
+use crate::host::site::responses::{file_name, not_found, redirect};
 use crate::types::NodeId;
 
 /// A node that takes longer counts as silent.

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::SystemTime;
 
 use super::limits::TICKET_TIME;
-use crate::cli::net::{is_same_secret, random_hex};
+use crate::host::net::{is_same_secret, random_hex};
 
 /// A further ticket replaces the oldest one.
 const TICKETS: usize = 32;

@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use axum::http::header::{HOST, ORIGIN};
 use axum::http::{HeaderMap, Uri};
 
-use crate::cli::serve::routes::{host_name, is_loopback_name};
+use crate::host::site::responses::{host_name, is_loopback_name};
 
 /// How the names of interfaces begin that lead to containers, virtual machines or a VPN, and not to the hall.
 const VIRTUAL: [&str; 12] =

@@ -16,8 +16,8 @@ use tokio::net::{TcpListener, TcpStream};
 
 use super::address::Ends;
 use super::{Context, limits, socket};
-use crate::cli::net;
-use crate::cli::serve::routes::{file_name, not_found, redirect};
+use crate::host::net;
+use crate::host::site::responses::{file_name, not_found, redirect};
 
 /// It never takes another port, because phones must find the same address after a restart.
 pub(super) fn listen(address: SocketAddr) -> Result<TcpListener, String> {

@@ -25,10 +25,10 @@ use clap::Args;
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
-use crate::cli::net::{lock, signal};
-use crate::cli::serve::page;
-use crate::cli::site::{Site, read_site};
-use crate::cli::{input, output};
+use crate::host::net::{lock, signal};
+use crate::host::site::compressed::{Site, read_site};
+use crate::host::site::page;
+use crate::host::{input, output};
 use crate::room::definitions::{Applied, File};
 use crate::sim::Refused;
 use access::Access;

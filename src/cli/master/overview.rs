@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::push::{self, Latest};
-use crate::cli::output;
+use crate::host::output;
 use crate::room::definitions::Definitions;
 
 /// A further warning replaces the oldest one.

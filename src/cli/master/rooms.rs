@@ -9,7 +9,7 @@ use super::lock;
 use super::overview::Overview;
 use super::room_thread::RoomHandle;
 use super::store::Store;
-use crate::cli::net::random_hex;
+use crate::host::net::random_hex;
 use crate::room::Room;
 use crate::room::definitions::{Applied, Definitions, File, Program};
 

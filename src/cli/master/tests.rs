@@ -12,7 +12,7 @@ use tungstenite::{ClientRequestBuilder, Message, WebSocket};
 use super::limits::{TIMES, Times};
 use super::room_thread::{Outcome, Role, RoomHandle};
 use super::*;
-use crate::cli::serve::Files;
+use crate::host::site::Files;
 use crate::room::definitions::{Definitions, File};
 use crate::room::{Room, Sender};
 

@@ -11,8 +11,8 @@ use clap::Args;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::TcpStream;
 
-use crate::cli::serve::routes::{host_name, is_loopback_name};
-use crate::cli::{input, net};
+use crate::host::site::responses::{host_name, is_loopback_name};
+use crate::host::{input, net};
 use crate::sim::Refused;
 use crate::types::{NodeId, excerpt};
 

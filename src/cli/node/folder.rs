@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, ErrorKind, Seek, Write};
 use std::path::{Path, PathBuf};
 
-use crate::cli::private_files::{self, Lock};
+use crate::host::private_files::{self, Lock};
 use crate::server::{File, Folder};
 
 pub(super) struct LockedFolder {

@@ -7,8 +7,8 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use chrono::DateTime;
 
-use crate::cli::net::lock;
-use crate::cli::output;
+use crate::host::net::lock;
+use crate::host::output;
 
 /// Lines that wait for one stream. Beyond that the oldest is dropped, so that the last sentence always has a place.
 const LINES: usize = 256;

@@ -20,7 +20,7 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
-use crate::cli::net;
+use crate::host::net;
 use crate::server::{Identity, Replica, Settings, Storage};
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};

@@ -21,7 +21,7 @@ use tokio::time::{sleep, timeout};
 
 use super::access::{Addresses, Secret, Unreachable, is_address};
 use super::log;
-use crate::cli::net::lock;
+use crate::host::net::lock;
 use crate::server::record::{self, HEADER_BYTES};
 use crate::server::{Identity, Packet};
 use crate::types::NodeId;

@@ -2,21 +2,19 @@
 
 #[cfg(feature = "serve")]
 mod own_crate;
-pub(super) mod page;
-pub(super) mod routes;
+mod routes;
 mod watch;
 
-use std::collections::BTreeMap;
 use std::net::TcpListener;
 use std::path::Path;
 use std::process::ExitCode;
 
-use axum::body::Bytes;
 use clap::Args;
 
-use crate::cli::output;
-use crate::cli::run::read_scenario;
-use crate::cli::{input, scenario_file};
+use crate::host::output;
+use crate::host::scenario_file::read_scenario;
+use crate::host::site::{Files, page};
+use crate::host::{input, scenario_file};
 use crate::playground::own_protocol;
 use crate::scenario::{Scenario, ScriptAction};
 use crate::sim::Refused;
@@ -25,6 +23,8 @@ use watch::Watched;
 
 /// The name under which the page finds the user's file.
 const OWN_FILE: &str = "your_file";
+/// The lectures in `www/lecture/lectures/`.
+const SHIPPED_LECTURES: [&str; 2] = ["ten_minutes", "in_practice"];
 /// How many ports to try.
 const PORTS: usize = 20;
 
@@ -34,9 +34,6 @@ Examples:
   raft-playground serve my_story.toml   a file of yours; the page reloads when you save it
   raft-playground serve partition       a shipped scenario
   raft-playground serve ten_minutes     a shipped lecture; the other one is in_practice";
-
-/// Files of the site, by their path without a slash at the start.
-pub(super) type Files = BTreeMap<String, Bytes>;
 
 /// A part of the site: the page, the user's file, or the user's protocol.
 struct Part {
@@ -66,7 +63,7 @@ impl Serve {
                 let own_file = Watched::start("Your file has an error", vec![(&file).into()], move || read_file(&file));
                 watched.push(own_file.map_err(Refused)?);
             }
-            Some(name) if page::SHIPPED_LECTURES.contains(&name.as_str()) => query = Some(format!("lecture={name}")),
+            Some(name) if SHIPPED_LECTURES.contains(&name.as_str()) => query = Some(format!("lecture={name}")),
             Some(name) => query = Some(scenario_query(&name, &read_scenario(&name)?)),
             None => {
                 query = own_protocol().map(|protocol| format!("protocol={protocol}&nodes=3&traffic=on&speed=1/100"));

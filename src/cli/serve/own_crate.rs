@@ -10,8 +10,9 @@ use axum::body::Bytes;
 use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 
+use super::Part;
 use super::watch::Watched;
-use super::{Files, Part};
+use crate::host::site::Files;
 use crate::sim::Refused;
 
 const TARGET: &str = "wasm32-unknown-unknown";

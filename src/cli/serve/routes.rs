@@ -5,13 +5,8 @@ use std::net::TcpListener;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::body::Bytes;
 use axum::extract::{Request, State};
-use axum::http::header::{
-    ACCESS_CONTROL_ALLOW_ORIGIN, CACHE_CONTROL, CONTENT_TYPE, HOST, LOCATION, X_CONTENT_TYPE_OPTIONS,
-};
-use axum::http::uri::Authority;
-use axum::http::{HeaderMap, StatusCode, Uri};
+use axum::http::{StatusCode, Uri};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
@@ -21,6 +16,9 @@ use tower_http::compression::CompressionLayer;
 
 use super::Part;
 use super::watch::Watched;
+use crate::host::site::responses::{
+    content, file_name, host_name, is_loopback_name, not_found, redirect, shipped_content,
+};
 
 const LIVE_RELOAD: &str = include_str!("../../../www/site/live-reload.js");
 const LIVE_RELOAD_TAG: &str = "<script type=\"module\" src=\"./live-reload.js\"></script>\n";
@@ -65,16 +63,6 @@ async fn check_host(request: Request, next: Next) -> Response {
     }
 }
 
-/// The header `Host`, in lower case and without its port.
-pub(in crate::cli) fn host_name(headers: &HeaderMap) -> String {
-    let host = headers.get(HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
-    host.map(|host| host.host().to_ascii_lowercase()).unwrap_or_default()
-}
-
-pub(in crate::cli) fn is_loopback_name(name: &str) -> bool {
-    ["127.0.0.1", "[::1]", "localhost"].contains(&name) || name.ends_with(".localhost")
-}
-
 /// For live-reload.js.
 async fn status(State(site): State<Arc<Site>>) -> Response {
     let version = site.watched.iter().map(|watched| watched.latest().version).max().unwrap_or_default();
@@ -98,36 +86,4 @@ async fn file(State(site): State<Arc<Site>>, uri: Uri) -> Response {
     } else {
         not_found()
     }
-}
-
-/// The key in [`super::Files`] for the path of a request.
-pub(in crate::cli) fn file_name(path: &str) -> String {
-    format!("{}{}", path.trim_start_matches('/'), if path.ends_with('/') { "index.html" } else { "" })
-}
-
-pub(in crate::cli) fn redirect(path: &str, query: Option<&str>) -> Response {
-    let to = query.map_or(path.to_string(), |query| format!("{path}?{query}"));
-    (StatusCode::FOUND, [(LOCATION, to)]).into_response()
-}
-
-pub(in crate::cli) fn not_found() -> Response {
-    (StatusCode::NOT_FOUND, "There is no such page.\n").into_response()
-}
-
-/// A document on another server may show figures from here. The user's own files stay private.
-pub(in crate::cli) fn shipped_content(name: &str, bytes: Bytes) -> Response {
-    ([(ACCESS_CONTROL_ALLOW_ORIGIN, "*")], content(name, bytes)).into_response()
-}
-
-fn content(name: &str, content: Bytes) -> Response {
-    let kind = match name.rsplit('.').next() {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript",
-        Some("css") => "text/css",
-        Some("svg") => "image/svg+xml",
-        Some("json" | "map") => "application/json",
-        Some("wasm") => "application/wasm",
-        _ => "text/plain; charset=utf-8",
-    };
-    ([(CONTENT_TYPE, kind), (CACHE_CONTROL, "no-store"), (X_CONTENT_TYPE_OPTIONS, "nosniff")], content).into_response()
 }

@@ -1,10 +1,11 @@
 //! Parts of the site that are made from files of the user, and made again whenever those change.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, UNIX_EPOCH};
 
 use super::Part;
+use crate::host::site::modified;
 
 /// How often to look for changes. There are only a few files.
 const POLL: Duration = Duration::from_millis(200);
@@ -61,17 +62,4 @@ impl Watched {
     pub(super) fn latest(&self) -> MutexGuard<'_, Latest> {
         self.latest.lock().expect("no thread panics with the lock")
     }
-}
-
-/// When a file was written last, or each file in a folder.
-pub(super) fn modified(path: &Path) -> Vec<SystemTime> {
-    list_files(path).iter().flat_map(|file| file.metadata()?.modified()).collect()
-}
-
-/// The files below a folder, or the path itself if it is no folder.
-pub(super) fn list_files(path: &Path) -> Vec<PathBuf> {
-    let Ok(entries) = std::fs::read_dir(path) else { return vec![path.into()] };
-    // Editors write hidden files while the user types.
-    let visible = entries.flatten().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
-    visible.flat_map(|entry| list_files(&entry.path())).collect()
 }

@@ -10,7 +10,7 @@ use ratatui::widgets::{Block, Borders, List, ListState, Paragraph};
 use super::app::{App, Focus};
 use super::detail::detail;
 use super::tree::Item;
-use crate::cli::output::printable;
+use crate::host::output::printable;
 
 /// A narrower terminal shows either the tree or the detail view, and a lower one only the box that is in use.
 const ROOMY: (u16, u16) = (70, 16);

@@ -21,7 +21,7 @@ use ratatui::widgets::ListState;
 use serde_json::{Value, json};
 
 use crate::cli::master_client::MasterArgs;
-use crate::cli::net;
+use crate::host::net;
 use crate::sim::Refused;
 use app::{App, News};
 

@@ -16,7 +16,7 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect(path)
 }
 
-/// For a new bug, save the output of `bugs --find NAME` in `src/cli/bug_runs/`, without its `expect violation`.
+/// For a new bug, save the output of `bugs --find NAME` in `src/host/bug_runs/`, without its `expect violation`.
 #[test]
 fn the_command_under_watch_it_breaks_the_guarantee_of_each_bug() {
     let folder = empty_folder("watch_it");
@@ -25,7 +25,7 @@ fn the_command_under_watch_it_breaks_the_guarantee_of_each_bug() {
         let (_, command) = explanation.split_once("Watch it: ").unwrap_or_else(|| panic!("{name} has no stored run"));
         let output = shell(&folder, command);
         assert_eq!(output.status.code(), Some(1), "{command}");
-        let mut correct = scenario(&read(&format!("src/cli/bug_runs/{name}.toml")));
+        let mut correct = scenario(&read(&format!("src/host/bug_runs/{name}.toml")));
         assert_eq!(correct.settings.bug.take().as_deref(), Some(*name));
         let mut control = start(&correct);
         // Correct nodes need not send the messages that the script delivers, so a line may be refused.

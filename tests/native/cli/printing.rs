@@ -151,9 +151,10 @@ fn no_command_prints_or_writes_past_the_output_module() {
     let exempt =
         ["output/", "source.rs", "page.rs", "master/store/", "private_files.rs", "node/folder.rs", "steer/mod.rs"];
     let is_exempt = |file: &str| exempt.iter().any(|part| file.contains(part));
-    for (file, source) in read_files("src/cli", ".rs").iter().filter(|(file, _)| !is_exempt(file)) {
+    let is_command = |file: &str| ["cli/", "host/"].iter().any(|folder| file.starts_with(folder));
+    for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_command(file) && !is_exempt(file)) {
         let code = without_tests(&without_comments_and_strings(source));
         let found: Vec<&str> = forbidden.split(' ').filter(|name| code.contains(name)).collect();
-        assert!(found.is_empty(), "{file} uses {found:?}: use src/cli/output/");
+        assert!(found.is_empty(), "{file} uses {found:?}: use src/host/output/");
     }
 }

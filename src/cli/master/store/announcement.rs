@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::{Store, cannot_save};
-use crate::cli::net::random_hex;
-use crate::cli::output;
-use crate::cli::private_files::{self as files, Lock};
+use crate::host::net::random_hex;
+use crate::host::output;
+use crate::host::private_files::{self as files, Lock};
 
 const ADDRESS_FILE: &str = "master.address";
 

@@ -16,8 +16,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
 
-use crate::cli::net::random_hex;
-use crate::cli::private_files::{self as files, Lock};
+use crate::host::net::random_hex;
+use crate::host::private_files::{self as files, Lock};
 use crate::room::definitions::Definitions;
 pub(in crate::cli) use announcement::{Address, Announcement};
 

@@ -12,11 +12,11 @@ use axum::response::{IntoResponse, Response};
 use flate2::{Compression, read::GzEncoder};
 use tokio::sync::OnceCell;
 
-use crate::cli::serve::routes::shipped_content;
-use crate::cli::serve::{Files, page};
+use super::responses::shipped_content;
+use super::{Files, page};
 use crate::sim::Refused;
 
-pub(super) struct Site(BTreeMap<String, (Bytes, OnceCell<Packed>)>);
+pub(crate) struct Site(BTreeMap<String, (Bytes, OnceCell<Packed>)>);
 
 struct Packed {
     gzip: Bytes,
@@ -24,15 +24,15 @@ struct Packed {
 }
 
 impl Site {
-    pub(super) fn new(files: Files) -> Site {
+    pub(crate) fn new(files: Files) -> Site {
         Site(files.into_iter().map(|(name, bytes)| (name, (bytes, OnceCell::new()))).collect())
     }
 
-    pub(super) fn has_folder(&self, name: &str) -> bool {
+    pub(crate) fn has_folder(&self, name: &str) -> bool {
         self.0.contains_key(&format!("{name}/index.html"))
     }
 
-    pub(super) async fn file(&self, name: &str, headers: &HeaderMap) -> Option<Response> {
+    pub(crate) async fn file(&self, name: &str, headers: &HeaderMap) -> Option<Response> {
         let (bytes, packed) = self.0.get(name)?;
         let copy = bytes.clone();
         let packed = packed.get_or_try_init(|| tokio::task::spawn_blocking(move || pack(&copy))).await.ok()?;
@@ -51,7 +51,7 @@ impl Site {
     }
 }
 
-pub(super) fn read_site(folder: &Path) -> Result<Files, Refused> {
+pub(crate) fn read_site(folder: &Path) -> Result<Files, Refused> {
     if !folder.join("index.html").is_file() {
         return Err(Refused(format!("{} has no index.html: expected a built site, such as dist", folder.display())));
     }

@@ -9,10 +9,10 @@ use std::path::Path;
 use crate::sim::Refused;
 
 /// Paths and contents; none if the program was built in a clone. See build.rs.
-pub(super) static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/source.rs"));
+pub(crate) static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/source.rs"));
 
 /// The clone in which this program was built; none if it contains its source.
-pub(super) fn clone() -> Result<Option<&'static Path>, Refused> {
+pub(crate) fn clone() -> Result<Option<&'static Path>, Refused> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     if !FILES.is_empty() {
         Ok(None)
@@ -25,7 +25,7 @@ pub(super) fn clone() -> Result<Option<&'static Path>, Refused> {
 }
 
 /// Writes files below a folder, and creates the folders that are missing.
-pub(super) fn write_files<'a>(folder: &Path, files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> io::Result<()> {
+pub(crate) fn write_files<'a>(folder: &Path, files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> io::Result<()> {
     files.into_iter().try_for_each(|(file, content)| {
         let path = folder.join(file);
         std::fs::create_dir_all(path.parent().unwrap_or(folder))?;

@@ -13,21 +13,21 @@ use tokio::task::JoinHandle;
 /// A whole class, or a thousand clients, may connect at the same moment.
 const BACKLOG: u32 = 4096;
 
-pub(super) fn bind(address: SocketAddr) -> std::io::Result<TcpSocket> {
+pub(crate) fn bind(address: SocketAddr) -> std::io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     // For a restart without a pause. On Windows it would let two programs share the port.
     socket.set_reuseaddr(cfg!(unix))?;
     socket.bind(address).map(|()| socket)
 }
 
-pub(super) fn listen(address: SocketAddr, send_buffer_bytes: Option<u32>) -> std::io::Result<TcpListener> {
+pub(crate) fn listen(address: SocketAddr, send_buffer_bytes: Option<u32>) -> std::io::Result<TcpListener> {
     let socket = bind(address)?;
     send_buffer_bytes.map_or(Ok(()), |bytes| socket.set_send_buffer_size(bytes))?;
     socket.listen(BACKLOG)
 }
 
 /// Beyond `limit` connections that are not upgraded, a new one ends the oldest. So idle ones cannot lock anybody out.
-pub(super) async fn accept<F>(listener: TcpListener, limit: usize, serve: impl Fn(TcpStream) -> F) -> Infallible
+pub(crate) async fn accept<F>(listener: TcpListener, limit: usize, serve: impl Fn(TcpStream) -> F) -> Infallible
 where
     F: Future<Output: Send> + Send + 'static,
 {
@@ -49,7 +49,7 @@ where
 }
 
 /// Catches SIGINT and SIGTERM from now on, and waits for the first.
-pub(super) fn signal() -> std::io::Result<impl Future<Output = ()>> {
+pub(crate) fn signal() -> std::io::Result<impl Future<Output = ()>> {
     #[cfg(unix)]
     let (mut interrupt, mut terminate) = {
         use tokio::signal::unix::{SignalKind, signal};
@@ -66,18 +66,18 @@ pub(super) fn signal() -> std::io::Result<impl Future<Output = ()>> {
 }
 
 /// What these locks guard is replaced whole, so it is intact after a panic.
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Twice as many digits as `bytes`, which nobody can guess.
-pub(super) fn random_hex(bytes: usize) -> String {
+pub(crate) fn random_hex(bytes: usize) -> String {
     let mut random = vec![0_u8; bytes];
     getrandom::fill(&mut random).expect("the system has random numbers");
     random.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Its time does not depend on how much of the secret is right.
-pub(super) fn is_same_secret(guess: &str, secret: &str) -> bool {
+pub(crate) fn is_same_secret(guess: &str, secret: &str) -> bool {
     Sha256::digest(guess).iter().zip(Sha256::digest(secret)).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }

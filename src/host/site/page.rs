@@ -7,17 +7,14 @@ use std::process::Command;
 
 use axum::body::Bytes;
 
-use super::Files;
-use super::watch::{list_files, modified};
-use crate::cli::{output, source};
+use super::{Files, list_files, modified};
+use crate::host::{output, source};
 use crate::sim::Refused;
 
-/// The lectures in `www/lecture/lectures/`.
-pub(super) const SHIPPED_LECTURES: [&str; 2] = ["ten_minutes", "in_practice"];
 /// If one of these has changed in a clone, its page is out of date.
 const SOURCES: [&str; 6] = ["src", "www", "tools", "docs", "README.md", "CHANGELOG.md"];
 
-pub(in crate::cli) fn load() -> Result<Files, Refused> {
+pub(crate) fn load() -> Result<Files, Refused> {
     if let Some(clone) = source::clone()? {
         let built = modified(&clone.join("dist/index.html")).pop();
         if built < SOURCES.iter().flat_map(|name| modified(&clone.join(name))).max() {
@@ -80,7 +77,7 @@ fn build(folder: &Path) -> Result<(), Refused> {
     }
 }
 
-pub(in crate::cli) fn read(folder: &Path) -> Result<Files, Refused> {
+pub(crate) fn read(folder: &Path) -> Result<Files, Refused> {
     let read_one = |path: PathBuf| {
         let content =
             std::fs::read(&path).map_err(|error| Refused(format!("{} cannot be read: {error}", path.display())))?;

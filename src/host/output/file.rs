@@ -9,7 +9,7 @@ use same_file::Handle;
 
 use super::streams::{IS_STDOUT_A_FILE, WRITES_FILES, is_stdout_lost, write_stderr, write_stdout};
 use super::text::{printable, quoted_path};
-use crate::cli::program;
+use crate::host::program;
 use crate::sim::Refused;
 
 /// Linux gives up after as many.
@@ -17,7 +17,7 @@ const MAX_LINKS: usize = 40;
 
 /// Hands out the output files of a command, none of which may be an input or another output.
 #[derive(Default)]
-pub(in crate::cli) struct Outputs {
+pub(crate) struct Outputs {
     inputs: Vec<(PathBuf, Identity)>,
     outputs: Vec<(PathBuf, Identity)>,
 }
@@ -46,7 +46,7 @@ impl Identity {
 
 impl Outputs {
     /// `inputs` are the files that the command reads; `-` is standard input.
-    pub(in crate::cli) fn new(inputs: impl IntoIterator<Item = impl AsRef<Path>>) -> Outputs {
+    pub(crate) fn new(inputs: impl IntoIterator<Item = impl AsRef<Path>>) -> Outputs {
         let identify = |path: &Path| match path.to_str() {
             Some("-") => ("standard input".into(), Identity::of_stream(Handle::stdin(), "/dev/stdin")),
             _ => (path.into(), Identity::of(path)),
@@ -59,12 +59,12 @@ impl Outputs {
         }
     }
 
-    pub(in crate::cli) fn optional(&mut self, path: &Option<PathBuf>) -> Result<Option<OutputFile>, Refused> {
+    pub(crate) fn optional(&mut self, path: &Option<PathBuf>) -> Result<Option<OutputFile>, Refused> {
         path.as_ref().map(|path| self.file(path)).transpose()
     }
 
     /// Checks that a file can be written, and changes nothing yet. `-` is standard output.
-    pub(in crate::cli) fn file(&mut self, path: &Path) -> Result<OutputFile, Refused> {
+    pub(crate) fn file(&mut self, path: &Path) -> Result<OutputFile, Refused> {
         let stdout = || Identity::of_stream(Handle::stdout(), "/dev/stdout");
         let identity = if path.as_os_str() == "-" { stdout() } else { Identity::of(path) };
         let name = path.display();
@@ -94,7 +94,7 @@ impl Outputs {
     }
 
     /// Creates a folder for files whose names are not known yet, and checks that they can be written.
-    pub(in crate::cli) fn folder(&self, path: &Path) -> Result<(), Refused> {
+    pub(crate) fn folder(&self, path: &Path) -> Result<(), Refused> {
         let name = path.display();
         if path.as_os_str() == "-" {
             return Err(Refused("standard output cannot hold several files: expected a folder".to_string()));
@@ -107,7 +107,7 @@ impl Outputs {
 }
 
 /// An output that is complete only after [`OutputFile::finish`]. If it is dropped before, a regular file stays as it was.
-pub(in crate::cli) struct OutputFile {
+pub(crate) struct OutputFile {
     /// As the user wrote it.
     path: PathBuf,
     sink: Sink,
@@ -155,18 +155,18 @@ impl Sink {
 
 impl OutputFile {
     /// The command that plays this file; none if it cannot be read again.
-    pub(in crate::cli) fn run_command(&self) -> Option<String> {
+    pub(crate) fn run_command(&self) -> Option<String> {
         matches!(self.sink, Sink::Regular { .. }).then(|| format!("{} run {}", program(), quoted_path(&self.path)))
     }
 
     /// Writes the whole file.
-    pub(in crate::cli) fn write(mut self, text: &str) -> Result<(), Refused> {
+    pub(crate) fn write(mut self, text: &str) -> Result<(), Refused> {
         self.append(text);
         self.finish()
     }
 
     /// Adds JSON or TOML. [`OutputFile::finish`] reports an error.
-    pub(in crate::cli) fn append(&mut self, text: &str) {
+    pub(crate) fn append(&mut self, text: &str) {
         if self.error.is_none() {
             self.size += text.len() as u64;
             self.error = self.try_append(text).err();
@@ -174,12 +174,12 @@ impl OutputFile {
     }
 
     /// How many bytes were added.
-    pub(in crate::cli) fn size(&self) -> u64 {
+    pub(crate) fn size(&self) -> u64 {
         self.size
     }
 
     /// Whether further text would be dropped.
-    pub(in crate::cli) fn is_lost(&self) -> bool {
+    pub(crate) fn is_lost(&self) -> bool {
         self.error.is_some() || matches!(self.sink, Sink::Stdout) && is_stdout_lost()
     }
 
@@ -194,7 +194,7 @@ impl OutputFile {
         Ok(())
     }
 
-    pub(in crate::cli) fn finish(mut self) -> Result<(), Refused> {
+    pub(crate) fn finish(mut self) -> Result<(), Refused> {
         // The reader of a named pipe waits for an empty output, too.
         self.append("");
         let result = self.error.map_or(Ok(()), Err).and_then(|()| match self.sink {

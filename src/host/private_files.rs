@@ -10,12 +10,12 @@ use rustix::fs::{FlockOperation, flock};
 /// The start of the name of a file that is being written.
 const PARTIAL: &str = ".raft-partial-";
 
-pub(super) fn data_folder() -> Option<PathBuf> {
+pub(crate) fn data_folder() -> Option<PathBuf> {
     Some(directories::ProjectDirs::from("", "", "raft-playground")?.data_local_dir().into())
 }
 
 /// A folder that already has files keeps its permissions, since it may serve other purposes, too.
-pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
+pub(crate) fn create_folder(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     if list(folder)?.is_empty() {
         // Both can fail for a mounted folder, whose files are private all the same.
@@ -28,14 +28,14 @@ pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
 
 /// On Windows, the user's data folder is private by itself.
 #[cfg_attr(not(unix), allow(unused_variables))]
-pub(super) fn keep_private(path: &Path, mode: u32) -> io::Result<()> {
+pub(crate) fn keep_private(path: &Path, mode: u32) -> io::Result<()> {
     #[cfg(unix)]
     fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))?;
     Ok(())
 }
 
 /// Sorted. A missing folder has no files.
-pub(super) fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
+pub(crate) fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths: Vec<PathBuf> = match fs::read_dir(folder) {
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         entries => entries?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?,
@@ -45,11 +45,11 @@ pub(super) fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 /// Writes beside the file and renames, so that it is whole at any moment. Only its owner can read it.
-pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<Lock> {
+pub(crate) fn replace(path: &Path, bytes: &[u8]) -> io::Result<Lock> {
     replace_with(path, |mut file| file.write_all(bytes))
 }
 
-pub(super) fn replace_with(path: &Path, write: impl FnOnce(&File) -> io::Result<()>) -> io::Result<Lock> {
+pub(crate) fn replace_with(path: &Path, write: impl FnOnce(&File) -> io::Result<()>) -> io::Result<Lock> {
     let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(path.parent().unwrap_or(path))?;
     #[cfg(unix)]
     flock(partial.as_file(), FlockOperation::NonBlockingLockExclusive)?;
@@ -59,7 +59,7 @@ pub(super) fn replace_with(path: &Path, write: impl FnOnce(&File) -> io::Result<
     sync_parent(path).map(|()| Lock(file))
 }
 
-pub(super) fn remove(path: &Path) -> io::Result<()> {
+pub(crate) fn remove(path: &Path) -> io::Result<()> {
     match fs::remove_file(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         removed => removed.and_then(|()| sync_parent(path)),
@@ -67,7 +67,7 @@ pub(super) fn remove(path: &Path) -> io::Result<()> {
 }
 
 /// Removes what a killed master was writing.
-pub(super) fn remove_partial(folder: &Path) {
+pub(crate) fn remove_partial(folder: &Path) {
     list(folder)
         .unwrap_or_default()
         .iter()
@@ -75,12 +75,12 @@ pub(super) fn remove_partial(folder: &Path) {
         .for_each(|path| drop(fs::remove_file(path)));
 }
 
-pub(super) fn is_partial(path: &Path) -> bool {
+pub(crate) fn is_partial(path: &Path) -> bool {
     path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(PARTIAL))
 }
 
 /// Makes a new name last. Windows cannot open a folder, and some network file systems cannot sync one.
-pub(super) fn sync_parent(path: &Path) -> io::Result<()> {
+pub(crate) fn sync_parent(path: &Path) -> io::Result<()> {
     let Some(folder) = path.parent().filter(|_| cfg!(unix)) else { return Ok(()) };
     match File::open(folder)?.sync_all() {
         Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),
@@ -89,15 +89,15 @@ pub(super) fn sync_parent(path: &Path) -> io::Result<()> {
 }
 
 /// Holds a file until it is dropped, or the process ends in any way. On Windows, being open for writing is the lock.
-pub(super) struct Lock(#[cfg_attr(not(unix), allow(dead_code))] File);
+pub(crate) struct Lock(#[cfg_attr(not(unix), allow(dead_code))] File);
 
 impl Lock {
     /// Fails with `WouldBlock` if the file is locked.
-    pub(super) fn exclusive(path: &Path) -> io::Result<Lock> {
+    pub(crate) fn exclusive(path: &Path) -> io::Result<Lock> {
         Lock::open(path, true)
     }
 
-    pub(super) fn is_held(path: &Path) -> bool {
+    pub(crate) fn is_held(path: &Path) -> bool {
         Lock::open(path, false).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
     }
 

@@ -16,7 +16,7 @@ fn is_command(letter: char) -> bool {
 }
 
 /// Writes control characters as `\u001b`. In a string of JSON, or a basic string of TOML, that means the same.
-pub(in crate::cli) fn printable(text: &str) -> Cow<'_, str> {
+pub(crate) fn printable(text: &str) -> Cow<'_, str> {
     if !text.contains(is_command) {
         return text.into();
     }
@@ -32,7 +32,7 @@ pub(in crate::cli) fn printable(text: &str) -> Cow<'_, str> {
 }
 
 /// Leaves out the middle of very long lines. Only for text that people read: it would damage JSON or a scenario.
-pub(in crate::cli) fn shortened(text: &str) -> Cow<'_, str> {
+pub(crate) fn shortened(text: &str) -> Cow<'_, str> {
     if text.len() <= MAX_LINE {
         return text.into();
     }
@@ -47,7 +47,7 @@ pub(in crate::cli) fn shortened(text: &str) -> Cow<'_, str> {
 }
 
 /// One word of a command, as the shell of this system reads it.
-pub(in crate::cli) fn quoted(word: impl AsRef<OsStr>) -> String {
+pub(crate) fn quoted(word: impl AsRef<OsStr>) -> String {
     if cfg!(windows) { quoted_for_windows(&word.as_ref().to_string_lossy()) } else { quoted_for_posix(word.as_ref()) }
 }
 
@@ -83,7 +83,7 @@ fn quoted_for_posix(word: &OsStr) -> String {
 }
 
 /// A path as a word of a command, which no program takes for an option. `-` alone stays standard input.
-pub(in crate::cli) fn quoted_path(path: impl AsRef<Path>) -> String {
+pub(crate) fn quoted_path(path: impl AsRef<Path>) -> String {
     let path = path.as_ref();
     match path.as_os_str().as_encoded_bytes() {
         [b'-', _, ..] => quoted(Path::new(".").join(path)),

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::cli::cores;
+use crate::host::cores;
 
 pub(crate) const MB: u64 = 1_000_000;
 

@@ -11,38 +11,38 @@ use crate::sim::Refused;
 
 /// What a command expects in a file.
 #[derive(Clone, Copy)]
-pub(super) struct Kind {
+pub(crate) struct Kind {
     expected: &'static str,
     max_megabytes: u64,
 }
 
 /// A scenario, a saved run or a lecture.
-pub(super) const SCENARIO: Kind =
+pub(crate) const SCENARIO: Kind =
     Kind { expected: "a scenario file, or a name that `raft-playground list` shows", max_megabytes: 10 };
-pub(super) const HISTORY: Kind = Kind {
+pub(crate) const HISTORY: Kind = Kind {
     expected: "a history, such as one of `run --history` or of Jepsen",
     max_megabytes: crate::history::MAX_MEGABYTES,
 };
 #[cfg(feature = "room")]
-pub(super) const DEFINITION: Kind = Kind { expected: "a scenario or a lecture file", max_megabytes: 1 };
+pub(crate) const DEFINITION: Kind = Kind { expected: "a scenario or a lecture file", max_megabytes: 1 };
 #[cfg(feature = "room")]
-pub(super) const KEY: Kind = Kind { expected: "the presenter's key of a master", max_megabytes: 1 };
+pub(crate) const KEY: Kind = Kind { expected: "the presenter's key of a master", max_megabytes: 1 };
 #[cfg(feature = "cluster")]
-pub(super) const SECRET: Kind = Kind { expected: "one line with the secret of the cluster", max_megabytes: 1 };
+pub(crate) const SECRET: Kind = Kind { expected: "one line with the secret of the cluster", max_megabytes: 1 };
 
 const MEGABYTE: u64 = 1 << 20;
 
-pub(super) fn is_standard_input(path: impl AsRef<Path>) -> bool {
+pub(crate) fn is_standard_input(path: impl AsRef<Path>) -> bool {
     path.as_ref().as_os_str() == "-"
 }
 
 /// The name of an input in messages.
-pub(super) fn name(path: impl AsRef<Path>) -> String {
+pub(crate) fn name(path: impl AsRef<Path>) -> String {
     if is_standard_input(&path) { "standard input".to_string() } else { path.as_ref().display().to_string() }
 }
 
 /// The text of a file, without byte order marks, and with `\n` at the end of each line.
-pub(super) fn read_text(path: impl AsRef<Path>, kind: Kind) -> Result<String, Refused> {
+pub(crate) fn read_text(path: impl AsRef<Path>, kind: Kind) -> Result<String, Refused> {
     let (path, Kind { expected, max_megabytes }) = (path.as_ref(), kind);
     let problem = match read_bytes(path, max_megabytes * MEGABYTE).map(decode) {
         Ok(Some(text)) => return Ok(text),

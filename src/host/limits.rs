@@ -1,7 +1,7 @@
 //! Stops a run that would take hours or use up the memory, so that the command can still report what has happened.
 
-use crate::cli::memory::{self, MB};
-use crate::cli::output;
+use crate::host::memory::{self, MB};
+use crate::host::output;
 use crate::playground::Playground;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
@@ -14,7 +14,7 @@ const MAX_STEPS_BEYOND_SPAN: u64 = 50_000;
 const MEASURE_EVERY: u64 = 1_024;
 
 /// The limits of one run.
-pub(super) struct Limits {
+pub(crate) struct Limits {
     /// How long the run is to last, as far as that is known before.
     end: Time,
     /// The number of steps at which the memory is measured next.
@@ -24,12 +24,12 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    pub(super) fn until(end: Time) -> Limits {
+    pub(crate) fn until(end: Time) -> Limits {
         Limits { end, next_measure: MEASURE_EVERY, max_memory: memory::default_limit().min(memory::highest_limit()) }
     }
 
     /// Must be called after every step.
-    pub(super) fn check(&mut self, cluster: &Playground) -> Result<(), Refused> {
+    pub(crate) fn check(&mut self, cluster: &Playground) -> Result<(), Refused> {
         let steps = cluster.steps();
         if steps >= MAX_STEPS_BEYOND_SPAN && self.end > Time::START + MAX_SPAN {
             let why = format!("it would take too long to reach {}: expected at most {MAX_SPAN}", self.end);
@@ -49,7 +49,7 @@ impl Limits {
     }
 }
 
-pub(super) fn stopped(cluster: &Playground, why: &str) -> Refused {
+pub(crate) fn stopped(cluster: &Playground, why: &str) -> Refused {
     Refused(format!("the run was stopped at {}, after {} steps, since {why}", cluster.moment().at, cluster.steps()))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn stopped(cluster: &Playground, why: &str) -> Refused {
 /// # Errors
 ///
 /// If the run was stopped before it had a verdict.
-pub(super) fn play(
+pub(crate) fn play(
     run: &mut scenario::Run,
     mut observer: impl FnMut(&Playground) -> Result<(), Refused>,
 ) -> Result<Result<(), Failure>, Refused> {

@@ -51,7 +51,7 @@ pub(super) fn write_stderr(text: &str) {
     }
 }
 
-pub(in crate::cli) fn is_stdout_lost() -> bool {
+pub(crate) fn is_stdout_lost() -> bool {
     STDOUT_ERROR.get().is_some()
 }
 
@@ -59,46 +59,46 @@ fn write_text(text: &str) {
     if IS_STDOUT_A_FILE.load(Relaxed) { write_stderr(text) } else { write_stdout(text) }
 }
 
-pub(in crate::cli) fn print(text: &str) {
+pub(crate) fn print(text: &str) {
     write_text(&printable(text));
 }
 
 /// Prints a line for people, whose parts have styles.
-pub(in crate::cli) fn print_styled(parts: &[(Style, &str)]) {
+pub(crate) fn print_styled(parts: &[(Style, &str)]) {
     let styled = |(style, text): &(Style, &str)| format!("{style}{}{style:#}", shortened(&printable(text)));
     write_text(&(parts.iter().map(styled).collect::<String>() + "\n"));
 }
 
-pub(in crate::cli) fn print_error(text: &str) {
+pub(crate) fn print_error(text: &str) {
     write_stderr(&shortened(&printable(text)));
 }
 
 /// Prints help, or an error in the arguments. These must have been [`printable`], since their control characters cannot
 /// be told from clap's colours.
-pub(in crate::cli) fn print_usage(usage: &clap::Error) {
+pub(crate) fn print_usage(usage: &clap::Error) {
     let text = usage.render().ansi().to_string();
     if usage.use_stderr() { write_stderr(&text) } else { write_stdout(&text) }
 }
 
 /// Prints an error or a warning.
-pub(in crate::cli) fn report(text: impl Display) {
+pub(crate) fn report(text: impl Display) {
     eprintln!("raft-playground: {text}");
 }
 
 /// Reports an output that could not be written. The command may go on, but it can no longer succeed.
-pub(in crate::cli) fn report_loss(why: Refused) {
+pub(crate) fn report_loss(why: Refused) {
     HAS_LOSS.store(true, Relaxed);
     report(why);
 }
 
 /// Lets another program print its progress on standard error.
-pub(in crate::cli) fn stderr_of_child() -> Stdio {
+pub(crate) fn stderr_of_child() -> Stdio {
     io::stderr().into()
 }
 
 /// The status of a command that has ended with `status`. A failure always stays what it is. A success whose reader has
 /// left gets the status of SIGPIPE, unless the command has written files or the caller wants the verdict in any case.
-pub(in crate::cli) fn exit_status(status: ExitCode, keeps_verdict: bool) -> ExitCode {
+pub(crate) fn exit_status(status: ExitCode, keeps_verdict: bool) -> ExitCode {
     if status != ExitCode::SUCCESS {
         status
     } else if HAS_LOSS.load(Relaxed) {
@@ -112,7 +112,7 @@ pub(in crate::cli) fn exit_status(status: ExitCode, keeps_verdict: bool) -> Exit
 
 /// From now on, ends the program if it works for nobody: standard output is gone, as after `| head`, and there are no files
 /// to write.
-pub(in crate::cli) fn end_when_unread() {
+pub(crate) fn end_when_unread() {
     let watch = || {
         while !is_stdout_lost() && !is_reader_gone() {
             std::thread::sleep(Duration::from_millis(200));

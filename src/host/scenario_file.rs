@@ -1,0 +1,63 @@
+//! Reads the scenario that a command names, and says what looks wrong in it.
+
+use std::path::Path;
+
+use crate::host::{bug_runs, input, limits, output};
+use crate::playground::timeline::Moment;
+use crate::scenario::{self, Failure, Scenario};
+use crate::sim::Refused;
+use crate::types::did_you_mean;
+
+/// Parses the text of a scenario file, and prints what looks like a mistake in it.
+pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
+    let name = input::name(file);
+    let (scenario, warnings) = Scenario::parse_with_warnings(text).map_err(|error| Refused(error.in_file(&name)))?;
+    warnings.iter().for_each(|warning| eprintln!("raft-playground: warning: {}", warning.in_file(&name)));
+    Ok(scenario)
+}
+
+/// The end of the error about a missing file, if a shipped scenario has a similar name.
+fn suggest(file: &str) -> String {
+    let names = scenario::shipped().iter().map(|(name, _)| (*name).to_string()).chain(bug_runs::stored_run_names());
+    let names = names.filter(|_| !Path::new(file).exists());
+    did_you_mean(file.trim_end_matches(".toml"), names)
+}
+
+/// Plays a saved run. Returns its end if it has the saved hash, and otherwise a sentence.
+pub(crate) fn replay(file: &str, scenario: &Scenario, saved: u64) -> Result<Result<Moment, String>, Refused> {
+    let mut run = scenario::Run::new(scenario)?;
+    let result = limits::play(&mut run, |_| Ok(()))?;
+    let (hash, end) = (run.cluster().hash(), run.cluster().moment());
+    let difference = match result {
+        // A saved run that broke an invariant breaks it again. Only the hash says whether the run is the same.
+        Ok(()) | Err(Failure::Broken { .. }) if hash == saved => return Ok(Ok(end)),
+        Ok(()) | Err(Failure::Broken { .. }) => format!("hash {hash:016x} at {end}, but {file} has {saved:016x}"),
+        Err(failure) => failure.to_string(),
+    };
+    let cause = "a bug was corrected since an earlier version saved it, or the file was changed";
+    Ok(Err(format!("the run is different: {difference}; {cause}")))
+}
+
+/// Reads a scenario file or a shipped scenario, and warns if it is a saved run that replays differently.
+pub(crate) fn read_scenario(file: &str) -> Result<Scenario, Refused> {
+    let scenario = parse_file(file)?;
+    if let Some(saved) = scenario.hash
+        && let Err(difference) = replay(file, &scenario, saved)?
+    {
+        output::report(difference);
+    }
+    Ok(scenario)
+}
+
+pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
+    parse(file, &read_text(file)?)
+}
+
+/// A file wins over a shipped scenario with the same name.
+pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
+    let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
+    match shipped.or_else(|| bug_runs::stored_run(file)).filter(|_| !Path::new(file).exists()) {
+        Some(text) => Ok(text.to_string()),
+        None => input::read_text(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file))),
+    }
+}
