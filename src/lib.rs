@@ -88,13 +88,9 @@ pub mod protocols;
 pub mod quorum;
 pub mod raft;
 pub mod rng;
-#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
-mod room;
 pub mod scenario;
 #[doc(hidden)]
 pub mod search;
-#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
-mod server;
 pub mod sim;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
 pub mod test_cluster;
@@ -112,6 +108,10 @@ mod host;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 #[doc(hidden)]
 pub mod cli;
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
+mod room;
+#[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
+mod server;
 
 #[doc(hidden)]
 pub use crate::compat::modules::*;

@@ -6,33 +6,21 @@
 //! Help texts are the doc comments of arguments. Each is a single short paragraph, so that `--help` has one line per
 //! option.
 
-#[cfg(feature = "room")]
-mod apply;
 mod bugs;
 mod check;
-#[cfg(feature = "cluster")]
-mod cluster;
 mod event_printer;
 mod exercise;
 mod explore;
 mod lab_mistakes;
 mod manual;
-#[cfg(feature = "room")]
-mod master;
-#[cfg(feature = "room")]
-mod master_client;
 mod metrics;
 mod new_crate;
 mod new_lab;
 mod new_protocol;
-#[cfg(feature = "cluster")]
-mod node;
 mod run;
 mod scenarios;
 mod serve;
 mod shrink;
-#[cfg(feature = "room")]
-mod steer;
 mod stop;
 mod summary;
 mod swarm;
@@ -47,6 +35,10 @@ use std::process::ExitCode;
 use crate::host::output;
 use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
+#[cfg(feature = "room")]
+use crate::room::{apply, master, steer};
+#[cfg(feature = "cluster")]
+use crate::server::{cluster, node};
 use crate::sim::Refused;
 use clap::{Args, ColorChoice, CommandFactory, Parser, Subcommand};
 

@@ -1,4 +1,4 @@
-//! A room: one live cluster that a class shares. This is its logic, without clock, threads or I/O; `cli::master` runs it.
+//! A room: one live cluster that a class shares. This is its logic, without clock, threads or I/O; `master/` runs it.
 
 mod consequences;
 mod decisions;
@@ -13,6 +13,12 @@ pub(crate) mod requests;
 mod show;
 mod teams;
 mod writes;
+
+// The commands.
+pub(crate) mod apply;
+mod client;
+pub(crate) mod master;
+pub(crate) mod steer;
 
 pub(crate) use machine::{Command, Room, SavedRoom, Sender};
 

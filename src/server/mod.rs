@@ -1,4 +1,4 @@
-//! A real server, without its sockets, threads and file system: `cli/node/` brings those.
+//! A real server, without its sockets, threads and file system: `node/` brings those.
 //!
 //! A [`Replica`] drives the Raft core. It takes requests, frames from peers and the time, and returns frames to send and
 //! writes for the [`Storage`]. Any node serves clients. It hands a write to the leader and answers when it applies the
@@ -25,6 +25,10 @@ mod transfers;
 mod watch;
 mod wire;
 mod writes;
+
+// The commands.
+pub(crate) mod cluster;
+pub(crate) mod node;
 
 use std::time::Duration;
 

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::common::sources::{is_name_char, paths, read_files, without_comments_and_strings, without_tests};
 
 /// The layers from the lowest to the highest. A module may only use modules of lower layers. An entry with `::` is a
-/// part of a module that has its own layer; the rest of this module is above all its parts.
-const LAYERS: [&[&str]; 19] = [
+/// part of a module that has its own layer.
+const LAYERS: &[&[&str]] = &[
     &["types", "panics"],
     &["rng"],
     &["kv", "quorum"],
@@ -24,7 +24,11 @@ const LAYERS: [&[&str]; 19] = [
     &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
+    // The logic of a room and of a server stands beside `host`, so only their commands can reach sockets and files.
     &["search", "exercise", "room", "server", "host"],
+    &["room::master", "server::node"],
+    &["room::client"],
+    &["room::apply", "room::steer", "server::cluster"],
     &["test_cluster"],
     &["bench", "compat::json"],
     &["wasm", "cli"],
@@ -85,7 +89,8 @@ fn used_paths(file: &str, source: &str) -> BTreeSet<String> {
 fn wrong_imports(file: &str, source: &str) -> Vec<String> {
     let module = module_of(file);
     let (own_index, own) = layer_of(&module).unwrap_or_else(|| panic!("src/{file} has no layer: add it to LAYERS"));
-    let may_use_protocols = PROTOCOL_USERS.iter().any(|user| is_in(&module, user));
+    let is_own_layer = |user: &str| layer_of(user) == Some((own_index, own));
+    let may_use_protocols = PROTOCOL_USERS.iter().any(|user| is_in(&module, user) && is_own_layer(user));
     let is_allowed = |path: &str| {
         layer_of(path).is_some_and(|(index, layer)| {
             layer == own || index < own_index && (may_use_protocols || !PROTOCOLS.contains(&layer))
@@ -228,6 +233,13 @@ fn wrong_imports_are_found() {
         ("playground/view/build.rs", "use crate::raft::Raft;"),
         ("playground/mod.rs", "use crate::raft::Raft;"),
         ("scenario/run.rs", "use crate::search::Shrinker;"),
+        ("room/machine.rs", "use crate::host::output;"),
+        ("room/machine.rs", "use super::master::store::Store;"),
+        ("room/master/mod.rs", "use crate::cli::main;"),
+        ("server/storage.rs", "use crate::host::private_files;"),
+        ("server/replica/mod.rs", "use crate::server::node::log;"),
+        ("server/node/http.rs", "use crate::raft::Raft;"),
+        ("host/input.rs", "use crate::room::Room;"),
         ("wasm/mod.rs", "use crate::raft::Raft;"),
         ("wasm/mod.rs", "use crate::cli::main;"),
         ("raft/log.rs", "use crate::compat::raft::Verdict;"),
@@ -239,6 +251,8 @@ fn wrong_imports_are_found() {
         ("sim/admin.rs", "use super::Cluster; use crate::protocol::Protocol;"),
         ("playground/mod.rs", "use crate::playground::timeline::Timeline;"),
         ("playground/registry.rs", "use crate::raft::Raft; use super::open;"),
+        ("room/master/mod.rs", "use crate::room::Room; use crate::host::net;"),
+        ("server/replica/mod.rs", "use crate::raft::Raft;"),
         ("bench.rs", "use crate::raft::Raft;"),
         ("main.rs", "use raft_playground::cli;"),
         ("raft/mod.rs", "pub use crate::compat::raft::*;"),

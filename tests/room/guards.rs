@@ -1,4 +1,4 @@
-//! Who may do what, and the master's limits. Its time limits are tested in src/cli/master/tests.rs.
+//! Who may do what, and the master's limits. Its time limits are tested in src/room/master/tests.rs.
 
 use std::io::{Read, Write};
 

@@ -1,4 +1,4 @@
-//! `steer` in a real terminal. src/cli/steer/tests.rs has the details of keys and drawing.
+//! `steer` in a real terminal. src/room/steer/tests.rs has the details of keys and drawing.
 
 use serde_json::json;
 

@@ -151,7 +151,8 @@ fn no_command_prints_or_writes_past_the_output_module() {
     let exempt =
         ["output/", "source.rs", "page.rs", "master/store/", "private_files.rs", "node/folder.rs", "steer/mod.rs"];
     let is_exempt = |file: &str| exempt.iter().any(|part| file.contains(part));
-    let is_command = |file: &str| ["cli/", "host/"].iter().any(|folder| file.starts_with(folder));
+    let folders = ["cli/", "host/", "room/", "server/"];
+    let is_command = |file: &str| folders.iter().any(|folder| file.starts_with(folder)) && !file.contains("tests");
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_command(file) && !is_exempt(file)) {
         let code = without_tests(&without_comments_and_strings(source));
         let found: Vec<&str> = forbidden.split(' ').filter(|name| code.contains(name)).collect();

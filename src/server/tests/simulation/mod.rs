@@ -133,7 +133,7 @@ fn find_each(safeguards: &[(Without, &str)]) {
         let (began, first) = (Instant::now(), variable("SEED").unwrap_or(0));
         let mut failures = (first..first + 5000).filter_map(|seed| run(seed, without).err());
         let found = failures.find_map(|why| why.lines().next().filter(|line| line.contains(sign)).map(String::from));
-        println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(sign));
+        std::println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(sign));
     }
 }
 
@@ -157,7 +157,7 @@ fn many_seeds_pass() {
     for seed in first.. {
         run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
         if began.elapsed() >= time {
-            return println!("The seeds {first} to {seed} have passed.");
+            return std::println!("The seeds {first} to {seed} have passed.");
         }
     }
 }

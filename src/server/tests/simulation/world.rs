@@ -1,4 +1,4 @@
-//! Five machines with their clocks and disks, and the network between them. This takes the place of `cli/node/`.
+//! Five machines with their clocks and disks, and the network between them. This takes the place of `server/node/`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use super::app::News;
-use crate::cli::master_client::{Connection, MasterArgs};
+use crate::room::client::{Connection, MasterArgs};
 use crate::sim::Refused;
 
 /// How long a command may wait for its turn to be sent.

@@ -20,8 +20,8 @@ use ratatui::crossterm::{self, event};
 use ratatui::widgets::ListState;
 use serde_json::{Value, json};
 
-use crate::cli::master_client::MasterArgs;
 use crate::host::net;
+use crate::room::client::MasterArgs;
 use crate::sim::Refused;
 use app::{App, News};
 
@@ -31,7 +31,7 @@ const POLL: Duration = Duration::from_millis(30);
 const HISTORY_EVERY: Duration = Duration::from_millis(300);
 
 #[derive(Args)]
-pub(super) struct Steer {
+pub(crate) struct Steer {
     #[command(flatten)]
     master: MasterArgs,
     /// Only print an address that lets one browser in as the presenter, once
@@ -40,7 +40,7 @@ pub(super) struct Steer {
 }
 
 impl Steer {
-    pub(super) fn run(self) -> Result<ExitCode, Refused> {
+    pub(crate) fn run(self) -> Result<ExitCode, Refused> {
         let mut connection = self.master.connect()?;
         if self.link {
             println!("{}", connection.request(json!({ "do": "link" }))?.as_str().unwrap_or_default());

@@ -6,10 +6,10 @@ use std::process::ExitCode;
 use clap::Args;
 use serde_json::json;
 
-use crate::cli::master;
-use crate::cli::master_client::MasterArgs;
 use crate::host::input;
+use crate::room::client::MasterArgs;
 use crate::room::definitions::{Applied, Definitions};
+use crate::room::master;
 use crate::sim::Refused;
 
 const EXAMPLES: &str = "\

@@ -9,8 +9,8 @@ use std::process::{Child, Command, Stdio};
 
 use tokio::task::JoinSet;
 
-use crate::cli::node::{failed, log};
 use crate::host::output;
+use crate::server::node::{failed, log};
 use crate::sim::Refused;
 use crate::types::NodeId;
 

@@ -19,17 +19,17 @@ static STDOUT: Stream = Stream::new(output::print);
 static STDERR: Stream = Stream::new(output::print_error);
 
 /// Prints news on standard output, with the time.
-pub(in crate::cli) fn notice(text: impl Display) {
+pub(in crate::server) fn notice(text: impl Display) {
     STDOUT.push(format!("{} {text}\n", now()));
 }
 
 /// Prints trouble on standard error, with the time.
-pub(in crate::cli) fn warn(text: impl Display) {
+pub(in crate::server) fn warn(text: impl Display) {
     STDERR.push(format!("{} raft-playground: {text}\n", now()));
 }
 
 /// Prints a line on standard output as it is: one that programs read, or one that has its time already.
-pub(in crate::cli) fn plain(text: impl Display) {
+pub(in crate::server) fn plain(text: impl Display) {
     STDOUT.push(format!("{text}\n"));
 }
 
@@ -39,7 +39,7 @@ pub(super) fn last(why: impl Display) {
 }
 
 /// Waits until all lines are written, but not for long.
-pub(in crate::cli) fn flush() {
+pub(in crate::server) fn flush() {
     let deadline = Instant::now() + FLUSH_TIME;
     for stream in [&STDOUT, &STDERR] {
         let time = deadline.saturating_duration_since(Instant::now());

@@ -11,11 +11,11 @@ use std::process::ExitCode;
 use clap::Args;
 use tokio::net::{TcpListener, TcpSocket};
 
-use crate::cli::node::access::{self, Addresses, Secret, SecretArgs};
-use crate::cli::node::{self, Tuning, failed, log, number_in};
 use crate::host::site::compressed::{Site, read_site};
 use crate::host::site::{Files, page};
 use crate::host::{net, output};
+use crate::server::node::access::{self, Addresses, Secret, SecretArgs};
+use crate::server::node::{self, Tuning, failed, log, number_in};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, NodeId};
 use folders::Folders;

@@ -23,14 +23,14 @@ pub(super) const NEEDS_SECRET: &str =
 const HEAD_BYTES: u64 = 4 << 10;
 
 /// A host and a port for each node.
-pub(in crate::cli) type Addresses = BTreeMap<NodeId, String>;
+pub(in crate::server) type Addresses = BTreeMap<NodeId, String>;
 
-pub(in crate::cli) fn is_address(text: &str) -> bool {
+pub(in crate::server) fn is_address(text: &str) -> bool {
     let has_port = |address: Authority| address.port_u16().is_some() && !address.host().is_empty();
     text.len() < 300 && !text.contains('@') && text.parse().is_ok_and(has_port)
 }
 
-pub(in crate::cli) fn parse_addresses(text: &str) -> Result<Addresses, String> {
+pub(in crate::server) fn parse_addresses(text: &str) -> Result<Addresses, String> {
     let mut addresses = Addresses::new();
     for pair in text.split(',').map(str::trim).filter(|pair| !pair.is_empty()) {
         let expected = || format!("`{}` is not a node with its address: expected n1=HOST:PORT", excerpt(pair));
@@ -48,14 +48,14 @@ pub(in crate::cli) fn parse_addresses(text: &str) -> Result<Addresses, String> {
 }
 
 #[derive(Args)]
-pub(in crate::cli) struct SecretArgs {
+pub(in crate::server) struct SecretArgs {
     /// A file with the secret of nodes and clients; or set RAFT_PLAYGROUND_SECRET
     #[arg(long, value_name = "FILE")]
     pub secret_file: Option<PathBuf>,
 }
 
 impl SecretArgs {
-    pub(in crate::cli) fn read(&self) -> Result<Secret, Refused> {
+    pub(in crate::server) fn read(&self) -> Result<Secret, Refused> {
         let (text, origin) = match (&self.secret_file, std::env::var_os(SECRET_VARIABLE)) {
             (Some(file), _) => (input::read_text(file, input::SECRET)?, input::name(file)),
             (_, Some(text)) if !text.is_empty() => (text.to_string_lossy().into_owned(), SECRET_VARIABLE.to_string()),
@@ -70,10 +70,10 @@ impl SecretArgs {
 }
 
 /// Without one, everything stays on loopback.
-pub(in crate::cli) struct Secret(Option<String>);
+pub(in crate::server) struct Secret(Option<String>);
 
 /// Why there is no connection to a node.
-pub(in crate::cli) enum Unreachable {
+pub(in crate::server) enum Unreachable {
     Io(std::io::Error),
     /// A sentence for the operator.
     Refused(String),
@@ -86,13 +86,13 @@ impl From<std::io::Error> for Unreachable {
 }
 
 /// Another site can point its own name to this computer (DNS rebinding), but it cannot be a loopback name.
-pub(in crate::cli) fn names_loopback(headers: &HeaderMap) -> bool {
+pub(in crate::server) fn names_loopback(headers: &HeaderMap) -> bool {
     let name = host_name(headers);
     is_loopback_name(&name) || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
 impl Secret {
-    pub(in crate::cli) fn exists(&self) -> bool {
+    pub(in crate::server) fn exists(&self) -> bool {
         self.0.is_some()
     }
 
@@ -127,7 +127,7 @@ impl Secret {
 
     /// Sends a GET to a node. If the node agrees, returns the connection at the end of the response's head. Each of
     /// `headers` ends its line.
-    pub(in crate::cli) async fn request(
+    pub(in crate::server) async fn request(
         &self,
         address: &str,
         path: &str,

@@ -13,10 +13,10 @@ use tokio::io::AsyncReadExt;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
-use crate::cli::node::access::{Addresses, Secret, Unreachable, is_address, names_loopback};
 use crate::host::net::lock;
 use crate::host::site::compressed::Site;
 use crate::host::site::responses::{file_name, not_found, redirect};
+use crate::server::node::access::{Addresses, Secret, Unreachable, is_address, names_loopback};
 use crate::types::NodeId;
 
 /// A node that takes longer counts as silent.

@@ -13,9 +13,9 @@ use tungstenite::http::Uri;
 use tungstenite::stream::MaybeTlsStream;
 use tungstenite::{ClientRequestBuilder, Error, HandshakeError, Message, WebSocket};
 
-use crate::cli::master::store::{Address, KEY_FILE};
 use crate::host::output::quoted_path;
 use crate::host::{input, program};
+use crate::room::master::store::{Address, KEY_FILE};
 use crate::sim::Refused;
 use crate::types::excerpt;
 

@@ -16,18 +16,18 @@ use crate::host::private_files::{self as files, Lock};
 const ADDRESS_FILE: &str = "master.address";
 
 #[derive(Serialize, Deserialize)]
-pub(in crate::cli) struct Address {
-    pub(in crate::cli) url: String,
+pub(in crate::room) struct Address {
+    pub(in crate::room) url: String,
     /// Of its state.
-    pub(in crate::cli) folder: PathBuf,
+    pub(in crate::room) folder: PathBuf,
 }
 
 /// The master can be found until this is dropped.
-pub(in crate::cli) struct Announcement(Vec<(PathBuf, Lock)>);
+pub(in crate::room) struct Announcement(Vec<(PathBuf, Lock)>);
 
 impl Store {
     /// A failure is only a warning, since the master works all the same.
-    pub(in crate::cli) fn announce(&self, local_url: &str) -> Announcement {
+    pub(in crate::room) fn announce(&self, local_url: &str) -> Announcement {
         let stale = announced().into_iter().filter(|path| !Lock::is_held(path));
         stale.for_each(|path| drop(fs::remove_file(path)));
         let address = serde_json::json!({ "url": local_url, "folder": self.folder.to_string_lossy() }).to_string();
@@ -51,12 +51,12 @@ impl Drop for Announcement {
 
 impl Address {
     /// Of the master that runs with this state.
-    pub(in crate::cli) fn in_folder(folder: &Path) -> Option<Address> {
+    pub(in crate::room) fn in_folder(folder: &Path) -> Option<Address> {
         Some(Address { folder: folder.into(), ..Address::read(&folder.join(ADDRESS_FILE))? })
     }
 
     /// Of all running masters of this user.
-    pub(in crate::cli) fn all() -> Vec<Address> {
+    pub(in crate::room) fn all() -> Vec<Address> {
         announced().iter().filter_map(|path| Address::read(path)).collect()
     }
 

@@ -19,27 +19,27 @@ use sha2::{Digest, Sha256};
 use crate::host::net::random_hex;
 use crate::host::private_files::{self as files, Lock};
 use crate::room::definitions::Definitions;
-pub(in crate::cli) use announcement::{Address, Announcement};
+pub(in crate::room) use announcement::{Address, Announcement};
 
 /// Raise it when an older master would misunderstand a file, and keep reading all earlier ones.
 const FORMAT: u64 = 1;
-pub(in crate::cli) const KEY_FILE: &str = "presenter.key";
+pub(in crate::room) const KEY_FILE: &str = "presenter.key";
 const DEFINITIONS_FILE: &str = "definitions.json";
 const ROOMS: &str = "rooms";
 /// The end of a key is a checksum of the rest, so that its file needs nothing else.
 const KEY_CHECK_DIGITS: usize = 8;
 
-pub(in crate::cli) struct Store {
+pub(in crate::room) struct Store {
     folder: PathBuf,
     _lock: Lock,
 }
 
-pub(in crate::cli) struct Loaded<Room> {
-    pub(in crate::cli) key: String,
-    pub(in crate::cli) definitions: Definitions,
+pub(in crate::room) struct Loaded<Room> {
+    pub(in crate::room) key: String,
+    pub(in crate::room) definitions: Definitions,
     /// By their codes.
-    pub(in crate::cli) rooms: Vec<(String, Room)>,
-    pub(in crate::cli) warnings: Vec<String>,
+    pub(in crate::room) rooms: Vec<(String, Room)>,
+    pub(in crate::room) warnings: Vec<String>,
 }
 
 /// All formats keep this form, so that a newer file can be told from a damaged one.
@@ -53,13 +53,13 @@ struct Stored<'a> {
 }
 
 impl Store {
-    pub(in crate::cli) fn default_folder() -> Result<PathBuf, String> {
+    pub(in crate::room) fn default_folder() -> Result<PathBuf, String> {
         let folder = files::data_folder().ok_or("this user has no home folder: name a folder with --state")?;
         Ok(folder.join("master"))
     }
 
     /// Creates the folder if need be. Damaged files are set aside, but only after all files have been read.
-    pub(in crate::cli) fn open<Room: DeserializeOwned>(folder: &Path) -> Result<(Store, Loaded<Room>), String> {
+    pub(in crate::room) fn open<Room: DeserializeOwned>(folder: &Path) -> Result<(Store, Loaded<Room>), String> {
         let unusable = |error: io::Error| {
             format!(
                 "{} cannot hold the state, because {}: name another folder with --state",
@@ -115,27 +115,27 @@ impl Store {
     }
 
     /// When this returns, the definitions are on disk. After an error, the old or the new ones are, whole.
-    pub(in crate::cli) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
+    pub(in crate::room) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
         save(&self.folder.join(DEFINITIONS_FILE), definitions)
     }
 
     /// As [`Store::save_definitions`].
-    pub(in crate::cli) fn save_room(&self, code: &str, room: &impl Serialize) -> Result<(), String> {
+    pub(in crate::room) fn save_room(&self, code: &str, room: &impl Serialize) -> Result<(), String> {
         save(&self.room_file(code), room)
     }
 
-    pub(in crate::cli) fn remove_room(&self, code: &str) -> Result<(), String> {
+    pub(in crate::room) fn remove_room(&self, code: &str) -> Result<(), String> {
         let path = self.room_file(code);
         files::remove(&path).map_err(|error| format!("{} cannot be removed, because {}", path.display(), cause(&error)))
     }
 
     /// Also true for a room that does not run.
-    pub(in crate::cli) fn has_room(&self, code: &str) -> bool {
+    pub(in crate::room) fn has_room(&self, code: &str) -> bool {
         self.room_file(code).exists()
     }
 
     /// The warning about a room whose file is whole, but cannot be restored.
-    pub(in crate::cli) fn unrestored(&self, code: &str, why: &str) -> String {
+    pub(in crate::room) fn unrestored(&self, code: &str, why: &str) -> String {
         left_out(code, &other_version(&self.room_file(code), why))
     }
 
