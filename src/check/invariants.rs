@@ -2,6 +2,8 @@
 //!
 //! An invariant depends on some parts of a node ([`Invariant::depends_on`]). After a step, only the invariants that
 //! depend on a changed part are checked.
+//!
+//! A broken invariant is data and no panic, so that the page can show it and the run can continue.
 
 use super::client_checker::{self, ClientChecker, LINEARIZABILITY};
 use super::gap::{Gap, Gaps};

@@ -1,4 +1,7 @@
 //! What a line of a script does, and its text.
+//!
+//! A script can name the oldest message of a link or of a kind, because its author does not know the numbers of
+//! messages.
 
 use std::fmt;
 

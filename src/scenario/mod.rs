@@ -26,6 +26,18 @@
 //! ```
 //!
 //! The `Display` of a [`Scenario`] is a scenario file again, and parses to an equal scenario.
+//!
+//! # From a file to a run
+//!
+//! 1. `file.rs` reads the TOML into names and values. Only text that is refused as it stands is repaired (`tidy.rs`,
+//!    `sim/respell.rs`), so a valid line always keeps its meaning.
+//! 2. `entries.rs` applies the settings and parses the script, and `validate.rs` finds lines that can never work.
+//! 3. `run.rs` opens the cluster and plays the script line by line. The run fails if a step is refused, if an `expect`
+//!    does not hold, or if an invariant breaks and the script does not expect that.
+//!
+//! A saved run is a scenario file, too: a script with the steps of the user, the moment to open, and the hash at that
+//! moment. It names its format, which decides under which rules it replays (`format.rs`), and a file that names none is
+//! tried against its hash (`trial.rs`).
 
 mod action;
 mod ask;
