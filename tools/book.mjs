@@ -1,15 +1,15 @@
 // Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/. docs/teaching.md explains what a lesson contains.
 //
-// The pages in other languages are in folders such as `learn/de/`.
+// The pages in other languages are in folders `learn/TAG/`.
 import { Marked } from 'marked';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../www/stage/to-svg.js';
-import { books } from '../www/course/books.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { addPolicy } from './csp.mjs';
 import { addExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
+import { COURSE_LANGUAGES } from './languages.mjs';
 import { findMistakes } from './lesson-checks.mjs';
 import { exercisesHtml, parsePractice, resultHtml } from './lesson-end.mjs';
 import { linkFigures } from './lesson-figures.mjs';
@@ -33,7 +33,7 @@ const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
  * @typedef {object} Edition
  * @property {string} tag `en`
  * @property {string} folder of its pages
- * @property {typeof books.en} texts
+ * @property {typeof import('../www/course/texts/en/book.js').texts} texts
  * @property {import('../www/texts/languages.js').Language['texts']} stage the texts of the figures
  * @property {import('../www/texts/languages.js').Language['glossary']} terms
  * @property {string[]} englishTerms their English names
@@ -43,13 +43,14 @@ const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
 /** Without what only a build can translate. @param {string} tag @returns {Promise<Omit<Edition, 'stage' | 'translate'>>} */
 async function loadEdition(tag) {
   const isEnglish = tag === 'en';
+  const { texts } = await import(`../www/course/texts/${tag}/book.js`);
   const { terms } = await import(`../www/course/texts/${tag}/terms.js`);
   const folder = isEnglish ? 'learn' : `learn/${tag}`;
   const englishTerms = isEnglish ? [] : Object.keys(terms);
-  return { tag, folder, texts: books[tag], terms: Object.values(terms), englishTerms };
+  return { tag, folder, texts, terms: Object.values(terms), englishTerms };
 }
 
-export const editions = await Promise.all(Object.keys(books).map(loadEdition));
+export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
 
 /** A question: a quotation with a list of choices. */
 const QUESTION = /<blockquote>\s*<p>((?:(?!<\/blockquote>).)*?)<\/p>\s*<ul>(\s*<li><input.*?)<\/ul>\s*<\/blockquote>/gs;
@@ -292,6 +293,9 @@ function glossaryPage(edition) {
   });
 }
 
+/** The name of the built www/course/practice.js. @param {string} tag */
+export const practiceScript = (tag) => (tag === 'en' ? 'practice' : `practice-${tag}`);
+
 /** www/course/practice.js shows the exercises. @param {Edition} edition */
 function practicePage(edition) {
   const { practice, kinds } = edition.texts;
@@ -299,7 +303,7 @@ function practicePage(edition) {
   return pageOf(edition, {
     title: practice.title,
     name: 'practice',
-    script: 'practice.js',
+    script: `${practiceScript(edition.tag)}.js`,
     content: `<h1>${practice.title}</h1>
 <noscript><p>${practice.needsScript}</p></noscript>
 <p class="fields">

@@ -10,13 +10,16 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
 import { LECTURES } from '../www/model/lectures.js';
-import { makeBook } from './book.mjs';
+import { makeBook, practiceScript } from './book.mjs';
 import { addPolicy, allowInline } from './csp.mjs';
 import { doorPage } from './door-page.mjs';
+import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
+import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
 import { makeManual } from './manual.mjs';
 import { drawScenes } from './picture.mjs';
-import { joinStoryTexts, readStoryTexts } from './story-texts.mjs';
+import { readStoryTexts } from './story-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from './styles.mjs';
+import { translationImports } from './translation-imports.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
 const ENTRIES = [
@@ -205,7 +208,7 @@ const sharedOptions = (outdir, options) => ({
   legalComments: 'none',
   logLevel: 'warning',
   ...options,
-  plugins: [cssText, lowerStyles, ...(options.plugins ?? []), separatePackages],
+  plugins: [cssText, lowerStyles, translationImports, ...(options.plugins ?? []), separatePackages],
 });
 
 /**
@@ -221,9 +224,13 @@ async function bundleElement(from, to, wasm, options) {
   const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
   const view = join(from, 'element/view.js');
   const hashed = { ...shared, entryNames: '[name]-[hash]' };
-  const german = await build({ ...hashed, entryPoints: [join(from, 'element/recorded-de.js')], metafile: true });
-  const germanOutput = Object.keys(german.metafile.outputs).find((path) => path.endsWith('.js')) ?? '';
-  const plugins = [...(shared.plugins ?? []), separateFiles({ 'recorded-de.js': basename(germanOutput) })];
+  /** @type {Record<string, string>} */
+  const recordedLanguages = {};
+  for (const file of TRANSLATIONS.map((tag) => `recorded-${tag}.js`)) {
+    const { metafile } = await build({ ...hashed, entryPoints: [join(from, 'pkg', file)], metafile: true });
+    recordedLanguages[file] = basename(Object.keys(metafile.outputs).find((path) => path.endsWith('.js')) ?? '');
+  }
+  const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages)];
   const viewOptions = { ...hashed, entryPoints: [view], splitting: true, plugins };
   const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
   const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
@@ -242,6 +249,26 @@ async function bundleElement(from, to, wasm, options) {
   await drawScenes(from, join(to, 'pictures'));
 }
 
+/**
+ * Bundles the page for practice once for each language, so that a reader loads only the words of one.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundlePractice(from, to, options) {
+  for (const tag of COURSE_LANGUAGES) {
+    const path = resolve(from, 'course/texts', tag, 'book.js');
+    /** @type {import('esbuild').Plugin} */
+    const ownBook = {
+      name: 'own-book',
+      setup: (context) => context.onResolve({ filter: /^\.\/texts\/en\/book\.js$/ }, () => ({ path })),
+    };
+    const shared = sharedOptions(to, { ...options, plugins: [ownBook, ...(options.plugins ?? [])] });
+    await build({ ...shared, entryPoints: { [practiceScript(tag)]: join(from, 'course/practice.js') }, ...CLASSIC });
+  }
+}
+
 /** The pages of a room, by the name of their script. */
 const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.html' };
 
@@ -253,17 +280,21 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  * @param {import('esbuild').BuildOptions} options
  */
 async function bundleRoom(from, to, options) {
-  await cp(join(from, 'texts/de/stories'), join(to, 'stories-de'), { recursive: true });
+  for (const tag of TRANSLATIONS) {
+    await cp(join(from, 'texts', tag, 'stories'), join(to, `stories-${tag}`), { recursive: true });
+  }
   // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
-  const german = await readStoryTexts(from, 'de');
-  const sentences = Object.assign({}, ...Object.keys(LECTURES).map((name) => german[name]));
   /** @type {import('esbuild').Plugin} */
   const noStories = {
     name: 'no-stories',
-    setup: (context) =>
-      context.onLoad({ filter: /sentences-de\.js$/ }, () => ({
-        contents: `export const sentences = ${JSON.stringify(sentences)};`,
-      })),
+    setup(context) {
+      for (const tag of TRANSLATIONS) {
+        context.onLoad({ filter: new RegExp(`sentences-${tag}\\.js$`) }, async () => {
+          const stories = await readStoryTexts(from, tag);
+          return { contents: sentencesModule(Object.keys(LECTURES).map((name) => stories[name])) };
+        });
+      }
+    },
   };
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `room/${name}.js`);
@@ -316,7 +347,7 @@ export async function bundle(from, to, development) {
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
     const [main, live] = [join(from, 'page/main.js'), join(from, 'page/live-page.js')];
-    await joinStoryTexts(from);
+    await writeLanguageFiles(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
     const shared = sharedOptions(fresh, options);
     const pages = {
@@ -329,7 +360,8 @@ export async function bundle(from, to, development) {
     const classic = [
       'page/first-paint.js',
       'course/experiments/sliders.js',
-      ...['learn', 'results', 'practice'].map((name) => `course/${name}.js`),
+      'course/learn.js',
+      'course/results.js',
     ].map((path) => join(from, path));
     const buildPage = async () =>
       build({ ...(development ? pages : await withFewChunks(pages, main, live)), metafile: true });
@@ -338,6 +370,7 @@ export async function bundle(from, to, development) {
       buildPage(),
       bundleElement(from, fresh, wasm, options),
       build({ ...shared, entryPoints: classic, ...CLASSIC }),
+      bundlePractice(from, fresh, options),
       makeBook(from, fresh, wasm[wasm.length - 1]),
       makeManual(join(from, '..'), fresh),
       bundleRoom(from, join(fresh, 'room'), options),

@@ -1,7 +1,8 @@
 // The front door around its figure, as HTML for index.html: the name, the links and the buttons, once for each language.
-import { WORDS } from '../www/door/texts/door.js';
-import { LANGUAGES, loadLanguage } from '../www/texts/languages.js';
+import { doorTexts } from '../www/door/texts.js';
+import { loadLanguage } from '../www/texts/languages.js';
 import { pageTexts } from '../www/texts/page.js';
+import { LANGUAGES } from './languages.mjs';
 
 const ICONS = { again: 'M5 4V10H11M5.5 10A7.5 7.5 0 1 1 5 14.5', pause: 'M8 5V19M16 5V19', play: 'M7 4L19 12L7 20Z' };
 
@@ -25,7 +26,7 @@ const either = (labels) =>
 /** @param {string} tag of a language */
 async function doorIn(tag) {
   const { texts } = await loadLanguage(tag);
-  const words = WORDS[/** @type {keyof WORDS} */ (tag)];
+  const words = doorTexts(tag);
   const tools = { ...pageTexts(tag), rules: texts.rules };
   /** @param {'rules' | 'diagram'} name */
   const panel = (name) => button(`stage-${name}`, tools[name], ` data-toggles="${name}" aria-expanded="false"`);

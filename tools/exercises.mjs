@@ -2,9 +2,9 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { texts } from '../www/course/texts/en/book.js';
-import { books } from '../www/course/books.js';
 import { translatePhrases } from '../www/texts/phrases.js';
 import { cached } from './cache.mjs';
+import { COURSE_LANGUAGES } from './languages.mjs';
 import { loadSimulation } from './simulation.mjs';
 
 /** @typedef {import('../www/model/types.js').ExerciseQuestion} ExerciseQuestion */
@@ -17,11 +17,10 @@ export const LEVELS = [1, 2, 3];
 export const COUNT = 30;
 
 const CACHE = 'target/exercises.json';
-const LANGUAGES = Object.keys(books);
 /** The phrases of each translation. */
 const phrases = new Map(
   await Promise.all(
-    LANGUAGES.filter((tag) => tag !== 'en').map(async (tag) => {
+    COURSE_LANGUAGES.filter((tag) => tag !== 'en').map(async (tag) => {
       const { exercises } = await import(`../www/course/texts/${tag}/exercises.js`);
       return /** @type {const} */ ([tag, exercises]);
     }),
@@ -71,7 +70,7 @@ export async function loadExercises(wasm) {
 
 /** @param {Exercises} exercises @param {string} to the folder for the files; each language has its own in it */
 export async function writeExercises(exercises, to) {
-  for (const tag of LANGUAGES) {
+  for (const tag of COURSE_LANGUAGES) {
     await mkdir(join(to, tag), { recursive: true });
     for (const [name, questions] of Object.entries(exercises)) {
       const translated = questions.map((question) => translateExercise(question, tag));

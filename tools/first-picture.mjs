@@ -11,8 +11,9 @@ import { paintHints } from '../www/stage/paint-hints.js';
 import { LAYERS, drawPicture } from '../www/stage/picture.js';
 import { element, escapeXml } from '../www/stage/to-svg.js';
 import { Scenes } from '../www/story/scenes.js';
-import { CALLOUTS, WORDS } from '../www/door/texts/door.js';
-import { LANGUAGES, loadLanguage } from '../www/texts/languages.js';
+import { doorTexts } from '../www/door/texts.js';
+import { loadLanguage } from '../www/texts/languages.js';
+import { LANGUAGES } from './languages.mjs';
 import { openWasm } from './recordings.mjs';
 
 /** @typedef {import('../www/stage/picture.js').Mark} Mark */
@@ -142,7 +143,7 @@ export async function recordDoor(from) {
   const animation = animate(frames, look);
   const variants = (await Promise.all(LANGUAGES.map(loadLanguage))).flatMap(({ tag, translate }) =>
     [false, true].map((isTouch) => {
-      const callout = CALLOUTS[/** @type {keyof CALLOUTS} */ (tag)].crash(isTouch);
+      const callout = doorTexts(tag).callouts.crash(isTouch);
       const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
       return { classes, options: { ...look, callout, translate, epochWord: translate(epoch) } };
     }),
@@ -165,8 +166,6 @@ export async function recordDoor(from) {
     const attributes = { class: name, viewBox: `0 0 ${room.width} ${room.height}`, 'aria-hidden': 'true' };
     return element('svg', attributes, content.join(''));
   });
-  const words = Object.entries(WORDS).map(
-    ([tag, { picture }]) => `<p class="visually-hidden if-${tag}">${picture}</p>`,
-  );
+  const words = LANGUAGES.map((tag) => `<p class="visually-hidden if-${tag}">${doorTexts(tag).picture}</p>`);
   return `<div class="door-recording" data-duration="${Math.round(animation.duration)}">${words.join('')}${pictures.join('')}</div>`;
 }

@@ -10,12 +10,13 @@ export const LESSON_LIMIT = 80_000;
 const LINKED = /<(?:link rel="stylesheet" href|script(?: type="module")? src)="(.*?)"/g;
 const IMPORTED = /(?:from|import(\()?) ?"(\.\/.*?\.js)"/g;
 
-/** @param {string} folder of the built page @param {string} page `learn/de/commit.html` @returns {Map<string, number>} the size of each file */
+/** @param {string} folder of the built page @param {string} page `learn/commit.html` @returns {Map<string, number>} the size of each file */
 export function filesOfLesson(folder, page) {
   const html = readFileSync(join(folder, page), 'utf8');
   const [, tag] = /<html lang="(\w+)"/.exec(html) ?? [];
   // Of what scripts load later, these come without the reader's doing.
-  const later = ['view', 'scene-table', `recorded-${tag}`, ...figuresOf(html).map(({ scenario }) => scenario)];
+  const translations = tag === 'en' ? [] : [`recorded-${tag}`, tag];
+  const later = ['view', 'scene-table', ...translations, ...figuresOf(html).map(({ scenario }) => scenario)];
   const sizes = new Map([[page, 0]]);
   for (const name of sizes.keys()) {
     const text = readFileSync(join(folder, name), 'utf8');

@@ -11,6 +11,7 @@ import { textsOf } from '../www/story/recorded-texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import initFull, * as full from '../www/pkg/all_protocols/all_protocols.js';
 import init, * as raft from '../www/pkg/raft/raft.js';
+import { TRANSLATIONS } from './languages.mjs';
 import { packRecording } from './pack-recording.mjs';
 import { settingNames } from './simulation.mjs';
 
@@ -33,8 +34,9 @@ export async function openWasm(from) {
 export async function recordStories(from, to) {
   const wasm = await openWasm(from);
   await rm(to, { recursive: true, force: true });
-  await mkdir(join(to, 'de'), { recursive: true });
-  const german = await loadLanguage('de');
+  await mkdir(to, { recursive: true });
+  for (const tag of TRANSLATIONS) await mkdir(join(to, tag));
+  const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
   /** @type {string[]} */
   const names = [];
   /** @type {Questions} */
@@ -47,14 +49,15 @@ export async function recordStories(from, to) {
     });
     const name = file.replace('.toml', '');
     await writeFile(join(to, `${name}.json`), packRecording(recording));
-    await writeFile(
-      join(to, 'de', `${name}.de.json`),
-      JSON.stringify(textsOf(recording).map(([said, claims]) => german.translate(said, claims))),
-    );
-    // Each recording knows where its translation is, so that no figure loads a list of them all.
+    for (const { tag, translate } of languages) {
+      const texts = textsOf(recording).map(([said, claims]) => translate(said, claims));
+      await writeFile(join(to, tag, `${name}.${tag}.json`), JSON.stringify(texts));
+    }
+    // Each recording knows where its translations are, so that no figure loads a list of them all.
+    const translations = TRANSLATIONS.map((tag) => `'${tag}': () => import('./${tag}/${name}.${tag}.json')`);
     await writeFile(
       join(to, `${name}.js`),
-      `export { default } from './${name}.json';\nexport const de = () => import('./de/${name}.de.json');\n`,
+      `export { default } from './${name}.json';\nexport const translations = { ${translations.join(', ')} };\n`,
     );
     names.push(name);
   }

@@ -10,6 +10,7 @@ import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STORY } from '../www/story/recording.js';
+import { TRANSLATIONS } from './languages.mjs';
 import { LESSON_LIMIT, lessonSizes } from './lesson-sizes.mjs';
 
 /** In bytes with gzip. */
@@ -99,13 +100,15 @@ if (!existsSync(join(folder, 'index.html'))) {
   check('first story moves', second + printFiles(story));
   check('first action', second + printFiles(simulation));
   console.log(`later: ${printFiles([...later])} bytes with gzip`);
-  // All that a phone can load: both languages, the teams, and the longest stories.
+  // All that a phone can load: all languages, the teams, and the longest stories.
   /** @type {Set<string>} */
   const phone = new Set();
   queue.splice(0, Infinity, 'room/index.html');
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, phone);
   const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
-  const stories = readdirSync(join(folder, 'room/stories-de')).map((name) => `room/stories-de/${name}`);
+  const stories = TRANSLATIONS.map((tag) => `room/stories-${tag}`).flatMap((stories) =>
+    readdirSync(join(folder, stories)).map((name) => `${stories}/${name}`),
+  );
   check(
     'last scene on a phone',
     printFiles([...phone, ...stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES)]),

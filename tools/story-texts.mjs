@@ -1,7 +1,6 @@
-// The translations of the shipped stories and lectures: www/texts/de/stories/NAME.json has each sentence of NAME.toml in German.
-import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
+// The translations of the shipped stories and lectures: www/texts/TAG/stories/NAME.json has each sentence of NAME.toml.
+import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LANGUAGES } from '../www/texts/languages.js';
 
 /**
  * @param {string} from the page's sources
@@ -21,14 +20,4 @@ export async function readStoryTexts(from, tag) {
     }
   };
   return Object.fromEntries(await Promise.all(files.map(read)));
-}
-
-/** Joins the files of each language into one module, because a live stage can open any story. @param {string} from the page's sources */
-export async function joinStoryTexts(from) {
-  await mkdir(join(from, 'pkg'), { recursive: true });
-  for (const tag of LANGUAGES.slice(1)) {
-    const sentences = JSON.stringify(Object.assign({}, ...Object.values(await readStoryTexts(from, tag))));
-    const module = `/** @type {Record<string, string>} */\nexport const sentences = ${sentences};\n`;
-    await writeFile(join(from, `pkg/sentences-${tag}.js`), module);
-  }
 }

@@ -5,7 +5,7 @@ import { ScenePlayer } from '../stage/scene-player.js';
 import { drawRole } from '../stage/shapes.js';
 import { fitSentence } from '../story/controls.js';
 import { ENGLISH } from '../texts/languages.js';
-import { sceneWords } from '../stage/texts/scene-words.js';
+import { tableTexts } from '../stage/texts.js';
 import { applyTheme } from '../ui/theme.js';
 import { ABSENT, number } from './news.js';
 import { firstNews, nextScene } from './scenes.js';
@@ -18,7 +18,7 @@ const [page, sentence, note] = ['main', '.sentence', '.note'].map(part);
 // The simulator knows why a node is silent, and sees whole logs. This page does not.
 const language = { ...ENGLISH, translate: (/** @type {string} */ word) => (word === 'crashed' ? '' : word) };
 const removed = (/** @type {number} */ index) => `entry ${index} is no longer shown`;
-Object.assign(sceneWords.en, { crashed: 'no report; last known state', empty: 'no entry known', removed });
+Object.assign(tableTexts('en'), { crashed: 'no report; last known state', empty: 'no entry known', removed });
 const options = { language, onChange() {}, onRest() {}, onFrame: (/** @type {any} */ frame) => listNodes(frame) };
 const player = new ScenePlayer(part('.stage'), { onSelect() {}, onMenu() {} }, new AbortController().signal, options);
 let [timeline, due, isSample] = [new Timeline(), 0, false];

@@ -1,11 +1,11 @@
 // One exercise at a time; learn.js checks the answers. The address has its kind, level and number, so a whole class can get the same one.
 
-import { books } from './books.js';
 import { copyText } from '../ui/clipboard.js';
 import { addressOf, exerciseHtml, parseAddress, withoutNeedlessLogs } from './exercise-html.js';
 import { addSheetFields } from './sheet.js';
+// The build makes this script once for each language, with the words of that language.
+import { texts as book } from './texts/en/book.js';
 
-const book = books[document.documentElement.lang];
 const texts = book.practice;
 const find = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const kindField = /** @type {HTMLSelectElement} */ (find('kind'));

@@ -1,6 +1,6 @@
 // The space-time diagram in the side panel of the stage. Its playhead is the step that the stage shows.
 
-import { diagramWords } from './texts/diagram-words.js';
+import { diagramTexts } from './texts.js';
 import { toggleSidePanel } from '../ui/side-panel.js';
 import { Diagram } from './diagram.js';
 
@@ -11,7 +11,7 @@ import { Diagram } from './diagram.js';
  */
 export function toggleDiagram(root, stage, app) {
   const { language } = stage;
-  const panel = toggleSidePanel(root, 'diagram', diagramWords[language.tag] ?? diagramWords.en);
+  const panel = toggleSidePanel(root, 'diagram', diagramTexts(language.tag));
   if (!panel) return;
   const { session } = app;
   /** `end` is the last step that the reader has seen. The run may know later ones, which would answer a question. */

@@ -10,7 +10,7 @@ const WEIGHTS = ['key', 'story', 'detail'];
  *
  * @param {import('./history.js').Step} step
  * @param {(id: string) => string} nameOf
- * @param {import('./texts/diagram-words.js').Words} words
+ * @param {import('./texts.js').Words} words
  * @param {import('../texts/languages.js').Language['translate']} translate
  */
 export function describeStep({ number, at, who, events, arrow }, nameOf, words, translate) {

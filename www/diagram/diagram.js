@@ -4,7 +4,7 @@
 
 import { html, render } from 'lit-html';
 import { displayName } from '../model/selectors.js';
-import { diagramWords } from './texts/diagram-words.js';
+import { diagramTexts } from './texts.js';
 import { icon } from '../ui/icons.js';
 import { prefersStillness } from '../ui/motion.js';
 import { watchSize } from '../ui/resize.js';
@@ -70,7 +70,7 @@ export class Diagram {
     const { app, language, signal } = host;
     this.#root = root;
     this.#host = host;
-    this.#words = diagramWords[language.tag] ?? diagramWords.en;
+    this.#words = diagramTexts(language.tag);
     this.#camera = new Camera(app.session);
     const definition = createSvg('g', { id: `diagram-${(diagramCount += 1)}` });
     const options = { layers: LAYERS, classPrefix: 'diagram-', definition, onCreate() {}, onChange() {} };

@@ -22,7 +22,7 @@ import { lastUpTo } from './history.js';
  * @property {number} width
  * @property {number} height
  * @property {string[]} clients those with a lane
- * @property {import('./texts/diagram-words.js').Words} words
+ * @property {import('./texts.js').Words} words
  * @property {(text: string) => string} translate the words of the protocol
  * @property {{ epoch: string, main_timer?: string }} vocabulary
  * @property {boolean} showsHeartbeats

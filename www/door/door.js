@@ -5,7 +5,7 @@
 
 import { findLeader } from '../model/selectors.js';
 import { paintHints } from '../stage/paint-hints.js';
-import { CALLOUTS } from './texts/door.js';
+import { doorTexts } from './texts.js';
 import { RUN } from './run.js';
 import { DOOR_STATES } from './states.js';
 
@@ -134,7 +134,7 @@ export class Door {
   /** While nothing else happens, the cluster offers one thing: to restart a node, or else to crash the leader. */
   #lookNow() {
     const { current, number, isSettled } = this.#scenes;
-    const words = CALLOUTS[root.lang === 'de' ? 'de' : 'en'];
+    const words = doorTexts(root.lang).callouts;
     const isTouch = matchMedia('(pointer: coarse)').matches;
     const calloutNode = current?.frames.at(-1)?.nodes.find(({ isUp }) => !isUp)?.id;
     const callout = calloutNode ? words.restart(isTouch, calloutNode) : words.crash(isTouch);

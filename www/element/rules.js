@@ -1,4 +1,4 @@
 // The rules beside the stage of an element, with their styles.
 
-export { loadTexts, toggleRules } from '../rules/beside-stage.js';
+export { toggleRules } from '../rules/beside-stage.js';
 export { default as styles } from '../rules/styles/rules.css?text';

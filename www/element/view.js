@@ -10,7 +10,9 @@ import { importRecording, isRecorded, loadRecording } from '../story/recorded-sc
 import { FIRST_STORY } from '../story/recording.js';
 import elementStyles from './styles/element.css?text';
 import { texts } from './texts/en.js';
-import { ENGLISH, languageOf, loadLanguage } from '../texts/languages.js';
+import { recordedLanguages } from '../pkg/recorded-languages.js';
+import { chooseLanguage } from '../texts/choose-language.js';
+import { ENGLISH, languageOf, loadLanguage, useTranslation, withTexts } from '../texts/languages.js';
 import { Content } from './content.js';
 import { hostTheme } from './host-theme.js';
 import { addStyles, setContent } from './shadow-styles.js';
@@ -166,10 +168,9 @@ export class ElementView {
     const player = content?.story;
     if (!content || !(player instanceof StoryPlayer) || (!isWanted && !content.page.dataset.panel)) return;
     try {
-      const { loadTexts, toggleRules, styles } = await import('./rules.js');
-      const words = await loadTexts(player.language);
+      const { toggleRules, styles } = await import('./rules.js').then(withTexts);
       addStyles(this.#root, styles);
-      if (isWanted !== Boolean(content.page.dataset.panel)) toggleRules(content.page, player, words);
+      if (isWanted !== Boolean(content.page.dataset.panel)) toggleRules(content.page, player);
     } catch (error) {
       this.#refuse(errorMessage(error));
     }
@@ -311,10 +312,8 @@ export class ElementView {
     const isStory = isNumbered(names) || names.includes(opening.scene ?? this.#get('scene') ?? '');
     /** @type {StoryPlayer['scenes'] | undefined} */
     let scenes = isStory && (!moment || recording?.goToMoment(moment)) ? recording : undefined;
-    const tag = languageOf(this.#element);
-    const language = await (name && scenes && /^de(-|$)/i.test(tag)
-      ? import('./recorded-de.js').then(async ({ loadGerman }) => loadGerman(await importRecording(name), ENGLISH))
-      : loadLanguage(tag));
+    const tag = chooseLanguage([languageOf(this.#element)]);
+    const language = await (name && scenes && tag !== 'en' ? loadRecordedLanguage(tag, name) : loadLanguage(tag));
     const content = this.#createContent('stage');
     content.page.lang = language.tag;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -391,4 +390,10 @@ export class ElementView {
   step(count) {
     return (this.#steps = this.#steps.then(() => this.#content?.story?.step(count)));
   }
+}
+
+/** @param {string} tag of a translation @param {string} story that is recorded */
+async function loadRecordedLanguage(tag, story) {
+  const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
+  return load(await importRecording(story), ENGLISH);
 }

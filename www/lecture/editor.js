@@ -7,7 +7,7 @@ import { loadWasm } from '../app/wasm.js';
 import { errorMessage } from '../model/format.js';
 import { LECTURES } from '../model/lectures.js';
 import { sceneIds } from '../model/scene-ids.js';
-import { texts as words } from './texts/lecture-editor.js';
+import { texts as words } from './texts/en/editor.js';
 import { copyText } from '../ui/clipboard.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { icon } from '../ui/icons.js';

@@ -8,7 +8,7 @@ import { Session } from '../app/session.js';
 import { cleanText } from '../record/story-file.js';
 import { freshMemory, seek, tellPast, viewOf } from '../story/consequences.js';
 import { SAY } from '../story/scenes.js';
-import { texts as words } from './texts/lecture-editor.js';
+import { texts as words } from './texts/en/editor.js';
 
 /** What comes after so many scenes is one more. */
 const MAX_SCENES = 40;

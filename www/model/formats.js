@@ -4,7 +4,7 @@
 
 export const FORMATS = { link: 1, lecture: 1, preference: 1, session: 1, story: 1 };
 
-/** Why something of a newer version is refused. texts/de/phrases.js has these sentences in German. */
+/** Why something of a newer version is refused. The phrases.js of each translation has these sentences. */
 export const NEWER = {
   link: 'A newer version of this page made this link, so update the page to open it.',
   lecture: 'A newer version of this page wrote this lecture, so update the page to open it.',

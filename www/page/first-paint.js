@@ -4,7 +4,7 @@
 
 import { playRecording } from '../door/recording.js';
 import { DOOR_STATES } from '../door/states.js';
-import { LANGUAGES } from '../texts/languages.js';
+import { chooseLanguage } from '../texts/choose-language.js';
 import { correctAddress, isReload } from '../ui/address.js';
 import { readPreference } from '../ui/preferences.js';
 import { explainStartErrors } from '../ui/start-errors.js';
@@ -18,8 +18,7 @@ explainStartErrors();
 correctAddress();
 const { dataset } = document.documentElement;
 const query = new URLSearchParams(location.search);
-const languages = [query.get('lang') ?? '', ...navigator.languages].map((tag) => tag.split('-')[0].toLowerCase());
-document.documentElement.lang = languages.find((tag) => LANGUAGES.includes(tag)) ?? 'en';
+document.documentElement.lang = chooseLanguage([query.get('lang') ?? '', ...navigator.languages]);
 const theme = query.get('theme');
 applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);
 const options = [...query.keys()].filter((name) => !APPEARANCE.includes(name));

@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../model/format.js';
 import { createStage, playRecording } from './stage-page.js';
-import { loadLanguage } from '../texts/languages.js';
+import { loadLanguage, withTexts } from '../texts/languages.js';
 import { isReload } from '../ui/address.js';
 import { showStartError } from '../ui/start-errors.js';
 import { loadFirstStyles, loadLateStyles } from '../ui/styles.js';
@@ -30,7 +30,9 @@ async function openPage() {
   const leaveButton = (/** @type {MouseEvent} */ { detail, target }) =>
     detail > 0 && /** @type {Element} */ (target).closest('button')?.blur();
   document.addEventListener('click', leaveButton, { signal: earlyKeys.signal });
-  const loaded = import('./live-page.js').then(async ({ loadWasm, start }) => ({ wasm: await loadWasm(), start }));
+  const loaded = import('./live-page.js')
+    .then(withTexts)
+    .then(async ({ loadWasm, start }) => ({ wasm: await loadWasm(), start }));
   // What other addresses than the front door need can load alongside the simulation.
   if (dataset.door !== 'loading') import('../app/autosave.js').catch(() => {});
   if (resumes || location.hash) import('../app/scenario-file.js').catch(() => {});

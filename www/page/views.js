@@ -3,6 +3,7 @@
 import { fetchChosenScenario } from '../app/shipped-scenarios.js';
 import { Door } from '../door/door.js';
 import { NEWER, isNewer } from '../model/formats.js';
+import { withTexts } from '../texts/languages.js';
 import { LECTURE_OPTIONS, openScene } from './stage-page.js';
 import { LiveScenes } from '../story/live-scenes.js';
 import { FIRST_STORY } from '../story/recording.js';
@@ -29,7 +30,7 @@ export class Views {
   #query = new URLSearchParams(location.search);
   /** @type {import('../lecture/lecture.js').Lecture | undefined} */
   #lecture;
-  /** @type {import('../lecture/questions.js').Questions | undefined} */
+  /** @type {import('../lecture/questions.js').then(withTexts).Questions | undefined} */
   #questions;
   /** @type {Door | undefined} */
   #door;
@@ -58,8 +59,8 @@ export class Views {
     app.addPanel('ask-audience', () => app.load(() => this.#askAudience()));
     app.addPanel('stage-rules', () =>
       app.load(async () => {
-        const [rules] = await Promise.all([import('../rules/beside-stage.js'), loadLateStyles()]);
-        rules.toggleRules(this.#page, stage, await rules.loadTexts(stage.language));
+        const [rules] = await Promise.all([import('../rules/beside-stage.js').then(withTexts), loadLateStyles()]);
+        rules.toggleRules(this.#page, stage);
       }),
     );
     app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
@@ -156,7 +157,7 @@ export class Views {
    */
   async #openLecture({ name, text, presenter, projector } = { name: 'ten_minutes' }) {
     const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
-      import('../lecture/present.js'),
+      import('../lecture/present.js').then(withTexts),
       loadLateStyles(),
     ]);
     await this.#show('stage');
@@ -169,7 +170,7 @@ export class Views {
   }
 
   async #record() {
-    const [{ openRecorder }] = await Promise.all([import('../record/recorder.js'), loadLateStyles()]);
+    const [{ openRecorder }] = await Promise.all([import('../record/recorder.js').then(withTexts), loadLateStyles()]);
     await openRecorder(find('dialogs'), this.#app, this.#stage);
   }
 
@@ -180,7 +181,7 @@ export class Views {
   }
 
   async #loadQuestions() {
-    const [{ Questions }] = await Promise.all([import('../lecture/questions.js'), loadLateStyles()]);
+    const [{ Questions }] = await Promise.all([import('../lecture/questions.js').then(withTexts), loadLateStyles()]);
     const openStory = async (/** @type {string} */ text, /** @type {number} */ start) => {
       if (this.#lecture) return this.#lecture.openStory(text, start);
       await this.#app.open('open', text, true, true);
@@ -194,12 +195,18 @@ export class Views {
   }
 
   async #toggleDiagram() {
-    const [{ toggleDiagram }] = await Promise.all([import('../diagram/beside-stage.js'), loadLateStyles()]);
+    const [{ toggleDiagram }] = await Promise.all([
+      import('../diagram/beside-stage.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     toggleDiagram(this.#page, this.#stage, this.#app);
   }
 
   async #askAudience() {
-    const [{ askAudience }] = await Promise.all([import('../lecture/ask-audience.js'), loadLateStyles()]);
+    const [{ askAudience }] = await Promise.all([
+      import('../lecture/ask-audience.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     if (this.#current !== 'stage' || !(await this.#stage.question()))
       this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
     else await (this.#lecture ? this.#lecture.askAudience() : askAudience(this.#stage));

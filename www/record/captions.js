@@ -7,7 +7,7 @@ import { isOvertaken } from '../story/situation.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
-/** @typedef {import('./texts/recorder.js').Words} Words */
+/** @typedef {import('./texts.js').Words} Words */
 
 /** A second consequence is told only if the caption stays this short. */
 const SHORT = 64;

@@ -42,7 +42,7 @@ function thumbnail({ nodes, cuts, committed }) {
 
 /**
  * @param {import('./draft.js').Draft} draft
- * @param {import('./texts/recorder.js').Words} words
+ * @param {import('./texts.js').Words} words
  * @param {Record<'choose' | 'remove', (at: number) => unknown>} handlers
  */
 export function sceneCards(draft, words, { choose, remove }) {

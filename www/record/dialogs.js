@@ -16,7 +16,7 @@ import { MAX_TEXT, SERVER_COUNTS, newStory } from './story-file.js';
 /** @typedef {import('./draft.js').Draft} Draft */
 /** @typedef {import('./story-file.js').Question} Question */
 /** @typedef {import('./story-file.js').Story} Story */
-/** @typedef {import('./texts/recorder.js').Words} Words */
+/** @typedef {import('./texts.js').Words} Words */
 
 /** @param {HTMLElement} body @param {string} selector */
 const fieldOf = (body, selector) => /** @type {HTMLInputElement} */ (body.querySelector(selector));

@@ -4,7 +4,7 @@
 // stays in the story, and the others play without it.
 
 import { frameOf } from '../stage/frame.js';
-import { recorderWords } from './texts/recorder.js';
+import { recorderTexts } from './texts.js';
 import { describeStep, writeCaption } from './captions.js';
 import { findOffer, isPrediction, offerQuestions } from './offers.js';
 import { playOut } from './play-out.js';
@@ -53,7 +53,7 @@ export class Draft {
    * Calls that return a promise must not overlap.
    *
    * @param {import('../app/session.js').Session} session its own
-   * @param {import('./texts/recorder.js').Words} words
+   * @param {import('./texts.js').Words} words
    * @param {import('../texts/languages.js').Language['translate']} translate
    */
   constructor(session, words, translate) {
@@ -272,8 +272,8 @@ export class Draft {
     const words = this.#words;
     const before = session.view;
     const still = { frames: [frameOf(before)], view: before };
-    /** @param {(words: import('./texts/recorder.js').Words) => string} write */
-    const told = (write) => ({ caption: write(words), outcome: write(recorderWords('en')) });
+    /** @param {(words: import('./texts.js').Words) => string} write */
+    const told = (write) => ({ caption: write(words), outcome: write(recorderTexts('en')) });
     if (isFirst) return { label: words.start, ...told((each) => each.startCaption(before.nodes.length)), ...still };
     const [label] = describeStep(scene.step, before, words);
     const error = scene.step ? session.apply(scene.step) : undefined;

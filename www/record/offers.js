@@ -4,7 +4,7 @@ import { findLeader } from '../model/selectors.js';
 import { requestText } from '../stage/frame.js';
 
 /** @typedef {import('../model/types.js').View} View */
-/** @typedef {import('./texts/recorder.js').Words} Words */
+/** @typedef {import('./texts.js').Words} Words */
 /** @typedef {import('./story-file.js').Question} Question */
 
 const KEYS = 'xyzabcdefghijklmnopqrstuvw';

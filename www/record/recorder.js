@@ -11,7 +11,7 @@ import { thingFacts, thingLabel } from '../model/labels.js';
 import { stepForGroups } from '../model/partitions.js';
 import { actionsFor } from '../model/thing-actions.js';
 import { ScenePlayer } from '../stage/scene-player.js';
-import { recorderWords } from './texts/recorder.js';
+import { recorderTexts } from './texts.js';
 import { icon } from '../ui/icons.js';
 import { focusContextOf } from '../ui/keyboard.js';
 import { isMenuOpen, openMenu } from '../ui/menu.js';
@@ -58,7 +58,7 @@ class Recorder {
     this.#session = session;
     this.#language = language;
     this.#addToLecture = addToLecture;
-    this.#words = recorderWords(language.tag);
+    this.#words = recorderTexts(language.tag);
     this.#draft = new Draft(session, this.#words, language.translate);
     this.#render();
     /** @type {Thing | undefined} */

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { errorMessage } from '../model/format.js';
 import { Quiz, SIGNS, choiceLabel } from '../story/quiz.js';
-import { phoneTexts } from './texts/room-phone.js';
+import { phoneTexts } from './texts/phone.js';
 import { Disconnected } from './connection.js';
 
 /** @import { Language } from '../texts/languages.js' */
@@ -93,7 +93,7 @@ export class PhonePoll {
 
   /** What has become of the user's answer, and whether that is good. @param {Language} language @returns {[string, '' | 'ok' | 'failed']} */
   status(language) {
-    const texts = phoneTexts(language).poll;
+    const texts = phoneTexts(language.tag).poll;
     const { phase, kind } = this.#poll ?? {};
     const answer = this.#master.you?.answer;
     if (phase === 'open') {
@@ -112,7 +112,7 @@ export class PhonePoll {
   template(language) {
     const [poll, quiz, { chosen }] = [this.#poll, this.#quiz, this];
     if (!poll || !quiz) return nothing;
-    const [texts, words] = [phoneTexts(language).poll, language.texts.quiz];
+    const [texts, words] = [phoneTexts(language.tag).poll, language.texts.quiz];
     const [status, mood] = this.status(language);
     const share = (/** @type {number | undefined} */ count) =>
       count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, poll.answered)}</small>`;

@@ -3,7 +3,7 @@
 import { html } from 'lit-html';
 import { errorMessage } from '../model/format.js';
 import { textAt } from '../stage/text.js';
-import { phoneTexts } from './texts/room-phone.js';
+import { phoneTexts } from './texts/phone.js';
 import { onSubmit } from './on-submit.js';
 
 /** @import { Language } from '../texts/languages.js' */
@@ -74,7 +74,7 @@ export class PhoneWrite {
    * @returns {[string, '' | 'ok' | 'failed']}
    */
   status(language, isMoving) {
-    const texts = phoneTexts(language).write;
+    const texts = phoneTexts(language.tag).write;
     const write = this.#master.you?.write;
     // The master then tells whether the write has arrived.
     if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
@@ -95,7 +95,7 @@ export class PhoneWrite {
     const { scene } = this.#master;
     if (answer === undefined) this.#scene = scene?.id;
     if (!client || scene?.id !== this.#scene || (answer !== undefined && scene?.isFinished)) return undefined;
-    const word = phoneTexts(language).write.you;
+    const word = phoneTexts(language.tag).write.you;
     const name = `${client} ${word}`;
     if (this.#marked?.name !== name)
       this.#marked = { name, look: { paintMore: (canvas) => paintName(canvas, client, word) } };
@@ -104,7 +104,7 @@ export class PhoneWrite {
 
   /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {boolean} isOpen @param {boolean} isMoving */
   template(language, isOpen, isMoving) {
-    const texts = phoneTexts(language).write;
+    const texts = phoneTexts(language.tag).write;
     const [status, mood] = this.status(language, isMoving);
     const field = (/** @type {'key' | 'value'} */ name) =>
       html`<label

@@ -1,8 +1,10 @@
 // The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
 
 import { html, nothing, render } from 'lit-html';
-import { ENGLISH, LANGUAGES } from '../texts/languages.js';
-import { phoneTexts } from './texts/room-phone.js';
+import { LANGUAGES } from '#languages';
+import { chooseLanguage } from '../texts/choose-language.js';
+import { ENGLISH, withTexts } from '../texts/languages.js';
+import { phoneTexts } from './texts/phone.js';
 import { roomTexts } from './texts/room.js';
 import { applyTheme } from '../ui/theme.js';
 import { Connection, showBanner } from './connection.js';
@@ -58,7 +60,7 @@ function switchLanguage(tag) {
 }
 
 function codeForm() {
-  const texts = phoneTexts(language);
+  const texts = phoneTexts(language.tag);
   const join = onSubmit((field) => {
     parameters.set('code', codeIn(field.value));
     location.search = `${parameters}`;
@@ -89,11 +91,13 @@ const cover = (title, more) =>
   </div>`;
 
 const reloadButton = () =>
-  html`<button type="button" class="primary" @click=${() => location.reload()}>${phoneTexts(language).reload}</button>`;
+  html`<button type="button" class="primary" @click=${() => location.reload()}>
+    ${phoneTexts(language.tag).reload}
+  </button>`;
 
 /** What takes the place of the picture, if anything does. */
 function coverTemplate() {
-  const texts = phoneTexts(language);
+  const texts = phoneTexts(language.tag);
   const { translate } = language;
   const room = master?.room;
   if (master && room?.state === 'stopped')
@@ -125,11 +129,12 @@ function titleOf(room) {
 
 function update() {
   if (!stage) return;
-  const texts = phoneTexts(language);
+  const texts = phoneTexts(language.tag);
   const room = master?.room;
   if (room?.teams && !teamTemplate) {
     teamTemplate = 'loading';
     import('./team.js')
+      .then(withTexts)
       .then(
         (team) => (teamTemplate = team.teamTemplate),
         () => (teamTemplate = 'failed'),
@@ -141,7 +146,7 @@ function update() {
   const covering = coverTemplate();
   const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
   const canWrite = isActive && room.writes && !room.poll && !master?.you?.team?.question;
-  const other = language.tag === 'de' ? 'en' : 'de';
+  const other = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
   figure.hidden = covering !== undefined || !master?.scene;
   figure.classList.toggle('asks', room?.poll !== undefined && room.poll.phase !== 'revealed');
   stage.show(master?.scene, room, { look: write?.look(language) });
@@ -152,7 +157,7 @@ function update() {
         <h1>${titleOf(room)}</h1>
         <span>${room ? texts.room(code) : nothing}</span>
         <button type="button" lang=${other} @click=${() => switchLanguage(other)}>
-          ${phoneTexts({ tag: other }).name}
+          ${new Intl.DisplayNames(other, { type: 'language' }).of(other)}
         </button>
       </header>
       <main>
@@ -165,5 +170,4 @@ function update() {
 }
 
 applyTheme(undefined);
-const wanted = [parameters.get('lang') ?? '', ...navigator.languages].map((tag) => tag.split('-')[0].toLowerCase());
-useLanguage(wanted.find((tag) => LANGUAGES.includes(tag)) ?? 'en');
+useLanguage(chooseLanguage([parameters.get('lang') ?? '', ...navigator.languages]));

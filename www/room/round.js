@@ -12,7 +12,7 @@ import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 export function roundTemplate(master, language) {
   const { round } = master.room ?? {};
   if (!round) return nothing;
-  const [texts, { decisions }] = [teamTexts(language), round];
+  const [texts, { decisions }] = [teamTexts(language.tag), round];
   return html`<section class="round is-${round.phase} ${decisions.length > 4 ? 'is-crowded' : ''}">
     ${round.phase === 'open' ? progress(master, decisions, texts) : outcomes(decisions, texts)}
   </section>`;

@@ -1,7 +1,7 @@
 // What a lecturer can do in a room: one list for the keys, the menu and the buttons of the presenter's window.
 
 import { lectureTexts } from '../lecture/texts/lecture.js';
-import { screenTexts } from './texts/room-screen.js';
+import { screenTexts } from './texts/screen.js';
 import { roomTexts } from './texts/room.js';
 
 /** @typedef {import('./protocol.js').Room} Room */

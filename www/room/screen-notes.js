@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit-html';
 import { lectureTexts } from '../lecture/texts/lecture.js';
-import { screenTexts } from './texts/room-screen.js';
+import { screenTexts } from './texts/screen.js';
 import { onSubmit } from './on-submit.js';
 import { answerTemplate, barsOf, barsTemplate } from './screen-poll.js';
 

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { plainText } from '../texts/languages.js';
 import { lectureTexts } from '../lecture/texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
-import { screenTexts } from './texts/room-screen.js';
+import { screenTexts } from './texts/screen.js';
 import { roomTexts } from './texts/room.js';
 import { isLocal, qrImage } from '../ui/qr-image.js';
 

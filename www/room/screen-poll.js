@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { fitSize, round, smallSize, textAt, textWidth } from '../stage/text.js';
 import { choiceLabel } from '../story/quiz.js';
 import { reasonOf, rightNames } from '../lecture/ask-audience.js';
-import { screenTexts } from './texts/room-screen.js';
+import { screenTexts } from './texts/screen.js';
 
 /** @typedef {import('./protocol.js').Poll} Poll */
 /** @typedef {import('../texts/languages.js').Language} Language */

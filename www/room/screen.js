@@ -15,7 +15,7 @@ import { clockTemplate, fitProjector, hideIdlePointer, openChannel } from '../le
 import { loadLanguage, plainText } from '../texts/languages.js';
 import { lectureTexts } from '../lecture/texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
-import { screenTexts } from './texts/room-screen.js';
+import { screenTexts } from './texts/screen.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { focusContextOf } from '../ui/keyboard.js';
 import { shortcutKey } from '../ui/keys.js';

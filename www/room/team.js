@@ -23,7 +23,7 @@ const MARKS = ['M8 8l8 8m0-8l-8 8', 'M7 12.5l3.5 3.5L17 8.5'];
 export function teamTemplate(master, language) {
   const team = master.you?.team;
   if (!team) return nothing;
-  const texts = teamTexts(language);
+  const texts = teamTexts(language.tag);
   const { card, question, decidesFor: node = team.node } = team;
   const { round } = master.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;

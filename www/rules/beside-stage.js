@@ -1,11 +1,11 @@
 // The rules beside a stage: they follow the step on screen, and let the reader go through a scene one step at a time.
 
 import { html } from 'lit-html';
-import { texts as english } from './texts/en.js';
 import { toggleSidePanel } from '../ui/side-panel.js';
 import { light } from './figure-2.js';
 import { RulesPanel } from './panel.js';
 import { readReport } from './report.js';
+import { rulesTexts } from './texts.js';
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
@@ -39,7 +39,7 @@ class StageRules {
   /** The step that the reader has chosen, until it shows. @type {Frame | undefined} */
   #awaited;
 
-  /** @param {HTMLElement} host @param {StoryPlayer} player @param {typeof english} texts */
+  /** @param {HTMLElement} host @param {StoryPlayer} player @param {import('./figure-2.js').Texts} texts */
   constructor(host, player, texts) {
     this.#player = player;
     this.#panel = new RulesPanel(host, texts);
@@ -104,11 +104,9 @@ class StageRules {
   }
 }
 
-/** @param {import('../texts/languages.js').Language} language */
-export const loadTexts = async ({ tag }) => (tag === 'de' ? (await import('./texts/de.js')).texts : english);
-
-/** Opens the rules, or closes them. @param {HTMLElement} root of a stage @param {StoryPlayer} player @param {typeof english} texts */
-export function toggleRules(root, player, texts) {
+/** Opens the rules, or closes them. @param {HTMLElement} root of a stage @param {StoryPlayer} player */
+export function toggleRules(root, player) {
+  const texts = rulesTexts(player.language.tag);
   const side = toggleSidePanel(root, 'rules', texts);
   if (!side) return;
   const rules = new StageRules(side.body, player, texts);

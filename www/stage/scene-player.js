@@ -2,6 +2,7 @@
 //
 // It knows only frames. A live run or a file can produce them.
 
+import { withTexts } from '../texts/languages.js';
 import { Stage } from './stage.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
@@ -98,7 +99,7 @@ export class ScenePlayer {
     );
     this.draw();
     // Imports of one file can resolve in any order. Without the table, the sentence still says what happens.
-    import('./scene-table.js').then(
+    import('./scene-table.js').then(withTexts).then(
       ({ showSceneTable }) => frames === this.#frames && showSceneTable(this.#host, frames, epochWord, this.#language),
       () => {},
     );

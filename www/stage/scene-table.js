@@ -4,7 +4,7 @@
 
 import { html, render } from 'lit-html';
 import { findPartitions } from '../model/partitions.js';
-import { sceneWords } from './texts/scene-words.js';
+import { tableTexts } from './texts.js';
 import { leftOf } from './timers.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
@@ -21,7 +21,7 @@ class Describer {
   constructor(epochWord, { tag, translate }) {
     this.#epochWord = translate(epochWord);
     this.#translate = translate;
-    this.words = sceneWords[tag] ?? sceneWords.en;
+    this.words = tableTexts(tag);
   }
 
   /** `leader, term 2` @param {FrameNode} node */

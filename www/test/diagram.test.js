@@ -10,7 +10,7 @@ import { describeStep } from '../diagram/describe.js';
 import { diagramFile } from '../diagram/diagram-file.js';
 import { drawDiagram } from '../diagram/picture.js';
 import { MAX_STEPS, StepWindow } from '../diagram/step-window.js';
-import { diagramWords } from '../diagram/texts/diagram-words.js';
+import { diagramTexts } from '../diagram/texts.js';
 import { fullPackage } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
@@ -40,7 +40,7 @@ function readAll(session) {
 }
 
 const optionsOf = ({ vocabulary }, { clients }) => ({
-  ...{ ...SIZE, words: diagramWords.en, translate: same, vocabulary, showsHeartbeats: false },
+  ...{ ...SIZE, words: diagramTexts('en'), translate: same, vocabulary, showsHeartbeats: false },
   clients: [...clients],
 });
 
@@ -121,7 +121,7 @@ test('the crash of a leader is no cause of the next election, but its last heart
   assert.ok(shown.some(({ message }) => message.from === 'n1' && message.to === elected.who[0]));
   assert.ok(shown.every((arrow) => causes.arrows.has(arrow)));
   assert.ok(heartbeats({ showsHeartbeats: true }).length > 5 * shown.length);
-  const sentence = describeStep(elected, same, diagramWords.en, same);
+  const sentence = describeStep(elected, same, diagramTexts('en'), same);
   assert.match(sentence, /^[\d.]+ ms: (n\d) receives RequestVoteReply from n\d\. \1 is leader of term \d/);
   assert.deepEqual(
     history.commits.map(({ slot }) => slot.kind),

@@ -8,7 +8,7 @@ import { decodeLink } from '../app/share-link.js';
 import { DOWN_SHARES, availability } from '../course/experiments/cluster-size.js';
 import { experiments } from '../course/experiments/list.js';
 import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../course/experiments/setups.js';
-import { books } from '../course/books.js';
+import { COURSE_LANGUAGES } from '../../tools/languages.mjs';
 import { Playground } from './packages.js';
 
 const WASM = 'www/pkg/all_protocols/all_protocols_bg.wasm';
@@ -98,7 +98,7 @@ test('a commit takes one round trip to the nearest majority', () => {
 });
 
 test('each position of the sliders has a complete picture and sentence in each language', async () => {
-  for (const tag of Object.keys(books)) {
+  for (const tag of COURSE_LANGUAGES) {
     const { texts } = await import(`../course/texts/${tag}/experiments.js`);
     for (const [name, { stops }] of Object.entries(LAYOUTS)) {
       const [first, second = [0]] = stops;

@@ -9,10 +9,12 @@ import { offerActions, offerWrite, writeStep } from '../record/offers.js';
 import { loadStory, otherStories, saveStory } from '../record/storage.js';
 import { MAX_SCENES, newStory } from '../record/story-file.js';
 import { Scenes } from '../story/scenes.js';
-import { recorderWords } from '../record/texts/recorder.js';
+import { recorderTexts } from '../record/texts.js';
+import { useTranslation } from '../texts/languages.js';
 import { fullPackage } from './packages.js';
 
-const words = recorderWords('en');
+await useTranslation('de');
+const words = recorderTexts('en');
 const newSession = () => new Session(new Wasm(fullPackage, async () => fullPackage), {});
 
 /** A step that ends in `!` holds time. */
@@ -94,7 +96,7 @@ test('whatever the buttons offer can be recorded, in both languages', async () =
     ['en', 7],
     ['de', 4],
   ]) {
-    const draft = await record([], servers, recorderWords(tag));
+    const draft = await record([], servers, recorderTexts(tag));
     for (let turn = 0, seed = servers; turn < 6; turn += 1) {
       const { view } = draft.played.at(-1);
       const steps = [...offerActions(view, words).flatMap(({ step }) => step ?? [])];
@@ -237,7 +239,7 @@ test('a caption names the direction of a link, and all sides of a partition', as
 });
 
 test('a change of language outdates no caption', async () => {
-  const draft = await record(['crash n2'], 3, recorderWords('de'));
+  const draft = await record(['crash n2'], 3, recorderTexts('de'));
   draft.setCaption('Meiner.');
   const other = await record([]);
   await other.open(draft.story);

@@ -10,9 +10,10 @@ import { animate } from '../stage/animation.js';
 import { layoutScene } from '../stage/layout.js';
 import { drawPicture } from '../stage/picture.js';
 import { ENGLISH, loadLanguage } from '../texts/languages.js';
-import { screenTexts } from '../room/texts/room-screen.js';
 import { isLocal } from '../ui/qr-image.js';
 import { record } from './stage-runs.js';
+
+const german = await loadLanguage('de');
 
 const room = (special = {}) => ({
   ...{ state: 'running', place: 'part', part: 0, parts: [{ title: 'One' }, { title: 'Two' }], end: 'Questions?' },
@@ -72,7 +73,7 @@ test('the lines below the figure say where the room is, and what the class does'
   assert.equal(statusText(room({ poll: {} }), tally, 'en'), '71 of 84 answered');
   assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
   assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'This scene has a question');
-  assert.equal(statusText(room({ writes: true }), tally, 'de'), '3 Anfragen warten');
+  assert.equal(statusText(room({ writes: true }), tally, german.tag), '3 Anfragen warten');
   assert.equal(statusText(room({ poll: { answered: 9, none: 2 } }), tally, 'en'), '9 of 84 answered\n2 chose none');
   assert.equal(statusText(room({ plays: true }), tally, 'en'), 'Scenes play by themselves');
   assert.equal(
@@ -85,13 +86,12 @@ test('the lines below the figure say where the room is, and what the class does'
   assert.equal(placeText(room({ isChanged: true }), ENGLISH), 'Outside the script');
   assert.equal(nextText(room(), undefined, ENGLISH), 'Two');
   assert.equal(nextText(room({ part: 1 }), undefined, ENGLISH), 'Questions?');
-  assert.deepEqual(Object.keys(screenTexts('de')), Object.keys(screenTexts('en')));
 });
 
 test('a broken guarantee is told in the language of the page', async () => {
   const [failure, view] = ['election-safety is broken: two lead.', { violation: { invariant: 'election-safety' } }];
   assert.equal(failureText(failure, view, ENGLISH), failure);
-  assert.equal(failureText(failure, view, await loadLanguage('de')), 'Die Garantie „election safety“ ist verletzt.');
+  assert.equal(failureText(failure, view, german), 'Die Garantie „election safety“ ist verletzt.');
 });
 
 test('bars need counts, and are right only once the answer may be seen', () => {

@@ -5,7 +5,10 @@ import { test } from 'node:test';
 import { roundTemplate } from '../room/round.js';
 import { teamTemplate } from '../room/team.js';
 import { readReport } from '../rules/report.js';
+import { useTranslation } from '../texts/languages.js';
 import { Playground } from './packages.js';
+
+await useTranslation('de');
 
 /** The text of a template, without its markup. */
 function textOf(template) {

@@ -1,5 +1,11 @@
-// The languages of the stage and of figures. A translation loads when it is wanted.
+// Finds words by the tag of a language. No code names a translation, so a new one needs only new files.
+//
+// The folders beside this file are the languages. They hold what the stage and the simulation say, and `loadLanguage` makes a
+// `Language` of one. Each product keeps its own words in its folder `texts/`, and registers them with `translated`. English is
+// a part of the product's script, whereas a translation loads only for a reader of that language. Since drawing cannot wait,
+// whoever loads a product later also waits for its words, with `withTexts`.
 
+import { chooseLanguage } from './choose-language.js';
 import { glossary, texts } from './en/stage.js';
 
 /**
@@ -12,6 +18,9 @@ import { glossary, texts } from './en/stage.js';
  *   tells, or the claims that it consists of.
  */
 
+/** @import { Kinds, Phrases } from './phrases.js' */
+/** What the `live.js` of a translation exports. @typedef {Record<'sentences' | 'phrases', Phrases> & Record<'kinds' | 'narration' | 'claims', Kinds>} Translation */
+
 /** @type {Language} */
 export const ENGLISH = { tag: 'en', texts, glossary, translate: (sentence) => sentence };
 
@@ -19,21 +28,58 @@ export const ENGLISH = { tag: 'en', texts, glossary, translate: (sentence) => se
 export const plainText = (text, [open, close] = '“”') =>
   text.replace(/`put (\S+) ([^`\s]+)`/g, '$1=$2').replace(/`([^`]*)`/g, `${open}$1${close}`);
 
-/** The browser's first language that is here is that of the page. */
-export const LANGUAGES = ['en', 'de'];
-
-/** @type {Record<string, { stage: () => Promise<typeof import('./de/stage.js')>, live: () => Promise<typeof import('./de/live.js')> }>} */
-const TRANSLATIONS = { de: { stage: () => import('./de/stage.js'), live: () => import('./de/live.js') } };
-
 /** The language of the text around an element. @param {Element} element */
 export const languageOf = (element) => element.closest('[lang]')?.getAttribute('lang') ?? 'en';
 
-/** @param {string} tag such as `de-CH` @returns {Promise<Language>} English if there is no translation */
-export async function loadLanguage(tag) {
-  const name = tag.split('-')[0].toLowerCase();
-  if (!Object.hasOwn(TRANSLATIONS, name)) return ENGLISH;
-  const { stage, live } = TRANSLATIONS[name];
-  const [own, translation, find] = await Promise.all([stage(), live(), import('./phrases.js')]);
+/** The tags of the translations that this page shows. Its figures can differ in their language. @type {Set<string>} */
+const tagsInUse = new Set();
+/** One for each product whose script has loaded. @type {((tag: string) => Promise<void>)[]} */
+const loaders = [];
+
+/**
+ * Registers the words of a product.
+ *
+ * @template Texts
+ * @param {Texts} english
+ * @param {(tag: string) => Promise<{ texts: Texts }>} importTranslation
+ * @returns {(tag: string) => Texts}
+ */
+export function translated(english, importTranslation) {
+  /** @type {Map<string, Texts>} */
+  const translations = new Map();
+  loaders.push(async (tag) => {
+    try {
+      translations.set(tag, (await importTranslation(tag)).texts);
+    } catch {
+      // A product whose translation is missing, or does not arrive, still works in English.
+    }
+  });
+  return (tag) => translations.get(tag) ?? english;
+}
+
+/** Waits for the words of all products that have loaded. Write `.then(withTexts)` after an `import()`. @template T @param {T} result */
+export async function withTexts(result) {
+  await Promise.all([...tagsInUse].flatMap((tag) => loaders.map((load) => load(tag))));
+  return result;
+}
+
+/** From now on, products load their words in this translation, too. @param {string} tag one of `LANGUAGES` */
+export function useTranslation(tag) {
+  tagsInUse.add(tag);
+  return withTexts(undefined);
+}
+
+/** @param {string} wanted a tag, with or without a region @returns {Promise<Language>} English if there is no translation */
+export async function loadLanguage(wanted) {
+  const tag = chooseLanguage([wanted]);
+  if (tag === 'en') return ENGLISH;
+  /** @type {[{ texts: Partial<typeof texts>, glossary: Record<string, Language['glossary'][number]> }, Translation, typeof import('./phrases.js'), void]} */
+  const [own, translation, find] = await Promise.all([
+    import(`./${tag}/stage.js`),
+    import(`./${tag}/live.js`),
+    import('./phrases.js'),
+    useTranslation(tag),
+  ]);
   const kinds = { ...translation.kinds, ...translation.narration };
   const fromKind = (/** @type {import('./phrases.js').Source | undefined} */ source) => {
     const text = source && find.translateKind(source, kinds, translation.phrases['# and #'].replaceAll('#', ''));
@@ -42,7 +88,7 @@ export async function loadLanguage(tag) {
     return text && plainText(text, own.texts.quotes).replace(names, (word) => translation.phrases[word]);
   };
   return {
-    tag: name,
+    tag,
     texts: { ...texts, ...own.texts },
     glossary: Object.values(own.glossary),
     translate: (text, source) =>

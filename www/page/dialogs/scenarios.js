@@ -5,7 +5,7 @@ import { fetchChosenScenario, fetchShipped } from '../../app/shipped-scenarios.j
 import { errorMessage } from '../../model/format.js';
 import { LECTURES } from '../../model/lectures.js';
 import { searchScenarios } from '../../model/scenario-search.js';
-import { texts } from '../../lecture/texts/lecture-editor.js';
+import { texts } from '../../lecture/texts/en/editor.js';
 import { closeDialog, openDialog } from '../../ui/dialog.js';
 
 /** @typedef {import('../../app/app.js').App} App */

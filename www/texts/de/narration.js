@@ -1,4 +1,4 @@
-// The sentences of narration.js in German, as far as kinds-de.js does not have them.
+// The sentences of ../en/narration.js in German, as far as kinds.js does not have them.
 
 /** @typedef {import('../phrases.js').Values} Values */
 

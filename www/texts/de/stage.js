@@ -1,6 +1,6 @@
 // The texts of the stage in German: `?lang=de`, or `<raft-playground lang="de">`.
 //
-// stories-de/ has the sentences of the stories, and live-de.js what a live cluster says.
+// stories/ has the sentences of the stories, and live.js what a live cluster says.
 
 /** @type {Partial<typeof import('../en/stage.js').texts>} */
 export const texts = {

@@ -1,6 +1,6 @@
 // The sentences with which the stage tells a run that has none of its own; story/highlights.js chooses among them.
 //
-// An event whose kind is not here keeps the sentence of the simulation. narration-de.js and kinds-de.js have the German.
+// An event whose kind is not here keeps the sentence of the simulation. A translation has it in its narration.js or kinds.js.
 
 /** @typedef {import('../phrases.js').Values} Values */
 

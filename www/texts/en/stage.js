@@ -64,7 +64,7 @@ export const texts = {
 };
 
 /**
- * What the words of a sentence mean, in one sentence each, and their names in a list. book-terms.js has more.
+ * What the words of a sentence mean, in one sentence each, and their names in a list. The course has more.
  *
  * @type {[pattern: RegExp, meaning: string, name: string][]}
  */

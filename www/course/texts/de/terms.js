@@ -1,4 +1,4 @@
-// All terms of the lessons in German, by their English names. See book-terms.js.
+// All terms of the lessons in German, by their English names. See ../en/terms.js.
 
 import { glossary } from '../../../texts/de/stage.js';
 

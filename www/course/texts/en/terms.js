@@ -1,4 +1,4 @@
-// All terms of the lessons. Those in en.js also explain themselves in a figure. The others are here, so that the first visit does not
+// All terms of the lessons. Those of the stage also explain themselves in a figure. The others are here, so that the first visit does not
 // load them.
 
 import { glossary } from '../../../texts/en/stage.js';

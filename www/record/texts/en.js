@@ -1,15 +1,15 @@
-// The words of the recorder, in English and in German. Each step has the name of its card, and its sentence.
+// The words of the recorder, in English.
 
-/** @typedef {typeof en} Words */
 /** @typedef {(text: string) => string} Phrase */
 /** @typedef {(number: number) => string} Counted */
 /** @typedef {(id: string) => string[]} NodeStep */
 /** @typedef {(from: string, to: string) => string[]} LinkStep */
 
 /** @param {string[]} ids @param {string} and */
-const list = (ids, and) => (ids.length > 1 ? `${ids.slice(0, -1).join(', ')} ${and} ${ids.at(-1)}` : ids[0]);
+export const list = (ids, and) => (ids.length > 1 ? `${ids.slice(0, -1).join(', ')} ${and} ${ids.at(-1)}` : ids[0]);
 
-const en = {
+/** Each step has the name of its card, and its sentence. */
+export const texts = {
   title: 'Recording',
   done: 'Done',
   close: 'Close the recorder; the story is kept',
@@ -156,148 +156,3 @@ const en = {
       `The question after scene ${scene} is left out, because no scene answers it yet.`,
   },
 };
-
-/** @type {Words} */
-const de = {
-  title: 'Aufnahme',
-  done: 'Fertig',
-  close: 'Aufnahme schließen; die Geschichte bleibt erhalten',
-  scenes: 'Szenen',
-  undo: 'Rückgängig',
-  hold: 'Zeit anhalten',
-  holdHint: 'Solange die Zeit steht, endet eine Szene gleich nach ihrer Aktion. „Warten“ spielt die Folgen.',
-  hint: 'Jede Aktion wird eine Szene. Ein Klick auf einen Server zeigt weitere Aktionen.',
-  resumed: 'Das ist die zuletzt aufgenommene Geschichte. „Neu“ beginnt eine andere.',
-  value: 'Schlüssel und Wert zum Schreiben',
-  wrongValue: 'Schlüssel und Wert haben je bis zu acht Buchstaben (a bis z) oder Ziffern, etwa x=7.',
-  notStored: 'Dieser Browser behält die Geschichte nicht: Unter „Fertig“ lässt sie sich speichern.',
-  untitled: 'Meine Geschichte',
-  start: 'Anfang',
-  cannotPlay: 'Nicht spielbar',
-  checkCaption: 'Satz prüfen',
-  checkQuestion: 'Die Frage passt nicht mehr',
-  startCaption: (count) => `n1 führt diese ${count} Server.`,
-  caption: (number) => `Satz zu Szene ${number}`,
-  nextScene: (number) => `Die nächste Aktion wird Szene ${number}`,
-  remove: (number) => `Szene ${number} entfernen`,
-  removed: (number) => `Szene ${number} ist entfernt. „Rückgängig“ holt sie zurück.`,
-  tooMany: (count) => `Eine Geschichte hat höchstens ${count} Szenen: Bitte eine entfernen oder neu beginnen.`,
-  outdated: (caption) => `Bitte den Satz prüfen, denn diese Szene hat sich geändert: „${caption}“`,
-  refused: (number, reason) =>
-    `Szene ${number} lässt sich nicht mehr spielen: ${reason}. Sie bleibt erhalten, und die Geschichte geht ohne sie weiter.`,
-  actions: {
-    write: 'Schreiben',
-    crash: 'Leader-Absturz',
-    restart: 'Neustart',
-    split: 'Trennen',
-    heal: 'Verbinden',
-    wait: 'Warten',
-  },
-  steps: {
-    wait: ['Warten', 'Die Zeit vergeht.'],
-    resumeAll: ['Alle neu starten', 'Alle Server laufen wieder.'],
-    healAll: ['Verbinden', 'Das Netz ist wieder ganz.'],
-    cutAll: ['Alle trennen', 'Alle Verbindungen fallen aus.'],
-    crash: (id, leads) => [`Absturz von ${id}`, `${leads ? 'Der Leader ' : ''}${id} stürzt ab.`],
-    restart: (id) => [`Neustart von ${id}`, `${id} startet neu.`],
-    pause: (id) => [`${id} anhalten`, `${id} hält an.`],
-    resume: (id) => [`${id} fortsetzen`, `${id} läuft weiter.`],
-    isolate: (id) => [`${id} abschneiden`, `${id} ist abgeschnitten.`],
-    timeout: (id) => [`Wahl-Timer von ${id}`, `Der Wahl-Timer von ${id} läuft ab.`],
-    timer: (id, name) => [`Timer von ${id}`, `Der Timer „${name}“ von ${id} läuft ab.`],
-    partition: (sides) => [
-      'Trennen',
-      sides.length > 2
-        ? `Das Netz zerfällt in ${sides.length} Teile.`
-        : `Das Netz trennt ${list(sides[0], 'und')} von ${list(sides[1], 'und')}.`,
-    ],
-    cut: (from, to) => [`${from}–${to} trennen`, `Die Verbindung zwischen ${from} und ${to} fällt aus.`],
-    heal: (from, to) => [`${from}–${to} verbinden`, `${from} und ${to} sind wieder verbunden.`],
-    cutOneWay: (from, to) => [`${from}→${to} trennen`, `Die Verbindung von ${from} nach ${to} fällt aus.`],
-    healOneWay: (from, to) => [`${from}→${to} verbinden`, `Die Verbindung von ${from} nach ${to} funktioniert wieder.`],
-    deliver: (from, to) => ['Zustellen', `Eine Nachricht von ${from} erreicht ${to}.`],
-    drop: (from, to) => ['Verwerfen', `Eine Nachricht von ${from} an ${to} geht verloren.`],
-    duplicate: (from, to) => ['Verdoppeln', `Eine Nachricht von ${from} an ${to} wird verdoppelt.`],
-    delay: (from, to) => ['Verzögern', `Eine Nachricht von ${from} an ${to} verspätet sich.`],
-    put: (entry) => [`${entry} schreiben`, `Ein Client schreibt ${entry}.`],
-    get: (key) => [`${key} lesen`, `Ein Client liest ${key}.`],
-    delete: (key) => [`${key} löschen`, `Ein Client löscht ${key}.`],
-  },
-  outcomes: {
-    committed: 'Der Eintrag ist bestätigt.',
-    noAnswer: 'Er hat noch keine Antwort.',
-    notFound: 'Der Schlüssel hat keinen Wert.',
-    noLeader: 'Kein Server führt.',
-    found: (value) => `Er bekommt ${value}.`,
-    commits: (entry) => `${entry} ist bestätigt.`,
-    stillLeads: (id) => `${id} führt weiter.`,
-    leadsAlone: (id) => `${id} führt weiter, erreicht aber keine Mehrheit.`,
-    believes: (id) => `${id} hält sich noch für den Leader.`,
-    stepsDown: (id) => `${id} tritt zurück.`,
-    retried: (old, id) => `Nicht ${old}, sondern ${id} bestätigt es.`,
-    follows: (action, id) => `${action.slice(0, -1)} und folgt ${id}.`,
-    rejoins: (action) => `${action.slice(0, -1)} und holt auf.`,
-    wins: (id, term) => `${id} gewinnt Amtszeit ${term}.`,
-    loses: (ids) => `${list(ids, 'und')} ${ids.length > 1 ? 'verwerfen' : 'verwirft'}, was nicht bestätigt war.`,
-    catchesUp: (ids) => `${list(ids, 'und')} ${ids.length > 1 ? 'holen' : 'holt'} auf.`,
-  },
-  questions: {
-    electable: 'Welche Server könnten jetzt eine Wahl gewinnen?',
-    committed: 'Welche Einträge sind jetzt bestätigt?',
-    willBeLeader: 'Gibt es nach der nächsten Szene einen Leader?',
-    willLead: 'Wer führt nach der nächsten Szene?',
-    willCommit: 'Wird in der nächsten Szene ein Eintrag bestätigt?',
-    isCommitted: (entry) => `Ist ${entry} jetzt bestätigt?`,
-    willVote: (id) => `Welche Server stimmen für ${id}? Die eigene Stimme zählt mit.`,
-  },
-  question: {
-    button: 'Frage stellen',
-    edit: 'Frage ändern',
-    title: 'Eine Frage nach dieser Szene',
-    legend: 'Die Simulation liefert die Antwort und ihren Grund.',
-    wording: 'In eigenen Worten',
-    add: 'Hinzufügen',
-    change: 'Ändern',
-    remove: 'Frage entfernen',
-    none: 'keine',
-    answerFollows: 'Die nächste Szene wird die Antwort geben.',
-    answer: (answer) => `Antwort: ${answer}`,
-  },
-  later: {
-    title: (count) => (count > 1 ? `Auf diese Szene folgen noch ${count}` : 'Auf diese Szene folgt noch eine'),
-    text: 'Die Aktion ändert, was von hier an geschieht.',
-    keep: 'Hier eine Szene einfügen',
-    replace: (count) => (count > 1 ? `Die ${count} späteren Szenen ersetzen` : 'Die spätere Szene ersetzen'),
-  },
-  another: {
-    button: 'Neu',
-    title: 'Eine andere Geschichte',
-    text: 'Sie ersetzt diese. „Rückgängig“ holt diese zurück, solange die Aufnahme offen bleibt.',
-    servers: (count) => `${count} Server`,
-    resume: (title, count) => `„${title}“ fortsetzen, ${count} Szenen`,
-    open: 'Aufgenommene Datei fortsetzen…',
-    notRecorded:
-      'Fortsetzen lassen sich nur Dateien mit aufgenommenen Einstellungen und Schritten. Diese braucht einen Texteditor.',
-  },
-  result: {
-    title: 'Die Geschichte teilen',
-    name: 'Titel',
-    link: { name: 'Link', use: 'öffnet die Bühne bei Szene 1', copy: 'Link kopieren' },
-    file: { name: 'Szenario-Datei', use: 'für die Seite und für raft-playground run', copy: 'Text kopieren' },
-    figure: { name: 'Abbildung', use: 'für die eigene Webseite', copy: 'Code kopieren' },
-    watch: 'Ansehen',
-    save: 'Als Datei speichern',
-    lecture: 'Vorlesung',
-    addToLecture: 'Zu einer Vorlesung hinzufügen',
-    copied: 'Kopiert.',
-    selected: 'Markiert: jetzt kopieren.',
-    saved: (name) => `Gespeichert als ${name}.`,
-    leftOut: (scenes) => `Ausgelassen, weil nicht spielbar: Szene ${scenes}.`,
-    outdated: (scenes) => `Geändert, seit ihr Satz geschrieben wurde: Szene ${scenes}.`,
-    unfit: (scenes) => `Ausgelassen, weil sie nicht mehr passt: die Frage nach Szene ${scenes}.`,
-    unanswered: (scene) => `Die Frage nach Szene ${scene} fehlt, weil noch keine Szene sie beantwortet.`,
-  },
-};
-
-/** @param {string} tag of a language @returns {Words} */
-export const recorderWords = (tag) => (tag === 'de' ? de : en);

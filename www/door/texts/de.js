@@ -1,0 +1,19 @@
+// The words of the front door, in German.
+
+/** @type {typeof import('./en.js').texts} */
+export const texts = {
+  callouts: {
+    crash: (isTouch) => `${isTouch ? 'Tippen' : 'Ein Klick'}: Der Leader stürzt ab`,
+    restart: (isTouch, node) => `${isTouch ? 'Tippen' : 'Ein Klick'}: ${node} startet neu`,
+  },
+  line: 'Wie sich fünf Server auf ein Log einigen, auch wenn manche ausfallen.',
+  picture: 'Fünf Server haben dasselbe Log. Ihr Leader, n3, sendet Heartbeats an die anderen.',
+  pages: 'Teile von Raft Playground',
+  lecture: 'Vorlesung',
+  drag: 'Ziehe einen Server weg, um ihn abzutrennen.',
+  crash: ['Leader abstürzen lassen', 'Absturz'],
+  write: ['Wert schreiben', 'Schreiben'],
+  split: ['Netz trennen', 'Trennen'],
+  heal: ['Netz reparieren', 'Verbinden'],
+  again: 'Von vorn',
+};

@@ -1,0 +1,48 @@
+// The words of a participant's page, in German.
+
+/** @type {typeof import('../en/phone.js').texts} */
+export const texts = {
+  enterCode: 'Gib den Code von der Leinwand ein',
+  join: 'Beitreten',
+  joining: 'Verbinden …',
+  joined: '✓ Du bist dabei. Diese Seite folgt der Leinwand.',
+  room: (code) => `Raum ${code}`,
+  reload: 'Neu laden',
+  notLoaded: 'Ein Teil dieser Seite konnte nicht geladen werden.',
+  stay: 'Lass diese Seite offen: Wenn der Raum endet, kannst du seine Läufe mitnehmen.',
+  takeHome: 'Nimm die Läufe mit',
+  poll: {
+    chooseOne: 'Tippe auf deine Antwort.',
+    chooseAll: 'Tippe auf alles, was zutrifft.',
+    none: 'Keiner',
+    sending: 'Wird gesendet …',
+    waiting: 'Noch nicht gesendet. Deine Antwort geht ab, sobald die Verbindung zurück ist.',
+    arrived: '✓ Angekommen. Du kannst deine Antwort noch ändern.',
+    refused: (why) => `Deine Wahl wurde nicht gezählt: ${why}.`,
+    closed: 'Die Umfrage ist beendet, und deine Antwort zählt.',
+    late: 'Deine Antwort kam nicht rechtzeitig an.',
+    changeLate: 'Deine letzte Änderung kam nicht rechtzeitig an, also zählt die markierte Antwort.',
+    noAnswer: 'Du hast nicht geantwortet.',
+  },
+  write: {
+    key: 'Schlüssel',
+    value: 'Wert',
+    the: { key: 'Der Schlüssel', value: 'Der Wert' },
+    submit: 'Schreiben',
+    you: 'du',
+    invitation: 'Schreibe ein Wort unter einen Schlüssel. Alle werden beides sehen.',
+    problems: {
+      empty: (field) => `${field} fehlt: Gib ein Wort ein.`,
+      spaces: (field) => `${field} muss ein Wort sein: Lass die Leerzeichen weg.`,
+      hidden: (field) => `${field} enthält ein unsichtbares Zeichen: Gib ihn neu ein.`,
+      long: (field) => `${field} ist zu lang: Es passen höchstens 64 Bytes.`,
+    },
+    sending: 'Wird gesendet …',
+    queued: (what, place) => `${what} ist Nummer ${place} in der Warteschlange.`,
+    sent: (what, client) => `Du bist Client ${client} und wartest auf die Antwort auf ${what}.`,
+    done: (what) => `✓ Der Cluster hat auf ${what} mit OK geantwortet.`,
+    notSent: (what) => `${what} wurde nicht mehr gesendet.`,
+    noAnswer: (what) => `${what} bekam keine Antwort, kann also bestätigt sein oder nicht.`,
+    failed: (what, answer) => `Die Antwort auf ${what}: ${answer}`,
+  },
+};
