@@ -92,10 +92,12 @@ pub mod scenario;
 #[doc(hidden)]
 pub mod search;
 pub mod sim;
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+mod story;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
 pub mod test_cluster;
 pub mod types;
-#[cfg(all(test, feature = "all-protocols", feature = "bugs", not(target_arch = "wasm32")))]
+#[cfg(all(test, feature = "room", not(target_arch = "wasm32")))]
 mod typescript_tests;
 #[cfg(target_arch = "wasm32")]
 pub mod wasm;

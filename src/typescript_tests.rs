@@ -16,13 +16,15 @@ use crate::protocol::Bug;
 use crate::protocol::view::Vocabulary;
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
 use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
+use crate::story::lecture::for_page::PreparedLecture;
+use crate::story::outline::Outline;
 
 /// What the methods and functions in `src/wasm/` return. The page also names the type `Vocabulary`.
 type Results = (
     (View, EventLine, MessageDetails, OptionCard, CheckCard, Metrics, Answer, Candidacy, ProtocolCard, Vocabulary),
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
-    (Explained, ExplainedQuestion),
+    (Explained, ExplainedQuestion, Outline, PreparedLecture),
 );
 
 const COMMITTED: &str = include_str!("wasm/wasm.d.ts");

@@ -20,6 +20,10 @@ pub(super) const MISTAKES: [(&str, &str); 9] = [
     ("never_truncate", "It keeps its own entries if new ones conflict with them."),
 ];
 
+/// The mistakes that show in the answer to a request for a vote. The others show when entries arrive.
+const VOTING_MISTAKES: [&str; 5] =
+    ["ignore_voted_for", "skip_up_to_date", "forget_vote", "length_only", "last_term_only"];
+
 /// What a node with this bug does.
 fn replay(node: &ExerciseNode, nodes: usize, events: &[ExerciseEvent], bug: &str) -> Vec<ExerciseEvent> {
     let mut node = RaftNode::new(1, nodes, node.term.unwrap_or(0), &node.log, bug);
@@ -64,14 +68,14 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let mistakes = &MISTAKES[..mistakes];
     let past = draw_past(draw, 5, u64::from(level) + 1, 2);
     let node = ExerciseNode { term: Some(past.leaders.len() as u64), ..ExerciseNode::new("n1", &past.logs[0]) };
-    let (bug, sentence) = draw.pick_once(mistakes);
+    let (bug, _) = draw.pick_once(mistakes);
     let mut events: Vec<ExerciseEvent> = Vec::new();
     for _ in 0..draw.between(1, 3) {
         let what = draw.between(0, 5);
         events.extend(draw_event(draw, &past, what));
     }
     // The last event shows the mistake.
-    events.push(draw_event(draw, &past, if sentence.contains("vote") { 1 } else { 4 })?);
+    events.push(draw_event(draw, &past, if VOTING_MISTAKES.contains(&bug) { 1 } else { 4 })?);
     // A restart matters only after a vote.
     let votes_first =
         matches!(events.first(), Some(ExerciseEvent::VoteRequest { .. })) || !events.contains(&ExerciseEvent::Restart);

@@ -176,11 +176,19 @@ fn setting_names() -> Vec<&'static str> {
 
 /// The names of all settings, for the error about another one.
 fn expected_names(typed: &str) -> String {
-    let tables = "network.latency (loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term \
-                  (vote, log, commit, members, snapshot)";
-    let in_tables = ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all"];
-    let names = setting_names();
-    format!("{}, {tables}{}", names.join(", "), did_you_mean(typed, names.iter().chain(&in_tables)))
+    let (names, suggestion) = Settings::names_and_suggestion(typed);
+    names + &suggestion
+}
+
+impl Settings {
+    /// The two parts of what an error expects in place of an unknown name: all names, and the most similar one.
+    pub(crate) fn names_and_suggestion(typed: &str) -> (String, String) {
+        let tables = "network.latency (loss, duplication, reordering), disk.all, disk.n3, clocks.n3 or given.n3.term \
+                      (vote, log, commit, members, snapshot)";
+        let in_tables = ["network.latency", "network.loss", "network.duplication", "network.reordering", "disk.all"];
+        let names = setting_names();
+        (format!("{}, {tables}", names.join(", ")), did_you_mean(typed, names.iter().chain(&in_tables)))
+    }
 }
 
 /// The name that was typed, perhaps in another spelling such as `Multi-Paxos`, or else `otherwise`.

@@ -12,12 +12,17 @@ use sha2::{Digest, Sha256};
 use toml::de::DeTable;
 
 use crate::playground::settings::TomlString;
-use crate::room::lecture::{self, Lecture, Remark, Story, fold_name};
 use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
+use crate::story::lecture::{self, Lecture, Remark, Story, fold_name};
 use crate::types::{did_you_mean, excerpt};
 
 const MB: usize = 1 << 20;
+/// The lectures that come with the program, by their names.
+const SHIPPED_LECTURES: [(&str, &str); 2] = [
+    ("ten_minutes", include_str!("../../www/lecture/lectures/ten_minutes.toml")),
+    ("in_practice", include_str!("../../www/lecture/lectures/in_practice.toml")),
+];
 /// Of a file, and of a lecture with its scenarios. A room saves its program with each step.
 const MAX_BYTES: usize = MB;
 const MAX_APPLY_BYTES: usize = 2 * MB;
@@ -277,14 +282,14 @@ impl Definitions {
 }
 
 fn shipped_files<'a>() -> impl Iterator<Item = (&'a str, &'a str)> {
-    lecture::SHIPPED.iter().chain(scenario::shipped()).copied()
+    SHIPPED_LECTURES.iter().chain(scenario::shipped()).copied()
 }
 
 /// A shipped lecture has the shipped scenarios, whatever was applied.
 fn shipped_revision(name: &str, text: &str) -> Result<Revision, String> {
     let file = File { name: name.to_string(), text: text.to_string() };
     let parsed = match Scenario::is_lecture(text) {
-        true => Parsed::Lecture(Lecture::parse(text).map_err(|error| file.locate(error))?),
+        true => Parsed::Lecture(Lecture::parse(text).map_err(|error| file.locate(error.into()))?),
         false => Parsed::Scenario(Scenario::parse(text).map_err(|error| error.in_file(name))?.into()),
     };
     let is_story = matches!(&parsed, Parsed::Scenario(scenario) if has_scenes(scenario));
@@ -340,7 +345,7 @@ impl File {
         if !Scenario::is_lecture(&self.text) && !self.text.lines().any(|line| line.trim() == "[[parts]]") {
             return Ok(Parsed::Scenario(read_scenario(&self.name, &self.text, warnings)?.into()));
         }
-        let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error))?;
+        let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error.into()))?;
         for (part, number) in lecture.parts.iter_mut().zip(1..) {
             if let Story::Text(text) = &mut part.story {
                 *text = read_scenario(&format!("{}, text of part {number}", self.name), text, warnings)?.to_string();

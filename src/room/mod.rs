@@ -3,7 +3,6 @@
 mod consequences;
 mod decisions;
 pub(crate) mod definitions;
-pub(crate) mod lecture;
 mod machine;
 mod moves;
 mod picture;

@@ -100,7 +100,8 @@ impl ScriptAction {
             }
             [verb, ..] if !Step::is_first_word(verb) && *verb != "settle" => {
                 let why = Step::read(verb, &card.timers, Roles::default()).err().unwrap_or_default();
-                let other = if why.ends_with('?') { String::new() } else { did_you_mean(verb, SCRIPT_WORDS) };
+                let other =
+                    if Step::has_similar_first_word(verb) { String::new() } else { did_you_mean(verb, SCRIPT_WORDS) };
                 Err(why + &other)
             }
             _ => ScriptAction::parse_by_role(words, |roles| ScriptAction::parse_step(words, card, roles)),

@@ -113,6 +113,11 @@ impl Ask {
         Ok(Ask { text: text.to_string(), is_now, condition, choices })
     }
 
+    /// What follows the text in its line.
+    pub(crate) fn condition_text(&self) -> String {
+        format!("{}{}", if self.is_now { "now " } else { "" }, self.condition.join(" "))
+    }
+
     /// The condition for the first choice, to check it before the run.
     pub(super) fn first_condition(&self) -> Result<Condition, String> {
         fill(&self.condition, if self.choices == Choices::Entries { "1" } else { "n1" })
@@ -229,7 +234,6 @@ fn is_up(node: NodeId, cluster: &Playground) -> bool {
 
 impl fmt::Display for Ask {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let now = if self.is_now { "now " } else { "" };
-        write!(f, "ask \"{}\" {now}{}", self.text, self.condition.join(" "))
+        write!(f, "ask \"{}\" {}", self.text, self.condition_text())
     }
 }

@@ -112,8 +112,8 @@ impl Reader<'_> {
     fn read_setting(&mut self, index: usize, entry: &Entry) -> Result<(), EntryError> {
         let name = &*entry.name;
         self.scenario.settings.set(name, &entry.value).map_err(|error| match error {
-            SettingsError::UnknownName { .. } => {
-                EntryError::new(index, ErrorLocation::Name, unknown_name(name, &error.to_string()))
+            SettingsError::UnknownName { name: setting, .. } => {
+                EntryError::new(index, ErrorLocation::Name, unknown_name(name, setting))
             }
             SettingsError::InvalidValue { why, .. } => EntryError::new(index, ErrorLocation::Value, why),
         })?;
@@ -193,15 +193,17 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     Ok(respelt)
 }
 
-/// Completes the error about an unknown setting with the other names that a file can have.
-fn unknown_name(name: &str, error: &str) -> String {
+/// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has it,
+/// and `setting` as the settings have read it.
+fn unknown_name(name: &str, setting: String) -> String {
     let is_known = |name: &str| {
         NAMES.contains(&name) || !matches!(Settings::default().set(name, ""), Err(SettingsError::UnknownName { .. }))
     };
     if let Some((table, own)) = name.rsplit_once('.').filter(|(_, own)| is_known(own)) {
         return format!("`{own}` is below `[{table}]`, so it is a part of this table: move it above the first table");
     }
-    let (error, setting) = error.split_at(error.rfind(". Did you mean").unwrap_or(error.len()));
+    let (expected, similar) = Settings::names_and_suggestion(&setting);
+    let error = SettingsError::UnknownName { name: setting, expected };
     let own = did_you_mean(name, NAMES);
-    format!("{error}; or {} or script{}", NAMES[..8].join(", "), if own.is_empty() { setting } else { &own })
+    format!("{error}; or {} or script{}", NAMES[..8].join(", "), if own.is_empty() { similar } else { own })
 }

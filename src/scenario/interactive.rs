@@ -43,11 +43,15 @@ impl Run {
     #[doc(hidden)]
     pub fn story(&self) -> Story {
         let Scenario { title, story, script, .. } = &**self.scenario();
-        // The solution of a task is a secret until the user asks for it.
-        let solution = script.iter().position(GoalLine::starts_solution);
-        let end = solution.filter(|start| self.next_line_index() <= *start).unwrap_or(script.len());
-        let lines = script[..end].iter().map(ToString::to_string).collect();
+        let lines = script[..self.shown_lines()].iter().map(ToString::to_string).collect();
         Story { title: title.clone(), story: story.clone(), lines }
+    }
+
+    /// How many lines of the script a user may see. The solution of a task is a secret until the user asks for it.
+    pub(crate) fn shown_lines(&self) -> usize {
+        let script = &self.scenario().script;
+        let solution = script.iter().position(GoalLine::starts_solution);
+        solution.filter(|start| self.next_line_index() <= *start).unwrap_or(script.len())
     }
 
     /// How far the script has been played at the current moment.

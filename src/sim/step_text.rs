@@ -25,7 +25,7 @@ use std::str::FromStr;
 use crate::kv::Command;
 use crate::protocol::{AdminCommand, FullBuild};
 use crate::sim::{DiskOp, Links, Roles, Rule, Step};
-use crate::types::{NodeId, NodeSet, unknown_name};
+use crate::types::{NodeId, NodeSet, did_you_mean, unknown_name};
 
 /// The first words of all steps, for error messages.
 const FIRST_WORDS: &str = "crash, restart, pause, resume, timeout, isolate, partition, cut, heal, deliver, drop, \
@@ -36,6 +36,11 @@ impl Step {
     /// Whether some step begins with this word.
     pub fn is_first_word(word: &str) -> bool {
         word != "or" && FIRST_WORDS.split([',', ' ']).any(|known| known == word)
+    }
+
+    /// Whether the error about an unknown first word suggests another one.
+    pub(crate) fn has_similar_first_word(word: &str) -> bool {
+        !did_you_mean(word, FIRST_WORDS.split(", ").flat_map(|part| part.split(" or "))).is_empty()
     }
 
     /// Reads a step from its text. `timers` are the names of the protocol's timers, beginning with the main one.

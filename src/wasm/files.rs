@@ -9,7 +9,7 @@ use crate::wasm::{Playground, limits, refuse};
 /// What errors call the file.
 const NAME: &str = "scenario";
 
-fn located(error: ScenarioError) -> JsError {
+pub(super) fn located(error: ScenarioError) -> JsError {
     refuse(error.in_file(NAME))
 }
 

@@ -14,6 +14,7 @@ mod files;
 #[cfg(feature = "histories")]
 mod history;
 mod limits;
+mod outline;
 mod questions;
 mod seek;
 #[cfg(feature = "all-protocols")]
@@ -28,6 +29,8 @@ pub use files::*;
 #[cfg(feature = "histories")]
 #[doc(hidden)]
 pub use history::JudgedHistory;
+#[doc(hidden)]
+pub use outline::*;
 pub use questions::*;
 #[cfg(feature = "all-protocols")]
 pub use workers::*;

@@ -599,6 +599,34 @@ export interface LeaderPeriod {
   until?: Time;
 }
 
+/** The keys of a lecture file. */
+export interface LectureFile {
+  /** The title. */
+  title: string;
+  /** The line below the title. */
+  subtitle: string;
+  /** The text of the last page. */
+  end: string;
+  /** The stories in their order. */
+  part: Array<LectureFilePart>;
+}
+
+/** A story in a lecture file. It knows the scenes by their IDs, such as `3` or `2a`. */
+export interface LectureFilePart {
+  /** The name of a shipped scenario. */
+  scenario?: string;
+  /** A scenario file, if the part names none. */
+  text?: string;
+  /** In place of the title of the scenario. */
+  title?: string;
+  /** The scenes that are left out. */
+  skip: Array<number | string>;
+  /** Other sentences, by scene. */
+  say: Record<string, string>;
+  /** Notes for the presenter in place of those of the scenario, by scene. */
+  note: Record<string, string>;
+}
+
 /** How often one kind of event may happen. A form shows a number field for each. */
 export interface Limit {
   /** The name for `ExploreConfig::set`: `crashes`. */
@@ -622,6 +650,9 @@ export interface LimitCard {
   /** How often the learner did it. */
   used: number;
 }
+
+/** What a line of a script does. A `wait` does nothing else. */
+export type LineKind = 'say' | 'note' | 'ask' | 'goal' | 'limit' | 'hint' | 'solution' | 'expect' | 'step' | 'wait';
 
 /** The requests of all clients up to a moment, and the verdict for each key. */
 export interface LinearizabilityReport {
@@ -904,6 +935,24 @@ export interface OptionCard {
   node_values: string;
 }
 
+/** What a scenario tells, as far as that is known without playing it. */
+export interface Outline {
+  /** The title; can be empty. */
+  title: string;
+  /** A few sentences that explain what to see; can be empty. */
+  story: string;
+  /** The name of the protocol: `raft`. */
+  protocol: string;
+  /** The scenes that the script starts with `say`. */
+  scenes: Array<ScriptScene>;
+  /** The texts of the questions that it asks. */
+  questions: Array<string>;
+  /** What the learner must reach, if the script has a `goal`. */
+  task?: string;
+  /** The lines of the script, without empty ones and comments. */
+  lines: Array<ScriptLine>;
+}
+
 /** What a leader knows about another node. */
 export interface Peer {
   /** The other node. */
@@ -920,6 +969,30 @@ export interface Peer {
   bytes: number;
   /** If the leader is sending a snapshot: the number of bytes that have arrived, and the total. */
   snapshot?: [number, number];
+}
+
+/** A lecture with its stories. */
+export interface PreparedLecture {
+  /** The lecture as a file of the present format must say it. */
+  file: LectureFile;
+  /** What to show for each part. */
+  parts: Array<PreparedPart>;
+  /** Sentences about what the lecture says in vain. */
+  warnings: Array<string>;
+}
+
+/** A story with the changes of the lecturer. */
+export interface PreparedPart {
+  /** The lecturer's title, or else that of the story. */
+  title: string;
+  /** The sentence of its first scene; can be empty. */
+  sentence: string;
+  /** The scenario file. */
+  text: string;
+  /** The name of the shipped story, if the part has exactly its scenes. */
+  story?: string;
+  /** Why the story cannot be read. The other parts can be shown all the same. */
+  error?: string;
 }
 
 /** A sender or receiver of messages: a node or a client. */
@@ -1030,6 +1103,26 @@ export interface RunningRequest {
   busy: boolean;
 }
 
+/** A line of a script. */
+export interface ScriptLine {
+  /** The whole line, as the program writes it. */
+  text: string;
+  /** What the line does once it has waited. */
+  kind: LineKind;
+  /** What it waits for. */
+  wait?: WaitKind;
+  /** The time, if it waits for one. */
+  at?: Time;
+  /** The line without its wait; empty if it only waits. */
+  action: string;
+  /** The text in quotation marks, if it has one for people. */
+  sentence?: string;
+  /** What follows the text of a question: `now electable ?`. */
+  condition?: string;
+  /** The parts of its step. */
+  step?: StepParts;
+}
+
 /** How far a script has been played at a moment. */
 export interface ScriptPosition {
   /** The index of the next line, from 0. The number of lines if all were played. */
@@ -1040,6 +1133,20 @@ export interface ScriptPosition {
   due?: Time;
   /** Why the script has stopped, if it failed. */
   failed?: string;
+}
+
+/** A scene as the script announces it. */
+export interface ScriptScene {
+  /** What links and lectures call it: `3`, or `2a` for one that was inserted later. */
+  id: string;
+  /** Its name in the script; can be empty. */
+  name: string;
+  /** Its sentence. */
+  sentence: string;
+  /** The notes for its presenter. */
+  notes: Array<string>;
+  /** The index of the line that starts it. */
+  line: number;
 }
 
 /** The shape of a message in the page. */
@@ -1079,6 +1186,30 @@ export interface SnapshotView {
 
 /** A duration of virtual time, in microseconds. Its text is `150ms`, `1.5s` or `20us`. */
 export type Span = number;
+
+/** The link that a step is about. */
+export interface StepLink {
+  /** One end: the sender, if the link has a direction. */
+  from: Process;
+  /** The other end. */
+  to: Process;
+  /** Whether only this direction is meant. */
+  is_one_way: boolean;
+}
+
+/** A step, or another line that changes the cluster. If it names a node by its role, it has no `link` and no `groups`. */
+export interface StepParts {
+  /** Its first word: `crash`. */
+  verb: string;
+  /** The other words. A timer is left out if it is the main one. */
+  arguments: Array<string>;
+  /** The first word of the admin command that `tell` gives: `compact`. */
+  command?: string;
+  /** The link that it cuts or heals, or the way of the message that it changes. */
+  link?: StepLink;
+  /** The groups that `partition` names. */
+  groups?: Array<NodeSet>;
+}
 
 /** The texts of a scenario. */
 export interface Story {
@@ -1292,6 +1423,9 @@ export interface Vocabulary {
    * never change. */
   membership_labels: Array<string>;
 }
+
+/** Whether a line waits for a time or for a condition. */
+export type WaitKind = 'at' | 'when';
 
 /** How important an event is to a reader. */
 export type Weight = 'detail' | 'story' | 'key';

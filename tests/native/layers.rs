@@ -24,6 +24,7 @@ const LAYERS: &[&[&str]] = &[
     &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
+    &["story"],
     // The logic of a room and of a server stands beside `host`, so only their commands can reach sockets and files.
     &["search", "exercise", "room", "server", "host"],
     &["room::master", "server::node"],

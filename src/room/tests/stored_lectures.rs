@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use crate::room::definitions::{Definitions, File, Program};
-use crate::room::lecture::{Lecture, Story};
 use crate::scenario::{self, Scenario, ScriptAction};
+use crate::story::lecture::{Lecture, Story};
 
 #[derive(Clone, PartialEq, Debug)]
 struct Scene {

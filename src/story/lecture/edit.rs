@@ -1,0 +1,129 @@
+//! Gives a story the sentences and notes of a lecturer.
+
+use super::{LecturePart, Remark, SceneChanges, Story};
+use crate::scenario::{Line, Scenario, ScriptAction};
+use crate::story::script_scenes::{ScriptScene, is_inserted, script_scenes};
+use crate::types::excerpt;
+
+/// The first half of a split scene gets the letter, but these were released as second halves.
+const SECOND_HALVES: [(&str, &str); 1] = [("leader_crash", "7a")];
+
+impl LecturePart {
+    /// Whether the scenes are not those of the story, so that its translations do not fit.
+    pub(crate) fn has_own_scenes(&self) -> bool {
+        !self.changes.skip.is_empty() || !self.changes.say.is_empty()
+    }
+
+    pub(crate) fn has_own_texts(&self) -> bool {
+        !self.changes.say.is_empty() || !self.changes.note.is_empty()
+    }
+
+    /// Gives the scenario the sentences and notes of this part, and removes those of the scenes that it skips. Returns
+    /// warnings about scenes that the scenario lacks.
+    pub(crate) fn edit(&self, scenario: &mut Scenario, place: &str) -> Vec<Remark> {
+        let scenes = script_scenes(&scenario.script);
+        scenario.script = self.changes_for(&scenes).apply(std::mem::take(&mut scenario.script), &scenes);
+        self.changes.missing_scenes(&scenes, place).into_iter().map(|why| (self.span.clone(), why)).collect()
+    }
+
+    /// The changes as a lecture that names its format must say them.
+    ///
+    /// In an older lecture a number means a whole scene, which may have been split since. So each piece is treated like
+    /// its origin. A story inside the lecture cannot have grown.
+    pub(crate) fn changes_for(&self, scenes: &[ScriptScene]) -> SceneChanges {
+        let mut changes = self.changes.clone();
+        if let (Story::Named(story), true) = (&self.story, self.predates_inserted_scenes) {
+            for (number, pieces) in (1_usize..).zip(pieces_of_origins(story, scenes)) {
+                changes.spread(&number.to_string(), &pieces);
+            }
+        }
+        changes
+    }
+}
+
+/// For each numbered scene, the IDs of its pieces in their order. An inserted scene was split from the next numbered
+/// one, or else from the last.
+fn pieces_of_origins(story: &str, scenes: &[ScriptScene]) -> Vec<Vec<String>> {
+    let count = scenes.iter().filter(|scene| !is_inserted(&scene.id)).count();
+    let (mut pieces, mut number) = (vec![Vec::new(); count], 0);
+    for ScriptScene { id, .. } in scenes {
+        number += usize::from(!is_inserted(id));
+        let is_first_half = is_inserted(id) && !SECOND_HALVES.contains(&(story, id));
+        let origin = if is_first_half { count.min(number + 1) } else { number };
+        if let Some(index) = origin.checked_sub(1) {
+            pieces[index].push(id.clone());
+        }
+    }
+    pieces
+}
+
+/// The lecturer's text for a scene.
+fn text_of<'a>(texts: &'a [(String, String)], id: &str) -> Option<&'a String> {
+    texts.iter().rfind(|(scene, _)| scene == id).map(|(_, text)| text)
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+impl SceneChanges {
+    /// Extends what is said of a scene to all pieces into which it was split.
+    fn spread(&mut self, origin: &str, pieces: &[String]) {
+        let inserted = || pieces.iter().filter(|id| *id != origin).cloned();
+        if let Some(note) = text_of(&self.note, origin).cloned() {
+            self.note.extend(inserted().map(|id| (id, note.clone())));
+        }
+        if self.skip.iter().any(|id| id == origin) {
+            self.skip.extend(inserted());
+        } else if let Some(sentence) = text_of(&self.say, origin).cloned() {
+            // The lecturer's sentence tells the whole scene, so it begins with the first piece and lasts through the others.
+            self.say.retain(|(id, _)| id != origin);
+            self.say.push((pieces[0].clone(), sentence));
+            self.skip.extend_from_slice(&pieces[1..]);
+        }
+    }
+
+    /// `scenes` are those of the script.
+    fn apply(&self, script: Vec<Line>, scenes: &[ScriptScene]) -> Vec<Line> {
+        let (mut edited, mut scenes, mut keeps_notes) = (Vec::new(), scenes.iter().peekable(), true);
+        let at_once = |action| Line { wait: None, action: Some(action) };
+        for (index, line) in script.into_iter().enumerate() {
+            let Some(ScriptScene { id, name, sentence, .. }) = scenes.next_if(|scene| scene.line == index) else {
+                let is_note = matches!(line, Line { wait: None, action: Some(ScriptAction::Note(_)) });
+                edited.extend((keeps_notes || !is_note).then_some(line));
+                continue;
+            };
+            let is_shown = !self.skip.contains(id);
+            let note = text_of(&self.note, id).filter(|note| !note.is_empty());
+            keeps_notes = is_shown && note.is_none();
+            if is_shown {
+                let text = one_line(text_of(&self.say, id).unwrap_or(sentence));
+                edited.push(at_once(ScriptAction::Say { name: (!name.is_empty()).then(|| name.clone()), text }));
+                edited.extend(note.map(|note| at_once(ScriptAction::Note(one_line(note)))));
+            }
+        }
+        edited
+    }
+
+    /// The IDs under each key of the file.
+    pub(super) fn ids(&self) -> [(&'static str, Vec<&str>); 3] {
+        fn keys(texts: &[(String, String)]) -> Vec<&str> {
+            texts.iter().map(|(id, _)| id.as_str()).collect()
+        }
+        [("skip", self.skip.iter().map(String::as_str).collect()), ("say", keys(&self.say)), ("note", keys(&self.note))]
+    }
+
+    /// A sentence for each key that names scenes which the story lacks.
+    fn missing_scenes(&self, scenes: &[ScriptScene], place: &str) -> Vec<String> {
+        let known = match scenes.first().zip(scenes.last()) {
+            Some((first, last)) => format!("the scenes {} to {}", first.id, last.id),
+            None => "no scenes".to_string(),
+        };
+        let warning = |(key, mut ids): (&str, Vec<&str>)| {
+            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id));
+            let typed = excerpt(&ids.join(", ")).into_owned();
+            (!ids.is_empty()).then(|| format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."))
+        };
+        self.ids().into_iter().filter_map(warning).collect()
+    }
+}

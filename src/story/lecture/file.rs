@@ -1,0 +1,179 @@
+//! Reads the keys of a lecture file, and says what is wrong with them.
+
+use toml::Spanned;
+use toml::de::{DeTable, DeValue};
+
+use super::values::{Value, entries, items, plain_decimal, scalar};
+use super::{FORMAT, Lecture, LectureError, LecturePart, Remark, SceneChanges, Story};
+use crate::scenario::tidy_toml;
+use crate::story::script_scenes::{is_inserted, is_scene_id};
+use crate::types::{did_you_mean, excerpt};
+
+/// The page fetches the stories of all parts at once. `www/lecture/editor.js` has this limit, too.
+const MAX_PARTS: usize = 50;
+/// The title page shows the warnings, and has no room for more.
+const MAX_UNKNOWN_KEYS: usize = 5;
+
+/// Whether a text has parts, even if a mistake elsewhere keeps it from being TOML.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn is_meant_as_lecture(source: &str) -> bool {
+    let source = tidy_toml(source);
+    let (table, _errors) = DeTable::parse_recoverable(&source);
+    table.get_ref().keys().any(|key| key.get_ref().eq_ignore_ascii_case("part"))
+}
+
+impl Lecture {
+    pub(crate) fn parse(source: &str) -> Result<Lecture, LectureError> {
+        let source = tidy_toml(source);
+        let table = DeTable::parse(&source)
+            .map_err(|error| LectureError::NotToml((error.span().unwrap_or(0..0), error.message().to_string())))?;
+        let (file, mut warnings) = (Spanned::new(0..0, DeValue::Table(table.into_inner())), Vec::new());
+        let [format, title, subtitle, end, part] =
+            read_keys(&file, ["format", "title", "subtitle", "end", "part"], "this lecture", &mut warnings);
+        format.map_or(Ok(()), check_format)?;
+        let (parts, span) = (items(part), part.map_or(0..0, Spanned::span));
+        if parts.is_empty() {
+            let why = "This lecture has no part. Write [[part]] and scenario = \"election\" below it.";
+            return Err((span, why.to_string()).into());
+        } else if parts.len() > MAX_PARTS {
+            return Err((span, format!("This lecture has {} parts, the maximum is {MAX_PARTS}.", parts.len())).into());
+        }
+        let read = |(part, number)| LecturePart::parse(part, &format!("part {number}"), &mut warnings);
+        let mut lecture = Lecture {
+            title: read_text(title, "`title`")?,
+            subtitle: read_text(subtitle, "`subtitle`")?,
+            end: read_text(end, "`end`")?,
+            parts: parts.iter().zip(1..).map(read).collect::<Result<_, _>>()?,
+            warnings,
+        };
+        if format.is_none() && !lecture.parts.iter().any(LecturePart::names_inserted_scene) {
+            lecture.parts.iter_mut().for_each(|part| part.predates_inserted_scenes = true);
+        }
+        Ok(lecture)
+    }
+}
+
+/// Stored lectures rely on other spellings of the number, such as `"1"`, `1.0` and `true`.
+fn check_format(value: &Value<'_>) -> Result<(), LectureError> {
+    let text =
+        if value.get_ref().as_bool() == Some(true) { "1".to_string() } else { scalar(value).unwrap_or_default() };
+    match plain_decimal(text.trim()).and_then(|number| number.parse::<u128>().ok()) {
+        Some(format) if format > FORMAT.into() => Err(LectureError::Newer(value.span())),
+        Some(1..) => Ok(()),
+        _ => Err((value.span(), format!("`format` must be the number of a version. Write format = {FORMAT}.")).into()),
+    }
+}
+
+impl LecturePart {
+    fn names_inserted_scene(&self) -> bool {
+        self.changes.ids().into_iter().flat_map(|(_, ids)| ids).any(is_inserted)
+    }
+
+    fn parse(table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
+        let [scenario, text, title, skip, say, note] =
+            read_keys(table, ["scenario", "text", "title", "skip", "say", "note"], place, warnings);
+        let span = scenario.or(text).unwrap_or(table).span();
+        let exact = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
+        let typed = plain_name(exact);
+        // Beside a text, only a name that needs no repair counts.
+        let is_exact = exact.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+        let story = match (fold_name(&typed).filter(|_| is_exact || text.is_none()), text.map(Spanned::get_ref)) {
+            (Some(name), _) => {
+                let ignored = format!("`text` in {place} is ignored, because it names a scenario.");
+                warnings.extend(text.map(|text| (text.span(), ignored)));
+                Story::Named(name)
+            }
+            (None, Some(DeValue::String(text))) => Story::Text(text.to_string()),
+            _ => {
+                let cause = if typed.is_empty() { typed } else { format!(": “{}” is not a name", excerpt(&typed)) };
+                let advice = "Write, for example: scenario = \"election\".";
+                return Err((span, format!("The {place} of this lecture names no scenario{cause}. {advice}")));
+            }
+        };
+        let scenes: Vec<String> = match skip.and_then(|skip| skip.get_ref().as_str()) {
+            Some(list) => list.split(',').map(read_scene).collect(),
+            None => items(skip).iter().map(|scene| read_scene(&scalar(scene).unwrap_or_default())).collect(),
+        };
+        if let Some(skip) = skip.filter(|_| !scenes.iter().all(|id| is_scene_id(id.strip_prefix('-').unwrap_or(id)))) {
+            return Err((skip.span(), format!("`skip` in {place} must be a list of scene numbers, such as [2, 5].")));
+        }
+        Ok(LecturePart {
+            story,
+            span,
+            title: read_text(title, &format!("`title` in {place}"))?,
+            changes: SceneChanges {
+                skip: scenes,
+                say: read_texts(say, &format!("`say in {place}`"))?,
+                note: read_texts(note, &format!("`note in {place}`"))?,
+            },
+            predates_inserted_scenes: false,
+        })
+    }
+}
+
+/// A name without `.toml`, and with ASCII in place of wide letters and of the ligatures that a PDF has.
+fn plain_name(typed: &str) -> String {
+    let narrow = |c: char| match c {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
+        '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}' => ' ',
+        _ => c,
+    };
+    let name = typed.trim().chars().map(narrow).collect::<String>().replace('ﬁ', "fi").replace('ﬂ', "fl");
+    let stem = name.rsplit_once('.').filter(|(_, end)| end.is_empty() || end.eq_ignore_ascii_case("toml"));
+    stem.map_or(&*name, |(stem, _)| stem).to_string()
+}
+
+/// `Leader-Crash` as `leader_crash`. None if it has other characters than a name may have.
+pub(crate) fn fold_name(typed: &str) -> Option<String> {
+    let name = typed.to_lowercase().replace([' ', '-'], "_");
+    // On macOS, the name of a file can have an accent as a character of its own.
+    let is_allowed = |c: char| c.is_alphanumeric() || matches!(c, '_' | '\u{300}'..='\u{36f}');
+    (!name.is_empty() && name.chars().all(is_allowed)).then_some(name)
+}
+
+/// The values of the known keys of a table, in any letter case.
+fn read_keys<'v, 'a, const N: usize>(
+    table: &'v Value<'a>,
+    names: [&str; N],
+    place: &str,
+    warnings: &mut Vec<Remark>,
+) -> [Option<&'v Value<'a>>; N] {
+    let mut known = names.map(|name| table.get_ref().get(name));
+    for (typed, value) in entries(table) {
+        match names.iter().position(|name| name.eq_ignore_ascii_case(&typed)) {
+            Some(at) if names[at] == typed || known[at].is_none() => known[at] = Some(value),
+            _ if warnings.len() < MAX_UNKNOWN_KEYS => {
+                let end = Some(did_you_mean(&typed, names)).filter(|end| !end.is_empty()).unwrap_or(".".into());
+                let why = format!("`{}` in {place} is ignored: expected {}{end}", excerpt(&typed), names.join(", "));
+                warnings.push((value.span(), why));
+            }
+            _ => {}
+        }
+    }
+    known
+}
+
+fn read_text(value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
+    let Some(value) = value else { return Ok(String::new()) };
+    scalar(value).ok_or_else(|| (value.span(), format!("{name} must be a text in quotation marks.")))
+}
+
+fn read_texts(texts: Option<&Value<'_>>, name: &str) -> Result<Vec<(String, String)>, Remark> {
+    let Some(texts) = texts else { return Ok(Vec::new()) };
+    let entries = entries(texts);
+    if texts.get_ref().is_str() || !entries.iter().all(|(scene, _)| is_scene_id(&read_scene(scene))) {
+        let why = format!("{name} must have scene numbers and texts, such as {{ 3 = \"A new leader.\" }}.");
+        return Err((texts.span(), why));
+    }
+    let name = format!("Each value of {name}");
+    entries.into_iter().map(|(scene, text)| Ok((read_scene(&scene), read_text(Some(text), &name)?))).collect()
+}
+
+/// ` 02A` as `2a`.
+fn read_scene(typed: &str) -> String {
+    let mut scene = typed.trim();
+    while let [b'0', b'0'..=b'9', ..] = scene.as_bytes() {
+        scene = &scene[1..];
+    }
+    scene.to_lowercase()
+}

@@ -1,0 +1,183 @@
+//! A lecture as the page needs it: the file for its editor, and the stories for its projector.
+
+use serde::{Serialize, Serializer};
+
+use super::{Lecture, LecturePart, SceneChanges, Story};
+use crate::scenario::{Scenario, ScenarioError};
+use crate::story::script_scenes::script_scenes;
+
+/// The keys of a lecture file.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct LectureFile {
+    /// The title.
+    title: String,
+    /// The line below the title.
+    subtitle: String,
+    /// The text of the last page.
+    end: String,
+    /// The stories in their order.
+    part: Vec<LectureFilePart>,
+}
+
+/// A story in a lecture file. It knows the scenes by their IDs, such as `3` or `2a`.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct LectureFilePart {
+    /// The name of a shipped scenario.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scenario: Option<String>,
+    /// A scenario file, if the part names none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<String>,
+    /// In place of the title of the scenario.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    title: Option<String>,
+    /// The scenes that are left out.
+    #[cfg_attr(test, ts(type = "Array<number | string>"))]
+    skip: Vec<WrittenId>,
+    /// Other sentences, by scene.
+    #[cfg_attr(test, ts(type = "Record<string, string>"))]
+    say: Table,
+    /// Notes for the presenter in place of those of the scenario, by scene.
+    #[cfg_attr(test, ts(type = "Record<string, string>"))]
+    note: Table,
+}
+
+/// The ID of a scene as a file has it: `3` or `"2a"`.
+#[derive(PartialEq, Debug, Serialize)]
+#[serde(untagged)]
+enum WrittenId {
+    Number(i32),
+    Text(String),
+}
+
+/// Pairs that become an object in JavaScript.
+struct Table(Vec<(String, String)>);
+
+impl Serialize for Table {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
+    }
+}
+
+/// A lecture with its stories.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct PreparedLecture {
+    /// The lecture as a file of the present format must say it.
+    file: LectureFile,
+    /// What to show for each part.
+    parts: Vec<PreparedPart>,
+    /// Sentences about what the lecture says in vain.
+    warnings: Vec<String>,
+}
+
+/// A story with the changes of the lecturer.
+#[derive(Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct PreparedPart {
+    /// The lecturer's title, or else that of the story.
+    title: String,
+    /// The sentence of its first scene; can be empty.
+    sentence: String,
+    /// The scenario file.
+    text: String,
+    /// The name of the shipped story, if the part has exactly its scenes.
+    story: Option<String>,
+    /// Why the story cannot be read. The other parts can be shown all the same.
+    error: Option<String>,
+}
+
+impl Lecture {
+    pub(crate) fn to_file(&self) -> LectureFile {
+        let file_part = |LecturePart { story, title, changes, .. }: LecturePart| {
+            let SceneChanges { skip, say, note } = changes;
+            let (scenario, text) = match story {
+                Story::Named(name) => (Some(name), None),
+                Story::Text(text) => (None, Some(text)),
+            };
+            let skip = skip.into_iter().map(|id| id.parse().map_or(WrittenId::Text(id), WrittenId::Number)).collect();
+            LectureFilePart {
+                scenario,
+                text,
+                title: (!title.is_empty()).then_some(title),
+                skip,
+                say: Table(say),
+                note: Table(note),
+            }
+        };
+        let part = self.parts.iter().cloned().map(file_part).collect();
+        LectureFile { title: self.title.clone(), subtitle: self.subtitle.clone(), end: self.end.clone(), part }
+    }
+
+    /// `stories` has the scenario file of each part.
+    pub(crate) fn prepare(mut self, stories: Vec<String>) -> PreparedLecture {
+        let mut warnings: Vec<String> = self.warnings.drain(..).map(|(_, why)| why).collect();
+        let mut parts = Vec::new();
+        for ((part, text), number) in self.parts.iter_mut().zip(stories).zip(1_usize..) {
+            let place = format!("part {number}");
+            parts.push(part.prepare(&text, &place, &mut warnings).unwrap_or_else(|why| {
+                let error = Some(format!("The text of {place} is wrong in {why}"));
+                PreparedPart { title: part.title.clone(), text, error, ..PreparedPart::default() }
+            }));
+        }
+        PreparedLecture { file: self.to_file(), parts, warnings }
+    }
+}
+
+impl LecturePart {
+    fn prepare(&mut self, text: &str, place: &str, warnings: &mut Vec<String>) -> Result<PreparedPart, ScenarioError> {
+        // To print an old saved run, its format must be known, and only playing it tells that. A text that stays as it
+        // is leaves this to the moment at which it opens.
+        let is_edited = self.has_own_scenes() || self.has_own_texts();
+        let mut scenario =
+            if is_edited { Scenario::parse(text)? } else { Scenario::read_candidates(text)?.0.remove(0) };
+        let scenes = script_scenes(&scenario.script);
+        let story = match &self.story {
+            Story::Named(name) if !scenes.is_empty() && !self.has_own_scenes() => Some(name.clone()),
+            _ => None,
+        };
+        warnings.extend(self.edit(&mut scenario, place).into_iter().map(|(_, why)| why));
+        (self.changes, self.predates_inserted_scenes) = (self.changes_for(&scenes), false);
+        Ok(PreparedPart {
+            title: if self.title.is_empty() { scenario.title.clone() } else { self.title.clone() },
+            sentence: script_scenes(&scenario.script)
+                .into_iter()
+                .next()
+                .map(|scene| scene.sentence)
+                .unwrap_or_default(),
+            text: if is_edited { scenario.to_string() } else { text.to_string() },
+            story,
+            error: None,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn prepare(lecture: &str, stories: &[&str]) -> PreparedLecture {
+        Lecture::parse(lecture).expect("a lecture").prepare(stories.iter().map(ToString::to_string).collect())
+    }
+
+    #[test]
+    fn a_wrong_story_spoils_only_its_part() {
+        let stories = ["\nnum_nodes = 99", "script = 'say \"Fine.\"'"];
+        let parts = prepare("[[part]]\nscenario = 'a'\n[[part]]\nscenario = 'b'", &stories).parts;
+        let error = parts[0].error.as_deref().expect("an error");
+        assert!(error.starts_with("The text of part 1 is wrong in line 2, column 13: "), "{error}");
+        assert_eq!((&parts[1].error, &*parts[1].sentence, &*parts[1].text), (&None, "Fine.", stories[1]));
+    }
+
+    #[test]
+    fn the_file_of_an_old_lecture_names_the_pieces_of_its_scenes() {
+        let story = "script = ['say 0a \"A.\"', 'say \"B.\"', 'say 1a \"C.\"', 'say \"D.\"']";
+        let lecture = "[[part]]\nscenario = 'x'\nskip = [2]\nsay = { 1 = 'Mine.' }\nnote = { 1 = 'N.' }";
+        let LectureFilePart { skip, say, note, .. } = prepare(lecture, &[story]).file.part.remove(0);
+        let pair = |id: &str, text: &str| (id.to_string(), text.to_string());
+        assert_eq!(skip, [WrittenId::Number(2), WrittenId::Number(1), WrittenId::Text("1a".into())]);
+        assert_eq!((say.0, note.0), (vec![pair("0a", "Mine.")], vec![pair("1", "N."), pair("0a", "N.")]));
+    }
+}

@@ -1,0 +1,119 @@
+//! Lectures: several stories in order, with a title page and an end. The page and the room read them with this code.
+//!
+//! ```toml
+//! format = 1
+//! title = "Raft in ten minutes"
+//! subtitle = "How servers keep data when some of them fail"
+//! end = "Questions?"
+//!
+//! [[part]]
+//! scenario = "election"     # a shipped scenario; or `text`, a whole scenario file
+//! title = "Who leads?"      # in place of the title of the scenario
+//! skip = [2, 5]             # these scenes are not shown: what happens in them belongs to the scene before
+//! say = { 3 = "Now n2 asks for votes." }
+//! note = { 3 = "Ask the audience: how many does it need?" }
+//! ```
+//!
+//! A lecture is read in two stages, because the page must fetch the stories that it names in between.
+//!
+//! 1. [`Lecture::parse`] reads the file (`file.rs`). Lecturers type it by hand, often just before they speak, so the
+//!    reader repairs what has only one meaning, and warns of what it ignores instead of refusing the file.
+//! 2. [`LecturePart::edit`] gives a story the lecturer's sentences and notes (`edit.rs`). It changes only `say` and
+//!    `note` lines, so the run stays the same.
+//!
+//! `tests/lecture-files.json` has the cases that the page and the room must both pass.
+
+mod edit;
+mod file;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod for_page;
+mod values;
+
+use std::ops::Range;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use file::fold_name;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use file::is_meant_as_lecture;
+
+use crate::scenario::{ScenarioError, tidy_toml};
+
+/// The newest format that this version reads. The page writes it, so `www/model/formats.js` has it, too.
+const FORMAT: u8 = 1;
+
+/// A sentence about some bytes of the file.
+pub(crate) type Remark = (Range<usize>, String);
+
+#[derive(Default)]
+pub(crate) struct Lecture {
+    pub(crate) title: String,
+    pub(crate) subtitle: String,
+    pub(crate) end: String,
+    pub(crate) parts: Vec<LecturePart>,
+    /// What is ignored.
+    pub(crate) warnings: Vec<Remark>,
+}
+
+#[derive(Clone)]
+pub(crate) struct LecturePart {
+    pub(crate) story: Story,
+    /// Where the file names the story.
+    pub(crate) span: Range<usize>,
+    /// Empty for the title of the story.
+    pub(crate) title: String,
+    pub(crate) changes: SceneChanges,
+    /// The lecture names neither its format nor an inserted scene, so its numbers mean scenes as they were before any
+    /// was split.
+    predates_inserted_scenes: bool,
+}
+
+/// What a lecturer changes in a story. It names scenes by their IDs, such as `3` or `2a`.
+#[derive(Clone, Default)]
+pub(crate) struct SceneChanges {
+    pub(crate) skip: Vec<String>,
+    /// Other sentences. Of two for one scene, the later one counts.
+    pub(crate) say: Vec<(String, String)>,
+    /// Notes in place of those of the story.
+    pub(crate) note: Vec<(String, String)>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum Story {
+    Named(String),
+    /// A whole scenario file.
+    Text(String),
+}
+
+/// Why a file is no lecture. The page and the room word the first two in their own ways.
+#[derive(Debug)]
+pub(crate) enum LectureError {
+    /// The message of the TOML parser.
+    NotToml(Remark),
+    /// Where the file names a format that this version does not know.
+    Newer(Range<usize>),
+    Invalid(Remark),
+}
+
+impl From<Remark> for LectureError {
+    fn from(remark: Remark) -> LectureError {
+        LectureError::Invalid(remark)
+    }
+}
+
+impl From<LectureError> for Remark {
+    fn from(error: LectureError) -> Remark {
+        match error {
+            LectureError::NotToml((span, why)) => (span, format!("This lecture cannot be read: {why}.")),
+            LectureError::Newer(span) => {
+                let why = "A newer version of Raft Playground wrote this lecture, so update the program to open it.";
+                (span, why.to_string())
+            }
+            LectureError::Invalid(remark) => remark,
+        }
+    }
+}
+
+/// Gives a remark the line of the file that it is about.
+pub(crate) fn locate(source: &str, (span, why): Remark) -> ScenarioError {
+    ScenarioError::at(&tidy_toml(source), span, why).with_line_of(source)
+}
