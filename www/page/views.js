@@ -30,7 +30,7 @@ export class Views {
   #query = new URLSearchParams(location.search);
   /** @type {import('../lecture/lecture.js').Lecture | undefined} */
   #lecture;
-  /** @type {import('../lecture/questions.js').then(withTexts).Questions | undefined} */
+  /** @type {import('../lecture/questions.js').Questions | undefined} */
   #questions;
   /** @type {Door | undefined} */
   #door;

@@ -22,7 +22,7 @@ export function stepsOf(frames) {
     const report = index > 0 && readReport(rules);
     return report ? [{ index, report }] : [];
   });
-  const telling = steps.filter(({ report }) => !light(report, english).isRoutine);
+  const telling = steps.filter(({ report }) => !light(report, rulesTexts('en')).isRoutine);
   return telling.length > 0 ? telling : steps;
 }
 
