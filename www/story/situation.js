@@ -1,7 +1,6 @@
 // What can be said about a cluster at one moment, whatever its protocol is.
 
 import { findLeader } from '../model/selectors.js';
-import { VOTING_ROLE } from '../texts/en/narration.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
@@ -25,7 +24,7 @@ export const findLacking = (quorums, some) =>
   quorums.find((ids) => ids.filter((id) => some.includes(id)).length <= ids.length / 2);
 
 /** Multi-Paxos reports no quorums: it needs a majority of these nodes. @param {View} view */
-const votersOf = ({ nodes }) => nodes.filter(({ node }) => node.role === VOTING_ROLE).map(({ id }) => id);
+const votersOf = ({ nodes }) => nodes.filter(({ node }) => node.role === 'acceptor').map(({ id }) => id);
 
 /** True for a node whose protocol counts no majorities. @param {View} view @param {string} id */
 export function reachesMajority(view, id) {

@@ -4,9 +4,6 @@
 
 /** @typedef {import('../phrases.js').Values} Values */
 
-/** What Multi-Paxos calls the nodes of which it needs a majority. */
-export const VOTING_ROLE = 'acceptor';
-
 /** A command as a noun. */
 const command = (/** @type {Values} */ { verb }) =>
   ({ put: '{key}={value}', get: 'a read of {key}', delete: 'the deletion of {key}' })[`${verb}`] ?? 'an empty command';
