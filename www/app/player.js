@@ -125,20 +125,20 @@ export class Player {
   /** Plays or pauses. While time runs backwards, it turns forwards. */
   toggle() {
     const isForwards = this.clock.isPlaying && !this.clock.isBackwards;
-    this.#setPlaying(!isForwards, false);
+    this.#setPlaying({ isPlaying: !isForwards });
   }
 
   /** Plays backwards or pauses. */
   toggleBackwards() {
-    this.#setPlaying(!(this.clock.isPlaying && this.clock.isBackwards), true);
+    this.#setPlaying({ isPlaying: !(this.clock.isPlaying && this.clock.isBackwards), isBackwards: true });
   }
 
   pause() {
-    this.#setPlaying(false, false);
+    this.#setPlaying({ isPlaying: false });
   }
 
-  /** @param {boolean} isPlaying @param {boolean} isBackwards */
-  #setPlaying(isPlaying, isBackwards) {
+  /** @param {{ isPlaying: boolean, isBackwards?: boolean }} wanted */
+  #setPlaying({ isPlaying, isBackwards = false }) {
     this.clock.isPlaying = isPlaying && !this.#session.failure;
     this.clock.isBackwards = isBackwards && this.clock.isPlaying;
     this.#pauseLeft = 0;

@@ -1,51 +1,90 @@
-// The page that watches a real cluster: it asks for the reports of the nodes, and plays their scenes.
+// The page that watches a real cluster, which `raft-playground cluster` serves.
+//
+// It has no simulation and changes nothing: the user kills processes and writes keys in a terminal, and sees here what the nodes
+// make of it. The program asks each node for the steps since its last report, and passes the answers on (report.d.ts). They
+// then take this way to the same stage that plays stories:
+//
+//   nodes.json ──▶ timeline.js ──▶ news.js ──▶ scenes.js ──▶ stage/
+//   reports        one order       sentences   frames
+//
+// Two loops share the timeline. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a reader.
+// The page asks and no node pushes, so a slow or closed page never holds a node up.
 
 import { html, render } from 'lit-html';
 import { ScenePlayer } from '../stage/scene-player.js';
 import { drawRole } from '../stage/shapes.js';
+import { tableTexts } from '../stage/texts.js';
 import { fitSentence } from '../story/controls.js';
 import { ENGLISH } from '../texts/languages.js';
-import { tableTexts } from '../stage/texts.js';
 import { applyTheme } from '../ui/theme.js';
-import { ABSENT, number } from './news.js';
+import { ABSENT, formatNumber } from './news.js';
 import { firstNews, nextScene } from './scenes.js';
 import { Timeline } from './timeline.js';
 
-/** Milliseconds: between questions, the longest motion, the rest after it, and the shortest scene. */
-const [POLL, MOTION, REST, SCENE] = [150, 2400, 500, 2200];
-const part = (/** @type {string} */ name) => /** @type {HTMLElement} */ (document.querySelector(name));
-const [page, sentence, note] = ['main', '.sentence', '.note'].map(part);
+/** News waits for one more poll before it shows, so a kill should not wait long for two of them. */
+const POLL_MS = 150;
+/** While the program does not answer, there is no hurry. */
+const RETRY_MS = 1000;
+/** The program gives up on a node after half a second, so a much longer wait means that it hangs itself. */
+const TIMEOUT_MS = 5000;
+/** The shortest scene: time to read its sentence. */
+const SCENE_MS = 2200;
+/** The longest motion, and the rest after it. The cluster goes on meanwhile, so a longer scene would let news pile up. */
+const MOTION_MS = 2400;
+const REST_MS = 500;
+/** How often to see whether the next scene is due. Nobody notices so short a delay. */
+const TICK_MS = 50;
+
+const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
+const page = find('main');
+const sentence = find('.sentence');
+const note = find('.note');
+
 // The simulator knows why a node is silent, and sees whole logs. This page does not.
 const language = { ...ENGLISH, translate: (/** @type {string} */ word) => (word === 'crashed' ? '' : word) };
-const removed = (/** @type {number} */ index) => `entry ${index} is no longer shown`;
-Object.assign(tableTexts('en'), { crashed: 'no report; last known state', empty: 'no entry known', removed });
-const options = { language, onChange() {}, onRest() {}, onFrame: (/** @type {any} */ frame) => listNodes(frame) };
-const player = new ScenePlayer(part('.stage'), { onSelect() {}, onMenu() {} }, new AbortController().signal, options);
-let [timeline, due, isSample] = [new Timeline(), 0, false];
+Object.assign(tableTexts('en'), {
+  crashed: 'no report; last known state',
+  empty: 'no entry known',
+  removed: (/** @type {number} */ index) => `entry ${index} is no longer shown`,
+});
+const player = new ScenePlayer(find('.stage'), { onSelect() {}, onMenu() {} }, new AbortController().signal, {
+  language,
+  onChange() {},
+  onRest() {},
+  onFrame: (frame) => listNodes(/** @type {import('./scenes.js').Frame} */ (frame)),
+});
 
-/** @param {import('./scenes.js').Frame} frame */
+let timeline = new Timeline();
+/** When the scene on the stage has had its time, by `performance.now()`. */
+let nextSceneAt = 0;
+/** A sample of the traffic only fills the time, so news interrupts it. */
+let showsSample = false;
+/** Whether this address has ever had a cluster. A hosted site has this page, too, but no nodes. */
+let hasAnswered = false;
+
+/** Lists what a terminal needs: the process to kill, and the address to write to. @param {import('./scenes.js').Frame} frame */
 function listNodes({ cards }) {
   const items = cards.map(({ id, state, pid, address, keys = 0, store, node }) => {
     const name = `${id}: ${pid && state !== 'down' ? `process ${pid}` : ABSENT[state]}`;
-    const values = store?.map((pair) => pair.join('=')).join(' ') ?? `${number(keys)} keys`;
-    const more = state === 'up' ? `store: ${values || 'empty'}` : node ? 'last known state' : 'state not known';
-    const commit = state === 'up' ? `commit index: ${number(node?.committed ?? 0)}` : '';
-    return html`<li><b>${name}</b> <span>${address}</span> <span>${more}</span> <span>${commit}</span></li>`;
+    const values = store?.map((pair) => pair.join('=')).join(' ') ?? `${formatNumber(keys)} keys`;
+    const knowledge = node ? 'last known state' : 'state not known';
+    const content = state === 'up' ? `store: ${values || 'empty'}` : knowledge;
+    const commit = state === 'up' ? `commit index: ${formatNumber(node?.committed ?? 0)}` : '';
+    return html`<li><b>${name}</b> <span>${address}</span> <span>${content}</span> <span>${commit}</span></li>`;
   });
-  render(items, part('.nodes'));
+  render(items, find('.nodes'));
   const { address } = cards.find(({ state }) => state === 'up') ?? {};
-  render(address && `curl -X PUT '${address}/v1/keys/x?overwrite=true' -d '{"value":"7"}'`, part('footer code'));
+  render(address && `curl -X PUT '${address}/v1/keys/x?overwrite=true' -d '{"value":"7"}'`, find('footer code'));
 }
 
 /** Says why a node gives no report, and lets the list follow the columns. @param {import('../stage/canvas.js').Canvas} canvas */
 function paintMore(canvas) {
   const { columnWidth, radius, headY } = canvas.layout;
   page.style.setProperty('--column-width', `${columnWidth}px`);
+  const width = canvas.units(columnWidth);
   for (const node of [...canvas.nodes.values()].filter(({ isUp }) => !isUp)) {
-    const [width, transform] = [
-      canvas.units(columnWidth),
-      canvas.at(canvas.heads.get(node.id)?.x ?? 0, headY + radius),
-    ];
+    const transform = canvas.at(canvas.heads.get(node.id)?.x ?? 0, headY + radius);
+    // The stage writes a role only below a node that is up, and scenes.js has put the reason in its place.
     const draw = () => drawRole({ ...node, isUp: true, mark: 'absent' }, width, canvas.pen);
     canvas.add({ key: `absent ${node.id}`, layer: 'paths', transform, content: node.role + width, draw });
   }
@@ -53,38 +92,53 @@ function paintMore(canvas) {
 
 /** @param {string} text */
 function say(text) {
+  // A screen reader would read the same sentence again.
   if (sentence.textContent !== text) sentence.textContent = text;
   fitSentence(sentence);
 }
 
+/** Shows the next scene, if it is time for one. */
 function advance() {
   const now = performance.now();
-  if (player.isMoving && !isSample) due = Math.max(due, now + REST);
-  const scene = timeline.polls > 0 && (now >= due || (isSample && firstNews(timeline))) && nextScene(timeline);
+  if (player.isMoving && !showsSample) nextSceneAt = Math.max(nextSceneAt, now + REST_MS);
+  const isDue = now >= nextSceneAt || (showsSample && firstNews(timeline) !== undefined);
+  const scene = timeline.polls > 0 && isDue ? nextScene(timeline) : undefined;
   if (!scene) return;
-  [due, isSample, note.textContent, page.dataset.live] = [now + SCENE, Boolean(scene.isSample), scene.note, ''];
+
+  nextSceneAt = now + SCENE_MS;
+  showsSample = Boolean(scene.isSample);
+  note.textContent = scene.note;
+  page.dataset.live = '';
   page.style.setProperty('--nodes', `${Math.max(...scene.frames.map(({ nodes }) => nodes.length))}`);
-  player.show(scene.frames, 'term', false, { paintMore, showsAll: true, maxDuration: isSample ? SCENE : MOTION });
+  const look = { paintMore, showsAll: true, maxDuration: showsSample ? SCENE_MS : MOTION_MS };
+  player.show(scene.frames, 'term', { look });
   say(scene.sentence);
 }
 
-async function poll(hasAnswered = false) {
+/** The nodes stop recording while nobody asks, so after a pause their reports do not continue the timeline. */
+function beginAnew() {
+  timeline = new Timeline();
+  nextSceneAt = 0;
+}
+
+async function poll() {
   try {
-    // The nodes stop recording while nobody asks, so the page begins anew after it was hidden.
-    if (document.hidden) [timeline, due] = [new Timeline(), 0];
+    if (document.hidden) beginAnew();
     else {
-      const response = await fetch(`nodes.json?${timeline.times}`, { signal: AbortSignal.timeout(5000) });
+      const response = await fetch(`nodes.json?${timeline.times}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+      // The sentence of index.html stays, which says how to start a cluster.
       if (response.status === 404 && !hasAnswered) return;
       timeline.add((await response.json()).nodes);
+      hasAnswered = true;
     }
   } catch {
-    [timeline, due] = [new Timeline(), 0];
+    beginAnew();
     delete page.dataset.live;
     if (hasAnswered) say('The program does not answer. This page goes on when it is back.');
   }
-  setTimeout(poll, timeline.polls > 0 ? POLL : 1000, hasAnswered || timeline.polls > 0);
+  setTimeout(poll, timeline.polls > 0 ? POLL_MS : RETRY_MS);
 }
 
 applyTheme(undefined);
-setInterval(advance, 50);
+setInterval(advance, TICK_MS);
 poll();

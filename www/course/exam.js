@@ -40,13 +40,13 @@ export const resultHash = (answers, format) => `${START}${answers.map(Number).jo
 
 /** @param {string[]} rules the rule of each question @param {(boolean | undefined)[]} answers @param {Texts['exam']} texts */
 export function summaryHtml(rules, answers, texts) {
-  const list = (/** @type {string} */ title, /** @type {boolean} */ isRight) => {
+  const list = (/** @type {string} */ title, /** @type {{ isRight: boolean }} */ { isRight }) => {
     const items = rules.filter((_, at) => answers[at] === isRight).map((rule) => `<li>${escapeXml(rule)}</li>`);
     return items.length > 0 ? `<div><h3>${title}</h3><ul>${items.join('')}</ul></div>` : '';
   };
   const right = answers.filter(Boolean).length;
   return `<p><strong>${fill(texts.rightOf, { right, all: answers.length })}</strong></p>
-<div class="rules">${list(texts.mastered, true)}${list(texts.toPractice, false)}</div>`;
+<div class="rules">${list(texts.mastered, { isRight: true })}${list(texts.toPractice, { isRight: false })}</div>`;
 }
 
 /**

@@ -217,8 +217,8 @@ class LectureEditor {
     const button = (
       /** @type {'higher' | 'lower' | 'close'} */ shape,
       /** @type {string} */ label,
-      /** @type {boolean} */ isPossible,
       /** @type {() => void} */ run,
+      { isPossible = true } = {},
     ) =>
       html`<button
         type="button"
@@ -244,9 +244,9 @@ class LectureEditor {
           ${scenes.map((scene, i) => this.#sceneTemplate(part, scene, ids[i]))}
         </ul>
       </details>
-      ${button('lower', words.up, at > 0, () => this.#move(at, at - 1))}
-      ${button('higher', words.down, at + 1 < this.#parts.length, () => this.#move(at, at + 1))}
-      ${button('close', words.remove, true, remove)}
+      ${button('lower', words.up, () => this.#move(at, at - 1), { isPossible: at > 0 })}
+      ${button('higher', words.down, () => this.#move(at, at + 1), { isPossible: at + 1 < this.#parts.length })}
+      ${button('close', words.remove, remove)}
     </li>`;
   }
 

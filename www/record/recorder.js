@@ -81,7 +81,7 @@ class Recorder {
   async start() {
     await this.#do(async () => {
       await this.#draft.open(this.#stored);
-      this.#show(true);
+      this.#show({ isFinished: true });
       return this.#draft.played.length > 1 ? this.#words.resumed : this.#words.hint;
     });
     this.#find('.write')?.focus();
@@ -107,7 +107,7 @@ class Recorder {
       } catch (error) {
         this.#message = errorMessage(error);
       }
-      if (this.#draft.played[this.#draft.current] !== this.#shown) this.#show(false);
+      if (this.#draft.played[this.#draft.current] !== this.#shown) this.#show({ isFinished: false });
       this.#save();
     };
     return (this.#work = this.#work.then(run));
@@ -180,7 +180,7 @@ class Recorder {
     return this.#do(() => {
       const draft = this.#draft;
       draft.current = Math.max(0, Math.min(choose(draft.current), draft.played.length - 1));
-      this.#show(false);
+      this.#show({ isFinished: false });
     });
   }
 
@@ -190,7 +190,7 @@ class Recorder {
     await this.#do(async () => {
       if (this.#draft.story.scenes[at]?.step !== step) return undefined;
       await this.#draft.remove(at);
-      this.#show(true);
+      this.#show({ isFinished: true });
       return this.#refusals ?? this.#words.removed(at + 1);
     });
     this.#find('[aria-current="true"]').focus();
@@ -199,7 +199,7 @@ class Recorder {
   #undo() {
     return this.#do(async () => {
       await this.#draft.undo();
-      this.#show(true);
+      this.#show({ isFinished: true });
     });
   }
 
@@ -250,11 +250,11 @@ class Recorder {
 
   // ------------------------------------------------------------------------------------------------ what the user sees
 
-  /** @param {boolean} isFinished whether to show the end of the current scene, without its motion */
-  #show(isFinished) {
+  /** @param {{ isFinished: boolean }} how a finished scene shows its end, without its motion */
+  #show({ isFinished }) {
     const { played, current } = this.#draft;
     this.#shown = played[current];
-    this.#motion.show(this.#shown.frames, this.#session.vocabulary.epoch, isFinished);
+    this.#motion.show(this.#shown.frames, this.#session.vocabulary.epoch, { isFinished });
     this.#render();
     this.#showCaption();
     this.#find('[aria-current="true"]').scrollIntoView({ block: 'nearest', inline: 'nearest' });
@@ -320,11 +320,8 @@ class Recorder {
       this.#do(() => (this.#holdsTime ? words.holdHint : undefined));
     };
     // A disabled button would lose the focus.
-    const button = (
-      /** @type {unknown} */ label,
-      /** @type {boolean} */ isPossible,
-      /** @type {() => unknown} */ run,
-    ) => html`<button type="button" aria-disabled=${!isPossible} @click=${() => isPossible && run()}>${label}</button>`;
+    const button = (/** @type {unknown} */ label, /** @type {() => unknown} */ run, { isPossible = true } = {}) =>
+      html`<button type="button" aria-disabled=${!isPossible} @click=${() => isPossible && run()}>${label}</button>`;
     const hasQuestion = draft.story.scenes[draft.current].question !== undefined;
     return html`<form @submit=${submit}>
         <button class="write">${words.actions.write}</button>
@@ -338,13 +335,15 @@ class Recorder {
         />
       </form>
       ${offerActions(this.#view, words).map(({ label, step }, at) =>
-        button(label, step !== undefined, () => this.#act((view) => offerActions(view, words)[at].step)),
+        button(label, () => this.#act((view) => offerActions(view, words)[at].step), {
+          isPossible: step !== undefined,
+        }),
       )}
       <button type="button" class="hold" title=${words.holdHint} aria-pressed=${this.#holdsTime} @click=${hold}>
         ${words.hold}
       </button>
-      ${button(hasQuestion ? words.question.edit : words.question.button, true, () => this.#editQuestion())}
-      ${button(html`${icon('undo')} ${words.undo}`, draft.canUndo, () => this.#undo())}`;
+      ${button(hasQuestion ? words.question.edit : words.question.button, () => this.#editQuestion())}
+      ${button(html`${icon('undo')} ${words.undo}`, () => this.#undo(), { isPossible: draft.canUndo })}`;
   }
 }
 

@@ -95,7 +95,7 @@ export class RoomStage {
     const told = tellScene(scene);
     const staysTrue = run === this.#run && this.#words.event && !this.#words.isState;
     this.#run = run;
-    this.#player.show(scene.views.map(frameOf), scene.epoch, isFinished || document.hidden, look);
+    this.#player.show(scene.views.map(frameOf), scene.epoch, { isFinished: isFinished || document.hidden, look });
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
     if (!staysTrue) this.#say(told.meanwhile ?? told);

@@ -104,8 +104,8 @@ export function partActions({ parts }, { tag, translate }) {
   return pages.map((page, at) => ({ ...page, command: { do: 'open', part: at - 1 } }));
 }
 
-/** A key as the actions name it. @param {string} key in lower case @param {boolean} hasShift */
-export function keyName(key, hasShift) {
+/** A key as the actions name it. @param {string} key in lower case */
+export function keyName(key, { hasShift = false } = {}) {
   /** @type {Record<string, string>} */
   const names = { ' ': 'Space', escape: 'Esc', '.': 'B', pagedown: '→', arrowright: '→', pageup: '←', arrowleft: '←' };
   // Some keyboards need Shift for a sign.

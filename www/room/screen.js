@@ -154,7 +154,7 @@ class RoomScreen {
     const key = shortcutKey(event, focus, readPreference('keys') !== 'off');
     // The remote control also works while the box for a step has the focus.
     const isRemote = event.key.startsWith('Page') && !focus.isModal;
-    const name = keyName(isRemote ? event.key.toLowerCase() : (key ?? ''), event.shiftKey);
+    const name = keyName(isRemote ? event.key.toLowerCase() : (key ?? ''), { hasShift: event.shiftKey });
     if (!room || !name || event.repeat || event.defaultPrevented) return;
     const action = this.#actions(room).find((each) => each.key === name);
     const field = /** @type {HTMLInputElement} */ (event.target);
@@ -251,7 +251,7 @@ class RoomScreen {
       this.#send({ do: 'stop' });
     };
     body.closest('dialog')?.addEventListener('keydown', (event) => {
-      const name = keyName(event.key.toLowerCase(), false);
+      const name = keyName(event.key.toLowerCase());
       if (event.repeat || !['←', '→'].includes(name)) return;
       event.stopPropagation();
       if (name === '←') closeDialog(body);

@@ -35,8 +35,8 @@ export const applyFiles = (actions, chosen) =>
 /** @param {Actions} actions @param {Overview} overview @param {(code: string) => void} onStart */
 export function programsTemplate(actions, { definitions, shipped }, onStart) {
   const { master } = actions;
-  /** @param {string} title @param {unknown} about @param {{ definition?: string, revision?: number }} which @param {boolean} [isPrimary] */
-  const program = (title, about, which, isPrimary) => {
+  /** @param {string} title @param {unknown} about @param {{ definition?: string, revision?: number }} which */
+  const program = (title, about, which, { isPrimary = false } = {}) => {
     const start = async () =>
       onStart(/** @type {{ code: string }} */ (await master.send({ do: 'start', ...which })).code);
     return html`<div class="program">
@@ -61,7 +61,7 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
   const definition = (/** @type {Overview['definitions'][0]} */ { name, kind, state, revisions }) => {
     const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
     return html`<li>
-      ${program(newestFirst[0].title || name, `${name} · ${kind} · ${state}`, { definition: name }, true)}
+      ${program(newestFirst[0].title || name, `${name} · ${kind} · ${state}`, { definition: name }, { isPrimary: true })}
       <details>
         <summary class="muted">${formatCount(revisions.length, 'revision')}</summary>
         ${repeat(
@@ -91,8 +91,8 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
     <h2 id="start-title">Start a room</h2>
     <p class="muted">Each room gets a code, with which your students join on their phones.</p>
     ${actions.outcome('start')}
-    ${ofKind('lecture').map(({ name, title }) => program(title, 'a lecture', { definition: name }, true))}
-    ${program('The cluster of the class', 'no script: students write keys or play the nodes', {}, true)}
+    ${ofKind('lecture').map(({ name, title }) => program(title, 'a lecture', { definition: name }, { isPrimary: true }))}
+    ${program('The cluster of the class', 'no script: students write keys or play the nodes', {}, { isPrimary: true })}
     <details>
       <summary>${formatCount(ofKind('scenario').length, 'shipped scenario')}</summary>
       <div class="scroll">

@@ -162,7 +162,7 @@ class Director {
     this.#network = [{ at: start, value: networkOf(first) }];
     this.#committed = [{ at: start, value: first.committed }];
     for (const { id, snapshot, entries } of first.nodes) {
-      if (snapshot) this.#store(id, snapshot, start, true);
+      if (snapshot) this.#store(id, snapshot, start, { isSnapshot: true });
       for (const entry of entries) this.#store(id, entry, start);
     }
     this.#shownPings = findShownPings(frames, look);
@@ -170,7 +170,7 @@ class Director {
   }
 
   /** @param {string} node @param {Entry} entry @param {number} from */
-  #store(node, entry, from, isSnapshot = false) {
+  #store(node, entry, from, { isSnapshot = false } = {}) {
     const [committedAt, refusedAt] = [entry.isCommitted, entry.isRefused].map((is) => (is ? from : Infinity));
     this.#entries.push({ node, entry, from, until: Infinity, fusedAt: Infinity, committedAt, refusedAt, isSnapshot });
   }
@@ -332,7 +332,7 @@ class Director {
       if (isCommitted) each.committedAt = Math.min(each.committedAt, at);
       if (isRefused) each.refusedAt = Math.min(each.refusedAt, at);
     }
-    if (node.snapshot && isNewSnapshot) this.#store(node.id, node.snapshot, at, true);
+    if (node.snapshot && isNewSnapshot) this.#store(node.id, node.snapshot, at, { isSnapshot: true });
     const kept = new Set(stored.filter((each) => each.until === Infinity).map(({ entry }) => entry.index));
     const added = node.entries.filter(({ index }) => !kept.has(index));
     for (const entry of added) {

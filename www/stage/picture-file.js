@@ -44,7 +44,7 @@ export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false
   const shots = shown.map(({ sentence, frames, look }) => {
     const animation = animate(frames, look);
     const layout = layoutScene(frames, animation, ROOM);
-    const draw = (/** @type {number} */ time, isStill = false) => {
+    const draw = (/** @type {number} */ time, { isStill = false } = {}) => {
       const { marks, ground } = drawPicture(animation, time, layout, { ...look, epochWord: epoch, isStill });
       return { marks: [...marks, sentenceMark(sentence)], ground };
     };
@@ -55,7 +55,7 @@ export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false
   const stylesOf = plainStyles(css);
   const paint = (/** @type {string[]} */ ...path) => stylesOf([`svg ${classes}`, 'g stage', ...path]);
   const sky = element('rect', { class: 'sky', width: '100%', height: '100%', ...paint('rect sky') }, '');
-  const still = drawMarks(last.draw(last.duration, true), paint);
+  const still = drawMarks(last.draw(last.duration, { isStill: true }), paint);
   const content = isAnimated
     ? `<g class="still">${still}</g><g class="moving" display="none">${drawMotion(shots)}</g>`
     : still;

@@ -85,10 +85,11 @@ export class ScenePlayer {
   /**
    * @param {Frame[]} frames
    * @param {string} epochWord `term` in Raft
-   * @param {boolean} isFinished whether to show the end at once
-   * @param {Look} [look]
+   * @param {object} [how]
+   * @param {boolean} [how.isFinished] whether to show the end at once
+   * @param {Look} [how.look]
    */
-  show(frames, epochWord, isFinished, look = {}) {
+  show(frames, epochWord, { isFinished = false, look = {} } = {}) {
     this.#frames = frames;
     this.#cue = undefined;
     this.#stage.look = look;

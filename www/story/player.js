@@ -181,7 +181,7 @@ export class StoryPlayer {
     if (actionCount > this.#actionCount) this.#begin(this.isSettled ? undefined : 'consequences');
     this.#actionCount = actionCount;
     this.#frame = undefined;
-    this.#draw(scene.frames, isFinished);
+    this.#draw(scene.frames, { isFinished });
     if (!this.#frame) this.#showFrame(scene.frames.at(-1));
     if (cue) this.#motion.cue(cue, this.#autoplay.unread, () => this.#reachCue());
     if (isNews) this.#host.send?.('scene', this.scene);
@@ -194,15 +194,12 @@ export class StoryPlayer {
     this.#render();
   }
 
-  /** @param {Frame[]} frames all of the scene, or some @param {boolean} isFinished */
-  #draw(frames, isFinished) {
+  /** @param {Frame[]} frames all of the scene, or some @param {{ isFinished: boolean }} how */
+  #draw(frames, { isFinished }) {
     this.#showsOneStep = frames !== this.#shown?.frames;
     if (isFinished || this.#showsOneStep) this.#earlier = undefined;
-    this.#motion.show(frames, this.scenes.epoch, isFinished, {
-      ...this.#look,
-      isSteady: this.#shown?.isIdle,
-      showsAll: this.#showsOneStep,
-    });
+    const look = { ...this.#look, isSteady: this.#shown?.isIdle, showsAll: this.#showsOneStep };
+    this.#motion.show(frames, this.scenes.epoch, { isFinished, look });
     this.#render();
   }
 
@@ -215,13 +212,13 @@ export class StoryPlayer {
   /** Plays only the step to one frame of the current scene, and rests there. @param {number} index @param {boolean} [isFinished] */
   showStep(index, isFinished = false) {
     this.pause();
-    if (this.#shown) this.#draw(this.#shown.frames.slice(Math.max(0, index - 1), index + 1), isFinished);
+    if (this.#shown) this.#draw(this.#shown.frames.slice(Math.max(0, index - 1), index + 1), { isFinished });
   }
 
   /** Shows the moment after a step of a live run, within the scene that has it. @param {number} step */
   async goToStep(step) {
     this.pause();
-    await this.#source.move(() => this.#source.live?.goTo(this.#source.live.numberAt(step)), true);
+    await this.#source.move(() => this.#source.live?.goTo(this.#source.live.numberAt(step)), { isFinished: true });
     const frames = this.#shown?.frames ?? [];
     this.showStep(Math.min(frames.length - 1, frames.filter((frame) => frame.step < step).length), true);
   }
@@ -278,7 +275,7 @@ export class StoryPlayer {
 
   /** Goes to a scene, or to the last one, and shows it at its end. @param {number} number from 1 */
   async goTo(number) {
-    await this.#source.move(() => this.scenes.goTo(number), true);
+    await this.#source.move(() => this.scenes.goTo(number), { isFinished: true });
     this.finishMotion();
   }
 
@@ -294,13 +291,13 @@ export class StoryPlayer {
       this.#shown = undefined;
       return this.scenes.goTo(number);
     };
-    if (number > 0) await this.#source.move(move, number !== this.scenes.number + 1);
+    if (number > 0) await this.#source.move(move, { isFinished: number !== this.scenes.number + 1 });
     return number > 0;
   }
 
   /** Shows the end of the current scene at once. */
   finishMotion() {
-    if (this.#showsOneStep && this.#shown) this.#draw(this.#shown.frames, true);
+    if (this.#showsOneStep && this.#shown) this.#draw(this.#shown.frames, { isFinished: true });
     this.#motion.finish();
     this.#render();
   }
@@ -363,7 +360,7 @@ export class StoryPlayer {
 
   previousScene() {
     this.pause();
-    return this.#source.move(() => this.scenes.back(), true);
+    return this.#source.move(() => this.scenes.back(), { isFinished: true });
   }
 
   /** Goes forwards or back by whole scenes, also while one moves. @param {number} count */

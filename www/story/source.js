@@ -53,8 +53,8 @@ export class SceneSource {
     this.live?.app.subscribe(() => this.whenReady());
   }
 
-  /** @param {() => ErrorText | Promise<ErrorText>} move through the scenes @param {boolean} [isFinished] */
-  move(move, isFinished = false) {
+  /** @param {() => ErrorText | Promise<ErrorText>} move through the scenes @param {{ isFinished?: boolean }} [how] */
+  move(move, { isFinished = false } = {}) {
     const run = async () => {
       let error = await move();
       // Another run has opened meanwhile.

@@ -42,12 +42,12 @@ test('each action has a key of its own, and a screen without the key sends nothi
   const actions = (special, maySteer = true) => screenActions(room(special), { maySteer, isPresenter: false }, 'en');
   const all = actions({ hasQuestion: true, isChanged: true, writes: true });
   assert.equal(new Set(all.map(({ key }) => key)).size, all.length);
-  const commandOf = (key, hasShift = false) => all.find((action) => action.key === keyName(key, hasShift)).command;
+  const commandOf = (key, hasShift = false) => all.find((action) => action.key === keyName(key, { hasShift })).command;
   assert.deepEqual(commandOf('a', true), { do: 'ask' });
   assert.deepEqual(commandOf('escape'), { do: 'return' });
   assert.deepEqual(commandOf('w'), { do: 'set', writes: false });
   assert.deepEqual(commandOf(' '), { do: 'set', plays: true });
-  assert.deepEqual([keyName('.', false), keyName(';', true), keyName('pagedown', false)], ['B', ';', '→']);
+  assert.deepEqual([keyName('.'), keyName(';', { hasShift: true }), keyName('pagedown')], ['B', ';', '→']);
   const names = (list) => list.map(({ local }) => local).join(' ');
   assert.equal(names(actions({}, false)), 'qr-code black-screen pen full-screen');
   assert.equal(names(actions({ state: 'stopped' })), 'qr-code black-screen pen full-screen presenter results home');

@@ -38,7 +38,7 @@ export function openMenu(host, at, title, actions, facts = '') {
 
   const controller = new AbortController();
   const { signal } = controller;
-  const close = (/** @type {Action | undefined} */ chosen = undefined, restoresFocus = true) => {
+  const close = (/** @type {Action | undefined} */ chosen = undefined, { restoresFocus = true } = {}) => {
     if (closeOpenMenu !== close) return;
     closeOpenMenu = undefined;
     controller.abort();
@@ -85,7 +85,7 @@ export function openMenu(host, at, title, actions, facts = '') {
       const [target] = event.composedPath();
       // Time is paused while a menu is open. The play button must see that, so it closes the menu itself.
       const isPlayButton = target instanceof Element && target.closest('[data-command="play"]');
-      if (target instanceof Node && !menu.contains(target) && !isPlayButton) close(undefined, false);
+      if (target instanceof Node && !menu.contains(target) && !isPlayButton) close(undefined, { restoresFocus: false });
     },
     { signal, capture: true },
   );

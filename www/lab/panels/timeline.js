@@ -291,12 +291,12 @@ export class Timeline {
     this.#drag = { left, time: 0, frame, wasPlaying };
     clock.isPlaying = false;
     const isOnMarks = event.clientY - top < this.#size.bandTop;
-    this.#dragTo(this.#timeAt(event.clientX - left, isOnMarks));
+    this.#dragTo(this.#timeAt(event.clientX - left, { isOnMarks }));
   };
 
   #movePointer = (/** @type {PointerEvent} */ event) => {
     const slider = /** @type {HTMLElement} */ (event.currentTarget);
-    if (this.#drag && !this.#drag.isReleased) this.#dragTo(this.#timeAt(event.clientX - this.#drag.left, false));
+    if (this.#drag && !this.#drag.isReleased) this.#dragTo(this.#timeAt(event.clientX - this.#drag.left));
     else slider.title = this.#tooltip(event.clientX - slider.getBoundingClientRect().left);
   };
 
@@ -308,8 +308,8 @@ export class Timeline {
     return mark ? markTitle(mark.event, length) : formatTrackTime(timeAt(x / width, length), length);
   }
 
-  /** @param {number} x in pixels @param {boolean} isOnMarks */
-  #timeAt(x, isOnMarks) {
+  /** @param {number} x in pixels */
+  #timeAt(x, { isOnMarks = false } = {}) {
     const { width, unit } = this.#size;
     const { marks, length } = /** @type {Track} */ (this.#track);
     const reach = (REACH * unit) / width;
