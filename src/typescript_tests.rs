@@ -27,8 +27,6 @@ type Results = (
     (Explained, ExplainedQuestion, Outline, PreparedLecture),
 );
 
-const COMMITTED: &str = include_str!("wasm/wasm.d.ts");
-
 const HEADER: &str = "\
 // The types of what Rust returns to JavaScript. Do not edit them: this file is made from the Rust types by
 // ACCEPT_TYPES=1 cargo test --lib typescript
@@ -48,7 +46,7 @@ export interface View {
 
 /// The declarations by name.
 #[derive(Default)]
-struct Declarations(BTreeMap<String, String>);
+pub(crate) struct Declarations(BTreeMap<String, String>);
 
 impl TypeVisitor for Declarations {
     fn visit<T: TS + 'static + ?Sized>(&mut self) {
@@ -66,6 +64,10 @@ impl TypeVisitor for Declarations {
 }
 
 impl Declarations {
+    pub(crate) fn text(self) -> String {
+        self.0.into_values().collect::<Vec<_>>().join("\n")
+    }
+
     /// The kinds that the Rust enum cannot get have types of their own: a longer union would break a user's `switch`.
     fn add_later_exercises(&mut self) {
         let later = AnyKind::all().filter(|kind| kind.variant().is_none());
@@ -79,27 +81,62 @@ impl Declarations {
     }
 }
 
-/// The declaration of a type. ts-rs puts each field on a line of its own, because all fields have comments.
+/// The declaration of a type: an interface for a struct, and an alias for all else.
 fn declaration(name: &str, docs: &str, definition: &str) -> String {
     let shorten_comments =
         |text: &str| text.replace("/**\n *", "/**").replace("\n */", " */").replace("[`", "`").replace("`]", "`");
-    let docs = shorten_comments(docs);
-    match definition.strip_prefix("{ \n").and_then(|rest| rest.strip_suffix('}')) {
+    let (docs, definition) = (shorten_comments(docs), shorten_comments(definition));
+    if definition.starts_with("{ \"") {
+        // An enum with a tag.
+        let variants: String = definition.split(" | { \"").map(variant).collect();
+        return format!("{docs}export type {name} ={variants};\n");
+    }
+    match definition.strip_prefix("{ ").and_then(|rest| rest.strip_suffix('}')) {
         Some(fields) => {
-            let lines: String = shorten_comments(fields).lines().map(field_or_comment).collect();
-            format!("{docs}export interface {name} {{\n{lines}}}\n")
+            format!("{docs}export interface {name} {{\n{}}}\n", fields.lines().map(members).collect::<String>())
         }
         None => format!("{docs}export type {name} = {};\n", definition.replace('"', "'")),
     }
 }
 
-fn field_or_comment(line: &str) -> String {
-    // Comments never end with a space.
-    let Some(field) = line.strip_suffix(", ") else { return format!("  {line}\n") };
-    match field.strip_suffix(" | null") {
-        Some(field) => format!("  {};\n", field.replacen(':', "?:", 1)),
-        None => format!("  {field};\n"),
+/// Makes `{ do: 'skip'; node: string }` of `{ "do": "skip", node: string, }`, whose start may be cut off.
+fn variant(text: &str) -> String {
+    let text = text.trim_start_matches("{ \"").replacen('"', "", 1).replace('"', "'").replace(", }", " }");
+    let fields: Vec<String> = text.split(", ").map(optional).collect();
+    format!("\n  | {{ {}", fields.join("; "))
+}
+
+/// ts-rs gives each comment its own lines, and puts the fields between two comments on one.
+fn members(line: &str) -> String {
+    if line.starts_with("/**") || line.starts_with(" *") {
+        return format!("  {line}\n");
     }
+    let mut depth = 0;
+    let ends_field = |letter| {
+        depth += i32::from("{[<".contains(letter)) - i32::from("}]>".contains(letter));
+        letter == ',' && depth == 0
+    };
+    let fields = line.split(ends_field).map(str::trim).filter(|field| !field.is_empty());
+    fields.map(|field| format!("  {};\n", optional(field))).collect()
+}
+
+/// A field that is `None` is missing in JavaScript.
+fn optional(field: &str) -> String {
+    match field.rsplit_once(" | null") {
+        Some((start, end @ ("" | " }"))) => start.replacen(':', "?:", 1) + end,
+        _ => field.to_string(),
+    }
+}
+
+/// Compares a file of the project with the text that it should have. With `ACCEPT_TYPES`, writes it instead.
+pub(crate) fn check_or_accept(file: &str, text: &str) {
+    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+    if std::env::var_os("ACCEPT_TYPES").is_some() {
+        return std::fs::write(path, text).expect("the file can be written");
+    }
+    let committed = std::fs::read_to_string(path).expect("the file can be read");
+    let difference = text.lines().zip(committed.lines()).find(|(now, committed)| now != committed);
+    assert!(text == committed, "run ACCEPT_TYPES=1 cargo test --lib typescript. First difference: {difference:?}");
 }
 
 #[test]
@@ -107,13 +144,5 @@ fn the_declarations_are_those_of_the_rust_types() {
     let mut declarations = Declarations::default();
     Results::visit_generics(&mut declarations);
     declarations.add_later_exercises();
-    let declarations: Vec<String> = declarations.0.into_values().collect();
-    let text = format!("{HEADER}\n{}\n{ADDED}", declarations.join("\n"));
-    if std::env::var_os("ACCEPT_TYPES").is_some() {
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/src/wasm/wasm.d.ts"), text)
-            .expect("the file can be written");
-        return;
-    }
-    let difference = text.lines().zip(COMMITTED.lines()).find(|(now, committed)| now != committed);
-    assert!(text == COMMITTED, "run ACCEPT_TYPES=1 cargo test --lib typescript. First difference: {difference:?}");
+    check_or_accept("src/wasm/wasm.d.ts", &format!("{HEADER}\n{}\n{ADDED}", declarations.text()));
 }

@@ -8,8 +8,9 @@ use serde_json::json;
 
 use crate::host::input;
 use crate::room::client::MasterArgs;
-use crate::room::definitions::{Applied, Definitions};
+use crate::room::definitions::Definitions;
 use crate::room::master;
+use crate::room::wire::{Applied, Command};
 use crate::sim::Refused;
 
 const EXAMPLES: &str = "\
@@ -40,9 +41,7 @@ impl Apply {
         }
         let files = self.files.iter().map(master::read_definition).collect::<Result<Vec<_>, _>>()?;
         Definitions::check(&files).map_err(Refused)?;
-        let result = self.master.connect()?.request(json!({ "do": "apply", "files": files }))?;
-        let applied: Applied = serde_json::from_value(result)
-            .map_err(|error| Refused(format!("the answer of the master cannot be read: {error}")))?;
+        let applied: Applied = self.master.connect()?.request(Command::Apply { files })?;
         if self.json {
             println!("{}", json!(applied));
         } else {

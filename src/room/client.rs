@@ -1,4 +1,4 @@
-//! How `apply` and `steer` find a master and talk to it. `www/room/protocol.d.ts` has the messages.
+//! How `apply` and `steer` find a master and talk to it. `wire/` has the messages.
 
 use std::collections::VecDeque;
 use std::io::{self, ErrorKind, Read};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use serde_json::Value;
+use serde::de::DeserializeOwned;
 use tungstenite::error::ProtocolError;
 use tungstenite::http::Uri;
 use tungstenite::stream::MaybeTlsStream;
@@ -16,10 +16,10 @@ use tungstenite::{ClientRequestBuilder, Error, HandshakeError, Message, WebSocke
 use crate::host::output::quoted_path;
 use crate::host::{input, program};
 use crate::room::master::store::{Address, KEY_FILE};
+use crate::room::wire::{Bye, ByeReason, Command, PROTOCOL, Received, Request};
 use crate::sim::Refused;
 use crate::types::excerpt;
 
-const PROTOCOL: &str = "raft-room-1";
 const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
 /// For each stage of connecting, and for sending.
 const NETWORK_TIME: Duration = Duration::from_secs(10);
@@ -50,11 +50,11 @@ pub(super) struct Connection {
     pub(super) url: String,
     last_id: u64,
     /// Messages that `receive` has yet to return.
-    waiting: VecDeque<Value>,
+    waiting: VecDeque<Received>,
 }
 
 impl MasterArgs {
-    /// Looks for the master anew, since it may have another port after a restart. The first message is its `hello`.
+    /// Looks for the master anew, since it may have another port after a restart.
     pub(super) fn connect(&self) -> Result<Connection, Refused> {
         let (url, folder) = self.find()?;
         let variable = std::env::var(KEY_VARIABLE).ok().filter(|key| !key.is_empty());
@@ -74,15 +74,13 @@ impl MasterArgs {
             return Err(wrong_key());
         }
         let mut connection = Connection::open(&url, key)?;
-        let first = connection.receive(NETWORK_TIME)?.unwrap_or_default();
-        match (first["type"].as_str(), first["reason"].as_str()) {
-            (Some("hello"), _) => connection.waiting.push_back(first),
-            (Some("bye"), Some("wrong-key")) => return Err(wrong_key()),
-            (Some("bye"), Some("version")) => return Err(other_version(&url)),
-            (Some("bye"), _) => return Err(connection.bye(&first)),
-            _ => return Err(no_master(&url, "it does not greet")),
+        match connection.receive(NETWORK_TIME)? {
+            Some(Received::Hello) => Ok(connection),
+            Some(Received::Bye(Bye { reason: ByeReason::WrongKey, .. })) => Err(wrong_key()),
+            Some(Received::Bye(Bye { reason: ByeReason::Version, .. })) => Err(other_version(&url)),
+            Some(Received::Bye(bye)) => Err(connection.bye(bye)),
+            _ => Err(no_master(&url, "it does not greet")),
         }
-        Ok(connection)
     }
 
     /// The address, and the folder if the master is one of this user. Only such a master gets a key from its folder.
@@ -195,33 +193,35 @@ impl Connection {
     }
 
     /// Returns the ID that the reply will have.
-    pub(super) fn send(&mut self, mut command: Value) -> Result<u64, Refused> {
+    pub(super) fn send(&mut self, request: Request) -> Result<u64, Refused> {
         self.last_id += 1;
-        command["id"] = self.last_id.into();
-        self.socket.send(Message::text(command.to_string())).map_err(|_| self.lost())?;
+        let text = serde_json::to_string(&Request { id: Some(self.last_id), ..request }).expect("it is plain data");
+        self.socket.send(Message::text(text)).map_err(|_| self.lost())?;
         Ok(self.last_id)
     }
 
     /// The next message of any type, or none within this time.
-    pub(super) fn receive(&mut self, time: Duration) -> Result<Option<Value>, Refused> {
+    pub(super) fn receive(&mut self, time: Duration) -> Result<Option<Received>, Refused> {
         self.waiting.pop_front().map_or_else(|| self.read(Instant::now() + time), |message| Ok(Some(message)))
     }
 
     /// The result of a command, or its error. What arrives in the meantime is left for `receive`.
-    pub(super) fn request(&mut self, command: Value) -> Result<Value, Refused> {
-        let (id, end) = (self.send(command)?, Instant::now() + REPLY_TIME);
-        while let Some(mut message) = self.read(end)? {
-            match (message["type"].as_str(), message["error"].as_str()) {
-                (Some("reply"), Some(error)) if message["id"] == id => return Err(Refused(error.to_string())),
-                (Some("reply"), None) if message["id"] == id => return Ok(message["result"].take()),
-                (Some("bye"), _) => return Err(self.bye(&message)),
-                _ => self.waiting.push_back(message),
+    pub(super) fn request<T: DeserializeOwned>(&mut self, command: Command) -> Result<T, Refused> {
+        let (id, end) = (self.send(Request::new(command))?, Instant::now() + REPLY_TIME);
+        while let Some(message) = self.read(end)? {
+            match message {
+                Received::Reply(reply) if reply.id == id => {
+                    return serde_json::from_value(reply.outcome().map_err(Refused)?)
+                        .map_err(|error| Refused(format!("the answer of the master cannot be read: {error}")));
+                }
+                Received::Bye(bye) => return Err(self.bye(bye)),
+                other => self.waiting.push_back(other),
             }
         }
         Err(Refused(format!("the master at {} has not answered in {} s: try again", self.url, REPLY_TIME.as_secs())))
     }
 
-    fn read(&mut self, end: Instant) -> Result<Option<Value>, Refused> {
+    fn read(&mut self, end: Instant) -> Result<Option<Received>, Refused> {
         loop {
             // A time of 0 would mean no limit.
             let time = end.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
@@ -240,7 +240,13 @@ impl Connection {
                 }
                 Err(_) => return Err(self.lost()),
             };
-            return message.map(Some).map_err(|_| no_master(&self.url, "it does not send JSON"));
+            return message.map(Some).map_err(|why| {
+                if why.is_data() {
+                    Refused(format!("the master at {} has sent a message of another version ({why})", self.url))
+                } else {
+                    no_master(&self.url, "it does not send JSON")
+                }
+            });
         }
     }
 
@@ -248,8 +254,7 @@ impl Connection {
         Refused(format!("the connection to the master at {} was lost: try again when it is back", self.url))
     }
 
-    fn bye(&self, bye: &Value) -> Refused {
-        let text = bye["text"].as_str().unwrap_or_default();
+    fn bye(&self, Bye { text, .. }: Bye) -> Refused {
         Refused(format!("the master at {} has closed the connection: {text}", self.url))
     }
 }

@@ -3,8 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
+use super::wire::{Card, DecisionKind, LogEntry, Question};
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::Message;
@@ -22,38 +21,6 @@ pub(super) fn first_nodes(cluster: &Playground) -> Option<usize> {
     Some(Raft::node_count(&cluster.settings().setup::<Raft>().ok()?.protocol).into())
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(super) enum Kind {
-    Vote,
-    Append,
-    Commit,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct Entry {
-    pub(super) index: u64,
-    pub(super) term: u64,
-    pub(super) text: String,
-}
-
-/// What one node knows. `protocol.d.ts` explains the fields of this and of [`Question`].
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct Card {
-    pub(super) role: String,
-    /// Whether it is running and a member.
-    #[serde(skip)]
-    pub(super) is_active: bool,
-    pub(super) current_term: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) voted_for: Option<String>,
-    pub(super) commit_index: u64,
-    pub(super) log: Vec<Entry>,
-    pub(super) voters: Vec<Vec<String>>,
-    pub(super) match_index: BTreeMap<String, u64>,
-}
-
 impl Card {
     /// It has the end of the log, the entry at `index`, and those of which a leader counts the copies.
     pub(super) fn of(cluster: &Playground, id: NodeId, index: u64) -> Card {
@@ -69,8 +36,8 @@ impl Card {
         shown.extend(counted.filter(|at| *at > node.committed).chain([index]));
         // Of a snapshot that overlaps the log, the view does not tell the term before the first entry.
         let snapshot = node.snapshot.filter(|snapshot| snapshot.slot + 1 == node.first_slot);
-        let snapshot = snapshot.map(|it| Entry { index: it.slot, term: it.epoch.number, text: "snapshot".into() });
-        let entry = |slot: &Slot| Entry { index: slot.index, term: slot.epoch.number, text: slot.text.clone() };
+        let snapshot = snapshot.map(|it| LogEntry { index: it.slot, term: it.epoch.number, text: "snapshot".into() });
+        let entry = |slot: &Slot| LogEntry { index: slot.index, term: slot.epoch.number, text: slot.text.clone() };
         let kept = shown.into_iter().filter(|at| (node.first_slot..=node.last_slot).contains(at));
         Card {
             role: if machine.paused {
@@ -92,22 +59,8 @@ impl Card {
     }
 }
 
-/// The message about which a node decides.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct Question {
-    pub(super) kind: Kind,
-    pub(super) from: String,
-    pub(super) term: u64,
-    pub(super) index: u64,
-    pub(super) log_term: u64,
-    pub(super) entries: Vec<Entry>,
-    pub(super) count: usize,
-    pub(super) leader_commit: u64,
-}
-
 impl Question {
-    fn new(kind: Kind, from: NodeId, Message { message, .. }: &Message) -> Question {
+    fn new(kind: DecisionKind, from: NodeId, Message { message, .. }: &Message) -> Question {
         let fact = |names: &[&str]| message.facts.iter().find(|fact| names.contains(&fact.name));
         let number = |names| fact(names).and_then(|fact| fact.value.parse().ok()).unwrap_or(0);
         let index = number(&["lastLogIndex", "prevLogIndex", "matchIndex"]);
@@ -117,7 +70,7 @@ impl Question {
             rest += piece;
             let Some((text, term)) = rest.rsplit_once(" (term ") else { continue };
             let Ok(term) = term.trim_end_matches([')', ',', ' ']).parse() else { continue };
-            entries.push(Entry { index: index + 1 + entries.len() as u64, term, text: text.into() });
+            entries.push(LogEntry { index: index + 1 + entries.len() as u64, term, text: text.into() });
             rest.clear();
         }
         let count = entries.len();
@@ -156,17 +109,17 @@ impl Decided {
         let values = |rule: Rule| records.iter().find(|record| record.0 == rule as u64).map(|record| record.1);
         let passes = |rule| values(rule).is_some_and(|values| values.last() == Some(&1));
         let (kind, is_yes) = if values(Rule::VoteTerm).is_some() {
-            (Kind::Vote, passes(Rule::Vote))
+            (DecisionKind::Vote, passes(Rule::Vote))
         } else if values(Rule::AppendTerm).is_some() {
             let is_routine = matches!(values(Rule::Append), Some([_, 0, _]));
             let is_compacted = matches!(values(Rule::PreviousEntry), Some([index, .., base, _]) if index < base);
             if is_routine || is_compacted || values(Rule::Invalid).is_some() {
                 return None;
             }
-            (Kind::Append, passes(Rule::PreviousEntry))
+            (DecisionKind::Append, passes(Rule::PreviousEntry))
         } else {
             values(Rule::Accepted).and(values(Rule::Commit))?;
-            (Kind::Commit, passes(Rule::Commit))
+            (DecisionKind::Commit, passes(Rule::Commit))
         };
         let [node, from, _] = *values(Rule::Input)? else { return None };
         let (node, from) = (NodeId(node.try_into().ok()?), NodeId(from.try_into().ok()?));
@@ -178,7 +131,7 @@ impl Decided {
     /// What the node knows at the moment of `cluster`. None if that lacks the entry which the message names, although
     /// the log reaches so far.
     pub(super) fn card(&self, cluster: &Playground) -> Option<Card> {
-        let index = if self.question.kind == Kind::Vote { 0 } else { self.question.index };
+        let index = if self.question.kind == DecisionKind::Vote { 0 } else { self.question.index };
         let card = Card::of(cluster, self.node, index);
         let is_beyond = card.log.last().is_none_or(|last| last.index < index);
         (index == 0 || is_beyond || card.log.iter().any(|entry| entry.index == index)).then_some(card)

@@ -4,13 +4,13 @@
 //! and for a lecture a file that contains all its scenarios in this form. So a revision never depends on another one.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use toml::de::DeTable;
 
+use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shipped, Source};
 use crate::playground::settings::TomlString;
 use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
@@ -31,22 +31,6 @@ const MAX_NAME: usize = 64;
 /// Of a scenario, which a room plays again after a restart.
 const MAX_STEPS: u64 = 200_000;
 
-/// `name` may be a path.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct File {
-    pub(crate) name: String,
-    pub(crate) text: String,
-}
-
-/// The counts are those of the names of the files.
-#[derive(Default, Debug, Serialize, Deserialize)]
-pub(crate) struct Applied {
-    pub(crate) created: usize,
-    pub(crate) updated: usize,
-    pub(crate) unchanged: usize,
-    pub(crate) warnings: Vec<String>,
-}
-
 /// What a room plays. A scenario is a program of one part.
 #[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Program {
@@ -58,15 +42,6 @@ pub(crate) struct Program {
     pub(crate) parts: Vec<Part>,
 }
 
-/// A shipped definition has no revision.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct Source {
-    pub(crate) name: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) revision: Option<u64>,
-    pub(crate) id: String,
-}
-
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Part {
     pub(crate) title: String,
@@ -75,13 +50,6 @@ pub(crate) struct Part {
     pub(crate) story: Option<String>,
     /// A scenario file. It names its format, so later versions play it under the same rules.
     pub(crate) text: String,
-}
-
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Kind {
-    Scenario,
-    Lecture,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -255,29 +223,33 @@ impl Definitions {
         Ok((Source { name, revision, id: found.id.clone() }, found))
     }
 
-    /// `definitions` of the overview. `state_of` gets a name, and knows the rooms.
-    pub(crate) fn list<State: Serialize>(&self, state_of: impl Fn(&str) -> State) -> Value {
-        let summary = |(each, number): (&Arc<Revision>, u64)| json!({ "revision": number, "id": each.id, "title": each.program.title });
-        let definition = |(name, revisions): (&String, &Vec<Arc<Revision>>)| {
-            let kind = revisions.last().map(|last| last.kind);
-            let revisions: Value = revisions.iter().zip(1..).map(summary).collect();
-            json!({ "name": name, "kind": kind, "state": state_of(name), "revisions": revisions })
+    /// The definitions for the overview. All are pending, since only the master knows their rooms.
+    pub(crate) fn list(&self) -> Vec<wire::Definition> {
+        let summary = |(each, revision): (&Arc<Revision>, u64)| wire::Revision {
+            revision,
+            id: each.id.clone(),
+            title: each.program.title.clone(),
         };
-        self.0.iter().map(definition).collect()
+        let definition = |(name, revisions): (&String, &Vec<Arc<Revision>>)| {
+            Some(wire::Definition {
+                name: name.clone(),
+                kind: revisions.last()?.kind,
+                state: RoomState::Pending,
+                revisions: revisions.iter().zip(1..).map(summary).collect(),
+            })
+        };
+        self.0.iter().filter_map(definition).collect()
     }
 
-    /// `shipped` of the overview.
-    pub(crate) fn shipped() -> &'static Value {
-        static LIST: LazyLock<Value> = LazyLock::new(|| {
-            // To check all scripts would delay the start of the master.
-            let summary = |(name, text): (&str, &str)| {
-                let table = DeTable::parse(text).ok()?.into_inner();
-                let kind = if table.contains_key("part") { Kind::Lecture } else { Kind::Scenario };
-                Some(json!({ "name": name, "kind": kind, "title": table.get("title")?.get_ref().as_str() }))
-            };
-            shipped_files().filter_map(summary).collect()
-        });
-        &LIST
+    /// The shipped definitions for the overview.
+    pub(crate) fn shipped() -> Vec<Shipped> {
+        // To check all scripts would delay the start of the master.
+        let summary = |(name, text): (&str, &str)| {
+            let table = DeTable::parse(text).ok()?.into_inner();
+            let kind = if table.contains_key("part") { Kind::Lecture } else { Kind::Scenario };
+            Some(Shipped { name: name.to_string(), kind, title: table.get("title")?.get_ref().as_str()?.to_string() })
+        };
+        shipped_files().filter_map(summary).collect()
     }
 }
 

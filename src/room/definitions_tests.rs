@@ -2,6 +2,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use serde_json::{Value, json};
+
 use super::*;
 
 const STORY: &str =
@@ -53,8 +55,8 @@ fn applying_is_idempotent_and_keeps_the_history() {
     assert_eq!(apply(&mut definitions, &[("mine.toml", STORY)]), [0, 1, 0]);
     let revision = |number: u64, text: &str| json!({ "revision": number, "id": id(text), "title": "Mine" });
     let revisions = [revision(1, STORY), revision(2, &changed), revision(3, STORY)];
-    let listed = json!({ "name": "mine", "kind": "scenario", "state": "MINE", "revisions": revisions });
-    assert_eq!(definitions.list(str::to_uppercase)[0], listed);
+    let listed = json!({ "name": "mine", "kind": "scenario", "state": "pending", "revisions": revisions });
+    assert_eq!(json!(definitions.list()[0]), listed);
     assert_eq!([Some(1), Some(2), None].map(|at| definitions.text("mine", at).unwrap()), [STORY, &changed, STORY]);
     assert_eq!(definitions.program("mine", None).unwrap().source.unwrap().revision, Some(3));
     assert_eq!(definitions.program("other", None).unwrap().title, "other");
@@ -245,9 +247,9 @@ fn each_shipped_file_has_an_id_that_only_its_meaning_changes() {
             assert!(ids.insert(id_without_playing(&changed).unwrap()), "{changed}");
         }
     }
-    assert_eq!(Definitions::shipped().as_array().unwrap().len(), shipped_files().count());
+    assert_eq!(Definitions::shipped().len(), shipped_files().count());
     assert_eq!(
-        Definitions::shipped()[0],
+        json!(Definitions::shipped()[0]),
         json!({ "name": "ten_minutes", "kind": "lecture", "title": "Raft in ten minutes" })
     );
     assert_eq!(shipped.program("election", None).unwrap().parts[0].story.as_deref(), Some("election"));

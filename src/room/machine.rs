@@ -1,4 +1,4 @@
-//! The state of a room, and the commands that change it. `www/room/protocol.d.ts` describes the commands.
+//! The state of a room, and the commands that change it. `wire/commands.rs` describes the commands.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,6 +12,7 @@ use super::poll::Polls;
 use super::requests;
 use super::show::{CLASS_TITLE, SavedShow, Show};
 use super::teams::Teams;
+use super::wire::{Command, RoomState, SavedRun};
 use super::writes::Writes;
 use crate::scenario::Scenario;
 
@@ -24,37 +25,6 @@ pub(crate) enum Sender<'a> {
     /// With the token.
     Participant(&'a str),
     Screen,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-#[serde(tag = "do", rename_all = "lowercase")]
-pub(crate) enum Command {
-    Answer { poll: u64, choices: Vec<String> },
-    Write { key: String, value: String },
-    Decide { round: u64, yes: bool },
-    Runs,
-    Next,
-    Back,
-    Open { part: isize },
-    Class,
-    Return,
-    Step { step: String },
-    Ask,
-    Skip { node: String },
-    Set { plays: Option<bool>, writes: Option<bool>, teams: Option<bool>, admits: Option<bool> },
-    Results,
-    Messages { client: String, request: u64 },
-    Stop,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(super) enum RoomState {
-    /// The presenter has done nothing yet.
-    #[default]
-    Pending,
-    Running,
-    Stopped,
 }
 
 /// The steps on screen: a scene, or a piece of it before or after the decision of a team.
@@ -198,7 +168,7 @@ impl Room {
     /// Carries out a command, if its sender may give it. After an error the room is as before.
     pub(crate) fn command(&mut self, sender: Sender<'_>, command: Command) -> Result<Value, String> {
         match (sender, command) {
-            (Sender::Presenter, Command::Runs) => return Ok(self.runs()),
+            (Sender::Presenter, Command::Runs) => return Ok(json!(self.runs())),
             (Sender::Presenter, Command::Results) => return Ok(self.saved.polls.results().into()),
             (Sender::Presenter, Command::Messages { client, request }) => {
                 return Ok(json!(requests::messages(&self.on_screen()?.cluster, &client, request)?));
@@ -285,10 +255,10 @@ impl Room {
     }
 
     /// A saved run for each part that was shown, and for the cluster of the class.
-    fn runs(&self) -> Value {
+    pub(super) fn runs(&self) -> Vec<SavedRun> {
         let mut texts = self.saved.left.clone();
         texts.extend(self.part().zip(self.lecture.as_ref().map(Show::run_to_take_home)));
-        let run = |name: String, title: &str, text: String| json!({ "name": name, "title": title, "text": text });
+        let run = |name: String, title: &str, text: String| SavedRun { name, title: title.to_string(), text };
         let parts = self.saved.program.parts.iter().enumerate();
         let parts =
             parts.filter_map(|(at, part)| Some(run(format!("part-{}", at + 1), &part.title, texts.remove(&at)?)));

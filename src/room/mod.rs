@@ -2,15 +2,16 @@
 
 mod consequences;
 mod decisions;
-pub(crate) mod definitions;
+mod definitions;
 mod machine;
 mod moves;
 mod picture;
 mod poll;
 mod pushes;
-pub(crate) mod requests;
+mod requests;
 mod show;
 mod teams;
+mod wire;
 mod writes;
 
 // The commands.
@@ -19,7 +20,7 @@ mod client;
 pub(crate) mod master;
 pub(crate) mod steer;
 
-pub(crate) use machine::{Command, Room, SavedRoom, Sender};
+pub(crate) use machine::{Room, SavedRoom, Sender};
 
 #[cfg(test)]
 mod tests;

@@ -3,18 +3,14 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
+
+use super::picture::without_nulls;
+use super::wire;
+pub(super) use super::wire::PollPhase as Phase;
 
 /// The most polls of a room.
 const MAX_POLLS: usize = 500;
-
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(super) enum Phase {
-    Open,
-    Closed,
-    Revealed,
-}
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Poll {
@@ -38,15 +34,37 @@ pub(super) struct Polls {
     results: String,
 }
 
+/// What a poll needs of its question. The rest, such as the reasons, only passes through to the pages.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Question {
+    text: String,
+    kind: String,
+    is_now: bool,
+    choices: Vec<Choice>,
+}
+
+#[derive(Deserialize)]
+struct Choice {
+    id: String,
+    is_right: bool,
+}
+
+impl Question {
+    /// Such a question takes exactly one choice. Any other takes several, or none.
+    fn is_yes_or_no(&self) -> bool {
+        self.kind == "yes-no"
+    }
+}
+
 impl Poll {
-    /// Whether the scene on screen has the answer, and not the next one.
-    pub(super) fn is_now(&self) -> bool {
-        self.graded["is_now"] == true
+    fn question(&self) -> Question {
+        Question::deserialize(&self.graded).unwrap_or_default()
     }
 
-    fn choices(&self) -> impl Iterator<Item = (&str, bool)> {
-        let choices = self.graded["choices"].as_array().into_iter().flatten();
-        choices.map(|choice| (choice["id"].as_str().unwrap_or_default(), choice["is_right"] == true))
+    /// Whether the scene on screen has the answer, and not the next one.
+    pub(super) fn is_now(&self) -> bool {
+        self.question().is_now
     }
 
     pub(super) fn answer_of(&self, token: &str) -> Option<&Vec<String>> {
@@ -58,7 +76,8 @@ impl Poll {
     }
 
     pub(super) fn counts(&self) -> Vec<usize> {
-        self.choices().map(|(id, _)| self.answers.values().flatten().filter(|chosen| *chosen == id).count()).collect()
+        let count = |choice: &Choice| self.answers.values().flatten().filter(|chosen| **chosen == choice.id).count();
+        self.question().choices.iter().map(count).collect()
     }
 
     /// How many have answered that no choice is right.
@@ -67,28 +86,31 @@ impl Poll {
     }
 
     /// What everybody may know.
-    pub(super) fn public(&self) -> Value {
-        let is_counted = self.phase != Phase::Open;
-        json!({
-            "id": self.id,
-            "phase": self.phase,
-            "text": self.graded["text"],
-            "kind": self.graded["kind"],
-            "choices": self.choices().map(|(id, _)| id).collect::<Vec<_>>(),
-            "counts": is_counted.then(|| self.counts()),
-            "none": is_counted.then(|| self.count_none()),
-            "answered": is_counted.then(|| self.answered()),
-            "graded": (self.phase == Phase::Revealed).then_some(&self.graded),
-        })
+    pub(super) fn public(&self) -> wire::Poll {
+        let (Question { text, kind, choices, .. }, is_counted) = (self.question(), self.phase != Phase::Open);
+        wire::Poll {
+            id: self.id,
+            phase: self.phase,
+            text,
+            kind,
+            choices: choices.into_iter().map(|choice| choice.id).collect(),
+            counts: is_counted.then(|| self.counts()),
+            none: is_counted.then(|| self.count_none()),
+            answered: is_counted.then(|| self.answered()),
+            graded: (self.phase == Phase::Revealed).then(|| without_nulls(self.graded.clone())),
+        }
     }
 
+    /// Its lines of CSV: one for each choice, and one for those who chose nothing.
     fn rows(&self, number: usize) -> String {
-        let (part, question) = (cell(&self.part), cell(self.graded["text"].as_str().unwrap_or_default()));
-        let row = |((id, is_right), count)| {
-            format!("{number},{part},{question},{id},{is_right},{count},{}\r\n", self.answered())
+        let question = self.question();
+        let (part, text) = (cell(&self.part), cell(&question.text));
+        let row = |(Choice { id, is_right }, count): (&Choice, usize)| {
+            format!("{number},{part},{text},{id},{is_right},{count},{}\r\n", self.answered())
         };
-        let none = (("none", self.choices().all(|(_, is_right)| !is_right)), self.count_none());
-        self.choices().zip(self.counts()).chain((self.graded["kind"] != "yes-no").then_some(none)).map(row).collect()
+        let none = Choice { id: "none".to_string(), is_right: question.choices.iter().all(|choice| !choice.is_right) };
+        let none = (!question.is_yes_or_no()).then_some((&none, self.count_none()));
+        question.choices.iter().zip(self.counts()).chain(none).map(row).collect()
     }
 }
 
@@ -132,12 +154,13 @@ impl Polls {
     pub(super) fn answer(&mut self, token: &str, id: u64, choices: &[String]) -> Result<(), String> {
         let poll = self.current.as_mut().filter(|poll| poll.id == id && poll.phase == Phase::Open);
         let poll = poll.ok_or("this question is closed")?;
-        let known = poll.choices().map(|(id, _)| id.to_string());
+        let question = poll.question();
+        let known = question.choices.iter().map(|choice| choice.id.clone());
         let chosen: Vec<String> = known.filter(|id| choices.contains(id)).collect();
         if chosen.len() != choices.len() {
             return Err("this is no answer to the question: expected some of its choices, each once".to_string());
         }
-        if poll.graded["kind"] == "yes-no" && chosen.len() != 1 {
+        if question.is_yes_or_no() && chosen.len() != 1 {
             return Err("this is no answer to the question: expected either yes or no".to_string());
         }
         poll.answers.insert(token.to_string(), chosen);

@@ -1,8 +1,4 @@
-//! What a room tells its clients, in the shapes of `www/room/protocol.d.ts`.
-
-use serde::Serialize;
-use serde_json::value::RawValue;
-use serde_json::{Value, json};
+//! What a room tells its clients, as the messages of `wire/`.
 
 use super::consequences::outline;
 use super::definitions::Program;
@@ -12,8 +8,9 @@ use super::poll::{Phase, Poll};
 use super::requests;
 use super::show::{Scene, Show, count_scenes};
 use super::teams::Teams;
+use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, You};
 use crate::playground;
-use crate::playground::view::{NodeCard, View};
+use crate::playground::view::{NodeCard, View, ViolationCard};
 
 impl Room {
     /// None on the title page and at the end.
@@ -23,28 +20,26 @@ impl Room {
 
     /// The message `Scene`, packed for `www/room/unpack-scene.js`. Empty without a scene.
     pub(crate) fn scene_json(&self) -> Vec<u8> {
-        #[derive(Serialize)]
-        struct Packed<'a> {
-            #[serde(flatten)]
-            scene: Value,
-            tables: &'a RawValue,
-        }
         let Some(picture) = &self.picture else { return Vec::new() };
-        let scene = without_nulls(json!({
-            "type": "scene",
-            "id": self.saved.shown.id,
-            "epoch": self.epoch(),
-            "sentence": self.scene().and_then(|scene| scene.sentence.as_ref()),
-            "events": picture.events,
-            "isFinished": self.saved.shown.is_finished,
-            "rest": self.rest().map(|rest| rest.as_millis()),
-        }));
-        serde_json::to_vec(&Packed { scene, tables: &picture.tables }).unwrap_or_default()
+        let scene = wire::Scene {
+            id: self.saved.shown.id,
+            tables: picture.tables.clone(),
+            epoch: self.epoch().unwrap_or("epoch"),
+            sentence: self.sentence(),
+            events: picture.events.clone(),
+            is_finished: self.saved.shown.is_finished,
+            rest: self.rest().map(|rest| rest.as_millis()),
+        };
+        serde_json::to_vec(&Push::Scene(scene)).unwrap_or_default()
     }
 
     /// The scene, once the screens show its end. Before that, its words would tell a team what to decide.
     fn scene(&self) -> Option<&Scene> {
         self.show().filter(|_| self.is_whole()).map(Show::scene)
+    }
+
+    fn sentence(&self) -> Option<String> {
+        self.scene()?.sentence.clone()
     }
 
     fn view(&self) -> Option<View> {
@@ -56,94 +51,100 @@ impl Room {
         Some(playground::card(&self.show()?.cluster().settings().protocol).ok()?.words.epoch)
     }
 
-    fn place(&self) -> &'static str {
+    fn place(&self) -> Place {
         match self.part() {
-            _ if self.saved.is_class => "class",
-            Some(_) => "part",
-            None if self.saved.part < 0 => "title",
-            None => "end",
+            _ if self.saved.is_class => Place::Class,
+            Some(_) => Place::Part,
+            None if self.saved.part < 0 => Place::Title,
+            None => Place::End,
         }
     }
 
-    fn steps(&self) -> Value {
-        self.saved.steps.iter().map(|(number, text)| json!({ "number": number, "text": text })).collect()
+    fn steps(&self) -> Vec<InjectedStep> {
+        self.saved.steps.iter().map(|(number, text)| InjectedStep { number: *number, text: text.clone() }).collect()
+    }
+
+    /// The first guarantee that is broken on screen, unless the script is about that.
+    fn violation(&self) -> Option<ViolationCard> {
+        let is_news = self.picture.as_ref()?.cluster.has_violation() && !self.show()?.expects_violation();
+        is_news.then(|| self.view()?.violation).flatten()
     }
 
     fn failure(&self) -> Option<String> {
-        let is_news = self.picture.as_ref()?.cluster.has_violation() && !self.show()?.expects_violation();
-        let violation = is_news.then(|| self.view()?.violation).flatten();
-        violation
+        self.violation()
             .map(|first| format!("{} is broken: {}", first.invariant, first.text))
             .or(self.scene()?.failure.clone())
     }
 
-    /// The message `Program`, which never changes.
-    pub(crate) fn program(&self) -> Value {
+    pub(crate) fn program_message(&self) -> wire::Program {
         let Program { title, subtitle, end, parts, .. } = &*self.saved.program;
-        let parts: Value = parts.iter().map(|part| json!({ "title": part.title, "story": part.story })).collect();
-        without_nulls(json!({ "type": "program", "title": title, "subtitle": subtitle, "end": end, "parts": parts }))
+        wire::Program {
+            title: title.clone(),
+            subtitle: subtitle.clone(),
+            end: end.clone(),
+            parts: parts
+                .iter()
+                .map(|part| wire::Part { title: part.title.clone(), story: part.story.clone() })
+                .collect(),
+        }
     }
 
-    /// The message `Room`.
-    pub(crate) fn public(&self) -> Value {
-        let SavedRoom { code, name, state, part, plays, takes_writes, admits, polls, teams, .. } = &self.saved;
-        let number = |show: &Show| if self.saved.is_class { show.scene().number } else { show.scripted() };
-        without_nulls(json!({
-            "type": "room",
-            "code": code,
-            "name": name,
-            "state": state,
-            "place": self.place(),
-            "part": part,
-            "number": self.show().map_or(0, number),
-            "total": self.part().filter(|_| !self.saved.is_class).and_then(|part| count_scenes(&self.scenarios[part])),
-            "scene": self.scene_id(),
-            "isChanged": self.can_return(),
-            "hasQuestion": self.question.is_some() && !self.is_stopped(),
-            "poll": polls.current.as_ref().map(Poll::public),
-            "round": teams.as_ref().and_then(Teams::round),
-            "steps": self.steps(),
-            "failure": self.failure(),
-            "plays": plays,
-            "writes": takes_writes,
-            "teams": teams.is_some(),
-            "admits": admits,
-        }))
+    pub(crate) fn room_message(&self) -> wire::Room {
+        let saved = &self.saved;
+        let number = |show: &Show| if saved.is_class { show.scene().number } else { show.scripted() };
+        wire::Room {
+            code: saved.code.clone(),
+            name: saved.name.clone(),
+            state: saved.state,
+            place: self.place(),
+            part: saved.part,
+            number: self.show().map_or(0, number),
+            total: self.part().filter(|_| !saved.is_class).and_then(|part| count_scenes(&self.scenarios[part])),
+            scene: self.scene_id(),
+            is_changed: self.can_return(),
+            has_question: self.question.is_some() && !self.is_stopped(),
+            poll: saved.polls.current.as_ref().map(Poll::public),
+            round: saved.teams.as_ref().and_then(Teams::round),
+            steps: self.steps(),
+            failure: self.failure(),
+            broken: self.failure().and(self.violation()).map(|first| first.invariant),
+            plays: saved.plays,
+            writes: saved.takes_writes,
+            teams: saved.teams.is_some(),
+            admits: saved.admits,
+        }
     }
 
-    pub(crate) fn tally(&self) -> Value {
-        json!({
-            "type": "tally",
-            "joined": self.online.len(),
-            "answered": self.saved.polls.current.as_ref().map_or(0, Poll::answered),
-            "queued": self.saved.writes.queued(),
-            "teams": self.saved.teams.as_ref().map_or(json!({}), Teams::tally),
-        })
+    pub(crate) fn tally_message(&self) -> Tally {
+        Tally {
+            joined: self.online.len(),
+            answered: self.saved.polls.current.as_ref().map_or(0, Poll::answered),
+            queued: self.saved.writes.queued(),
+            teams: self.saved.teams.as_ref().map(Teams::tally).unwrap_or_default(),
+        }
     }
 
-    pub(crate) fn notes(&self) -> Value {
+    pub(crate) fn notes_message(&self) -> Notes {
         let next_part = usize::try_from(self.saved.part + 1).ok().and_then(|part| self.saved.program.parts.get(part));
         let next = match self.show() {
             Some(show) if !self.is_whole() => show.scene().sentence.as_ref(),
             Some(show) if !show.is_over() => show.next_sentence(),
             _ => next_part.map(|part| &part.title),
         };
-        without_nulls(json!({
-            "type": "notes",
-            "notes": self.show().map_or(&[][..], |show| &show.scene().notes),
-            "next": next,
-            "question": self.question,
-            "counts": self.saved.polls.current.as_ref().filter(|poll| poll.phase == Phase::Open).map(Poll::counts),
-        }))
+        Notes {
+            notes: self.show().map(|show| show.scene().notes.clone()).unwrap_or_default(),
+            next: next.cloned(),
+            question: self.question.clone().map(without_nulls),
+            counts: self.saved.polls.current.as_ref().filter(|poll| poll.phase == Phase::Open).map(Poll::counts),
+        }
     }
 
-    pub(crate) fn you(&self, token: &str) -> Value {
-        without_nulls(json!({
-            "type": "you",
-            "answer": self.saved.polls.current.as_ref().and_then(|poll| poll.answer_of(token)),
-            "write": self.saved.writes.of(token),
-            "team": self.saved.teams.as_ref().and_then(|teams| teams.team(token)),
-        }))
+    pub(crate) fn you_message(&self, token: &str) -> You {
+        You {
+            answer: self.saved.polls.current.as_ref().and_then(|poll| poll.answer_of(token)).cloned(),
+            write: self.saved.writes.of(token),
+            team: self.saved.teams.as_ref().and_then(|teams| teams.team(token)),
+        }
     }
 
     /// A member of a team sees only one node.
@@ -151,40 +152,44 @@ impl Room {
         !self.saved.teams.as_ref().is_some_and(|teams| teams.plays(token))
     }
 
-    /// A `RoomSummary`.
-    pub(crate) fn summary(&self) -> Value {
+    /// What the overview shows of this room.
+    pub(crate) fn room_summary(&self) -> RoomSummary {
         let SavedRoom { code, name, program, state, part, .. } = &self.saved;
         let place = match (self.place(), self.show()) {
-            ("part", Some(show)) => format!("part {} of {}, scene {}", part + 1, program.parts.len(), show.scripted()),
-            ("class", _) => "cluster of the class".to_string(),
-            ("title", _) => "title page".to_string(),
+            (Place::Part, Some(show)) => {
+                format!("part {} of {}, scene {}", part + 1, program.parts.len(), show.scripted())
+            }
+            (Place::Class, _) => "cluster of the class".to_string(),
+            (Place::Title, _) => "title page".to_string(),
             _ => "end".to_string(),
         };
-        let node = |NodeCard { id, up, paused, node, .. }: &NodeCard| {
-            json!({
-                "id": id,
-                "role": if !up { "down" } else if *paused { "paused" } else { node.role },
-                "epoch": node.epoch.as_ref().map(|epoch| epoch.number),
-                "last": node.last_slot,
-                "committed": node.committed,
-            })
+        let node = |NodeCard { id, up, paused, node, .. }: &NodeCard| NodeSummary {
+            id: id.to_string(),
+            role: match (up, paused) {
+                (false, _) => "down".to_string(),
+                (true, true) => "paused".to_string(),
+                (true, false) => node.role.to_string(),
+            },
+            epoch: node.epoch.as_ref().map(|epoch| epoch.number),
+            last: node.last_slot,
+            committed: node.committed,
         };
         let view = self.view();
-        without_nulls(json!({
-            "code": code,
-            "name": name,
-            "state": state,
-            "title": program.title,
-            "definition": program.source,
-            "joined": self.online.len(),
-            "place": place,
-            "sentence": self.scene().and_then(|scene| scene.sentence.as_ref()),
-            "epoch": self.epoch(),
-            "failure": self.failure(),
-            "now": view.as_ref().map_or(0, |view| view.now.0),
-            "nodes": view.iter().flat_map(|view| &view.nodes).map(node).collect::<Value>(),
-            "steps": self.steps(),
-            "clients": self.picture.as_ref().map_or_else(Vec::new, |picture| requests::clients(&picture.cluster)),
-        }))
+        RoomSummary {
+            code: code.clone(),
+            name: name.clone(),
+            state: *state,
+            title: program.title.clone(),
+            definition: program.source.clone(),
+            joined: self.online.len(),
+            place,
+            sentence: self.sentence(),
+            epoch: self.epoch().map(String::from),
+            failure: self.failure(),
+            now: view.as_ref().map_or(0, |view| view.now.0),
+            nodes: view.iter().flat_map(|view| &view.nodes).map(node).collect(),
+            steps: self.steps(),
+            clients: self.picture.as_ref().map_or_else(Vec::new, |picture| requests::clients(&picture.cluster)),
+        }
     }
 }

@@ -1,7 +1,6 @@
 //! The simulated clients of a room with their requests, for `steer`. The run must be [recorded](Playground::record).
 
-use serde::{Deserialize, Serialize};
-
+use super::wire::{ClientSummary, RequestMessage, RequestSummary};
 use crate::check::RequestRow;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
@@ -15,46 +14,6 @@ const MAX_STEPS: u64 = 20_000;
 const MAX_MESSAGES: usize = 500;
 /// An AppendEntries names all its entries.
 const MAX_LETTERS: usize = 300;
-
-/// Times are virtual microseconds, rounded down.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct ClientSummary {
-    pub id: String,
-    pub requests: usize,
-    pub answered: usize,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub mean: Option<u64>,
-    /// The population standard deviation, since no request is left out.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub deviation: Option<u64>,
-    /// The newest first.
-    pub latest: Vec<RequestSummary>,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct RequestSummary {
-    pub number: u64,
-    pub text: String,
-    pub at: u64,
-    /// From the first attempt to the answer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub duration: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub answer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub is_ok: Option<bool>,
-}
-
-/// Without `from`, it is a note that the history goes on.
-#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct RequestMessage {
-    pub at: u64,
-    pub from: String,
-    pub to: String,
-    pub text: String,
-    pub fate: String,
-}
 
 fn duration(row: &RequestRow) -> Option<u64> {
     Some(row.ended?.at.since(row.asked.at).0)
@@ -122,6 +81,11 @@ fn describe(TracedMessage { id, sent, view, fate }: &TracedMessage) -> RequestMe
     if let Some((end, _)) = text.char_indices().nth(MAX_LETTERS) {
         text.replace_range(end.., "…");
     }
+    let has_arrived = match fate {
+        Fate::InFlight | Fate::Held => None,
+        Fate::Arrived(_) => Some(true),
+        Fate::Lost(_) => Some(false),
+    };
     let fate = match fate {
         Fate::InFlight => "on its way".to_string(),
         Fate::Held => format!("waits: {} is paused", id.to),
@@ -131,7 +95,7 @@ fn describe(TracedMessage { id, sent, view, fate }: &TracedMessage) -> RequestMe
         Fate::Lost(LossReason::Down) => format!("lost: {} was down", id.to),
         Fate::Lost(LossReason::Manual) => "lost: a step dropped it".to_string(),
     };
-    RequestMessage { at: sent.0, from: id.from.to_string(), to: id.to.to_string(), text, fate }
+    RequestMessage { at: sent.0, from: id.from.to_string(), to: id.to.to_string(), text, fate, has_arrived }
 }
 
 #[cfg(test)]

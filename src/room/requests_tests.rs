@@ -29,7 +29,7 @@ fn cluster(steps: &str) -> Playground {
 
 /// `230 n1>n2 AppendEntries`, with the fate of a message that has not arrived.
 fn history(run: &Playground, client: &str, request: u64) -> Vec<String> {
-    let line = |RequestMessage { at, from, to, text, fate }| {
+    let line = |RequestMessage { at, from, to, text, fate, .. }| {
         let kind = text.split(':').next().unwrap_or_default().replace("AppendEntries", "AE");
         format!("{} {from}>{to} {kind} {}", at / 1000, fate.replace("arrived after 10ms", "")).trim().to_string()
     };
@@ -134,7 +134,7 @@ fn with_batches_loss_and_slow_disks_a_history_has_exactly_the_messages_that_name
         let (replies, found): (Vec<_>, Vec<_>) = (messages(&run, client, number).expect("a history").into_iter())
             .filter(|one| one.to != client)
             .partition(|one| one.text.starts_with("AppendEntriesReply"));
-        let found: Vec<_> = found.into_iter().map(|one| (one.at, one.to, one.fate.starts_with("arrived"))).collect();
+        let found: Vec<_> = found.into_iter().map(|one| (one.at, one.to, one.has_arrived == Some(true))).collect();
         assert_eq!(found, expected, "{key}");
         let stored = own().filter(|(_, sent)| sent.message.kind == "AppendEntries" && arrived.contains(&sent.id));
         assert_eq!(replies.len(), stored.count(), "{key}");

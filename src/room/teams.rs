@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 
-use super::decisions::{Card, Decided, Question, first_nodes};
+use super::decisions::{Decided, first_nodes};
+use super::wire::{self, Card, Outcome, Question, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
 
@@ -46,6 +46,13 @@ struct Decision {
     is_skipped: bool,
     /// By token.
     answers: BTreeMap<String, bool>,
+}
+
+impl Decision {
+    fn outcome(&self) -> Outcome {
+        let yes = self.answers.values().filter(|yes| **yes).count();
+        Outcome { yes, no: self.answers.len() - yes, raft: self.is_yes, rules: self.rules.clone() }
+    }
 }
 
 fn node_of(team: usize) -> NodeId {
@@ -193,31 +200,26 @@ impl Teams {
         self.round = None;
     }
 
-    /// `Round` in `protocol.d.ts`.
-    pub(crate) fn round(&self) -> Option<Value> {
+    /// What everybody may know of the round. The votes are secret until it is resolved.
+    pub(crate) fn round(&self) -> Option<wire::Round> {
         let round = self.round.as_ref()?;
-        let public = |it: &Decision| {
-            let mut public = json!({ "node": it.node, "kind": it.question.kind, "isSkipped": it.is_skipped });
-            if !round.is_open {
-                let yes = it.answers.values().filter(|yes| **yes).count();
-                let no = it.answers.len() - yes;
-                public["outcome"] = json!({ "yes": yes, "no": no, "raft": it.is_yes, "rules": it.rules });
-            }
-            public
+        let public = |decision: &Decision| wire::Decision {
+            node: decision.node.clone(),
+            kind: decision.question.kind,
+            is_skipped: decision.is_skipped,
+            outcome: (!round.is_open).then(|| decision.outcome()),
         };
-        let decisions: Vec<Value> = round.decisions.iter().map(public).collect();
-        Some(
-            json!({ "id": round.id, "phase": if round.is_open { "open" } else { "resolved" }, "decisions": decisions }),
-        )
+        let phase = if round.is_open { RoundPhase::Open } else { RoundPhase::Resolved };
+        Some(wire::Round { id: round.id, phase, decisions: round.decisions.iter().map(public).collect() })
     }
 
-    /// `teams` of `Tally` in `protocol.d.ts`.
-    pub(crate) fn tally(&self) -> Value {
-        let count = |team, decided: usize| json!({ "size": self.members(team).count(), "decided": decided });
+    /// By node. A node for which another team stands in has the counts of that team.
+    pub(crate) fn tally(&self) -> BTreeMap<String, TeamTally> {
+        let count = |team, decided: usize| TeamTally { size: self.members(team).count(), decided };
         let decided = |it: &Decision| self.members(it.team).filter(|token| it.answers.contains_key(*token)).count();
         let all = (0..self.cards.len()).map(|team| (node_of(team).to_string(), count(team, 0)));
         let deciding = self.decisions().iter().map(|it| (it.node.clone(), count(it.team, decided(it))));
-        Value::Object(all.chain(deciding).collect())
+        all.chain(deciding).collect()
     }
 
     /// Whether this participant sees only one node.
@@ -225,19 +227,18 @@ impl Teams {
         self.team_of(token).is_some()
     }
 
-    /// `Team` in `protocol.d.ts`. It has nothing that changes when another member joins or decides.
-    pub(crate) fn team(&self, token: &str) -> Option<Value> {
+    /// What the phone of one member shows.
+    pub(crate) fn team(&self, token: &str) -> Option<Team> {
         let team = self.team_of(token)?;
-        let mut own = json!({ "node": node_of(team), "card": self.cards[team] });
-        if let Some(decision) = self.decisions().iter().find(|decision| decision.team == team) {
-            let Decision { node, card, question, answers, .. } = decision;
-            (own["card"], own["question"], own["decidesFor"]) = (json!(card), json!(question), json!(node));
-            own["round"] = json!(self.round.as_ref()?.id);
-            if let Some(yes) = answers.get(token) {
-                own["yes"] = json!(yes);
-            }
-        }
-        Some(own)
+        let decision = self.decisions().iter().find(|decision| decision.team == team);
+        Some(Team {
+            node: node_of(team).to_string(),
+            card: decision.map_or(&self.cards[team], |decision| &decision.card).clone(),
+            round: decision.and(self.round.as_ref()).map(|round| round.id),
+            decides_for: decision.map(|decision| decision.node.clone()),
+            question: decision.map(|decision| decision.question.clone()),
+            yes: decision.and_then(|decision| decision.answers.get(token)).copied(),
+        })
     }
 }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 
+use super::wire;
 use crate::kv::{Command, parse_word};
 use crate::playground::Playground;
 use crate::playground::settings::TomlString;
@@ -105,15 +105,15 @@ impl Writes {
     }
 
     /// What a participant knows of the latest write.
-    pub(super) fn of(&self, token: &str) -> Option<Value> {
+    pub(super) fn of(&self, token: &str) -> Option<wire::Write> {
         let Write { number, key, value, request, answer } = self.latest.get(token)?;
-        Some(json!({
-            "key": key,
-            "value": value,
-            "place": (request.is_none() && answer.is_none()).then(|| number + 1 - self.count),
-            "client": request.map(|(client, _)| ClientId(client)),
-            "answer": answer.as_ref().map(|(text, _)| text),
-            "isOk": answer.as_ref().map(|(_, is_ok)| is_ok),
-        }))
+        Some(wire::Write {
+            key: key.clone(),
+            value: value.clone(),
+            place: (request.is_none() && answer.is_none()).then(|| number + 1 - self.count),
+            client: request.map(|(client, _)| ClientId(client).to_string()),
+            answer: answer.as_ref().map(|(text, _)| text.clone()),
+            is_ok: answer.as_ref().map(|(_, is_ok)| *is_ok),
+        })
     }
 }

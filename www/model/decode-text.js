@@ -1,4 +1,4 @@
-// Turns the bytes of a user's file into text, by the rules of the command line (`src/cli/input.rs`).
+// Turns the bytes of a user's file into text, by the rules of the command line (`src/host/input.rs`).
 
 /** How many bytes decide whether a file without a byte order mark is UTF-16. */
 const SAMPLE_SIZE = 1024;

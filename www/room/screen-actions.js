@@ -5,14 +5,14 @@ import { screenTexts } from './texts/screen.js';
 import { roomTexts } from './texts/room.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
-/** @typedef {import('./protocol.js').RoomCommand} RoomCommand */
+/** @typedef {import('./protocol.js').Command} Command */
 /** @typedef {import('../texts/languages.js').Language} Language */
 
 /**
  * @typedef {object} ScreenAction
  * @property {string} label
  * @property {string} [key]
- * @property {RoomCommand} [command] for the master
+ * @property {Command} [command] for the master
  * @property {'parts' | 'stop' | 'home' | 'results' | 'qr-code' | 'black-screen' | 'pen' | 'full-screen' | 'presenter'} [local] what
  *   the window does instead
  * @property {boolean} [isOn] of a switch

@@ -10,7 +10,6 @@ import { isLocal, qrImage } from '../ui/qr-image.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
 /** @typedef {import('./protocol.js').Tally} Tally */
-/** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../texts/languages.js').Language} Language */
 
 /** Pages without a figure. @param {Room} room */
@@ -76,9 +75,7 @@ export function statusText({ poll, round, writes, teams, plays, hasQuestion }, t
   return lines.filter(Boolean).slice(0, 2).join('\n');
 }
 
-/** The master names a broken guarantee in English. @param {string} failure @param {View | undefined} view @param {Language} language */
-export function failureText(failure, view, { translate }) {
-  const invariant = view?.violation?.invariant;
-  const isBroken = invariant && failure.startsWith(invariant);
-  return plainText(translate(failure, isBroken ? { kind: 'broken', values: { invariant } } : undefined));
+/** @param {string} failure in English @param {string | undefined} invariant the one that is broken @param {Language} language */
+export function failureText(failure, invariant, { translate }) {
+  return plainText(translate(failure, invariant ? { kind: 'broken', values: { invariant } } : undefined));
 }

@@ -223,7 +223,7 @@ class RoomScreen {
     return true;
   };
 
-  /** Shows a refusal, and returns nothing then. @param {import('./protocol.js').RoomCommand} command */
+  /** Shows a refusal, and returns nothing then. @param {import('./protocol.js').Command} command */
   async #send(command) {
     if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
     try {
@@ -358,7 +358,7 @@ class RoomScreen {
       html`${poll ? html`<h2 class="sentence poll-question">${translate(poll.text)}</h2>` : nothing}
         ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#master, language)}</div>` : nothing}
         <div class="room-side">
-          ${joinTemplate(hello.url, room, tally?.joined ?? 0, language)}
+          ${joinTemplate(hello.url ?? '', room, tally?.joined ?? 0, language)}
           ${
             poll && hasPanel
               ? html`<section class="poll-result" aria-live="polite">
@@ -368,7 +368,7 @@ class RoomScreen {
               : nothing
           }
         </div>
-        ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, this.#stage.view, language)}</p>` : nothing}
+        ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
         <div class="room-footer">
           <p class="room-place">${isPage(room) ? '' : placeText(room, language)}</p>
           <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>

@@ -89,9 +89,9 @@ test('the lines below the figure say where the room is, and what the class does'
 });
 
 test('a broken guarantee is told in the language of the page', async () => {
-  const [failure, view] = ['election-safety is broken: two lead.', { violation: { invariant: 'election-safety' } }];
-  assert.equal(failureText(failure, view, ENGLISH), failure);
-  assert.equal(failureText(failure, view, german), 'Die Garantie „election safety“ ist verletzt.');
+  const [failure, broken] = ['election-safety is broken: two lead.', 'election-safety'];
+  assert.equal(failureText(failure, broken, ENGLISH), failure);
+  assert.equal(failureText(failure, broken, german), 'Die Garantie „election safety“ ist verletzt.');
 });
 
 test('bars need counts, and are right only once the answer may be seen', () => {

@@ -1,4 +1,4 @@
-//! Carries out one request of a client. www/room/protocol.d.ts describes them.
+//! Carries out one request of a client: at the master itself, or on the thread of a room.
 
 use std::sync::Arc;
 
@@ -7,42 +7,56 @@ use serde_json::{Value, json};
 
 use super::Context;
 use super::room_thread::{Outcome, Role, RoomHandle};
-use crate::room::definitions::File;
-use crate::room::{Command, Sender};
+use crate::room::Sender;
+use crate::room::wire::{Command, Reply, Request, Started};
 
-#[derive(Deserialize)]
-#[serde(tag = "do", rename_all = "lowercase")]
-enum MasterCommand {
-    Apply { files: Vec<File> },
-    Start { definition: Option<String>, revision: Option<u64>, name: Option<String> },
-    Remove { room: String },
-    Definition { name: String, revision: Option<u64> },
-    Link,
-}
+const NEEDS_ROOM: &str = "this command needs `room`, the code of a room";
 
-fn unreadable(error: serde_json::Error) -> String {
-    format!("the command cannot be read: {:.300}", error.to_string())
-}
-
-/// `own`: the room of the client's socket.
-pub(super) async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>, request: Value) -> Outcome {
-    match request["do"].as_str() {
-        None => return Err("the command cannot be read: expected a JSON object with `id` and `do`".to_string()),
-        Some("ping") => return Ok(Value::Null),
-        Some("apply" | "start" | "remove" | "definition" | "link") => {
-            return match role {
-                Role::Presenter => {
-                    for_master(master.clone(), serde_json::from_value(request).map_err(unreadable)?).await
-                }
-                _ => Err("only the presenter may do that".to_string()),
-            };
+/// `own` is the room of the client's socket.
+pub(super) async fn answer(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>, message: &[u8]) -> Reply {
+    match serde_json::from_slice::<Request>(message) {
+        Ok(request) => Reply::new(request.id.unwrap_or(0), carry_out(master, role, own, request).await),
+        // The error can quote a name of any length.
+        Err(error) => {
+            Reply::new(id_in(message), Err(format!("the command cannot be read: {:.300}", error.to_string())))
         }
-        Some(_) => {}
     }
-    let room = match request["room"].as_str().filter(|_| *role == Role::Presenter) {
-        Some(code) => master.rooms.find(code)?,
-        None => own.ok_or("this command needs `room`, the code of a room")?.clone(),
-    };
+}
+
+/// The ID of a request that cannot be read as a whole. Its sender waits for a reply with it.
+fn id_in(message: &[u8]) -> u64 {
+    #[derive(Deserialize)]
+    struct Numbered {
+        id: u64,
+    }
+    serde_json::from_slice(message).map_or(0, |Numbered { id }| id)
+}
+
+async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>, request: Request) -> Outcome {
+    let Request { room: code, command, .. } = request;
+    match command {
+        Command::Ping => Ok(Value::Null),
+        Command::Apply { files } => at_master(master, role, move |master| Ok(json!(master.rooms.apply(&files)?))).await,
+        Command::Start { definition, revision, name } => {
+            let start = move |master: &Context| master.rooms.start(definition.as_deref(), revision, name.as_deref());
+            at_master(master, role, move |master| Ok(json!(Started { code: start(master)? }))).await
+        }
+        Command::Remove => remove(master, role, code).await,
+        Command::Definition { name, revision } => {
+            at_master(master, role, move |master| Ok(master.rooms.text(&name, revision)?.into())).await
+        }
+        Command::Link => at_master(master, role, |master| Ok(link(master).into())).await,
+        command => {
+            let room = match code.filter(|_| *role == Role::Presenter) {
+                Some(code) => master.rooms.find(&code)?,
+                None => own.ok_or(NEEDS_ROOM)?.clone(),
+            };
+            in_room(&room, role, command).await
+        }
+    }
+}
+
+async fn in_room(room: &RoomHandle, role: &Role, command: Command) -> Outcome {
     let sender = role.clone();
     room.ask(role.clone(), move |room| {
         let sender = match &sender {
@@ -50,29 +64,35 @@ pub(super) async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&R
             Role::Participant(token) => Sender::Participant(token),
             Role::Screen => Sender::Screen,
         };
-        room.command(sender, Command::deserialize(&request).map_err(unreadable)?)
+        room.command(sender, command.clone())
     })
     .await
 }
 
-async fn for_master(master: Arc<Context>, command: MasterCommand) -> Outcome {
-    if let MasterCommand::Remove { room: code } = &command
-        && master.rooms.find(code)?.ask(Role::Presenter, |room| Ok(room.is_stopped().into())).await? != true
-    {
+fn check_presenter(role: &Role) -> Result<(), &'static str> {
+    if *role == Role::Presenter { Ok(()) } else { Err("only the presenter may do that") }
+}
+
+/// Does work for the presenter. It may block, so it leaves the thread of the sockets.
+async fn at_master(
+    master: &Arc<Context>,
+    role: &Role,
+    work: impl FnOnce(&Context) -> Outcome + Send + 'static,
+) -> Outcome {
+    check_presenter(role)?;
+    let master = master.clone();
+    tokio::task::spawn_blocking(move || work(&master)).await.map_err(|panic| format!("internal error: {panic}"))?
+}
+
+async fn remove(master: &Arc<Context>, role: &Role, code: Option<String>) -> Outcome {
+    check_presenter(role)?;
+    let code = code.ok_or(NEEDS_ROOM)?;
+    if master.rooms.find(&code)?.ask(Role::Presenter, |room| Ok(room.is_stopped().into())).await? != true {
         return Err(format!("room {code} has not stopped: stop it first"));
     }
-    let work = move || {
-        Ok(match command {
-            MasterCommand::Apply { files } => json!(master.rooms.apply(&files)?),
-            MasterCommand::Start { definition, revision, name } => {
-                json!({ "code": master.rooms.start(definition.as_deref(), revision, name.as_deref())? })
-            }
-            MasterCommand::Remove { room } => json!(master.rooms.remove(&room)?),
-            MasterCommand::Definition { name, revision } => json!(master.rooms.text(&name, revision)?),
-            MasterCommand::Link => {
-                json!(format!("{}room/steer.html#ticket={}", master.address.url(), master.access.new_ticket(false)))
-            }
-        })
-    };
-    tokio::task::spawn_blocking(work).await.map_err(|panic| format!("internal error: {panic}"))?
+    at_master(master, role, move |master| master.rooms.remove(&code).map(|()| Value::Null)).await
+}
+
+fn link(master: &Context) -> String {
+    format!("{}room/steer.html#ticket={}", master.address.url(), master.access.new_ticket(false))
 }

@@ -29,7 +29,7 @@ use crate::host::net::{lock, signal};
 use crate::host::site::compressed::{Site, read_site};
 use crate::host::site::page;
 use crate::host::{input, output};
-use crate::room::definitions::{Applied, File};
+use crate::room::wire::{Applied, File};
 use crate::sim::Refused;
 use access::Access;
 use address::{Address, PublicUrl};

@@ -3,13 +3,12 @@
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
 
-use serde::Serialize;
-use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::push::{self, Latest};
 use crate::host::output;
 use crate::room::definitions::Definitions;
+use crate::room::wire::{self, Push, RoomState, RoomSummary};
 
 /// A further warning replaces the oldest one.
 const WARNINGS: usize = 20;
@@ -17,22 +16,13 @@ const WARNINGS: usize = 20;
 const PRINT_TIME: Duration = Duration::from_millis(500);
 
 pub(super) struct Overview {
-    content: Mutex<Content>,
+    content: Mutex<wire::Overview>,
     latest: watch::Sender<Latest>,
-}
-
-#[derive(Default, Serialize)]
-#[serde(tag = "type", rename = "overview")]
-struct Content {
-    definitions: Value,
-    shipped: Value,
-    rooms: Vec<Value>,
-    warnings: Vec<String>,
 }
 
 impl Overview {
     pub(super) fn new() -> Overview {
-        let content = Content { shipped: json!(Definitions::shipped()), ..Content::default() };
+        let content = wire::Overview { shipped: Definitions::shipped(), ..wire::Overview::default() };
         Overview { content: Mutex::new(content), latest: watch::Sender::default() }
     }
 
@@ -41,28 +31,28 @@ impl Overview {
     }
 
     /// The summaries of all rooms.
-    pub(super) fn rooms(&self) -> Vec<Value> {
+    pub(super) fn rooms(&self) -> Vec<RoomSummary> {
         super::lock(&self.content).rooms.clone()
     }
 
     pub(super) fn set_definitions(&self, definitions: &Definitions) {
-        self.change(|content| content.definitions = definitions.list(|_| ()));
+        self.change(|content| content.definitions = definitions.list());
     }
 
-    pub(super) fn set_room(&self, summary: Value) {
-        self.change(|Content { rooms, .. }| match rooms.iter_mut().find(|room| room["code"] == summary["code"]) {
+    pub(super) fn set_room(&self, summary: RoomSummary) {
+        self.change(|wire::Overview { rooms, .. }| match rooms.iter_mut().find(|room| room.code == summary.code) {
             Some(room) => *room = summary,
             None => rooms.push(summary),
         });
     }
 
     pub(super) fn remove_room(&self, code: &str) {
-        self.change(|content| content.rooms.retain(|room| room["code"] != code));
+        self.change(|content| content.rooms.retain(|room| room.code != code));
     }
 
     /// Also prints it, unless it is in the list already.
     pub(super) fn warn(&self, warning: &str) {
-        let is_new = self.change(|Content { warnings, .. }| {
+        let is_new = self.change(|wire::Overview { warnings, .. }| {
             let is_new = !warnings.iter().any(|old| old == warning);
             warnings.extend(is_new.then(|| warning.to_string()));
             warnings.drain(..warnings.len().saturating_sub(WARNINGS));
@@ -82,23 +72,25 @@ impl Overview {
         self.change(|content| content.warnings.retain(|old| old != warning));
     }
 
-    fn change<T>(&self, change: impl FnOnce(&mut Content) -> T) -> T {
+    fn change<T>(&self, change: impl FnOnce(&mut wire::Overview) -> T) -> T {
         let content = &mut *super::lock(&self.content);
         let result = change(content);
-        for definition in content.definitions.as_array_mut().into_iter().flatten() {
-            let has_room = |state: &&str| {
-                content.rooms.iter().any(|room| {
-                    let source = &room["definition"];
-                    // A shipped definition of the same name has no revision.
-                    room["state"] == *state && source["name"] == definition["name"] && !source["revision"].is_null()
-                })
-            };
-            definition["state"] =
-                ["running", "pending", "stopped"].into_iter().find(has_room).unwrap_or("pending").into();
+        for definition in &mut content.definitions {
+            definition.state = state_of(&definition.name, &content.rooms);
         }
         let mut latest = self.latest.borrow().clone();
-        push::update(&mut latest.messages[0], content);
+        push::update(&mut latest.messages[0], &Push::Overview(content.clone()));
         self.latest.send_replace(latest);
         result
     }
+}
+
+/// The state of an applied definition follows from those of its rooms.
+fn state_of(definition: &str, rooms: &[RoomSummary]) -> RoomState {
+    // A shipped definition of the same name has no revision.
+    let is_its_room = |room: &&RoomSummary| {
+        room.definition.as_ref().is_some_and(|source| source.name == definition && source.revision.is_some())
+    };
+    let has_room = |state: &RoomState| rooms.iter().filter(is_its_room).any(|room| room.state == *state);
+    [RoomState::Running, RoomState::Pending, RoomState::Stopped].into_iter().find(has_room).unwrap_or_default()
 }

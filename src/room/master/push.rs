@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use axum::extract::ws::Message;
-use serde::Serialize;
+
+use crate::room::wire::Push;
 
 /// A message that is serialized once for all connections. They compare the pointers to see whether it is new.
 pub(super) type Shared = Option<Arc<Message>>;
@@ -16,25 +17,13 @@ pub(super) struct Latest {
     pub is_replaced: bool,
 }
 
-/// The last message of a connection.
-#[derive(Serialize)]
-#[serde(tag = "type", rename = "bye")]
-pub(super) struct Bye {
-    pub reason: &'static str,
-    pub text: String,
-}
-
-pub(super) fn bye(reason: &'static str, text: impl Into<String>) -> Bye {
-    Bye { reason, text: text.into() }
-}
-
-pub(super) fn text(value: &impl Serialize) -> Message {
-    Message::text(serde_json::to_string(value).expect("messages are plain data"))
+pub(super) fn text(push: &Push) -> Message {
+    Message::text(serde_json::to_string(push).expect("messages are plain data"))
 }
 
 /// Keeps the old message if the new one says the same.
-pub(super) fn update(shared: &mut Shared, value: &impl Serialize) {
-    let message = text(value);
+pub(super) fn update(shared: &mut Shared, push: &Push) {
+    let message = text(push);
     if shared.as_deref() != Some(&message) {
         *shared = Some(Arc::new(message));
     }

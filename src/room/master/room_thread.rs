@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use axum::extract::ws::Message;
 use flate2::{Compression, read::ZlibEncoder};
-use serde_json::{Value, json};
+use serde_json::Value;
 use tokio::sync::{oneshot, watch};
 
 use super::limits::{COMMAND_TIME, QUEUE, TABS};
@@ -15,7 +15,8 @@ use super::overview::Overview;
 use super::push::{self, Latest, Shared};
 use super::store::Store;
 use crate::panics;
-use crate::room::{Command, Room, SavedRoom, Sender};
+use crate::room::wire::{Push, Runs};
+use crate::room::{Room, SavedRoom};
 
 /// Between two tallies, and between two summaries for the overview. They change with each answer.
 const THROTTLE: Duration = Duration::from_millis(100);
@@ -174,7 +175,7 @@ impl RoomThread {
             code,
             saved: room.saved(),
             saved_version: room.version(),
-            program: Some(Arc::new(push::text(&room.program()))),
+            program: Some(Arc::new(push::text(&Push::Program(room.program_message())))),
             room,
             store,
             overview,
@@ -317,26 +318,26 @@ impl RoomThread {
 
     fn publish(&mut self) {
         if self.runs.is_none() && self.room.is_stopped() && !self.members.is_empty() {
-            let runs = self.room.command(Sender::Presenter, Command::Runs).unwrap_or_default();
-            self.runs = Some(Arc::new(compressed(json!({ "type": "runs", "runs": runs }).to_string().as_bytes())));
+            let runs = push::text(&Push::Runs(Runs { runs: self.room.runs() }));
+            self.runs = Some(Arc::new(compressed(&runs.into_data())));
         }
         let room = &self.room;
         if room.scene_id() != self.scene_id {
             self.scene = room.scene_id().map(|_| Arc::new(compressed(&room.scene_json())));
             (self.scene_id, self.rests_since) = (room.scene_id(), Instant::now());
         }
-        push::update(&mut self.public, &room.public());
-        push::update(&mut self.notes, &room.notes());
+        push::update(&mut self.public, &Push::Room(room.room_message().into()));
+        push::update(&mut self.notes, &Push::Notes(room.notes_message()));
         self.is_tally_old = self.tally.is_some() && self.tallied.elapsed() < THROTTLE;
         if !self.is_tally_old {
-            push::update(&mut self.tally, &room.tally());
+            push::update(&mut self.tally, &Push::Tally(room.tally_message()));
         }
         for Member { role, latest, you } in &mut self.members {
             let (scene, own, notes) = match role {
                 Role::Presenter => (&self.scene, &self.tally, &self.notes),
                 Role::Screen => (&self.scene, &self.tally, &None),
                 Role::Participant(token) => {
-                    push::update(you, &room.you(token));
+                    push::update(you, &Push::You(room.you_message(token).into()));
                     (if room.sees_scenes(token) { &self.scene } else { &None }, &*you, &None)
                 }
             };
@@ -348,7 +349,7 @@ impl RoomThread {
             });
         }
         if !self.is_tally_old {
-            self.overview.set_room(room.summary());
+            self.overview.set_room(room.room_summary());
             self.tallied = Instant::now();
         }
     }

@@ -11,7 +11,8 @@ use super::room_thread::RoomHandle;
 use super::store::Store;
 use crate::host::net::random_hex;
 use crate::room::Room;
-use crate::room::definitions::{Applied, Definitions, File, Program};
+use crate::room::definitions::{Definitions, Program};
+use crate::room::wire::{Applied, File, RoomState, Source};
 
 /// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and B.
 const CODE_CHARACTERS: &[u8] = b"CDFHJKMNPQRTVWX3479";
@@ -67,10 +68,11 @@ impl Rooms {
 
     /// The codes of the rooms of this definition that have not stopped, and for each whether it has the newest revision.
     pub(super) fn running(&self, definition: &str) -> Result<Vec<(String, bool)>, String> {
-        let source = serde_json::json!(lock(&self.definitions).program(definition, None)?.source);
-        let rooms = self.overview.rooms().into_iter();
-        let rooms = rooms.filter(|room| room["definition"]["name"] == source["name"] && room["state"] != "stopped");
-        Ok(rooms.filter_map(|room| Some((room["code"].as_str()?.to_string(), room["definition"] == source))).collect())
+        let newest = lock(&self.definitions).program(definition, None)?.source;
+        let name_of = |source: &Option<Source>| source.as_ref().map(|source| source.name.clone());
+        let mut rooms = self.overview.rooms();
+        rooms.retain(|room| name_of(&room.definition) == name_of(&newest) && room.state != RoomState::Stopped);
+        Ok(rooms.into_iter().map(|room| (room.code, room.definition == newest)).collect())
     }
 
     /// Returns the code.
@@ -86,7 +88,7 @@ impl Rooms {
         if rooms.len() >= ROOMS {
             return Err(format!("a master keeps at most {ROOMS} rooms: remove one that has stopped, with `steer`"));
         }
-        let owner = |name: &str| rooms.iter().find(|room| room["name"] == name).and_then(|room| room["code"].as_str());
+        let owner = |name: &str| rooms.iter().find(|room| room.name == name).map(|room| &room.code);
         let name = match name.map(str::trim).filter(|name| !name.is_empty()) {
             Some(name) if name.chars().count() > NAME_LENGTH || name.contains(char::is_control) => {
                 return Err(format!(

@@ -7,15 +7,14 @@ use axum::extract::ws::{Message, WebSocket, WebSocketUpgrade};
 use axum::http::HeaderMap;
 use axum::http::header::SEC_WEBSOCKET_PROTOCOL;
 use axum::response::Response;
-use serde_json::{Value, json};
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, timeout, timeout_at};
 
-use super::push::{self, Bye, Latest, bye};
+use super::push::{self, Latest};
 use super::room_thread::{Role, RoomHandle};
 use super::{Context, commands, limits};
+use crate::room::wire::{self, Bye, ByeReason, Hello, PROTOCOL, Push};
 
-const PROTOCOL: &str = "raft-room-1";
 const TOKEN_LENGTH: usize = 64;
 
 struct Client {
@@ -57,16 +56,19 @@ pub(super) fn upgrade(
 
 fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bool) -> Result<Client, Bye> {
     if !offered.contains(&PROTOCOL) {
-        return Err(bye("version", "the master has another version: reload the page, or use the master's program"));
+        return Err(Bye::new(
+            ByeReason::Version,
+            "the master has another version: reload the page, or use the master's program",
+        ));
     }
-    let room = code.map(|code| master.rooms.find(code)).transpose().map_err(|why| bye("no-room", why))?;
+    let room = code.map(|code| master.rooms.find(code)).transpose().map_err(|why| Bye::new(ByeReason::NoRoom, why))?;
     let credential = offered.iter().find_map(|name| name.split_once('.'));
     let role = match credential {
         Some(("key", key)) if master.access.is_key(key) => Role::Presenter,
         Some(("ticket", ticket)) if master.access.redeem(ticket, is_local) => Role::Presenter,
         Some(("ticket", _)) => {
-            return Err(bye(
-                "wrong-key",
+            return Err(Bye::new(
+                ByeReason::WrongKey,
                 "this link is used up, too old, or only for the master's computer: `steer --link` prints another",
             ));
         }
@@ -74,8 +76,10 @@ fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bo
             Role::Participant(token.to_string())
         }
         None if room.is_some() => Role::Screen,
-        Some(("key", _)) => return Err(bye("wrong-key", "this is not the presenter's key of this master")),
-        _ => return Err(bye("wrong-key", "this needs the presenter's key")),
+        Some(("key", _)) => {
+            return Err(Bye::new(ByeReason::WrongKey, "this is not the presenter's key of this master"));
+        }
+        _ => return Err(Bye::new(ByeReason::WrongKey, "this needs the presenter's key")),
     };
     Ok(Client { role, room, has_ticket: matches!(credential, Some(("ticket", _))) })
 }
@@ -93,7 +97,7 @@ async fn attend(
         Role::Screen => vec![&master.guests, &master.screens],
     };
     let Ok(_places) = places.into_iter().map(Semaphore::try_acquire).collect::<Result<Vec<_>, _>>() else {
-        return Some(bye("full", "the master has no room for more connections"));
+        return Some(Bye::new(ByeReason::Full, "the master has no room for more connections"));
     };
     let too_late = async {
         drop(stopping.wait_for(|is_stopping| *is_stopping).await);
@@ -107,29 +111,27 @@ async fn attend(
     last
 }
 
+fn hello(master: &Context, client: &Client) -> Hello {
+    let role = match client.role {
+        Role::Presenter => wire::Role::Presenter,
+        Role::Participant(_) => wire::Role::Participant,
+        Role::Screen => wire::Role::Screen,
+    };
+    // Finding it blocks this thread, and a whole class arrives at once.
+    let url = (!matches!(client.role, Role::Participant(_))).then(|| master.address.url());
+    Hello { role, url, key: client.has_ticket.then(|| master.access.key.clone()) }
+}
+
 fn shutdown() -> Bye {
-    bye("shutdown", "the master has shut down; its rooms go on when it starts again")
+    Bye::new(ByeReason::Shutdown, "the master has shut down; its rooms go on when it starts again")
 }
 
 async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket) -> Result<Infallible, Option<Bye>> {
     let mut latest = match &client.room {
-        Some(room) => room.join(client.role.clone()).await.map_err(|why| bye("closed", why))?,
+        Some(room) => room.join(client.role.clone()).await.map_err(|why| Bye::new(ByeReason::Closed, why))?,
         None => master.rooms.overview.subscribe(),
     };
-    let role = match client.role {
-        Role::Presenter => "presenter",
-        Role::Participant(_) => "participant",
-        Role::Screen => "screen",
-    };
-    let mut hello = json!({ "type": "hello", "role": role });
-    // Finding it blocks this thread, and a whole class arrives at once.
-    if !matches!(client.role, Role::Participant(_)) {
-        hello["url"] = master.address.url().into();
-    }
-    if client.has_ticket {
-        hello["key"] = master.access.key.as_str().into();
-    }
-    send(master, socket, push::text(&hello)).await?;
+    send(master, socket, push::text(&Push::Hello(hello(master, client)))).await?;
 
     let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
     let (mut heard, mut used) = (Instant::now(), Instant::now());
@@ -143,12 +145,12 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
         let message = tokio::select! {
             message = timeout_at(heard + master.times.silent, socket.recv()) => match message {
                 Ok(message) => message.ok_or(None)?.map_err(too_large)?,
-                Err(_) => return Err(Some(bye("slow", "the master has heard nothing from this client for a minute"))),
+                Err(_) => return Err(Some(Bye::new(ByeReason::Slow, "the master has heard nothing from this client for a minute"))),
             },
             _ = stopping.changed() => continue,
             changed = latest.changed() => match changed {
                 Ok(()) => continue,
-                Err(_) => return Err(Some(bye("no-room", "this room no longer exists"))),
+                Err(_) => return Err(Some(Bye::new(ByeReason::NoRoom, "this room no longer exists"))),
             },
             _ = pings.tick() => {
                 send(master, socket, Message::Ping(Default::default())).await?;
@@ -159,16 +161,10 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
             count_message(&mut used)?;
         }
         if let Message::Text(_) | Message::Binary(_) = message {
-            let request: Value = serde_json::from_slice(&message.into_data()).unwrap_or_default();
-            let mut reply = json!({ "type": "reply", "id": request["id"].as_u64().unwrap_or(0) });
-            match commands::carry_out(master, &client.role, client.room.as_ref(), request).await {
-                Ok(Value::Null) => {}
-                Ok(result) => reply["result"] = result,
-                Err(error) => reply["error"] = error.into(),
-            }
+            let reply = commands::answer(master, &client.role, client.room.as_ref(), &message.into_data()).await;
             // So a client that has the reply also has the effect.
             catch_up(master, socket, &mut latest, &mut sent).await?;
-            send(master, socket, push::text(&reply)).await?;
+            send(master, socket, push::text(&Push::Reply(reply))).await?;
         }
         heard = Instant::now();
     }
@@ -183,7 +179,7 @@ async fn catch_up(
 ) -> Result<(), Option<Bye>> {
     let old = std::mem::replace(sent, latest.borrow_and_update().clone());
     if sent.is_replaced {
-        return Err(Some(bye("replaced", "this room is open in too many other tabs")));
+        return Err(Some(Bye::new(ByeReason::Replaced, "this room is open in too many other tabs")));
     }
     for (old, new) in old.messages.iter().zip(&sent.messages) {
         if let Some(message) = new.as_deref().filter(|_| !push::is_same(old, new)) {
@@ -195,14 +191,14 @@ async fn catch_up(
 
 async fn send(master: &Context, socket: &mut WebSocket, message: Message) -> Result<(), Option<Bye>> {
     let sent = timeout(master.times.send, socket.send(message)).await;
-    sent.map_err(|_| bye("slow", "this connection is too slow"))?.map_err(|_| None)
+    sent.map_err(|_| Bye::new(ByeReason::Slow, "this connection is too slow"))?.map_err(|_| None)
 }
 
 fn too_large(error: axum::Error) -> Option<Bye> {
     use tungstenite::error::{CapacityError, Error};
     match *error.into_inner().downcast().ok()? {
         Error::Capacity(CapacityError::MessageTooLong { max_size, .. }) => {
-            Some(bye("flood", format!("a message is larger than the limit of {} KB", max_size >> 10)))
+            Some(Bye::new(ByeReason::Flood, format!("a message is larger than the limit of {} KB", max_size >> 10)))
         }
         _ => None,
     }
@@ -210,7 +206,7 @@ fn too_large(error: axum::Error) -> Option<Bye> {
 
 async fn close(master: &Context, mut socket: WebSocket, last: Option<Bye>) -> Result<(), axum::Error> {
     let Some(last) = last else { return Ok(()) };
-    socket.send(push::text(&last)).await?;
+    socket.send(push::text(&Push::Bye(last))).await?;
     socket.send(Message::Close(None)).await?;
     // Closing with unread input resets the connection, and the client may then lose the last message.
     if let Ok(_place) = master.closing.try_acquire() {
@@ -224,7 +220,7 @@ fn count_message(used: &mut Instant) -> Result<(), Bye> {
     let now = Instant::now();
     *used = now.max(*used) + limits::MESSAGE_TIME;
     if *used > now + limits::MESSAGE_TIME * limits::BURST {
-        return Err(bye("flood", "this client has sent too many messages"));
+        return Err(Bye::new(ByeReason::Flood, "this client has sent too many messages"));
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ use super::limits::{TIMES, Times};
 use super::room_thread::{Outcome, Role, RoomHandle};
 use super::*;
 use crate::host::site::Files;
-use crate::room::definitions::{Definitions, File};
+use crate::room::definitions::Definitions;
 use crate::room::{Room, Sender};
 
 /// A master on a thread of its own, with one room.

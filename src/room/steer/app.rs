@@ -1,11 +1,11 @@
 //! The state of the interface, and how keys and the master change it. It has no input or output of its own.
 
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-use serde_json::{Value, json};
+use serde::Deserialize;
+use serde_json::Value;
 
-use super::overview::Overview;
 use super::tree::{Item, Tree};
-use crate::room::requests::RequestMessage;
+use crate::room::wire::{Command, Overview, Request, RequestMessage, RoomState, RoomSummary, Started};
 
 /// In bytes. Text that was pasted by mistake must not become a message for which the master ends the connection.
 const MAX_INPUT: usize = 1_000;
@@ -14,7 +14,7 @@ const MAX_INPUT: usize = 1_000;
 pub(super) enum News {
     Overview(Overview),
     /// A command, and its result or refusal.
-    Reply(Value, Result<Value, String>),
+    Reply(Request, Result<Value, String>),
     /// The text of the banner.
     Lost(String),
 }
@@ -29,7 +29,7 @@ pub(super) enum Focus {
     Inject(String),
     Start,
     /// The command, and the question that has to be answered first.
-    Confirm(Value, String),
+    Confirm(Request, String),
 }
 
 #[derive(Default)]
@@ -46,10 +46,10 @@ pub(super) struct App {
     pub scroll: usize,
     pub page: usize,
     /// Commands that wait to be sent.
-    pub outbox: Vec<Value>,
+    pub outbox: Vec<Request>,
     pub has_quit: bool,
     /// The last command `messages` that was answered, with the answer.
-    history: Option<(Value, Result<Vec<RequestMessage>, String>)>,
+    history: Option<(Request, Result<Vec<RequestMessage>, String>)>,
     is_history_stale: bool,
     awaits_history: bool,
     /// A room that was started here, to be selected once the overview has it.
@@ -62,9 +62,9 @@ impl App {
         rows.get(self.tree.position(&rows)).map(|row| row.item)
     }
 
-    fn history_command(&self) -> Option<Value> {
+    fn history_command(&self) -> Option<Request> {
         let Item::Request(room, client, number, _) = self.selected()? else { return None };
-        Some(json!({ "do": "messages", "room": room.code, "client": client.id, "request": number }))
+        Some(Request::for_room(&room.code, Command::Messages { client: client.id.clone(), request: number }))
     }
 
     /// The messages of the selected request, if they have come.
@@ -92,16 +92,16 @@ impl App {
             News::Overview(overview) => {
                 // Other rooms and people who join are no reason for a replay.
                 let old = self.selected().and_then(Item::room);
-                let is_same = old.is_some_and(|old| overview.rooms.iter().any(|new| new.has_run_of(old)));
+                let is_same = old.is_some_and(|old| overview.rooms.iter().any(|new| is_same_moment(new, old)));
                 self.is_history_stale |= self.banner.take().is_some() || !is_same;
                 self.overview = overview;
             }
             News::Lost(text) => self.banner = Some(text),
-            News::Reply(command, result) if command["do"] == "messages" => {
+            News::Reply(request, result) if matches!(request.command, Command::Messages { .. }) => {
                 let messages = result.and_then(|all| serde_json::from_value(all).map_err(|why| why.to_string()));
-                (self.history, self.awaits_history) = (Some((command, messages)), false);
+                (self.history, self.awaits_history) = (Some((request, messages)), false);
             }
-            News::Reply(command, result) => self.report(&command, result),
+            News::Reply(request, result) => self.report(&request, result),
         }
         if let Some(code) = self.started.take_if(|code| self.overview.rooms.iter().any(|room| room.code == *code)) {
             (self.tree.selected, self.tree.filter) = (vec![code], String::new());
@@ -110,22 +110,24 @@ impl App {
         self.tree.select(&rows, self.tree.position(&rows));
     }
 
-    fn report(&mut self, command: &Value, result: Result<Value, String>) {
-        let what = command["step"].as_str().or(command["do"].as_str()).unwrap_or_default();
-        if let Some(code) = result.as_ref().ok().and_then(|result| result["code"].as_str()) {
-            self.started = Some(code.to_string());
+    fn report(&mut self, request: &Request, result: Result<Value, String>) {
+        let (what, mut hint) = (name_of(&request.command), "");
+        match (&request.command, &result) {
+            (Command::Start { .. }, Ok(started)) => {
+                self.started = Started::deserialize(started).ok().map(|started| started.code);
+                hint = ". To present it, open the address from `steer --link`.";
+            }
+            // A refused step returns to the box, to be corrected.
+            (Command::Step { step }, Err(_)) if self.input.is_empty() && matches!(self.focus, Focus::Inject(_)) => {
+                self.input.clone_from(step);
+            }
+            _ => {}
         }
-        // A refused step returns to the box, to be corrected.
-        if result.is_err() && command["do"] == "step" && self.input.is_empty() && matches!(self.focus, Focus::Inject(_))
-        {
-            self.input = what.to_string();
-        }
-        let hint = if command["do"] == "start" { ". To present it, open the address from `steer --link`." } else { "" };
         self.notice = Some(result.map(|_| format!("Done: {what}{hint}")).map_err(|why| format!("{what}: {why}")));
     }
 
     /// Nothing waits for a lost master, because the room may be somewhere else by the time it is back.
-    fn send(&mut self, command: Value) {
+    fn send(&mut self, command: Request) {
         match self.banner {
             Some(_) => self.report(&command, Err("not sent, because the master is away".to_string())),
             None => self.outbox.push(command),
@@ -188,7 +190,8 @@ impl App {
     }
 
     fn run_shortcut(&mut self, letter: char) {
-        let room = self.selected().and_then(Item::room).map(|room| (room.code.clone(), room.state == "stopped"));
+        let room =
+            self.selected().and_then(Item::room).map(|room| (room.code.clone(), room.state == RoomState::Stopped));
         match (letter, room) {
             ('q', _) => self.has_quit = true,
             ('/', _) => self.focus = Focus::Search,
@@ -201,14 +204,14 @@ impl App {
                 self.focus = Focus::Start;
             }
             ('i', Some((code, _))) => (self.focus, self.input) = (Focus::Inject(code), String::new()),
-            ('n', Some((code, _))) => self.send(json!({ "do": "next", "room": code })),
-            ('b', Some((code, _))) => self.send(json!({ "do": "back", "room": code })),
+            ('n', Some((code, _))) => self.send(Request::for_room(&code, Command::Next)),
+            ('b', Some((code, _))) => self.send(Request::for_room(&code, Command::Back)),
             ('x', Some((code, is_stopped))) => {
-                let (verb, question) = match is_stopped {
-                    true => ("remove", format!("Remove room {code} with its runs and answers?")),
-                    false => ("stop", format!("Stop room {code} for everybody? It cannot go on afterwards.")),
+                let (command, question) = match is_stopped {
+                    true => (Command::Remove, format!("Remove room {code} with its runs and answers?")),
+                    false => (Command::Stop, format!("Stop room {code} for everybody? It cannot go on afterwards.")),
                 };
-                self.focus = Focus::Confirm(json!({ "do": verb, "room": code }), question);
+                self.focus = Focus::Confirm(Request::for_room(&code, command), question);
             }
             ('i' | 'n' | 'b' | 'x', None) => self.notice = Some(Err("Select a room first.".to_string())),
             _ => {}
@@ -236,11 +239,36 @@ impl App {
         match (&self.focus, text.trim()) {
             (Focus::Inject(_), "") => return,
             // The box stays open for the next step.
-            (Focus::Inject(code), step) => return self.send(json!({ "do": "step", "room": code, "step": step })),
-            (Focus::Start, "") => self.send(json!({ "do": "start" })),
-            (Focus::Start, name) => self.send(json!({ "do": "start", "definition": name })),
+            (Focus::Inject(code), step) => {
+                return self.send(Request::for_room(code, Command::Step { step: step.to_string() }));
+            }
+            (Focus::Start, name) => {
+                let definition = (!name.is_empty()).then(|| name.to_string());
+                self.send(Request::new(Command::Start { definition, revision: None, name: None }));
+            }
             _ => {}
         }
         self.focus = Focus::Tree;
     }
+}
+
+/// How a notice names a command that a key can send.
+fn name_of(command: &Command) -> &str {
+    match command {
+        Command::Step { step } => step,
+        Command::Next => "next",
+        Command::Back => "back",
+        Command::Start { .. } => "start",
+        Command::Stop => "stop",
+        Command::Remove => "remove",
+        _ => "the command",
+    }
+}
+
+/// Whether both are the same room at the same point of its run.
+fn is_same_moment(one: &RoomSummary, other: &RoomSummary) -> bool {
+    let [one, other] = [one, other].map(|RoomSummary { code, place, sentence, now, steps, clients, .. }| {
+        (code, place, sentence, now, steps, clients)
+    });
+    one == other
 }

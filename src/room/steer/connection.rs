@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
-
 use super::app::News;
 use crate::room::client::{Connection, MasterArgs};
+use crate::room::wire::{Command, Received, Request};
 use crate::sim::Refused;
 
 /// How long a command may wait for its turn to be sent.
@@ -23,7 +22,7 @@ fn backoff() -> impl Iterator<Item = Duration> {
 }
 
 /// Runs until nobody reads the news.
-pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Value>, news: &Sender<News>) {
+pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
     let mut waits = backoff();
     loop {
         let (mut unanswered, start) = (BTreeMap::new(), Instant::now());
@@ -55,9 +54,9 @@ pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &R
 /// Passes commands and news on, until the master is lost or nobody reads the news.
 fn exchange(
     mut connection: Connection,
-    commands: &Receiver<Value>,
+    commands: &Receiver<Request>,
     news: &Sender<News>,
-    unanswered: &mut BTreeMap<u64, Value>,
+    unanswered: &mut BTreeMap<u64, Request>,
 ) -> Result<(), Refused> {
     let (mut heard, mut pinged) = (Instant::now(), None::<Instant>);
     loop {
@@ -66,27 +65,24 @@ fn exchange(
             unanswered.insert(*sent.as_ref().unwrap_or(&0), command);
             sent?;
         }
-        let Some(mut message) = connection.receive(POLL)? else {
+        let Some(message) = connection.receive(POLL)? else {
             if pinged.is_some_and(|pinged| pinged.elapsed() > PING_TIME) {
                 return Err(Refused(format!("the master at {} does not answer", connection.url)));
             } else if pinged.is_none() && heard.elapsed() > SILENCE {
-                connection.send(json!({ "do": "ping" }))?;
+                connection.send(Request::new(Command::Ping))?;
                 pinged = Some(Instant::now());
             }
             continue;
         };
         (heard, pinged) = (Instant::now(), None);
-        let update = match message["type"].as_str() {
-            Some("overview") => serde_json::from_value(message)
-                .map(News::Overview)
-                .map_err(|why| Refused(format!("the master has sent an overview of another version ({why})")))?,
-            Some("reply") => {
-                let Some(command) = message["id"].as_u64().and_then(|id| unanswered.remove(&id)) else { continue };
-                let error = message["error"].as_str().map(str::to_string);
-                News::Reply(command, error.map_or_else(|| Ok(message["result"].take()), Err))
+        let update = match message {
+            Received::Overview(overview) => News::Overview(overview),
+            Received::Reply(reply) => {
+                let Some(request) = unanswered.remove(&reply.id) else { continue };
+                News::Reply(request, reply.outcome())
             }
-            Some("bye") => return Err(Refused(message["text"].as_str().unwrap_or_default().to_string())),
-            _ => continue,
+            Received::Bye(bye) => return Err(Refused(bye.text)),
+            Received::Hello | Received::Other => continue,
         };
         if news.send(update).is_err() {
             return Ok(());

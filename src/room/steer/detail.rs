@@ -4,9 +4,8 @@ use ratatui::style::Stylize;
 use ratatui::text::Span;
 
 use super::app::App;
-use super::overview::Room;
 use super::tree::{Item, outcome};
-use crate::room::requests::{ClientSummary, RequestMessage, RequestSummary};
+use crate::room::wire::{ClientSummary, RequestMessage, RequestSummary, RoomState, RoomSummary};
 use crate::types::Time;
 
 /// A line that may be wrapped.
@@ -30,7 +29,7 @@ pub(super) fn detail(app: &App) -> (String, Vec<Paragraph>) {
             (format!("Request {number} of {} in {}", client.id, room.code), text)
         }
         Item::Definition(definition) => {
-            let meaning = if definition.state == "pending" { ": no room has begun to play it" } else { "" };
+            let meaning = if definition.state == RoomState::Pending { ": no room has begun to play it" } else { "" };
             let mut text = vec![format!("Applied {}, {}{meaning}", definition.kind, definition.state).into()];
             for one in definition.revisions.iter().rev() {
                 let heading = format!("Revision {}: {}", one.revision, one.title);
@@ -44,8 +43,8 @@ pub(super) fn detail(app: &App) -> (String, Vec<Paragraph>) {
     }
 }
 
-fn describe_room(room: &Room) -> Vec<Paragraph> {
-    let Room { name, state, joined, place, now, .. } = room;
+fn describe_room(room: &RoomSummary) -> Vec<Paragraph> {
+    let RoomSummary { name, state, joined, place, now, .. } = room;
     let mut text = vec![name.clone().bold(), format!("{state}, {joined} joined, {place}, at {}", Time(*now)).into()];
     if let Some(source) = &room.definition {
         let revision = source.revision.map_or("shipped".to_string(), |number| format!("revision {number}"));
@@ -87,12 +86,12 @@ fn describe_request(request: &RequestSummary, prefix: &str) -> [Paragraph; 3] {
     [format!("{prefix}{}", outcome(request)).bold(), format!("Sent at {}, {end}", Time(request.at)).into(), "".into()]
 }
 
-fn describe_message(RequestMessage { at, from, to, text, fate }: &RequestMessage) -> Vec<Paragraph> {
+fn describe_message(RequestMessage { at, from, to, text, fate, has_arrived }: &RequestMessage) -> Vec<Paragraph> {
     let heading = format!("{} {from} → {to}, {fate}", Time(*at));
-    match fate.split([' ', ':']).next() {
+    match has_arrived {
         _ if from.is_empty() => vec![text.clone().yellow()],
-        Some("arrived") => vec![heading.cyan(), format!("  {text}").into()],
-        Some("lost") => vec![heading.red(), format!("  {text}").into()],
-        _ => vec![heading.yellow(), format!("  {text}").into()],
+        Some(true) => vec![heading.cyan(), format!("  {text}").into()],
+        Some(false) => vec![heading.red(), format!("  {text}").into()],
+        None => vec![heading.yellow(), format!("  {text}").into()],
     }
 }

@@ -4,7 +4,6 @@ mod app;
 mod connection;
 mod detail;
 mod draw;
-mod overview;
 #[cfg(test)]
 mod tests;
 mod tree;
@@ -18,10 +17,10 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use ratatui::crossterm::{self, event};
 use ratatui::widgets::ListState;
-use serde_json::{Value, json};
 
 use crate::host::net;
 use crate::room::client::MasterArgs;
+use crate::room::wire::{Command, Request};
 use crate::sim::Refused;
 use app::{App, News};
 
@@ -43,7 +42,7 @@ impl Steer {
     pub(crate) fn run(self) -> Result<ExitCode, Refused> {
         let mut connection = self.master.connect()?;
         if self.link {
-            println!("{}", connection.request(json!({ "do": "link" }))?.as_str().unwrap_or_default());
+            println!("{}", connection.request::<String>(Command::Link)?);
             return Ok(ExitCode::SUCCESS);
         }
         if !io::stdin().is_terminal()
@@ -70,7 +69,7 @@ fn watch_signals() -> io::Result<JoinHandle<()>> {
 }
 
 /// Runs until the user quits, or one of the threads ends.
-fn show(commands: &Sender<Value>, news: &Receiver<News>, threads: &[JoinHandle<()>]) -> io::Result<ExitCode> {
+fn show(commands: &Sender<Request>, news: &Receiver<News>, threads: &[JoinHandle<()>]) -> io::Result<ExitCode> {
     let has_colors = anstream::AutoStream::choice(&io::stdout()) != anstream::ColorChoice::Never;
     // crossterm would follow NO_COLOR in spite of `--color always`.
     crossterm::style::force_color_output(true);

@@ -3,6 +3,7 @@ use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;
 use ratatui::crossterm::event::KeyCode::{self, Backspace, Down, End, Enter, Esc, Left, PageDown, Right, Tab, Up};
 use ratatui::style::{Color, Modifier};
+use serde_json::{Value, json};
 
 use super::*;
 
@@ -11,7 +12,7 @@ fn room(code: &str, requests: u64) -> Value {
     let request = |number| json!({ "number": number, "text": format!("put k{number} v"), "at": 1_000, "duration": 40_000, "answer": "OK" });
     let latest: Vec<Value> = (1..=requests).rev().take(4).map(request).collect();
     json!({
-        "code": code, "name": "Monday", "state": "running", "joined": 143, "place": "part 2 of 9, scene 3", "now": 1_500_000,
+        "code": code, "name": "Monday", "title": "Intro", "state": "running", "joined": 143, "place": "part 2 of 9, scene 3", "now": 1_500_000,
         "definition": { "name": "intro", "revision": 2, "id": "ab".repeat(32) },
         "nodes": [{ "id": "n1", "role": "leader", "epoch": 3, "last": 7, "committed": 6 }],
         "epoch": "term", "failure": "a guarantee is broken",
@@ -31,6 +32,10 @@ fn overview(rooms: &[Value], warnings: &[&str]) -> News {
         "shipped": [{ "name": "split_vote", "kind": "scenario", "title": "A split vote" }],
     });
     News::Overview(serde_json::from_value(overview).expect("an overview"))
+}
+
+fn reply(request: Value, outcome: Result<Value, String>) -> News {
+    News::Reply(serde_json::from_value(request).expect("a request"), outcome)
 }
 
 impl App {
@@ -77,7 +82,7 @@ impl App {
 
     fn sent(&mut self) -> Value {
         self.refresh_history();
-        std::mem::take(&mut self.outbox).into()
+        json!(std::mem::take(&mut self.outbox))
     }
 }
 
@@ -140,7 +145,7 @@ fn the_messages_of_a_request_scroll_and_are_refreshed() {
     assert_eq!((app.keys(&[Down, Right, Down]).sent(), app.sent()), (json!([command]), json!([])));
     let message =
         |at: u64| json!({ "at": at * 1000, "from": "n1", "to": "n2", "text": format!("<{at}>"), "fate": "on its way" });
-    app.hear(News::Reply(command.clone(), Ok((1..=30).map(message).collect())));
+    app.hear(reply(command.clone(), Ok((1..=30).map(message).collect())));
     assert_eq!(app.shows(&["1–17/63", "1ms n1 → n2, on its way", "<1>"]).sent(), json!([]));
     app.keys(&[PageDown]).shows(&["18–34/63"]).keys(&[Tab, End]).shows(&["<30>"]).keys(&[Up]).shows(&["46–62/63"]);
     app.hear(overview(&[room("KQ7M", 6), room("CCCC", 1)], &[]));
@@ -157,7 +162,7 @@ fn a_step_goes_to_the_room_for_which_it_was_typed_and_a_refused_one_comes_back()
     app.hear(overview(&[room("CCCC", 1)], &[]));
     let command = json!({ "do": "step", "room": "KQ7M", "step": "crash n9" });
     assert_eq!(app.keys(&[Enter, Enter]).sent(), json!([command]));
-    app.hear(News::Reply(command, Err("there is no n9".to_string())));
+    app.hear(reply(command, Err("there is no n9".to_string())));
     app.shows(&["Inject a step into KQ7M", "│crash n9 ", "crash n9: there is no n9"]);
 }
 
@@ -170,7 +175,7 @@ fn keys_play_start_and_stop_rooms() {
     app.keys(&[End, Right, Right]).types("n").shows(&["Select a room first"]);
     let start = json!({ "do": "start", "definition": "split_vote" });
     assert_eq!(app.types("s").keys(&[Enter]).sent(), json!([start]));
-    app.hear(News::Reply(start, Ok(json!({ "code": "CCCC" }))));
+    app.hear(reply(start, Ok(json!({ "code": "CCCC" }))));
     let mut stopped = room("CCCC", 0);
     stopped["state"] = "stopped".into();
     app.hear(overview(&[room("KQ7M", 6), stopped], &[]));

@@ -2,8 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::overview::{Definition, Overview, Room, Shipped};
-use crate::room::requests::{ClientSummary, RequestSummary};
+use crate::room::wire::{ClientSummary, Definition, Overview, RequestSummary, RoomSummary, Shipped};
 
 /// The names from the root to a row, such as `KQ7M`, `c1`, `3`. They stay when other rows come and go.
 pub(super) type Path = Vec<String>;
@@ -11,10 +10,10 @@ pub(super) type Path = Vec<String>;
 #[derive(Clone, Copy)]
 pub(super) enum Item<'a> {
     Warnings(&'a [String]),
-    Room(&'a Room),
-    Client(&'a Room, &'a ClientSummary),
+    Room(&'a RoomSummary),
+    Client(&'a RoomSummary, &'a ClientSummary),
     /// With its number. A selected request stays when it is no longer among the latest, but has no summary then.
-    Request(&'a Room, &'a ClientSummary, u64, Option<&'a RequestSummary>),
+    Request(&'a RoomSummary, &'a ClientSummary, u64, Option<&'a RequestSummary>),
     /// A heading, with the text that explains it.
     Group(&'static str),
     Definition(&'a Definition),
@@ -22,7 +21,7 @@ pub(super) enum Item<'a> {
 }
 
 impl<'a> Item<'a> {
-    pub(super) fn room(self) -> Option<&'a Room> {
+    pub(super) fn room(self) -> Option<&'a RoomSummary> {
         match self {
             Item::Room(room) | Item::Client(room, _) | Item::Request(room, ..) => Some(room),
             _ => None,
@@ -91,7 +90,7 @@ impl Tree {
         roots.into_iter().flat_map(|root| self.flatten(root, &[], &filter, filter.is_empty())).collect()
     }
 
-    fn client<'a>(&self, room: &'a Room, client: &'a ClientSummary) -> Branch<'a> {
+    fn client<'a>(&self, room: &'a RoomSummary, client: &'a ClientSummary) -> Branch<'a> {
         let request = |number: u64, summary: Option<&'a RequestSummary>| {
             let rest = summary.map_or("(an earlier request)".to_string(), outcome);
             branch(&number.to_string(), &rest, Item::Request(room, client, number, summary), vec![])

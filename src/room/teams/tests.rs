@@ -1,3 +1,5 @@
+use serde_json::{Value, json};
+
 use super::*;
 use crate::room::definitions::Definitions;
 use crate::room::tests::{send, steer};
@@ -71,7 +73,7 @@ fn check_cards(name: &str, cluster: &Playground, seen: &mut BTreeMap<String, usi
     let mut shown = cluster.copy_at(0).expect("the start");
     while teams.hold(1, &shown, from, cluster.steps(), false).is_some() {
         for decision in teams.decisions() {
-            let phone = teams.team(&decision.team.to_string()).expect("a member");
+            let phone = json!(teams.team(&decision.team.to_string()).expect("a member"));
             assert_eq!(by_figure_2(&phone), decision.is_yes, "{name}: {phone}");
             *seen.entry(format!("{:?} {}", decision.question.kind, decision.is_yes)).or_default() += 1;
         }
@@ -162,14 +164,14 @@ fn teams_are_even_and_stay() {
     let cluster = election();
     let mut teams = class(&cluster, 203);
     assert_eq!(sizes(&teams), [41, 41, 41, 40, 40]);
-    let node = |teams: &Teams, token| teams.team(token).expect("a member")["node"].clone();
+    let node = |teams: &Teams, token| json!(teams.team(token).expect("a member"))["node"].clone();
     ["1", "6"].into_iter().for_each(|token| teams.leave(token));
     assert!(teams.join("late") && !teams.join("1"));
     assert_eq!([node(&teams, "late"), node(&teams, "1")], ["n2", "n2"]);
 
     let mut restored: Teams = serde_json::from_value(json!(teams)).expect("what was saved");
     assert!(!restored.join("7"));
-    assert_eq!(restored.team("7"), teams.team("7"));
+    assert_eq!(json!(restored.team("7")), json!(teams.team("7")));
 
     let mut teams = class(&cluster, 200);
     teams.follow(&played("num_nodes = 3"));
@@ -183,11 +185,11 @@ fn a_node_without_a_team_plays_by_itself_unless_a_team_is_idle() {
 
     let cluster = played("num_nodes = 3\nscript = '''\ncrash n1\ntimeout n2\nsettle\n'''");
     let mut teams = class(&cluster, 1);
-    assert_eq!(teams.team("0").expect("a member")["card"]["role"], "crashed");
+    assert_eq!(json!(teams.team("0").expect("a member"))["card"]["role"], "crashed");
     teams.hold(1, &cluster, 0, cluster.steps(), false).expect("a round");
-    let phone = teams.team("0").expect("a member");
+    let phone = json!(teams.team("0").expect("a member"));
     assert_eq!([&phone["node"], &phone["decidesFor"], &phone["card"]["role"]], ["n1", "n3", "follower"]);
-    assert_eq!(teams.tally()["n3"], json!({ "size": 1, "decided": 0 }));
+    assert_eq!(json!(teams.tally())["n3"], json!({ "size": 1, "decided": 0 }));
 }
 
 #[test]
@@ -205,18 +207,18 @@ fn a_round_waits_for_each_connected_member_and_keeps_its_secret() {
     }
     ["n4", "n5"].into_iter().for_each(|node| teams.skip(node).expect("it decides"));
     assert!(!teams.is_complete() && teams.decide("3", 7, true).is_err());
-    assert_eq!(teams.tally()["n3"], json!({ "size": 2, "decided": 1 }));
+    assert_eq!(json!(teams.tally())["n3"], json!({ "size": 2, "decided": 1 }));
     let visible = json!([teams.round(), teams.team("1"), teams.tally()]).to_string();
     assert!(["outcome", "rules", "is_yes"].iter().all(|secret| !visible.contains(secret)), "{visible}");
 
     let mut restored: Teams = serde_json::from_value(json!(teams)).expect("what was saved");
     assert!(restored.is_open() && !restored.is_complete(), "nobody is back yet");
     restored.join("1");
-    assert_eq!(restored.team("1"), teams.team("1"));
+    assert_eq!(json!(restored.team("1")), json!(teams.team("1")));
 
     teams.leave("7");
     assert!(teams.is_complete() && teams.resolve().is_some());
-    let outcome = &teams.round().expect("a round")["decisions"][0]["outcome"];
+    let outcome = &json!(teams.round().expect("a round"))["decisions"][0]["outcome"];
     assert_eq!(json!([outcome["yes"], outcome["no"], outcome["raft"]]), json!([1, 1, true]));
     assert!(teams.decide("1", 7, true).is_err() && teams.resolve().is_none());
 }

@@ -8,8 +8,41 @@ mod stored_lectures;
 use serde_json::{Value, json};
 
 use super::definitions::{Definitions, Part, Program};
+use super::picture::without_nulls;
+use super::wire::Push;
 use super::{Room, Sender};
 use crate::scenario::{Failure, ReplayCheck, Run, Scenario};
+
+/// A message as a page gets it.
+#[track_caller]
+fn sent(message: impl serde::Serialize) -> Value {
+    let json = json!(message);
+    assert_eq!(json, without_nulls(json.clone()), "a missing value must be left out");
+    json
+}
+
+/// The tests read the messages as JSON, so that they also pin the names of the fields.
+impl Room {
+    pub(super) fn public(&self) -> Value {
+        sent(Push::Room(self.room_message().into()))
+    }
+
+    pub(super) fn tally(&self) -> Value {
+        sent(Push::Tally(self.tally_message()))
+    }
+
+    fn notes(&self) -> Value {
+        sent(Push::Notes(self.notes_message()))
+    }
+
+    pub(super) fn you(&self, token: &str) -> Value {
+        sent(Push::You(self.you_message(token).into()))
+    }
+
+    fn summary(&self) -> Value {
+        sent(self.room_summary())
+    }
+}
 
 fn shipped(name: &str) -> Room {
     Room::new("KQ7M", "Monday", Definitions::default().program(name, None).expect("it is shipped")).expect("a room")

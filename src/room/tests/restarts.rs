@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::room::SavedRoom;
-use crate::room::definitions::File;
+use crate::room::wire::File;
 
 const TOKENS: [&str; 4] = ["a", "b", "c", "d"];
 const STEPS: &str = "crash leader, crash follower, resume, isolate n1, heal, timeout n2, pause n3, put c1 x 1, get c2 k, \

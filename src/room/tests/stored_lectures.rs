@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use crate::room::definitions::{Definitions, File, Program};
+use crate::room::definitions::{Definitions, Program};
+use crate::room::wire::File;
 use crate::scenario::{self, Scenario, ScriptAction};
 use crate::story::lecture::{Lecture, Story};
 

@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use tempfile::TempDir;
 
 use super::*;
-use crate::room::definitions::File;
+use crate::room::wire::File;
 
 fn open(folder: &Path) -> Result<(Store, Loaded<String>), String> {
     Store::open(folder)

@@ -1,0 +1,29 @@
+//! The scene on screen, which is by far the largest message.
+
+use serde::Serialize;
+use serde_json::Value;
+use serde_json::value::RawValue;
+
+/// It comes before the `Room` that names it. Members of teams get none.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Scene {
+    /// Grows with every new picture, also across restarts.
+    pub id: u64,
+    /// The views, as `picture.rs` packs them for `www/room/unpack-scene.js`.
+    #[cfg_attr(test, ts(skip))]
+    pub tables: Box<RawValue>,
+    /// What the protocol calls an epoch.
+    pub epoch: &'static str,
+    /// Of the script. Without it, the page tells `events`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sentence: Option<String>,
+    #[cfg_attr(test, ts(type = "Array<Event>"))]
+    pub events: Value,
+    /// Whether to show the end without a motion, as after `back`.
+    pub is_finished: bool,
+    /// Milliseconds until the master plays on by itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rest: Option<u128>,
+}
