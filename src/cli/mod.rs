@@ -1,4 +1,7 @@
-//! The command line. Each command has a module.
+//! The command line: its arguments, the dispatch, and a module for each small command.
+//!
+//! The large commands live with their products: `master`, `apply` and `steer` in `room/`, and `node` and `cluster` in
+//! `server/`. All of them read and print through `host/`.
 //!
 //! Exit status of all commands: 0 if everything went as expected, 1 if an invariant is broken or an expectation does
 //! not hold, 2 if the input is invalid. An error is one sentence on standard error.

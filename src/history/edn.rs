@@ -19,6 +19,7 @@ impl<'a> Edn<'a> {
             match &bytes[start..] {
                 [] => return Ok(None),
                 [0..=b' ' | b',', ..] => start += 1,
+                // A no-break space.
                 [0xc2, 0xa0, ..] => start += 2,
                 [b';', ..] => start = end_of(start, |byte| *byte == b'\n'),
                 [b'(' | b')' | b'[' | b']' | b'{' | b'}', ..] => break start + 1,
@@ -31,6 +32,7 @@ impl<'a> Edn<'a> {
                     });
                     break start + length.ok_or(CUT_OFF)? + 2;
                 }
+                // It discards the next form.
                 [b'#', b'_', ..] => break start + 2,
                 [b'\\', ..] | [b'#', b'#' | b'\'', ..] => break end_of(start + 2, ends_word),
                 [b'#', ..] => start = end_of(start, ends_word),

@@ -12,7 +12,8 @@ use super::number::Number;
 use crate::protocol::listed;
 use crate::types::{did_you_mean, excerpt};
 
-/// The most fields of an object, and the most names of unknown fields in a file.
+/// The most fields of an object, and the most names of unknown fields in a file. Each lookup of a field reads all of
+/// them.
 pub(super) const MAX_FIELDS: usize = 1_000;
 
 /// A value as it stands in the file.
@@ -160,6 +161,7 @@ impl<'a> Objects<'a> {
         Ok(object)
     }
 
+    /// Says what is wrong in the words of somebody who edits the file, and moves `line` there.
     fn explain(&mut self, error: &serde_json::Error) -> String {
         let line = self.rest.split('\n').nth(error.line().saturating_sub(1)).unwrap_or_default();
         let at = (0..error.column()).rfind(|at| line.is_char_boundary(*at)).unwrap_or(0);

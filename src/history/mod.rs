@@ -1,5 +1,40 @@
 //! Reads a history as other programs write it, refuses what it does not understand, and puts the verdict into words. The
-//! command `check` and the page both use this, so they say the same.
+//! command `check` and the page both use this, so they say the same. In the page, a worker keeps the file and hands out
+//! only the requests in view.
+//!
+//! # From a file to a verdict
+//!
+//! 1. The content shows the format. Ours has one JSON object for each request, with the times of its call and its return.
+//!    Those of Jepsen and Porcupine have two events for each, in the order of time.
+//! 2. Each reader makes [`Operation`]s of it, and remembers the line and the words of each for the report.
+//! 3. The user names a model of the store, or the words and operations of the file suggest one.
+//! 4. `check::linearizability` searches for an order, key by key. If there is none, it finds a few requests that
+//!    contradict each other, and `report.rs` explains them.
+//!
+//! # Why the readers refuse so much
+//!
+//! A misread history gives a wrong verdict, and nothing shows that it is wrong. A request without an answer fits into any
+//! order, so an answer under a misspelt name would make a broken store look linearizable. A timeout that is taken for a
+//! refusal would make a correct one look broken. So the readers accept any spelling whose meaning is certain, and
+//! otherwise name the line and what they expected.
+//!
+//! EDN has its own scanner, because the crate clojure-reader refuses a whole file for values such as `12N` or `##NaN`,
+//! which Jepsen prints into errors.
+//!
+//! # Which search judges
+//!
+//! `check::linearizability` has three searches. `online.rs` follows a live run answer by answer, and plays no part here.
+//! `general/` takes any model, and is compared with brute force. `search.rs` knows only the playground's two stores;
+//! released programs rely on its steps, and on conflicts that are never local. `store.rs` chooses between the last two.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `requests.rs`, `row.rs`, `answer.rs` | our format: a whole file, one request, its `result` |
+//! | `unknown_fields.rs` | finds an answer that stands under another name |
+//! | `events/` | the formats of Jepsen and Porcupine |
+//! | `json.rs`, `edn.rs` | the scanners, which borrow from the text and do not copy it |
+//! | `number.rs`, `texts.rs` | exact times; the names of operations, and shared keys and values |
+//! | `report.rs` | the sentences of the verdict |
 
 mod answer;
 mod edn;
@@ -21,10 +56,11 @@ pub(crate) use report::Refusal;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) use row::FORMAT;
 
-/// The default limit of the search for one key.
+/// The default limit of the search for one key. A step keeps about four bytes, so this bounds the memory, too.
 pub const STEPS: u64 = 200_000_000;
-/// The most that a file may have.
+/// The most that a file may have. All of it stays in memory, for the words of the report.
 pub const MAX_MEGABYTES: u64 = 512;
+/// A file of very short requests would need many times its own size in memory.
 const MAX_REQUESTS: usize = 2_000_000;
 
 /// A history, and what its file says about each request.
@@ -39,7 +75,9 @@ pub struct HistoryFile<'a> {
     pub(crate) failed: usize,
     /// Why a verdict of "linearizable" may say less than it seems to.
     pub(crate) warnings: Vec<String>,
+    /// Whether the user has chosen the model, and not the file.
     is_model_named: bool,
+    /// Whether the requests have `"overwrite":true`.
     says_overwrite: bool,
     /// The first line with a get whose answer is `"value":null`.
     null_read: Option<usize>,

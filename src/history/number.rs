@@ -5,7 +5,7 @@ use std::fmt;
 
 use chrono::{DateTime, FixedOffset, NaiveDateTime};
 
-/// The most digits on each side of the point.
+/// The most digits on each side of the point. An `i128` holds 38.
 const DIGITS: usize = 36;
 const ONE: i128 = 10_i128.pow(36);
 

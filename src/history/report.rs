@@ -1,4 +1,8 @@
 //! The sentences of the answer.
+//!
+//! "Not linearizable" alone helps nobody, and the cause is often in the file or in the choice of the model. So a refusal
+//! lists the conflicting requests in the words and lines of the file, says what the verdict has assumed, and names another
+//! model if that would accept them.
 
 use super::json::Json;
 use super::{HistoryFile, events};
@@ -121,6 +125,7 @@ impl HistoryFile<'_> {
             _ => self.kv(),
         };
         let is_linearizable = |requests: &[_]| {
+            // This is only a hint, so it gets far fewer steps than the verdict, and is left out if they do not suffice.
             let steps = max_steps.min(1_000_000 + 20 * requests.len() as u64);
             matches!(other.judge(requests, steps), Judgement::Linearizable { .. })
         };

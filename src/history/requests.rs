@@ -1,4 +1,7 @@
 //! Reads our own format: one JSON object per request, with the times of its call and its return.
+//!
+//! The search needs only the order of the times. So they are read exactly, sorted at the end, and replaced by their
+//! ranks. Equal times get the same rank.
 
 use super::json::Objects;
 use super::number::Number;
@@ -8,7 +11,7 @@ use super::unknown_fields::UnknownFields;
 use super::{HistoryFile, Source, answer};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 
-/// Each time is replaced by its rank.
+/// An error names the file and the line, and also the request if the line has several.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
     let (mut file, mut reader) = (HistoryFile::new("requests", Store::Create), Reader::default());
     let mut objects = Objects::new(text);
@@ -70,6 +73,7 @@ impl Reader {
         Ok(())
     }
 
+    /// Makes the checks that need the whole file, and gives the times their ranks.
     fn finish<'a>(mut self, name: &str, mut file: HistoryFile<'a>) -> Result<HistoryFile<'a>, String> {
         let (requests, unknown) = (&mut file.operations, self.unknown.clause());
         if requests.is_empty() {

@@ -1,4 +1,5 @@
-//! Reads the fields of one request.
+//! Reads the fields of one request in our format. Known fields are taken out of the object, so that what is left can be
+//! searched for a misspelling of one that is missing.
 
 use super::answer;
 use super::json::{Json, Object};

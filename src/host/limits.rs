@@ -13,7 +13,7 @@ const MAX_STEPS_BEYOND_SPAN: u64 = 50_000;
 /// Asking the system for the memory takes much longer than a step.
 const MEASURE_EVERY: u64 = 1_024;
 
-/// The limits of one run.
+/// The limits of one run: its length, its steps and its memory.
 pub(crate) struct Limits {
     /// How long the run is to last, as far as that is known before.
     end: Time,

@@ -1,4 +1,27 @@
 //! What the commands need from the computer that they run on: input, output, private files, sockets and the served site.
+//!
+//! The simulation below this module reads no file and prints nothing. The commands above it, in `cli/`, `room/` and
+//! `server/`, all meet the same troubles: a file that Notepad has saved as UTF-16, a pipe whose reader has left, a full
+//! disk, a name with control characters. Each of these is handled here once, so that all commands behave alike and say
+//! what is wrong in one sentence.
+//!
+//! # Input and output
+//!
+//! A user's file enters through [`input`], which knows the usual encodings and has a limit for each kind of file. Text and
+//! result files leave through [`output`], which never writes over an input, and replaces a file completely or not at all.
+//! A test in `tests/native/cli/printing.rs` lists the few files that write in another way: those that keep the state of
+//! a master or a node, build the page or write a new crate, and `steer`, which takes over the terminal.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `input.rs` | reads a user's file or standard input |
+//! | `output/` | standard output, standard error and result files; the exit status after a lost output |
+//! | `scenario_file.rs`, `bug_runs.rs` | finds the scenario that a name stands for: a file, a shipped one, or `bug/NAME` |
+//! | `limits.rs`, `memory.rs` | stops a run that takes too long; how much memory this process has and may get |
+//! | `private_files.rs` | durable files that only their owner can read, and locks |
+//! | `net.rs` | listening, accepting, signals and secrets, for the master and for nodes |
+//! | `site/` | finds or builds the page, and hands out its files |
+//! | `source.rs` | the source of this program, for the page and for new crates |
 
 // First, because its macros apply only to what follows.
 #[macro_use]

@@ -1,4 +1,4 @@
-//! What the master and real nodes share as servers.
+//! What the master and real nodes share as servers: listening, a bounded number of connections, signals and secrets.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -34,7 +34,7 @@ where
     let mut open: VecDeque<JoinHandle<_>> = VecDeque::new();
     loop {
         let Ok((stream, _)) = listener.accept().await else {
-            // Most likely there are too many open files.
+            // Most likely there are too many open files. A pause lets some of them close.
             tokio::time::sleep(Duration::from_millis(50)).await;
             continue;
         };

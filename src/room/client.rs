@@ -1,4 +1,8 @@
 //! How `apply` and `steer` find a master and talk to it. `wire/` has the messages.
+//!
+//! A master of this user on this computer needs no options: it has announced its address and its folder, where the key
+//! is. Any other is named with `--master`, and gets only a key that the user names, too. So a mistyped address never
+//! receives the key of a local master.
 
 use std::collections::VecDeque;
 use std::io::{self, ErrorKind, Read};
@@ -23,8 +27,9 @@ use crate::types::excerpt;
 const KEY_VARIABLE: &str = "RAFT_PLAYGROUND_KEY";
 /// For each stage of connecting, and for sending.
 const NETWORK_TIME: Duration = Duration::from_secs(10);
+/// Longer than a master waits for a room, so that its own error arrives first. An `apply` also plays all its scripts.
 const REPLY_TIME: Duration = Duration::from_secs(120);
-/// Of a message after zlib.
+/// Of a message after zlib, which could otherwise fill the memory from a few bytes.
 const MAX_MESSAGE_BYTES: u64 = 64 << 20;
 
 // No doc comment: clap would use it as the description of each command that has these arguments.

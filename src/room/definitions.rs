@@ -25,8 +25,11 @@ const SHIPPED_LECTURES: [(&str, &str); 2] = [
 ];
 /// Of a file, and of a lecture with its scenarios. A room saves its program with each step.
 const MAX_BYTES: usize = MB;
+/// Of one `apply`. Even if JSON takes six bytes for each of these, they fit into one message of a presenter.
 const MAX_APPLY_BYTES: usize = 2 * MB;
+/// Of all revisions. They are never removed, and each `apply` writes all of them as one file.
 const MAX_HISTORY_BYTES: usize = 64 * MB;
+/// In characters. A name appears in the overview, and is the default name of its rooms.
 const MAX_NAME: usize = 64;
 /// Of a scenario, which a room plays again after a restart.
 const MAX_STEPS: u64 = 200_000;

@@ -1,3 +1,5 @@
+//! Applying files: names, revisions and their IDs, lectures with their scenarios, and the limits.
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

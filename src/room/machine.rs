@@ -1,4 +1,10 @@
 //! The state of a room, and the commands that change it. `wire/commands.rs` describes the commands.
+//!
+//! A participant is known only by a *token*, which the phone makes up and keeps. So nobody needs an account, and a phone
+//! that reloads finds its answer, its write and its team again.
+//!
+//! Each change raises a version, by which the master sees whether there is anything to save. Who is connected is not a
+//! part of that state, since no connection outlives the master.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,7 +22,8 @@ use super::wire::{Command, RoomState, SavedRun};
 use super::writes::Writes;
 use crate::scenario::Scenario;
 
-/// The most participants that a room knows. Each has at most one answer, and one write that waits.
+/// The most participants that a room knows: as many as the master has connections for. Each has at most one answer and
+/// one write that waits, so this also bounds the file that each command saves.
 pub(super) const MAX_PARTICIPANTS: usize = 2_000;
 
 #[derive(Clone, Copy)]

@@ -1,4 +1,8 @@
 //! Questions to the class, and the counts of their answers.
+//!
+//! A poll is open, then closed with its counts on screen, and then revealed with the solution. Participants see no counts
+//! while it is open, so nobody can follow the majority. Only the current poll knows who has answered what; of earlier
+//! ones, the room keeps just the counts.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +13,7 @@ use super::picture::without_nulls;
 use super::wire;
 pub(super) use super::wire::PollPhase as Phase;
 
-/// The most polls of a room.
+/// The counts of all polls are a part of the file that each command saves, so their number needs a bound.
 const MAX_POLLS: usize = 500;
 
 #[derive(Clone, Serialize, Deserialize)]

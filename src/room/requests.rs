@@ -1,4 +1,7 @@
 //! The simulated clients of a room with their requests, for `steer`. The run must be [recorded](Playground::record).
+//!
+//! The summaries go out with every overview, so they are small. The messages of one request need a replay, and are found
+//! only when a presenter selects it.
 
 use super::wire::{ClientSummary, RequestMessage, RequestSummary};
 use crate::check::RequestRow;
@@ -8,11 +11,13 @@ use crate::playground::request_trace::{Fate, TracedMessage};
 use crate::sim::{LastAnswer, LossReason};
 use crate::types::{ClientId, Process};
 
+/// The requests of each client that the overview carries. More would lengthen every overview.
 const LATEST: usize = 4;
 /// How many steps after a request are searched for its messages. The room waits for their replay.
 const MAX_STEPS: u64 = 20_000;
+/// A request that never gets an answer can be retried very often, and a reply must stay small.
 const MAX_MESSAGES: usize = 500;
-/// An AppendEntries names all its entries.
+/// Of the text of one message, since an AppendEntries names all its entries.
 const MAX_LETTERS: usize = 300;
 
 fn duration(row: &RequestRow) -> Option<u64> {

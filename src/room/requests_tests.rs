@@ -1,3 +1,5 @@
+//! The statistics of simulated clients, and the messages of one request.
+
 use super::*;
 use crate::playground::settings::Settings;
 use crate::playground::{open, protocols};

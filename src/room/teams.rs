@@ -1,5 +1,9 @@
 //! Participants play the nodes in teams. The run is deterministic, so a copy of it tells when a node will have to decide.
 //! The room waits before that step and asks the team, whose answer changes nothing: the core then does what Raft does.
+//!
+//! If each decision had its own turn, most of the class would wait most of the time. So a *round* gathers the decisions
+//! that follow each other and are independent: each is of another node, its message is already in flight when the round
+//! begins, and nothing that the node knows changes before the message arrives.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +14,8 @@ use super::wire::{self, Card, Outcome, Question, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
 
-/// The decisions of a round lie within so many steps.
+/// The decisions of a round lie within so many steps. Looking further ahead could find more of them, but the room waits
+/// for that replay.
 const MAX_ROUND_STEPS: u64 = 200;
 
 /// A team has the index of its node.
@@ -41,7 +46,9 @@ struct Decision {
     team: usize,
     card: Card,
     question: Question,
+    /// What Raft does.
     is_yes: bool,
+    /// The report of the rules that give this answer.
     rules: Vec<u64>,
     is_skipped: bool,
     /// By token.

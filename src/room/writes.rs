@@ -1,4 +1,8 @@
 //! The writes of participants. They wait in one queue for the clients of the cluster of the class.
+//!
+//! That cluster has a few simulated clients, each with one request at a time, while a hall has hundreds of phones. So a
+//! write waits for a free client, travels as its request, and ends with its answer. A participant can have only one such
+//! write, which keeps the queue fair and bounded.
 
 use std::collections::{BTreeMap, VecDeque};
 

@@ -1,4 +1,8 @@
 //! The writes that are on their way to the disk, and the messages that wait for them.
+//!
+//! A node must not promise what it could forget, so a vote or an acknowledgement is held here until its write is synced.
+//! Writes reach the disk in their order, so one counter tells which messages may leave. The age of the oldest write also
+//! tells how slow the disk is.
 
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
@@ -7,9 +11,9 @@ use crate::protocol::After;
 use crate::raft::{Entry, Message, Write};
 use crate::types::NodeId;
 
-/// A wait for the disk that the operator should know of.
+/// A wait for the disk that the operator should know of: it comes close to the default election timeout.
 const SLOW_TIME: Duration = Duration::from_millis(250);
-/// The time between two such warnings.
+/// The time between two such warnings, since a slow disk would cause one with every write.
 const NOTICE_TIME: Duration = Duration::from_secs(10);
 
 #[derive(Default)]
@@ -55,6 +59,7 @@ impl Backlog {
         None
     }
 
+    /// The held messages whose writes are on the disk.
     pub(super) fn release(&mut self) -> Vec<(NodeId, Message)> {
         self.held.extract_if(.., |(write, ..)| *write <= self.flushed).map(|(_, to, message)| (to, message)).collect()
     }
@@ -69,6 +74,7 @@ impl Backlog {
         self.last_wait.max(self.wait(now))
     }
 
+    /// A warning about a slow write that has ended, or about one that takes so long that it may never end.
     pub(super) fn news(&mut self, id: NodeId, now: Instant) -> Option<String> {
         if self.told.is_some_and(|told| now < told + NOTICE_TIME) {
             return None;

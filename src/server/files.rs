@@ -1,4 +1,8 @@
 //! The files of a node: each is a line with its format, followed by records.
+//!
+//! The line is plain text, so that a person can tell what a file is, and a node can refuse one of a later release before
+//! it misreads it. All access goes through [`Folder`] and [`File`], which have only the operations whose order matters
+//! after a power cut.
 
 use std::io::{self, ErrorKind};
 
@@ -7,6 +11,7 @@ use serde::de::DeserializeOwned;
 
 use super::record::{self, HEADER_BYTES};
 
+/// The disk format. docs/CONTRIBUTING.md says what a change needs.
 const FORMAT: u32 = 1;
 /// The remedy for a node that has lost something.
 pub(super) const REPLACE: &str = "remove this node from the cluster, and add it again with --join and an empty folder";
@@ -36,6 +41,7 @@ fn format_line(name: &str) -> String {
     format!("raft-playground {name} {FORMAT}\n")
 }
 
+/// Appends records. It counts the bytes, because the header of a record depends on its position.
 pub(super) struct Writer {
     pub file: Box<dyn File>,
     pub position: u64,
@@ -60,6 +66,7 @@ impl Writer {
     }
 }
 
+/// Reads the records of a file, which it holds in memory.
 pub(super) struct Reader {
     pub path: String,
     bytes: Vec<u8>,
@@ -82,6 +89,7 @@ impl Reader {
         }
     }
 
+    /// The next record, if it is intact.
     pub(super) fn content(&mut self) -> Option<&[u8]> {
         let content = record::content(&self.bytes[self.position..], self.position as u64)?;
         self.position += HEADER_BYTES + content.len();

@@ -10,6 +10,7 @@ use crate::protocol::AdminCommand;
 use crate::raft::Hosted;
 use crate::types::{NodeId, NodeSet};
 
+/// Longer than for a request, since a new voter has to catch up first. After it, the operator can ask again.
 pub(super) const GOAL_TIME: Duration = Duration::from_secs(10);
 /// A learner that lacks more committed entries would hold up the cluster as a voter (dissertation, §4.2.1).
 const CAUGHT_UP: u64 = 1000;

@@ -15,8 +15,10 @@ use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
 use crate::types::Text;
 
-/// All nodes must agree on these two, so a change needs a new version of the wire format.
+/// All nodes must agree on these two, so a change needs a new version of the wire format. More shards make a copy
+/// dearer, and fewer the first write to each shard after it. A million keys give about 60 in each.
 const SHARDS: u16 = 1 << 14;
+/// A retry is recognised for at least so many later writes with an ID. Each costs memory, and room in every snapshot.
 const REMEMBERED_IDS: u64 = 1_000_000;
 
 /// The store has the cluster ID under a key that no client can name. So the first proposal wins, as with any put, and the

@@ -1,9 +1,9 @@
-//! What a node tells Prometheus, in its text format.
+//! What a node tells Prometheus, in its text format. `status.rs` chooses the metrics.
 
 use std::fmt::{Display, Write};
 use std::time::Duration;
 
-/// The upper bounds of the buckets, in microseconds.
+/// The upper bounds of the buckets, in microseconds: three for each power of ten, up to the time limit of a request.
 const BOUNDS: [u64; 14] =
     [250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000, 2_500_000, 5_000_000];
 

@@ -1,8 +1,56 @@
-//! A real server, without its sockets, threads and file system: `node/` brings those.
+//! A real server: the Raft core of the simulation, with TCP connections and a log on the disk.
 //!
-//! A [`Replica`] drives the Raft core. It takes requests, frames from peers and the time, and returns frames to send and
-//! writes for the [`Storage`]. Any node serves clients. It hands a write to the leader and answers when it applies the
-//! entry itself; for a read, it asks the leader how far it must apply the log first.
+//! The files of this folder are its logic. They open no socket and no file; `node/` brings those. A [`Replica`] gets the
+//! time as an argument, and the [`Storage`] gets its files through a trait. So `tests/simulation/` runs the code that
+//! ships in one thread, on a disk that loses what was not synced.
+//!
+//! ```text
+//!   clients, peers --> Replica --frames--> peers
+//!                       |   ^
+//!                 Batch v   | Flushed
+//!                      Storage --> Folder
+//! ```
+//!
+//! # Driving the core
+//!
+//! The replica carries out the effects of the core, as the simulation does. It takes requests, frames from peers and the
+//! time, and returns frames to send and writes for the storage. The core says which write each message must wait for, so
+//! the disk works while the replica goes on.
+//!
+//! The state machine is kept outside the core (`raft/hosted.rs`), because the one inside is made to be hashed and shown,
+//! not to hold a million keys. So the replica applies committed entries itself, and another thread encodes snapshots
+//! from a copy that shares its memory.
+//!
+//! # Clients
+//!
+//! Any node serves clients. A follower forwards a write, and answers when it applies the entry itself; the leader sends it
+//! the commit index without waiting for the next heartbeat. All reads that wait at a node share one follower read of the
+//! core (dissertation, §6.4).
+//!
+//! There are no sessions, and the core's client numbers only mark kinds of requests. A write is known by 64 bits of the
+//! SHA-256 of its request ID. The state machine remembers its outcome and a digest of its command, so a retry gets the
+//! same answer, and a reused ID is an error and no false success.
+//!
+//! # A name and its disk
+//!
+//! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Three files guard
+//! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of a
+//! log, and `identity.rs` for the folder of another cluster. What they store and send follows the fields of disk format 1
+//! and wire format 1, where release 0.1.2 ignores it.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `replica/`, `settings.rs` | drives the core; its options |
+//! | `writes.rs`, `reads.rs`, `goals.rs` | what clients and operators wait for |
+//! | `machine.rs` | the store, and the outcomes of writes with an ID |
+//! | `backlog.rs` | writes on their way to the disk, and the messages that wait for them |
+//! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
+//! | `storage.rs`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
+//! | `identity.rs`, `joining.rs`, `synced.rs` | the three guards |
+//! | `wire.rs` | the frames between nodes |
+//! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
+//! | `node/` | the command `node`: sockets, routes, threads and the real folder |
+//! | `cluster/` | the command `cluster`, which starts several nodes and serves their page |
 
 mod backlog;
 mod files;
@@ -43,12 +91,12 @@ pub(crate) use wire::Packet;
 use crate::kv::KvError;
 use crate::types::{ClientId, Text};
 
-// docs/limits.md states these numbers.
+/// docs/limits.md states these numbers. An entry cannot be split, so the largest key and value must fit into one frame.
 pub(crate) const KEY_BYTES: usize = 4 << 10;
 pub(crate) const VALUE_BYTES: usize = 256 << 10;
-/// After so long without a write, the log is sealed.
+/// After so long without a write, the log is sealed. That costs two fsyncs, so it waits for a pause.
 pub(crate) const QUIET_TIME: Duration = Duration::from_millis(100);
-/// How long a node tries to serve a read or a write.
+/// How long a node tries to serve a read or a write. With the default timeouts, that outlasts several elections.
 pub(crate) const REQUEST_TIME: Duration = Duration::from_secs(5);
 
 // The core knows a request by a client and a number. Here the "client" is a kind of request, and the number has 64 bits.

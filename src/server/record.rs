@@ -5,6 +5,7 @@
 
 use serde::Serialize;
 
+/// The three numbers.
 pub(crate) const HEADER_BYTES: usize = 12;
 
 fn header(position: u64, length: u32, checksum: u32) -> [u8; HEADER_BYTES] {

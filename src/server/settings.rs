@@ -18,13 +18,19 @@ impl Settings {
     /// The options of `preset = "practice"`, with sizes for a real network. `election` is the shortest election timeout.
     pub(crate) fn new(election: Span, snapshot_every: Option<u64>) -> Settings {
         let config = Config {
+            // The default gives elections after 300 to 450 ms, and a heartbeat every 50 ms. So several heartbeats can be
+            // lost without an election.
             election: Spread { min: election, max: Span(election.0 * 3 / 2) },
             heartbeat: Span(election.0 / 6),
+            // One message, which must stay well below the 4 MB of a frame.
             batch: 4096,
             batch_bytes: 1 << 20,
+            // What may be on its way to one follower. It bounds the throughput over a long round trip.
             window: 64,
             window_bytes: 32 << 20,
+            // Bounds the memory of a leader that commits nothing.
             uncommitted_bytes: 512 << 20,
+            // One part of a snapshot. Larger ones would hold up the leader.
             chunk: 64 << 10,
             // The server does these itself.
             snapshot_every: 0,

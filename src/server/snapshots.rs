@@ -1,4 +1,7 @@
 //! When a node takes a snapshot. Another thread encodes and writes it, from a copy of the state machine.
+//!
+//! The node goes on serving meanwhile. Only when the snapshot is on the disk does the core drop its entries, except for
+//! those that a follower may still need: to send a few entries is far cheaper than to send the whole store.
 
 use std::sync::Arc;
 

@@ -19,8 +19,10 @@ use crate::types::{LogIndex, NodeId, Term, Text};
 
 /// Without a question for so long, the node stops recording.
 const PATIENCE: Duration = Duration::from_secs(3);
+/// The record keeps so many steps. A page that comes later than that learns that there is a gap.
 const STEPS: usize = 256;
-/// A busy node records only the first [`BURST`] steps in each such time, and those of elections.
+/// A busy node records only the first [`BURST`] steps in each such time, and those of elections. Each step builds a
+/// view, and a page that replays in slow motion could not show more anyway.
 const PERIOD: Duration = Duration::from_millis(200);
 const BURST: u32 = 64;
 /// How many entries of a log, keys of a store, and characters of a key or a value the page gets.

@@ -1,4 +1,23 @@
 //! `raft-playground serve`: the whole site on this computer, also with the user's file or protocol.
+//!
+//! The site has up to three [`Part`]s. The page comes from [`crate::host::site`]. The user's file and the user's protocol
+//! lie over it, and are made again whenever their sources are saved; the page then reloads, or shows the error.
+//!
+//! # A protocol of the user
+//!
+//! The `main` of the user's crate registers a protocol and calls [`crate::main`]. Natively, that is the command line.
+//! There, `serve` compiles the same program to wasm, where `main` runs when the module starts, and serves this module in
+//! place of all packages. So the user needs neither Node nor a wasm tool.
+//!
+//! A panic in such a protocol crashes one node and breaks the invariant `no-panic`, so searches, the shrinker and time
+//! travel need no code for panics. Wasm cannot unwind: there, each call of a node goes through JavaScript, which catches
+//! the trap (`src/panics.rs`). Raft and Multi-Paxos avoid this cost with `CATCH_PANICS = false`.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `routes.rs` | answers the browser, from the first part that has a file |
+//! | `watch.rs` | makes a part again after a change |
+//! | `own_crate.rs` | compiles the user's crate for the page |
 
 #[cfg(feature = "serve")]
 mod own_crate;

@@ -1,5 +1,17 @@
 //! Reads the histories of Jepsen and Porcupine, in which a request is two events: its invocation and its completion.
 //! The order of the events is the order of time.
+//!
+//! Events come as maps of EDN, as objects of JSON, or as lines of Jepsen's log. A process has one request at a time, so
+//! its next completion belongs to its last invocation. The type of the completion says what has happened:
+//!
+//! | type | meaning |
+//! | --- | --- |
+//! | `ok` | the request has taken effect |
+//! | `fail` | it has not, so it is left out |
+//! | `info`, or no completion | it may take effect at any later time, or never |
+//!
+//! One failure is an answer: in a log, a compare-and-set that fails without a reason has found another value. That holds
+//! only if all other failures of the log have their reasons.
 
 use std::collections::HashMap;
 

@@ -113,6 +113,7 @@ pub(crate) fn exit_status(status: ExitCode, keeps_verdict: bool) -> ExitCode {
 /// From now on, ends the program if it works for nobody: standard output is gone, as after `| head`, and there are no files
 /// to write.
 pub(crate) fn end_when_unread() {
+    // Five looks a second cost next to nothing, and add little to `UNREAD_TIME`.
     let watch = || {
         while !is_stdout_lost() && !is_reader_gone() {
             std::thread::sleep(Duration::from_millis(200));

@@ -46,6 +46,7 @@ impl Site {
         } else {
             shipped_content(name, bytes.clone())
         };
+        // Another content would have another name, so a browser may keep this one for a year.
         let cache = if has_hash(name) { "max-age=31536000, immutable" } else { "no-cache" };
         Some(([(CACHE_CONTROL, cache), (ETAG, &packed.etag), (VARY, "accept-encoding")], response).into_response())
     }

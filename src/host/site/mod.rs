@@ -1,4 +1,23 @@
 //! The site that `serve`, the master and `cluster` hand to browsers.
+//!
+//! Each of them holds all files of `dist/` in memory, so no path in a request can lead outside the site, and a later build
+//! cannot change files under a running server.
+//!
+//! # How the page is found
+//!
+//! Cargo or the user may delete the folder from which a program was installed. So `build.rs` includes that source in the
+//! program ([`source`](super::source)), unless it is a clone, where each edit of the page would compile the program again.
+//! That gives three cases:
+//!
+//! - In a **clone**, the page is its `dist/`, which is built first if a source is newer.
+//! - A **packed crate** contains `dist/`, so the page is a part of the program.
+//! - From **any other source**, such as cargo's copy of a git repository, the page is built once, in the user's cache.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `page.rs` | finds the page in these three ways |
+//! | `responses.rs` | the names of hosts and files in a request; content types, redirects and errors |
+//! | `compressed.rs` | the site for many browsers at once, with gzip and ETags |
 
 #[cfg(feature = "room")]
 pub(crate) mod compressed;

@@ -1,4 +1,8 @@
-//! Who is the presenter: whoever has the key, or a ticket that is exchanged for it. Only tickets appear in addresses.
+//! Who is the presenter: whoever has the key, or a ticket that is exchanged for it.
+//!
+//! Only tickets appear in addresses, because a terminal or an address bar may be on the projector. A ticket works once and
+//! expires, and the one that the master prints at its start works only on the master's computer, unless that is behind a
+//! proxy.
 
 use std::sync::Mutex;
 use std::time::SystemTime;
@@ -6,7 +10,7 @@ use std::time::SystemTime;
 use super::limits::TICKET_TIME;
 use crate::host::net::{is_same_secret, random_hex};
 
-/// A further ticket replaces the oldest one.
+/// A further ticket replaces the oldest one, so unused ones need no timer to go away.
 const TICKETS: usize = 32;
 
 pub(super) struct Access {

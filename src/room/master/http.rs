@@ -1,4 +1,5 @@
-//! Accepts connections, and answers their requests. All redirects are relative, because a proxy may add a path.
+//! Accepts connections, and answers their requests: the WebSocket, a file of the site, or the code of a room, which leads
+//! to the page for phones. All redirects are relative, because a proxy may add a path.
 
 use std::convert::Infallible;
 use std::io::{self, ErrorKind};
@@ -48,7 +49,8 @@ async fn connection(stream: TcpStream, master: Arc<Context>) -> io::Result<()> {
     http.serve_connection(TokioIo::new(stream), service).with_upgrades().await.map_err(io::Error::other)
 }
 
-/// Also a mistyped one, for which the page asks again.
+/// The code in a path such as `/kq7m`. One character more or less counts as a mistyped code, for which the page asks
+/// again.
 fn typed_code(path: &str) -> Option<String> {
     let code = path.trim_matches('/').to_ascii_uppercase();
     ((3..=5).contains(&code.len()) && code.chars().all(|c| c.is_ascii_alphanumeric())).then_some(code)

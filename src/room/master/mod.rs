@@ -1,6 +1,37 @@
 //! `raft-playground master`: the site, and live rooms that a whole class shares.
 //!
-//! One thread serves all connections, and never blocks. Each room has a thread of its own.
+//! # Threads
+//!
+//! One thread serves all connections, and never blocks. Each room has a thread of its own, so a long replay in one room
+//! delays neither the sockets nor another room. Work on the master as a whole, such as `apply`, runs on tokio's threads
+//! for blocking work.
+//!
+//! # Nothing is shown before it is saved
+//!
+//! The thread of a room takes all commands that have arrived, in their order, and saves the room once. Only then does it
+//! publish and reply. So a class that answers at the same moment shares its fsyncs, and whatever a client has seen
+//! survives a crash. If the save fails or a command panics, the room returns to its saved state.
+//!
+//! # States, not changes
+//!
+//! Each message is serialized once, and a connection holds only pointers to the latest ones. So a slow phone skips scenes
+//! and needs no queue, and a late one needs no history.
+//!
+//! # Who may do what
+//!
+//! The *presenter* has the key from the master's folder, and may do everything. A *participant* knows the code of a room,
+//! and may answer, write and decide in it. A *screen* only watches. Participants and screens are *guests*, whose messages
+//! and connections have tight limits.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `http.rs`, `address.rs` | the routes; the addresses and names under which the master answers |
+//! | `access.rs` | the key, and the tickets that stand for it in links |
+//! | `socket.rs`, `commands.rs` | one WebSocket; one of its requests |
+//! | `rooms.rs`, `room_thread.rs` | all rooms and definitions; the thread of one room |
+//! | `push.rs`, `overview.rs` | the latest messages of a connection; the one about the whole master |
+//! | `store/` | the state on disk, and how `apply` and `steer` find a master |
+//! | `limits.rs` | what a client may use |
 
 mod access;
 mod address;

@@ -1,4 +1,7 @@
 //! What presenters see of the whole master: definitions, rooms and warnings.
+//!
+//! Each room's thread puts its summary here, so that nobody has to ask a busy room for it. After each change the overview
+//! is serialized once, for all presenters.
 
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
@@ -10,7 +13,7 @@ use crate::host::output;
 use crate::room::definitions::Definitions;
 use crate::room::wire::{self, Push, RoomState, RoomSummary};
 
-/// A further warning replaces the oldest one.
+/// A further warning replaces the oldest one, since every overview carries all of them.
 const WARNINGS: usize = 20;
 /// How long a room waits for standard error, which blocks while a pipe is full or the user holds the terminal.
 const PRINT_TIME: Duration = Duration::from_millis(500);

@@ -11,7 +11,8 @@ pub(super) type Shared = Option<Arc<Message>>;
 
 #[derive(Clone, Default)]
 pub(super) struct Latest {
-    /// In the order of sending.
+    /// In the order of sending: program, runs, scene, room, the tally or `you`, and notes. The overview uses only the
+    /// first.
     pub messages: [Shared; 6],
     /// Whether newer connections of the same participant have taken the place of this one.
     pub is_replaced: bool,

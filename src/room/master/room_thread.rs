@@ -1,5 +1,9 @@
 //! The thread of one room. It takes all commands that have arrived, in their order, and saves the room once. Only then does
 //! anybody learn of their effects.
+//!
+//! A turn has four stages: carry out the jobs, save, publish, reply. A job that panics may have left the room half
+//! changed, so the room returns to its saved state, and the other jobs of the turn run again without it. If the save
+//! fails, all of them fail.
 
 use std::io::Read;
 use std::sync::{Arc, mpsc};
@@ -18,11 +22,13 @@ use crate::panics;
 use crate::room::wire::{Push, Runs};
 use crate::room::{Room, SavedRoom};
 
-/// Between two tallies, and between two summaries for the overview. They change with each answer.
+/// Between two tallies, and between two summaries for the overview. They change with each answer, and nobody reads a
+/// number that changes faster.
 const THROTTLE: Duration = Duration::from_millis(100);
-/// Before a room plays on by itself again, after that has failed.
+/// Before a room plays on by itself again, after that has failed. A full disk would otherwise keep it failing at full
+/// speed.
 const RETRY: Duration = Duration::from_secs(5);
-/// As much as the main thread has.
+/// As much as the main thread has, so that a room can play whatever `run` can.
 const STACK_BYTES: usize = 8 << 20;
 
 pub(super) type Outcome = Result<Value, String>;

@@ -16,7 +16,9 @@ use crate::room::wire::{Applied, File, RoomState, Source};
 
 /// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and B.
 const CODE_CHARACTERS: &[u8] = b"CDFHJKMNPQRTVWX3479";
+/// Short enough to type from a projector. It gives 130,321 codes for at most [`ROOMS`] rooms.
 const CODE_LENGTH: usize = 4;
+/// In characters. A name is one line in the overview.
 const NAME_LENGTH: usize = 80;
 
 pub(super) struct Rooms {

@@ -16,7 +16,8 @@ const SILENCE: Duration = Duration::from_secs(2);
 /// Without an answer in this time it counts as lost. A ping waits for the commands before it.
 const PING_TIME: Duration = Duration::from_secs(8);
 
-/// The time before each attempt to connect again.
+/// The time before each attempt to connect again. It starts short for a master that only restarts, and stops growing so
+/// that one which comes back later is still found soon.
 fn backoff() -> impl Iterator<Item = Duration> {
     [250, 500, 1_000, 2_000].into_iter().chain(std::iter::repeat(4_000)).map(Duration::from_millis)
 }

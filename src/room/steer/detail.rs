@@ -1,4 +1,4 @@
-//! The text of the detail view.
+//! The text of the detail view: all that is known about the selected row, as paragraphs that `draw.rs` wraps.
 
 use ratatui::style::Stylize;
 use ratatui::text::Span;

@@ -12,7 +12,8 @@ use super::detail::detail;
 use super::tree::Item;
 use crate::host::output::printable;
 
-/// A narrower terminal shows either the tree or the detail view, and a lower one only the box that is in use.
+/// Columns and rows. A narrower terminal shows either the tree or the detail view, and a lower one only the box that is
+/// in use.
 const ROOMY: (u16, u16) = (70, 16);
 
 /// All text passes through here.
@@ -63,7 +64,7 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &mut App, list: &mut ListState, h
     for (lines, area) in [(banner, banner_area), (notice, notice_area), (keys, keys_area)] {
         frame.render_widget(Text::from(lines), area);
     }
-    // Without room for both halves, one gets all of it.
+    // The rows of the tree are short, so it gets the smaller half. Without room for both, one gets all of it.
     let halves = |area, has_both, prefers_right| match (has_both, prefers_right) {
         (true, _) => Layout::horizontal([Length((width / 5 * 2).min(48)), Fill(1)]).areas(area),
         (false, true) => [Rect::ZERO, area],

@@ -1,4 +1,17 @@
 //! The command `steer`: a terminal interface to the rooms of a master.
+//!
+//! It shows the master's overview as a tree of rooms, clients and requests, and sends commands to the selected room. It
+//! keeps no state of its own beyond the selection, so several presenters can steer at once.
+//!
+//! [`App`] turns keys and news into a new state and into commands, without input or output, which lets the tests press
+//! keys without a terminal or a master. The loop in this file draws that state, and another thread owns the connection.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `app.rs` | the state, and what each key does |
+//! | `tree.rs`, `detail.rs` | the rows on the left; the text on the right |
+//! | `draw.rs` | the layout, for any size of terminal |
+//! | `connection.rs` | the thread that talks to the master, and connects again |
 
 mod app;
 mod connection;

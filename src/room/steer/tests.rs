@@ -1,3 +1,5 @@
+//! The keys and the drawing of `steer`, without a terminal or a master. tests/room/steer.rs has both.
+
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;

@@ -1,4 +1,7 @@
 //! The tree of rooms, clients and requests, followed by the definitions.
+//!
+//! The rows are made anew from each overview. The selection and the open rows are kept by their names, so they stay on the
+//! same thing while rooms and requests come and go.
 
 use std::collections::HashMap;
 

@@ -1,3 +1,5 @@
+//! Seats, rounds and decisions, which are compared with the rules of the paper's Figure 2.
+
 use serde_json::{Value, json};
 
 use super::*;

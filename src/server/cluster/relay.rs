@@ -19,8 +19,10 @@ use crate::host::site::responses::{file_name, not_found, redirect};
 use crate::server::node::access::{Addresses, Secret, Unreachable, is_address, names_loopback};
 use crate::types::NodeId;
 
-/// A node that takes longer counts as silent.
+/// A node that takes longer counts as silent. The page gets all reports at once, so a suspended node delays the others
+/// by this much.
 const ANSWER_TIME: Duration = Duration::from_millis(500);
+/// Whatever listens at an address may answer without end.
 const REPORT_BYTES: u64 = 8 << 20;
 
 struct Relay {

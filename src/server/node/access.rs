@@ -1,4 +1,7 @@
 //! Where nodes are, and who may talk to them.
+//!
+//! Without a secret, a node neither listens nor connects beyond loopback. A web page can reach loopback through the user's
+//! browser, so the requests of pages are refused in any case. With a secret, every client and peer must send it.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -27,6 +30,7 @@ pub(in crate::server) type Addresses = BTreeMap<NodeId, String>;
 
 pub(in crate::server) fn is_address(text: &str) -> bool {
     let has_port = |address: Authority| address.port_u16().is_some() && !address.host().is_empty();
+    // The name of a host has at most 253 characters.
     text.len() < 300 && !text.contains('@') && text.parse().is_ok_and(has_port)
 }
 

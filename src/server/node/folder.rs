@@ -1,4 +1,4 @@
-//! The folder of a node in the file system.
+//! The folder of a node in the file system. It is locked while the node runs, since two nodes would destroy one log.
 
 use std::fs;
 use std::io::{self, ErrorKind, Seek, Write};

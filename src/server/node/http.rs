@@ -1,4 +1,8 @@
 //! The routes of a node. docs/real-cluster.md describes them.
+//!
+//! Each route checks its input, hands the replica a channel for the answer, and waits. A failure has a code for programs
+//! and a sentence for people. The code always tells a request that has changed nothing from one whose outcome is unknown,
+//! because only the first is safe to repeat without a request ID.
 
 use std::borrow::Cow;
 use std::convert::Infallible;
@@ -28,9 +32,11 @@ use crate::kv::{Command, KvError};
 use crate::server::{Failure, Goal, KEY_BYTES, REQUEST_TIME, Replica, Reply, VALUE_BYTES};
 use crate::types::{NodeId, Text, excerpt};
 
+/// The longest key is a part of the path, where it can take three bytes for one.
 const HEADER_BYTES: usize = 32 << 10;
-/// JSON can take six bytes for one.
+/// JSON can take six bytes for one. The rest is for the object around the value.
 const BODY_BYTES: usize = 6 * VALUE_BYTES + 1024;
+/// Of any parameter. The longest is a request ID, of which only a hash is kept.
 const ID_BYTES: usize = 256;
 /// For the headers of a request, for its body, and between two requests.
 const CLIENT_TIME: Duration = Duration::from_secs(60);

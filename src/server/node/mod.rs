@@ -1,4 +1,22 @@
-//! `raft-playground node`: one real server. This folder has its sockets, threads and files, and `server/` the rest.
+//! `raft-playground node`: one real server. This folder has its sockets, threads and files, and its parent the rest.
+//!
+//! One thread serves all connections and the replica, so whatever arrives together becomes one batch. Another writes the
+//! log, and a third takes a snapshot when one is due. Printing has threads of its own, since a full pipe must not stop a
+//! node.
+//!
+//! Clients and peers use the same port: a peer begins with an HTTP request, and upgrades its connection to frames. So an
+//! operator has one address for each node, and one check of the secret guards both.
+//!
+//! A node has no orderly shutdown. All that it has acknowledged is on the disk, so a signal ends it as a crash would.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `running.rs` | the loop around the replica, and the thread of the log |
+//! | `http.rs` | the routes for clients and operators |
+//! | `peers.rs` | the connections between nodes |
+//! | `access.rs` | addresses, the secret, and who is admitted |
+//! | `folder.rs` | the real files behind the storage |
+//! | `log.rs` | what a node prints |
 
 pub(super) mod access;
 mod folder;
@@ -29,6 +47,7 @@ use folder::LockedFolder;
 use peers::Peers;
 use running::Node;
 
+/// Of clients. Beyond that the oldest is closed. Each costs an open file and a buffer.
 const CONNECTIONS: u64 = 4096;
 /// Open files for peers and for the disk.
 const RESERVED_FILES: u64 = 96;

@@ -28,18 +28,22 @@ use crate::types::NodeId;
 
 /// The version of the wire format.
 pub(super) const PROTOCOL: &str = "raft-playground/1";
+/// The header that carries a [`Hello`].
 const HELLO: &str = "raft-hello";
+/// A node allocates the length that a header names, so this has a bound. It is four times the largest batch.
 const FRAME_BYTES: usize = 4 << 20;
-/// Frames that wait for one peer.
+/// Frames that wait for one peer. A whole window of parts of a snapshot must fit; beyond that they are dropped.
 const QUEUE: usize = 8192;
 /// Frames that are waiting go out together, up to about this size.
 const WRITE_BYTES: usize = 256 << 10;
 /// After so many bytes from a peer, the replica gets a turn. Otherwise it would read a whole window before it stores or
 /// answers anything, and link and disk would wait for each other.
 const TURN_BYTES: usize = 512 << 10;
+/// Below the default election timeout, so that a node which has started again hears its leader in time.
 const RECONNECT_TIME: Duration = Duration::from_millis(100);
 /// The receiver sends a byte this often. After a cut link, TCP itself could take minutes to find its way back.
 const PING_TIME: Duration = Duration::from_secs(1);
+/// After three missing pings a connection counts as lost. An attempt to connect gets as long.
 const SILENT_TIME: Duration = Duration::from_secs(3);
 
 #[derive(Serialize, Deserialize)]
@@ -126,7 +130,7 @@ impl Peers {
                     None
                 }
                 Ok(Err(Unreachable::Refused(why))) => Some(why),
-                // A node that is merely down is no news.
+                // A node that is merely down is no news. One that calls, but has missed ten attempts, is.
                 _ => (missed >= 10).then(|| "it runs, but does not answer there: check --peers".to_string()),
             };
             if let Some(why) = why.filter(|why| *why != reported) {

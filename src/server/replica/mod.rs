@@ -1,4 +1,16 @@
 //! Drives the Raft core: gives it its inputs, and carries out its effects.
+//!
+//! The owner of a [`Replica`] hands it whatever has happened (a request, a frame, a finished write or snapshot), and then
+//! calls [`Replica::advance`]. Requests only queue up until that call, so all that arrive together become one batch of
+//! entries, one write and one round of messages. `advance` returns what to do next, and when to call it again.
+//!
+//! The core drops a request that it cannot serve now, and a network drops frames. The replica does not track why: a
+//! regular *review* sends again what is safe to repeat, and gives up on what is too old.
+//!
+//! | file | content |
+//! | --- | --- |
+//! | `admission.rs` | whose frames it takes |
+//! | `reports.rs` | what it tells those who ask |
 
 mod admission;
 mod reports;
@@ -30,7 +42,8 @@ use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
 use crate::rng::{Purpose, Rng};
 use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Term, Text};
 
-/// How often a node looks for requests to send again, or to give up.
+/// How often a node looks for requests to send again, or to give up. A review visits all that wait, so it cannot follow
+/// every input; a longer time would delay retries and goals.
 const REVIEW_TIME: Duration = Duration::from_millis(50);
 
 /// What the server must do next.
@@ -49,6 +62,7 @@ pub(crate) struct Output {
 /// What [`Storage::store`] has returned, and how long it took.
 pub(crate) struct Flushed(pub Vec<Receipt>, pub Duration);
 
+/// What this node knows of another one, beyond what the core does.
 #[derive(Clone, Copy, Default)]
 struct Peer {
     heard: Option<Instant>,
@@ -59,6 +73,7 @@ struct Peer {
     transfer: Option<Transfer>,
 }
 
+/// One node, without its sockets and its disk.
 pub(crate) struct Replica {
     id: NodeId,
     pub(super) core: Hosted,
@@ -70,6 +85,7 @@ pub(crate) struct Replica {
     applied: LogIndex,
     applied_term: Term,
     now: Instant,
+    /// When each timer of the core is due.
     timers: Vec<Option<Instant>>,
     next_review: Instant,
     /// Begins at a random number, so that no two nodes and no two starts use the same one.
@@ -82,12 +98,14 @@ pub(crate) struct Replica {
     forwarded: Vec<(NodeId, Term, Arc<Request>)>,
     writes: Writes,
     reads: Reads,
+    /// What operators wait for, and since when.
     goals: Vec<(Goal, Reply, Instant)>,
     /// Since when the leader has listened for the nodes that a goal needs.
     goals_seen: BTreeMap<Goal, Instant>,
     snapshots: Snapshots,
     watch: Option<Watch>,
     status: Status,
+    /// They get their trailer when `advance` hands them out.
     frames: Vec<(NodeId, Frame)>,
     output: Output,
 }
@@ -141,10 +159,12 @@ impl Replica {
         self.reads.next.push(reads::Waiting { query: Query::Get(key), reply, arrived: now });
     }
 
+    /// Answers if a read would be answered.
     pub(crate) fn probe(&mut self, reply: Reply, now: Instant) {
         self.reads.next.push(reads::Waiting { query: Query::Probe, reply, arrived: now });
     }
 
+    /// Works towards a goal of the operator, once a read has brought the members up to date.
     pub(crate) fn pursue(&mut self, goal: Goal, reply: Reply, now: Instant) {
         self.reads.next.push(reads::Waiting { query: Query::Goal(goal), reply, arrived: now });
     }
@@ -153,6 +173,7 @@ impl Replica {
         self.snapshots.wanted.push((self.applied, reply));
     }
 
+    /// A frame from a peer. What only servers send is handled here, and the core gets the rest.
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer }: Packet, now: Instant) {
         self.now = now;
         if self.is_stalled() || !self.admit(from, &frame, trailer.and_then(|trailer| trailer.cluster_id)) {
@@ -227,6 +248,7 @@ impl Replica {
             self.review();
         }
         self.submit_requests();
+        // A follower whose client waits learns of the commit at once, and not with the next heartbeat.
         for id in NodeId::all(MAX_NODES) {
             let Peer { awaits, told, .. } = self.peers[id.index()];
             if told < awaits && told < self.core.commit().min(self.core.matched(id)) {
@@ -235,6 +257,7 @@ impl Replica {
             }
         }
         self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
+        // That is longer than any election timeout, so a voter would have given this leader up by now.
         let silence = 2 * self.core.config.election_time();
         let is_silent = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + silence);
         self.status.silent = self.core.leader().filter(is_silent);
@@ -269,6 +292,7 @@ impl Replica {
         Some(if awaits_disks { due + 3 * self.backlog.latency(self.now) } else { due })
     }
 
+    /// Retries or ends what clients and operators wait for.
     fn review(&mut self) {
         let now = self.now;
         self.next_review = now + REVIEW_TIME;
@@ -303,6 +327,7 @@ impl Replica {
         }
     }
 
+    /// Hands the waiting writes and reads to the core, if there is a leader to take them.
     fn submit_requests(&mut self) {
         let (term, leads) = (self.core.term(), self.core.node.is_leader());
         self.forwarded.retain(|(_, sent, _)| leads && *sent == term);
@@ -389,6 +414,7 @@ impl Replica {
         }
     }
 
+    /// Notes what the message tells the peer, and widens one part of a snapshot to a window.
     fn send(&mut self, to: NodeId, message: Message) {
         let peer = &mut self.peers[to.index()];
         match &message {

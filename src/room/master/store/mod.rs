@@ -2,6 +2,12 @@
 //!
 //! `presenter.key` has the key, `definitions.json` all revisions, and `rooms/CODE.json` a room. Each file is replaced as
 //! a whole, so damage to one of them costs nothing else.
+//!
+//! A file that cannot be opened is one of two things, and a checksum tells them apart. If it is damaged, it is set aside
+//! and the master goes on without it. If it is whole, another version has written it, and it stays as it is for that
+//! version.
+//!
+//! `announcement.rs` publishes the address of the running master.
 
 mod announcement;
 #[cfg(test)]

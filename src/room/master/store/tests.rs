@@ -1,3 +1,5 @@
+//! The master's folder: what it keeps, and what it does with damaged and foreign files.
+
 use std::collections::BTreeMap;
 
 use tempfile::TempDir;
