@@ -127,7 +127,7 @@ impl Bugs {
         if self.json {
             println!("{:#}", Value::Array(list));
         }
-        Ok(stopper.exit_code(has_failed))
+        Ok(if has_failed { ExitCode::from(1) } else { stopper.exit_code() })
     }
 }
 

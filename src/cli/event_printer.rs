@@ -43,8 +43,14 @@ pub(crate) struct EventPrinter {
     pub(crate) scenes: Vec<Scene>,
 }
 
+/// The options `--all` and `--json`.
+pub(crate) struct PrintOptions {
+    pub(crate) all: bool,
+    pub(crate) json: bool,
+}
+
 impl EventPrinter {
-    pub(crate) fn new(cluster: &Playground, all: bool, json: bool) -> EventPrinter {
+    pub(crate) fn new(cluster: &Playground, PrintOptions { all, json }: PrintOptions) -> EventPrinter {
         let nodes = cluster.view(None).nodes;
         let names: Vec<(Process, String)> = nodes.into_iter().map(|card| (card.id.into(), card.name)).collect();
         let width = names.iter().map(|(_, name)| name.len()).max().unwrap_or(2) + 2;

@@ -164,7 +164,7 @@ impl Explore {
             report.print(search == Search::Depth && bounds.depth < u16::MAX);
             print!("{}", written.unwrap_or_default());
         }
-        Ok(stopper.exit_code(report.found.is_some()))
+        Ok(if report.found.is_some() { ExitCode::from(1) } else { stopper.exit_code() })
     }
 
     /// The cluster at the moment at which the search starts, and the title of its scenario.

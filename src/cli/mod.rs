@@ -35,7 +35,7 @@ mod why;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use crate::host::output;
+use crate::host::output::{self, Printed};
 use crate::playground::own_protocol;
 use crate::playground::settings::Settings;
 #[cfg(feature = "room")]
@@ -172,7 +172,7 @@ fn print_usage(usage: clap::Error) -> ExitCode {
 pub fn main() -> ExitCode {
     let Cli { command, color } = match Cli::try_parse() {
         Ok(arguments) => arguments,
-        Err(usage) => return output::exit_status(print_usage(usage), true),
+        Err(usage) => return output::exit_status(print_usage(usage), Printed::Commentary),
     };
     set_color(color);
     match command {
@@ -183,8 +183,8 @@ pub fn main() -> ExitCode {
         Command::Cluster(_) | Command::Node(_) => {}
         _ => output::end_when_unread(),
     }
-    // What these print only accompanies their verdict.
-    let keeps_verdict = matches!(command, Command::Run(_) | Command::Watch(_));
+    let printed =
+        if matches!(command, Command::Run(_) | Command::Watch(_)) { Printed::Commentary } else { Printed::Result };
     let result = match command {
         Command::Run(run) => run.run(),
         Command::List(list) => Ok(list.run()),
@@ -214,5 +214,5 @@ pub fn main() -> ExitCode {
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };
-    output::exit_status(result.inspect_err(|why| output::report(why)).unwrap_or(ExitCode::from(2)), keeps_verdict)
+    output::exit_status(result.inspect_err(|why| output::report(why)).unwrap_or(ExitCode::from(2)), printed)
 }

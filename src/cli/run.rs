@@ -10,7 +10,7 @@ use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
 
-use crate::cli::event_printer::{EventPrinter, Scene};
+use crate::cli::event_printer::{EventPrinter, PrintOptions, Scene};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
 use crate::cli::{check, metrics, summary};
@@ -88,7 +88,7 @@ impl Run {
         run.record();
         let mut tla = tla.map(|file| Tla::start(run.cluster(), file)).transpose()?;
         let mut trace = trace.map(Trace::new);
-        let mut printer = EventPrinter::new(run.cluster(), self.all, self.json);
+        let mut printer = EventPrinter::new(run.cluster(), PrintOptions { all: self.all, json: self.json });
         if !self.json && !scenario.title.is_empty() {
             println!("{}\n", output::shortened(&scenario.title));
         }

@@ -76,7 +76,7 @@ impl Shrink {
         if let Some(stop) = stopper.stopped() {
             eprintln!("{stop}: the run breaks the guarantee, but it is not fully shrunk.");
         }
-        Ok(stopper.exit_code(false))
+        Ok(stopper.exit_code())
     }
 
     fn failing_run(&self) -> Result<FailingRun, Refused> {

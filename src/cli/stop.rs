@@ -71,10 +71,10 @@ impl Stopper {
         self.stop.get().copied()
     }
 
-    /// The exit status. A failure counts even if the search was not complete.
-    pub(crate) fn exit_code(&self, has_failed: bool) -> ExitCode {
+    /// The exit status of a search that has found no failure. One that has found a failure ends with 1, even if it was
+    /// not complete.
+    pub(crate) fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self.stopped() {
-            _ if has_failed => 1,
             None => 0,
             Some(Stop::Memory { .. }) => 3,
             Some(Stop::Interrupt) => INTERRUPTED,

@@ -120,7 +120,7 @@ impl Swarm {
         }
         let summary = self.run_seeds(&config, seeds, threads, &stopper)?;
         self.print_summary(&config, &summary, seeds.count, stopper.stopped());
-        Ok(stopper.exit_code(summary.failed > 0))
+        Ok(if summary.failed > 0 { ExitCode::from(1) } else { stopper.exit_code() })
     }
 
     /// Runs the seeds on all cores, and reports each failure when all seeds before it have ended. So the output does not

@@ -10,7 +10,7 @@ use crate::sim::{Refused, Step};
 use crate::types::Time;
 use clap::Args;
 
-use crate::cli::event_printer::EventPrinter;
+use crate::cli::event_printer::{EventPrinter, PrintOptions};
 use crate::cli::{SettingArgs, metrics, summary};
 use crate::host::limits::Limits;
 use crate::host::output;
@@ -87,7 +87,7 @@ impl Watch {
         steps: Vec<(Moment, String)>,
         end: Time,
     ) -> Result<Option<Refused>, Refused> {
-        let mut printer = EventPrinter::new(cluster, self.all, self.json);
+        let mut printer = EventPrinter::new(cluster, PrintOptions { all: self.all, json: self.json });
         let last = steps.last().map_or(Time::START, |(when, _)| when.at);
         let mut limits = Limits::until(end.max(last));
         let end = (end >= last).then_some((end.into(), None));

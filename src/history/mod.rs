@@ -169,9 +169,9 @@ impl<'a> HistoryFile<'a> {
         if tells || self.says_overwrite { Store::Overwriting } else { Store::Kv }
     }
 
-    fn has(&self, is_it: impl Fn(&Action, &Outcome) -> bool) -> bool {
+    fn has(&self, is_wanted: impl Fn(&Action, &Outcome) -> bool) -> bool {
         self.operations
             .iter()
-            .any(|request| request.returned.as_ref().is_some_and(|(_, outcome)| is_it(&request.op, outcome)))
+            .any(|request| request.returned.as_ref().is_some_and(|(_, outcome)| is_wanted(&request.op, outcome)))
     }
 }

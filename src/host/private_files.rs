@@ -95,17 +95,25 @@ pub(crate) fn sync_parent(path: &Path) -> io::Result<()> {
 /// Holds a file until it is dropped, or the process ends in any way. On Windows, being open for writing is the lock.
 pub(crate) struct Lock(#[cfg_attr(not(unix), allow(dead_code))] File);
 
+#[derive(PartialEq)]
+enum Purpose {
+    Hold,
+    /// A shared lock, so that two processes that only test do not take each other for the holder.
+    Test,
+}
+
 impl Lock {
     /// Fails with `WouldBlock` if the file is locked.
     pub(crate) fn exclusive(path: &Path) -> io::Result<Lock> {
-        Lock::open(path, true)
+        Lock::open(path, Purpose::Hold)
     }
 
     pub(crate) fn is_held(path: &Path) -> bool {
-        Lock::open(path, false).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
+        Lock::open(path, Purpose::Test).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
     }
 
-    fn open(path: &Path, is_exclusive: bool) -> io::Result<Lock> {
+    fn open(path: &Path, purpose: Purpose) -> io::Result<Lock> {
+        let is_exclusive = purpose == Purpose::Hold;
         let mut options = OpenOptions::new();
         options.read(true).write(is_exclusive).create(is_exclusive);
         #[cfg(unix)]

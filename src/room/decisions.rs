@@ -24,10 +24,11 @@ pub(super) fn first_nodes(cluster: &Playground) -> Option<usize> {
 impl Card {
     /// It has the end of the log, the entry at `index`, and those of which a leader counts the copies.
     pub(super) fn of(cluster: &Playground, id: NodeId, index: u64) -> Card {
-        let from = |slot| cluster.brief_view(Some(slot), ShownKeys::None).nodes.swap_remove(id.index());
-        let machine = from(1);
+        let view_from = |slot| cluster.brief_view(Some(slot), ShownKeys::None).nodes.swap_remove(id.index());
+        let machine = view_from(1);
         let node = machine.node;
-        let mut match_index: BTreeMap<_, _> = node.peers.iter().map(|it| (it.node.to_string(), it.matched)).collect();
+        let mut match_index: BTreeMap<_, _> =
+            node.peers.iter().map(|peer| (peer.node.to_string(), peer.matched)).collect();
         if node.mark == RoleMark::Crown {
             match_index.insert(id.to_string(), node.durable.unwrap_or(node.last_slot));
         }
@@ -36,7 +37,8 @@ impl Card {
         shown.extend(counted.filter(|at| *at > node.committed).chain([index]));
         // Of a snapshot that overlaps the log, the view does not tell the term before the first entry.
         let snapshot = node.snapshot.filter(|snapshot| snapshot.slot + 1 == node.first_slot);
-        let snapshot = snapshot.map(|it| LogEntry { index: it.slot, term: it.epoch.number, text: "snapshot".into() });
+        let snapshot =
+            snapshot.map(|last| LogEntry { index: last.slot, term: last.epoch.number, text: "snapshot".into() });
         let entry = |slot: &Slot| LogEntry { index: slot.index, term: slot.epoch.number, text: slot.text.clone() };
         let kept = shown.into_iter().filter(|at| (node.first_slot..=node.last_slot).contains(at));
         Card {
@@ -52,7 +54,10 @@ impl Card {
             current_term: node.epoch.map_or(0, |epoch| epoch.number),
             voted_for: node.vote.map(|id| id.to_string()),
             commit_index: node.committed,
-            log: snapshot.into_iter().chain(kept.filter_map(|at| from(at).node.slots.first().map(entry))).collect(),
+            log: snapshot
+                .into_iter()
+                .chain(kept.filter_map(|at| view_from(at).node.slots.first().map(entry)))
+                .collect(),
             voters: node.quorums.iter().map(|group| group.iter().map(|id| id.to_string()).collect()).collect(),
             match_index,
         }

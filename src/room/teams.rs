@@ -167,16 +167,17 @@ impl Teams {
     /// Replaces an earlier decision of this member.
     pub(crate) fn decide(&mut self, token: &str, round: u64, yes: bool) -> Result<(), String> {
         let team = self.team_of(token);
-        let open = self.round.as_mut().filter(|it| it.is_open && it.id == round).ok_or("this round is over")?;
-        let decision = open.decisions.iter_mut().find(|it| Some(it.team) == team && !it.is_skipped);
+        let open = self.round.as_mut().filter(|open| open.is_open && open.id == round).ok_or("this round is over")?;
+        let decision = open.decisions.iter_mut().find(|decision| Some(decision.team) == team && !decision.is_skipped);
         decision.ok_or("your team has nothing to decide in this round")?.answers.insert(token.into(), yes);
         Ok(())
     }
 
     pub(crate) fn skip(&mut self, node: &str) -> Result<(), String> {
-        let open = self.round.as_mut().filter(|it| it.is_open).ok_or("no team is deciding, so none can be skipped")?;
-        let nodes = open.decisions.iter().map(|it| it.node.as_str()).collect::<Vec<_>>().join(", ");
-        let decision = open.decisions.iter_mut().find(|it| it.node == node);
+        let open =
+            self.round.as_mut().filter(|round| round.is_open).ok_or("no team is deciding, so none can be skipped")?;
+        let nodes = open.decisions.iter().map(|decision| decision.node.as_str()).collect::<Vec<_>>().join(", ");
+        let decision = open.decisions.iter_mut().find(|decision| decision.node == node);
         decision.ok_or(format!("this node has nothing to decide: skip one of {nodes}"))?.is_skipped = true;
         Ok(())
     }
@@ -191,8 +192,9 @@ impl Teams {
 
     /// Whether the open round waits for nobody. If the whole class has lost the network, it still waits.
     pub(crate) fn is_complete(&self) -> bool {
-        let has_decided = |it: &Decision| self.members(it.team).all(|token| it.answers.contains_key(token));
-        let is_done = |it: &Decision| it.is_skipped || !self.online.is_empty() && has_decided(it);
+        let has_decided =
+            |decision: &Decision| self.members(decision.team).all(|token| decision.answers.contains_key(token));
+        let is_done = |decision: &Decision| decision.is_skipped || !self.online.is_empty() && has_decided(decision);
         self.is_open() && self.decisions().iter().all(is_done)
     }
 
@@ -223,9 +225,12 @@ impl Teams {
     /// By node. A node for which another team stands in has the counts of that team.
     pub(crate) fn tally(&self) -> BTreeMap<String, TeamTally> {
         let count = |team, decided: usize| TeamTally { size: self.members(team).count(), decided };
-        let decided = |it: &Decision| self.members(it.team).filter(|token| it.answers.contains_key(*token)).count();
+        let decided = |decision: &Decision| {
+            self.members(decision.team).filter(|token| decision.answers.contains_key(*token)).count()
+        };
         let all = (0..self.cards.len()).map(|team| (node_of(team).to_string(), count(team, 0)));
-        let deciding = self.decisions().iter().map(|it| (it.node.clone(), count(it.team, decided(it))));
+        let deciding =
+            self.decisions().iter().map(|decision| (decision.node.clone(), count(decision.team, decided(decision))));
         all.chain(deciding).collect()
     }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Answer, Failure};
+use super::{ClientResult, Failure};
 use crate::protocol::AdminCommand;
 use crate::raft::Hosted;
 use crate::types::{NodeId, NodeSet};
@@ -25,7 +25,7 @@ pub(crate) enum Goal {
 
 impl Goal {
     /// None while the goal is possible and not reached.
-    pub(super) fn answer(self, core: &Hosted) -> Option<Answer> {
+    pub(super) fn answer(self, core: &Hosted) -> Option<ClientResult> {
         let members = core.committed_members();
         let refused = |why| Some(Err(Failure::Refused(why)));
         let is_reached = match self {

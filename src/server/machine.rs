@@ -10,7 +10,7 @@ use std::sync::Arc;
 use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
-use super::{Answer, Failure, WITH_ID};
+use super::{ClientResult, Failure, IfExists, WITH_ID};
 use crate::kv::{Command, KvError, Request};
 use crate::rng::StableHasher;
 use crate::types::Text;
@@ -59,7 +59,7 @@ pub(super) struct Executed {
 
 impl Executed {
     /// The answer to a write with the same ID.
-    pub(super) fn answer(self, request: &Request) -> Answer {
+    pub(super) fn answer(self, request: &Request) -> ClientResult {
         match &request.command {
             _ if digest(request) != self.digest => Err(Failure::IdReused),
             Command::Put { key, .. } if !self.is_ok => Err(Failure::Store(KvError::KeyExists(key.clone()))),
@@ -91,7 +91,7 @@ impl Default for Machine {
 }
 
 impl Machine {
-    pub(super) fn get(&self, key: &Text) -> Answer {
+    pub(super) fn get(&self, key: &Text) -> ClientResult {
         let (hash, place) = self.find(key);
         let place = place.map_err(|_| Failure::Store(KvError::KeyNotFound(key.clone())))?;
         Ok(Some(self.stores[shard(hash)][place].2.clone()))
@@ -128,7 +128,8 @@ impl Machine {
         if let Some(earlier) = id.and_then(|id| self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)) {
             return earlier.outcome;
         }
-        let outcome = Executed { digest: digest(request), is_ok: self.execute(&request.command, request.overwrites()) };
+        let is_ok = self.execute(&request.command, IfExists::from_overwrites(request.overwrites()));
+        let outcome = Executed { digest: digest(request), is_ok };
         if let Some(id) = id {
             let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.writes_with_id);
             while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {
@@ -140,14 +141,16 @@ impl Machine {
         outcome
     }
 
-    /// Follows the table in [`crate::kv`].
-    fn execute(&mut self, command: &Command, overwrites: bool) -> bool {
+    /// Follows the table in [`crate::kv`]. Returns whether the command has succeeded.
+    fn execute(&mut self, command: &Command, if_exists: IfExists) -> bool {
         let Some((hash, place)) = command.key().map(|key| self.find(key)) else { return true };
         let store = Arc::make_mut(&mut self.stores[shard(hash)]);
         let others = self.keys - store.len();
         match (command, place) {
             (Command::Put { key, value }, Err(place)) => store.insert(place, (hash, key.clone(), value.clone())),
-            (Command::Put { value, .. }, Ok(place)) if overwrites => store[place].2 = value.clone(),
+            (Command::Put { value, .. }, Ok(place)) if if_exists == IfExists::Overwrite => {
+                store[place].2 = value.clone()
+            }
             (Command::Delete { .. }, Ok(place)) => drop(store.remove(place)),
             _ => return false,
         }
@@ -176,7 +179,7 @@ impl Machine {
         let (writes_with_id, pairs, outcomes): Encoded<'_> = postcard::from_bytes(bytes).ok()?;
         let mut machine = Machine { writes_with_id, ..Machine::default() };
         for (key, value) in pairs {
-            machine.execute(&Command::Put { key: key.into(), value: value.into() }, true);
+            machine.execute(&Command::Put { key: key.into(), value: value.into() }, IfExists::Overwrite);
         }
         for outcome in outcomes {
             Arc::make_mut(&mut machine.outcomes[shard(outcome.id)]).push_back(outcome);

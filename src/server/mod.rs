@@ -83,7 +83,7 @@ use std::time::Duration;
 pub(crate) use files::{File, Folder};
 pub(crate) use goals::Goal;
 pub(crate) use identity::Identity;
-pub(crate) use replica::{Flushed, Replica};
+pub(crate) use replica::{Flushed, Replica, RequestKind};
 pub(crate) use settings::Settings;
 pub(crate) use storage::{Batch, Storage};
 pub(crate) use wire::Packet;
@@ -109,6 +109,19 @@ const READS: ClientId = ClientId(3);
 /// A joining node's questions for its floor.
 const JOINING: ClientId = ClientId(4);
 
+/// What a put does if its key has a value.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum IfExists {
+    Fail,
+    Overwrite,
+}
+
+impl IfExists {
+    pub(crate) fn from_overwrites(overwrites: bool) -> IfExists {
+        if overwrites { IfExists::Overwrite } else { IfExists::Fail }
+    }
+}
+
 /// Why a request has not succeeded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Failure {
@@ -125,6 +138,7 @@ pub(crate) enum Failure {
     Unfinished(String),
 }
 
-/// The value of a get, or nothing.
-pub(crate) type Answer = Result<Option<Text>, Failure>;
-pub(crate) type Reply = tokio::sync::oneshot::Sender<Answer>;
+/// What a client gets: the value of a get, nothing for any other success, or a failure.
+pub(crate) type ClientResult = Result<Option<Text>, Failure>;
+/// Where a client waits for its result.
+pub(crate) type Reply = tokio::sync::oneshot::Sender<ClientResult>;

@@ -58,6 +58,14 @@ fn logged(line: &str) -> Option<([&str; 3], &str)> {
     })
 }
 
+/// What an event means if its type is `fail`.
+#[derive(Clone, Copy, PartialEq)]
+enum Failure {
+    HadNoEffect,
+    /// A line of a log names no reason, so the store itself may have refused.
+    MayBeAnswer,
+}
+
 struct Reader<'a> {
     file: HistoryFile<'a>,
     state: State<'a>,
@@ -89,7 +97,7 @@ impl<'a> Reader<'a> {
             self.state.line += text.as_bytes()[counted..start].iter().filter(|byte| **byte == b'\n').count();
             counted = start;
             match token {
-                "{" => self.add(edn.fields(FIELDS)?, true)?,
+                "{" => self.add(edn.fields(FIELDS)?, Failure::HadNoEffect)?,
                 "[" | "(" => depth += 1,
                 "]" | ")" if depth > 0 => depth -= 1,
                 "#_" => drop(edn.form()?),
@@ -108,7 +116,7 @@ impl<'a> Reader<'a> {
             for (value, name) in event.iter_mut().zip(FIELDS) {
                 *value = fields.take(name)?.map_or("", |value| value.0);
             }
-            self.add(event, true)?;
+            self.add(event, Failure::HadNoEffect)?;
         }
     }
 
@@ -120,13 +128,13 @@ impl<'a> Reader<'a> {
             let value = rest.form().ok().flatten().ok_or("this line is cut off: expected a value, or nil")?;
             // Jepsen logs an error after the value; its first tests logged it instead of the value.
             let has_reason = !rest.0.trim().is_empty() || value.starts_with([':', '"']);
-            self.add([process, kind, f, "", value], has_reason)?;
+            let failure = if has_reason { Failure::HadNoEffect } else { Failure::MayBeAnswer };
+            self.add([process, kind, f, "", value], failure)?;
         }
         Ok(())
     }
 
-    /// `has_reason`: false if a failure may be the answer of the store.
-    fn add(&mut self, [process, kind, f, key, value]: Event<'a>, has_reason: bool) -> Result<(), String> {
+    fn add(&mut self, [process, kind, f, key, value]: Event<'a>, failure: Failure) -> Result<(), String> {
         let word = |form: &'a str| form.trim_matches([':', '"', ' ']);
         let (state, name) = (&mut self.state, Name::of(f));
         state.events += 1;
@@ -165,6 +173,7 @@ impl<'a> Reader<'a> {
             ("info", _) => return Ok(()),
             ("fail", op) => {
                 let is_cas = matches!(op, Action::CompareAndSet { .. });
+                let has_reason = failure == Failure::HadNoEffect;
                 state.hides_reasons |= !is_cas && !has_reason;
                 if has_reason || !is_cas {
                     state.failed.push(place);

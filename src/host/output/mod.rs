@@ -24,7 +24,7 @@ mod text;
 
 pub(crate) use file::{OutputFile, Outputs};
 pub(crate) use streams::{
-    end_when_unread, exit_status, is_stdout_lost, print, print_error, print_styled, print_usage, report, report_loss,
-    stderr_of_child,
+    Printed, end_when_unread, exit_status, is_stdout_lost, print, print_error, print_styled, print_usage, report,
+    report_loss, stderr_of_child,
 };
 pub(crate) use text::{printable, quoted, quoted_path, shortened};

@@ -96,14 +96,23 @@ pub(crate) fn stderr_of_child() -> Stdio {
     io::stderr().into()
 }
 
+/// What standard output is to a command.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Printed {
+    /// What the user has asked for, so the command has failed if nobody reads it.
+    Result,
+    /// It only accompanies the exit status.
+    Commentary,
+}
+
 /// The status of a command that has ended with `status`. A failure always stays what it is. A success whose reader has
-/// left gets the status of SIGPIPE, unless the command has written files or the caller wants the verdict in any case.
-pub(crate) fn exit_status(status: ExitCode, keeps_verdict: bool) -> ExitCode {
+/// left gets the status of SIGPIPE, unless the command has written files or has printed only commentary.
+pub(crate) fn exit_status(status: ExitCode, printed: Printed) -> ExitCode {
     if status != ExitCode::SUCCESS {
         status
     } else if HAS_LOSS.load(Relaxed) {
         ExitCode::from(2)
-    } else if is_stdout_lost() && !keeps_verdict && !WRITES_FILES.load(Relaxed) {
+    } else if is_stdout_lost() && printed == Printed::Result && !WRITES_FILES.load(Relaxed) {
         ExitCode::from(BROKEN_PIPE)
     } else {
         status

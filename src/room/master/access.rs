@@ -7,6 +7,7 @@
 use std::sync::Mutex;
 use std::time::SystemTime;
 
+use super::address::Location;
 use super::limits::TICKET_TIME;
 use crate::host::net::{is_same_secret, random_hex};
 
@@ -22,7 +23,7 @@ struct Ticket {
     text: String,
     /// An `Instant` would stand still while a laptop sleeps.
     made: SystemTime,
-    is_local: bool,
+    works_from: Location,
 }
 
 impl Access {
@@ -34,19 +35,19 @@ impl Access {
         is_same_secret(text, &self.key)
     }
 
-    /// `is_local`: whether it works only on this computer.
-    pub(super) fn new_ticket(&self, is_local: bool) -> String {
+    pub(super) fn new_ticket(&self, works_from: Location) -> String {
         let (mut tickets, text) = (super::lock(&self.tickets), random_hex(16));
         tickets.truncate(TICKETS - 1);
-        tickets.insert(0, Ticket { text: text.clone(), made: SystemTime::now(), is_local });
+        tickets.insert(0, Ticket { text: text.clone(), made: SystemTime::now(), works_from });
         text
     }
 
     /// A try from elsewhere does not use up a local ticket.
-    pub(super) fn redeem(&self, text: &str, is_local: bool) -> bool {
+    pub(super) fn redeem(&self, text: &str, from: Location) -> bool {
         let mut tickets = super::lock(&self.tickets);
-        let found =
-            tickets.iter().position(|ticket| is_same_secret(text, &ticket.text) && (is_local || !ticket.is_local));
+        let found = tickets.iter().position(|ticket| {
+            is_same_secret(text, &ticket.text) && [from, Location::Anywhere].contains(&ticket.works_from)
+        });
         found.is_some_and(|index| tickets.remove(index).made.elapsed().is_ok_and(|age| age < TICKET_TIME))
     }
 }
@@ -58,8 +59,11 @@ mod tests {
     #[test]
     fn a_ticket_expires() {
         let access = Access::new(random_hex(16));
-        let (old, new) = (access.new_ticket(false), access.new_ticket(false));
+        let (old, new) = (access.new_ticket(Location::Anywhere), access.new_ticket(Location::Anywhere));
         access.tickets.lock().unwrap()[1].made -= TICKET_TIME;
-        assert_eq!((access.redeem(&old, true), access.redeem(&new, true)), (false, true));
+        assert_eq!(
+            (access.redeem(&old, Location::ThisComputer), access.redeem(&new, Location::ThisComputer)),
+            (false, true)
+        );
     }
 }

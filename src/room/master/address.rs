@@ -37,6 +37,13 @@ impl PublicUrl {
     }
 }
 
+/// Where a client is, or may be.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Location {
+    ThisComputer,
+    Anywhere,
+}
+
 /// The two ends of a connection.
 #[derive(Clone, Copy)]
 pub(super) struct Ends {
@@ -45,10 +52,11 @@ pub(super) struct Ends {
 }
 
 impl Ends {
-    /// Whether the client is on this computer, as far as one can tell behind a proxy.
-    pub(super) fn is_local(self, headers: &HeaderMap) -> bool {
+    /// Where the client is, as far as one can tell behind a proxy.
+    pub(super) fn location(self, headers: &HeaderMap) -> Location {
         let is_forwarded = ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| headers.contains_key(*name));
-        (self.peer.is_loopback() || self.peer == self.own) && !is_forwarded
+        let is_local = (self.peer.is_loopback() || self.peer == self.own) && !is_forwarded;
+        if is_local { Location::ThisComputer } else { Location::Anywhere }
     }
 }
 

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::Context;
+use super::address::Location;
 use super::room_thread::{Outcome, Role, RoomHandle};
 use crate::room::Sender;
 use crate::room::wire::{Command, Reply, Request, Started};
@@ -94,5 +95,5 @@ async fn remove(master: &Arc<Context>, role: &Role, code: Option<String>) -> Out
 }
 
 fn link(master: &Context) -> String {
-    format!("{}room/steer.html#ticket={}", master.address.url(), master.access.new_ticket(false))
+    format!("{}room/steer.html#ticket={}", master.address.url(), master.access.new_ticket(Location::Anywhere))
 }

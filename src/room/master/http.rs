@@ -76,7 +76,7 @@ async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Respon
         }
         let code = uri.query().and_then(|query| query.split('&').find_map(|pair| pair.strip_prefix("room=")));
         match WebSocketUpgrade::from_request_parts(&mut request, &()).await {
-            Ok(upgrade) => socket::upgrade(master, upgrade, &request.headers, code, ends.is_local(&request.headers)),
+            Ok(upgrade) => socket::upgrade(master, upgrade, &request.headers, code, ends.location(&request.headers)),
             Err(rejection) => rejection.into_response(),
         }
     } else if let Some(file) = master.site.file(&name, &request.headers).await {

@@ -63,7 +63,7 @@ use crate::host::{input, output};
 use crate::room::wire::{Applied, File};
 use crate::sim::Refused;
 use access::Access;
-use address::{Address, PublicUrl};
+use address::{Address, Location, PublicUrl};
 use rooms::Rooms;
 use store::Store;
 
@@ -233,7 +233,9 @@ fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>
         println!("  Plain http is not encrypted: others in the network can read what is sent, so present from here.");
     }
     // The terminal may be on the projector.
-    let (site, ticket) = (if is_local { address.local_url() } else { url }, access.new_ticket(is_local));
+    let (site, works_from) =
+        if is_local { (address.local_url(), Location::ThisComputer) } else { (url, Location::Anywhere) };
+    let ticket = access.new_ticket(works_from);
     let page = code.map_or("steer.html".to_string(), |code| format!("screen.html?code={code}"));
     println!("Present at {site}room/{page}#ticket={ticket}");
     let place = if is_local { "only on this computer" } else { "for anybody who sees it" };

@@ -41,6 +41,13 @@ pub(super) enum Role {
     Screen,
 }
 
+/// Whether a room has its file already.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Origin {
+    New,
+    Restored,
+}
+
 type Work = Box<dyn Fn(&mut Room) -> Outcome + Send>;
 
 struct Job {
@@ -82,7 +89,7 @@ impl RoomHandle {
     /// Returns when the room is on disk and in the overview.
     pub(super) fn spawn(
         code: &str,
-        is_saved: bool,
+        origin: Origin,
         make: impl FnOnce() -> Result<Room, String> + Send + 'static,
         store: Arc<Store>,
         overview: Arc<Overview>,
@@ -90,7 +97,7 @@ impl RoomHandle {
         let ((handle, inputs), (started, start)) = (mpsc::sync_channel(QUEUE), mpsc::channel());
         let code = code.to_string();
         let thread = std::thread::Builder::new().name(format!("room {code}")).stack_size(STACK_BYTES);
-        let run = move || match attempt(|| RoomThread::new(code, make()?, is_saved, store, overview)) {
+        let run = move || match attempt(|| RoomThread::new(code, make()?, origin, store, overview)) {
             Ok(thread) => {
                 drop(started.send(Ok(RoomHandle(handle))));
                 thread.run(&inputs);
@@ -173,7 +180,7 @@ impl RoomThread {
     fn new(
         code: String,
         room: Room,
-        is_saved: bool,
+        origin: Origin,
         store: Arc<Store>,
         overview: Arc<Overview>,
     ) -> Result<Self, String> {
@@ -197,7 +204,7 @@ impl RoomThread {
             tallied: Instant::now(),
             is_tally_old: false,
         };
-        if !is_saved {
+        if origin == Origin::New {
             thread.store.save_room(&thread.code, &thread.saved)?;
         }
         thread.publish();

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use super::limits::ROOMS;
 use super::lock;
 use super::overview::Overview;
-use super::room_thread::RoomHandle;
+use super::room_thread::{Origin, RoomHandle};
 use super::store::Store;
 use crate::host::net::random_hex;
 use crate::room::Room;
@@ -37,7 +37,13 @@ impl Rooms {
         overview.set_definitions(&loaded.definitions);
         loaded.warnings.iter().for_each(|warning| overview.warn(warning));
         for (code, saved) in loaded.rooms {
-            match RoomHandle::spawn(&code, true, move || Room::restore(&saved), store.clone(), overview.clone()) {
+            match RoomHandle::spawn(
+                &code,
+                Origin::Restored,
+                move || Room::restore(&saved),
+                store.clone(),
+                overview.clone(),
+            ) {
                 Ok(handle) => drop(handles.insert(code, handle)),
                 Err(why) => overview.warn(&store.unrestored(&code, &why)),
             }
@@ -111,9 +117,9 @@ impl Rooms {
         let code = std::iter::repeat_with(random_code)
             .find(|code| !self.store.has_room(code) && self.find(code).is_err())
             .expect("it never ends");
-        let copy = code.clone();
-        let make = move || Room::new(&copy, &name, program);
-        let handle = RoomHandle::spawn(&code, false, make, self.store.clone(), self.overview.clone())?;
+        let own_code = code.clone();
+        let make = move || Room::new(&own_code, &name, program);
+        let handle = RoomHandle::spawn(&code, Origin::New, make, self.store.clone(), self.overview.clone())?;
         lock(&self.handles).insert(code.clone(), handle);
         Ok(code)
     }

@@ -14,6 +14,7 @@ use axum::response::Response;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep, timeout, timeout_at};
 
+use super::address::Location;
 use super::push::{self, Latest};
 use super::room_thread::{Role, RoomHandle};
 use super::{Context, commands, limits};
@@ -35,12 +36,12 @@ pub(super) fn upgrade(
     upgrade: WebSocketUpgrade,
     headers: &HeaderMap,
     code: Option<&str>,
-    is_local: bool,
+    from: Location,
 ) -> Response {
     let offered =
         headers.get_all(SEC_WEBSOCKET_PROTOCOL).iter().flat_map(|list| list.to_str().unwrap_or("").split(','));
     let offered: Vec<&str> = offered.map(str::trim).collect();
-    let client = identify(&master, &offered, code, is_local);
+    let client = identify(&master, &offered, code, from);
     let size = match &client {
         Ok(Client { role: Role::Presenter, .. }) => limits::PRESENTER_MESSAGE_BYTES,
         _ => limits::GUEST_MESSAGE_BYTES,
@@ -59,7 +60,7 @@ pub(super) fn upgrade(
     })
 }
 
-fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bool) -> Result<Client, Bye> {
+fn identify(master: &Context, offered: &[&str], code: Option<&str>, from: Location) -> Result<Client, Bye> {
     if !offered.contains(&PROTOCOL) {
         return Err(Bye::new(
             ByeReason::Version,
@@ -70,7 +71,7 @@ fn identify(master: &Context, offered: &[&str], code: Option<&str>, is_local: bo
     let credential = offered.iter().find_map(|name| name.split_once('.'));
     let role = match credential {
         Some(("key", key)) if master.access.is_key(key) => Role::Presenter,
-        Some(("ticket", ticket)) if master.access.redeem(ticket, is_local) => Role::Presenter,
+        Some(("ticket", ticket)) if master.access.redeem(ticket, from) => Role::Presenter,
         Some(("ticket", _)) => {
             return Err(Bye::new(
                 ByeReason::WrongKey,
@@ -139,7 +140,7 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
     send(master, socket, push::text(&Push::Hello(hello(master, client)))).await?;
 
     let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
-    let (mut heard, mut used) = (Instant::now(), Instant::now());
+    let (mut heard, mut used_until) = (Instant::now(), Instant::now());
     let mut pings = interval_at(heard + master.times.ping, master.times.ping);
     pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
@@ -163,7 +164,7 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
             }
         };
         if client.role != Role::Presenter {
-            count_message(&mut used)?;
+            count_message(&mut used_until)?;
         }
         if let Message::Text(_) | Message::Binary(_) = message {
             let reply = commands::answer(master, &client.role, client.room.as_ref(), &message.into_data()).await;
@@ -220,11 +221,11 @@ async fn close(master: &Context, mut socket: WebSocket, last: Option<Bye>) -> Re
     Ok(())
 }
 
-/// A leaky bucket. `used` is the time until which the messages so far have used up the allowance.
-fn count_message(used: &mut Instant) -> Result<(), Bye> {
+/// A leaky bucket. `used_until` is the time until which the messages so far have used up the allowance.
+fn count_message(used_until: &mut Instant) -> Result<(), Bye> {
     let now = Instant::now();
-    *used = now.max(*used) + limits::MESSAGE_TIME;
-    if *used > now + limits::MESSAGE_TIME * limits::BURST {
+    *used_until = now.max(*used_until) + limits::MESSAGE_TIME;
+    if *used_until > now + limits::MESSAGE_TIME * limits::BURST {
         return Err(Bye::new(ByeReason::Flood, "this client has sent too many messages"));
     }
     Ok(())

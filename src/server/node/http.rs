@@ -29,7 +29,7 @@ use tokio::time::timeout;
 use super::peers::{PROTOCOL, receive_frames};
 use super::running::Node;
 use crate::kv::{Command, KvError};
-use crate::server::{Failure, Goal, KEY_BYTES, REQUEST_TIME, Replica, Reply, VALUE_BYTES};
+use crate::server::{Failure, Goal, IfExists, KEY_BYTES, REQUEST_TIME, Replica, Reply, RequestKind, VALUE_BYTES};
 use crate::types::{NodeId, Text, excerpt};
 
 /// The longest key is a part of the path, where it can take three bytes for one.
@@ -139,17 +139,23 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
         (Method::GET, "/v1/keys/") => {
             // A read is safe to repeat, so its ID does not matter.
             let (key, [_]) = (key(name)?, parameters(query, ["id"])?);
-            serve(node, false, |replica, reply, now| replica.get(key, reply, now)).await
+            serve(node, RequestKind::Read, |replica, reply, now| replica.get(key, reply, now)).await
         }
         (Method::PUT, "/v1/keys/") => {
             let (key, [id, overwrite]) = (key(name)?, parameters(query, ["id", "overwrite"])?);
-            let (overwrites, value) = (flag(overwrite)?, value(request.into_body()).await?);
+            let (if_exists, value) = (IfExists::from_overwrites(flag(overwrite)?), value(request.into_body()).await?);
             let command = Command::Put { key, value };
-            serve(node, true, |replica, reply, now| replica.write(command, overwrites, id.as_deref(), reply, now)).await
+            serve(node, RequestKind::Write, |replica, reply, now| {
+                replica.write(command, if_exists, id.as_deref(), reply, now)
+            })
+            .await
         }
         (Method::DELETE, "/v1/keys/") => {
             let (command, [id]) = (Command::Delete { key: key(name)? }, parameters(query, ["id"])?);
-            serve(node, true, |replica, reply, now| replica.write(command, false, id.as_deref(), reply, now)).await
+            serve(node, RequestKind::Write, |replica, reply, now| {
+                replica.write(command, IfExists::Fail, id.as_deref(), reply, now)
+            })
+            .await
         }
         (Method::PUT, "/v1/members/") => {
             let (id, [learner]): (NodeId, _) = (name.parse().map_err(invalid)?, parameters(query, ["learner"])?);
@@ -207,12 +213,12 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
 /// A client's read or write.
 async fn serve(
     node: &Node,
-    is_write: bool,
+    kind: RequestKind,
     give: impl FnOnce(&mut Replica, Reply, Instant),
 ) -> Result<Response, Error> {
     let began = Instant::now();
     let response = ask(node, give).await;
-    node.replica().count_request(is_write, began.elapsed());
+    node.replica().count_request(kind, began.elapsed());
     response
 }
 

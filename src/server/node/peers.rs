@@ -53,10 +53,18 @@ struct Hello {
     addresses: Addresses,
 }
 
+/// Where the address of a peer is from.
+#[derive(Clone, Copy, PartialEq)]
+enum Source {
+    /// From `--peers`. Then no node can change it.
+    Given,
+    /// From the greeting of a node.
+    Learned,
+}
+
 struct Link {
     address: String,
-    /// Whether the address is from `--peers`. Then no node can change it.
-    is_given: bool,
+    source: Source,
     is_connected: bool,
     queue: mpsc::Sender<Packet>,
     /// The peer's own connection.
@@ -76,17 +84,17 @@ pub(super) struct Peers {
 impl Peers {
     pub(super) fn start(identity: Identity, address: String, given: &Addresses, secret: Secret) -> Arc<Peers> {
         let peers = Arc::new(Peers { identity, address, secret, links: Mutex::default() });
-        given.iter().for_each(|(id, address)| peers.add(*id, address, true));
+        given.iter().for_each(|(id, address)| peers.add(*id, address, Source::Given));
         peers
     }
 
-    fn add(self: &Arc<Self>, id: NodeId, address: &str, is_given: bool) {
+    fn add(self: &Arc<Self>, id: NodeId, address: &str, source: Source) {
         if id != self.identity.node {
             lock(&self.links).entry(id).or_insert_with(|| {
                 let (queue, frames) = mpsc::channel(QUEUE);
                 let has_called = Arc::new(Notify::new());
                 tokio::spawn(self.clone().keep_connected(id, frames, has_called.clone()));
-                Link { address: address.into(), is_given, is_connected: false, queue, incoming: None, has_called }
+                Link { address: address.into(), source, is_connected: false, queue, incoming: None, has_called }
             });
         }
     }
@@ -156,9 +164,9 @@ impl Peers {
             ));
         };
         self.identity.admit(&from, to)?;
-        addresses.iter().for_each(|(id, address)| self.add(*id, address, false));
+        addresses.iter().for_each(|(id, address)| self.add(*id, address, Source::Learned));
         self.with_link(from.node, |link| {
-            if !link.is_given {
+            if link.source == Source::Learned {
                 link.address.clone_from(&addresses[&from.node]);
             }
             link.has_called.notify_waiters();

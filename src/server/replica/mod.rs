@@ -15,6 +15,8 @@
 mod admission;
 mod reports;
 
+pub(crate) use reports::RequestKind;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -35,7 +37,7 @@ use super::transfers::{self, Transfer};
 use super::watch::Watch;
 use super::wire::{Frame, Packet, Trailer};
 use super::writes::Writes;
-use super::{KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
+use super::{IfExists, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
 use crate::protocol::{Answer, Effect, Input, Protocol, TimerName};
 use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
@@ -148,11 +150,23 @@ impl Replica {
     }
 
     /// A put or a delete, with its request ID if it has one.
-    pub(crate) fn write(&mut self, command: Command, overwrites: bool, id: Option<&str>, reply: Reply, now: Instant) {
+    pub(crate) fn write(
+        &mut self,
+        command: Command,
+        if_exists: IfExists,
+        id: Option<&str>,
+        reply: Reply,
+        now: Instant,
+    ) {
         let number = self.unused_number();
         let hash = |id| u64::from_le_bytes(*Sha256::digest(id).first_chunk().expect("it has 32 bytes"));
         let (kind, seq) = id.map_or((WITHOUT_ID, number), |id| (WITH_ID, hash(id)));
-        self.writes.add(Request::new(kind, seq, command).for_store(overwrites), number, reply, now);
+        self.writes.add(
+            Request::new(kind, seq, command).for_store(if_exists == IfExists::Overwrite),
+            number,
+            reply,
+            now,
+        );
     }
 
     pub(crate) fn get(&mut self, key: Text, reply: Reply, now: Instant) {

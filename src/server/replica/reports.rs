@@ -6,6 +6,13 @@ use super::Replica;
 use crate::server::watch::Watch;
 use crate::types::{LogIndex, NodeSet};
 
+/// Which histogram counts a request.
+#[derive(Clone, Copy)]
+pub(crate) enum RequestKind {
+    Read,
+    Write,
+}
+
 impl Replica {
     /// The founders, unless the members may have changed since.
     pub(crate) fn first_members(&self) -> Option<NodeSet> {
@@ -23,8 +30,11 @@ impl Replica {
     }
 
     /// A client has got its answer.
-    pub(crate) fn count_request(&mut self, is_write: bool, took: Duration) {
-        if is_write { &mut self.status.writes } else { &mut self.status.reads }.add(took);
+    pub(crate) fn count_request(&mut self, kind: RequestKind, took: Duration) {
+        match kind {
+            RequestKind::Read => self.status.reads.add(took),
+            RequestKind::Write => self.status.writes.add(took),
+        }
     }
 
     pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {

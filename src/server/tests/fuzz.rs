@@ -47,7 +47,7 @@ impl Node {
     fn serve(&mut self, takes_snapshot: bool) {
         let ((put, _answer), (snapshot, _taken)) = (tokio::sync::oneshot::channel(), tokio::sync::oneshot::channel());
         let command = Command::Put { key: "key".into(), value: "value".into() };
-        self.replica.write(command, true, Some("id"), put, self.now);
+        self.replica.write(command, crate::server::IfExists::Overwrite, Some("id"), put, self.now);
         self.run(10);
         if takes_snapshot {
             self.replica.take_snapshot(snapshot);

@@ -4,10 +4,10 @@ use super::put;
 use crate::kv::{Command, KvError, Request, Store};
 use crate::rng::StableHasher;
 use crate::server::machine::Machine;
-use crate::server::{Answer, Failure, WITHOUT_ID};
+use crate::server::{ClientResult, Failure, WITHOUT_ID};
 use crate::types::Text;
 
-fn answer(machine: &mut Machine, request: &Request) -> Answer {
+fn answer(machine: &mut Machine, request: &Request) -> ClientResult {
     machine.apply(request).answer(request)
 }
 

@@ -11,7 +11,7 @@ use super::{Checked, NODES};
 use crate::check::linearizability::{Action, Judgement, Kv, Operation, Outcome, find_conflict, judge_by_model};
 use crate::kv::{Command, KvError};
 use crate::rng::StableHasher;
-use crate::server::{Answer, Failure, REQUEST_TIME};
+use crate::server::{ClientResult, Failure, IfExists, REQUEST_TIME};
 use crate::types::{NodeId, Text};
 
 /// A few round trips and fsyncs. It is less than the time between two heartbeats or reviews.
@@ -32,13 +32,13 @@ pub(super) struct Request {
     call: u64,
     /// Whether an attempt has ended with an unknown outcome.
     may_apply: bool,
-    returned: Option<(u64, Answer)>,
+    returned: Option<(u64, ClientResult)>,
 }
 
 struct Attempt {
     /// Its place in the history.
     request: usize,
-    answer: oneshot::Receiver<Answer>,
+    answer: oneshot::Receiver<ClientResult>,
     /// Whether it differs from the write that the ID was first used with.
     reuses_id: bool,
 }
@@ -86,7 +86,7 @@ impl Clients {
     }
 
     /// Sends one request while nothing else happens, and waits for its answer.
-    pub(super) fn call(&mut self, world: &mut World, node: NodeId, command: Command) -> Checked<Answer> {
+    pub(super) fn call(&mut self, world: &mut World, node: NodeId, command: Command) -> Checked<ClientResult> {
         let request = self.add(command, true, None);
         let receiver = self.send(world, node, request, false).answer;
         let answer = world.wait_for(receiver, 2 * REQUEST_TIME)?;
@@ -143,12 +143,12 @@ impl Clients {
         };
         let answer = world.ask(node, move |replica, reply, now| match command {
             Command::Get { key } => replica.get(key, reply, now),
-            command => replica.write(command, overwrites, id.as_deref(), reply, now),
+            command => replica.write(command, IfExists::from_overwrites(overwrites), id.as_deref(), reply, now),
         });
         Attempt { request, answer, reuses_id }
     }
 
-    fn end(&mut self, world: &mut World, request: usize, answer: Answer, reuses_id: bool) -> Checked {
+    fn end(&mut self, world: &mut World, request: usize, answer: ClientResult, reuses_id: bool) -> Checked {
         let request = &mut self.history[request];
         world.reach(format!("answer: {}", kind(&answer)));
         self.clock += 1;
@@ -191,7 +191,7 @@ pub(super) fn any_put(world: &World) -> Command {
     Command::Put { key: world.dice.pick(&*KEYS), value: world.dice.below(usize::MAX).to_string().into() }
 }
 
-pub(super) fn kind(answer: &Answer) -> &'static str {
+pub(super) fn kind(answer: &ClientResult) -> &'static str {
     match answer {
         Ok(Some(_)) => "value",
         Ok(None) => "ok",

@@ -12,7 +12,7 @@ use super::{Checked, SECOND};
 use crate::kv::Command;
 use crate::raft::Hosted;
 use crate::server::goals::GOAL_TIME;
-use crate::server::{Answer, Failure, Folder, Goal, REQUEST_TIME};
+use crate::server::{ClientResult, Failure, Folder, Goal, IfExists, REQUEST_TIME};
 use crate::types::{NodeId, NodeSet};
 
 pub(super) struct Drill<'a> {
@@ -71,7 +71,7 @@ impl Drill<'_> {
         require(answer == Err(Failure::Unavailable), || format!("{id} cannot serve, but answers {answer:?}"))
     }
 
-    fn pursue(&mut self, id: NodeId, goal: Goal, limit: Duration) -> Checked<Answer> {
+    fn pursue(&mut self, id: NodeId, goal: Goal, limit: Duration) -> Checked<ClientResult> {
         let answer = self.world.ask(id, move |replica, reply, now| replica.pursue(goal, reply, now));
         self.world.wait_for(answer, limit)
     }
@@ -154,7 +154,7 @@ fn lost_request(drill: &mut Drill<'_>) -> Checked {
     let put = Command::Put { key: "outside the history".into(), value: "".into() };
     let answer = drill.world.ask(drill.follower, move |replica, reply, now| match is_read {
         true => replica.probe(reply, now),
-        false => replica.write(put, true, Some("an ID"), reply, now),
+        false => replica.write(put, IfExists::Overwrite, Some("an ID"), reply, now),
     });
     drill.world.run_for(3 * drill.heartbeat())?;
     drill.world.network.cuts.clear();

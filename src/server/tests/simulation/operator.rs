@@ -13,7 +13,7 @@ use super::losses::{LOSSES, Loss};
 use super::world::{Without, World};
 use super::{Checked, NODES};
 use crate::server::tests::Dice;
-use crate::server::{Answer, Failure, Goal};
+use crate::server::{ClientResult, Failure, Goal};
 use crate::types::{NodeId, NodeSet};
 
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +37,7 @@ pub(super) struct Operator {
     pub wanted: NodeSet,
     pub tasks: VecDeque<Task>,
     losses: Vec<Loss>,
-    answer: Option<oneshot::Receiver<Answer>>,
+    answer: Option<oneshot::Receiver<ClientResult>>,
     pause: Duration,
     /// When the next task begins, or the answer is given up.
     due: Duration,
@@ -137,7 +137,7 @@ impl Operator {
         Ok(())
     }
 
-    fn finish(&mut self, world: &mut World, answer: &Answer) -> Checked {
+    fn finish(&mut self, world: &mut World, answer: &ClientResult) -> Checked {
         world.reach(format!("operator: {}", kind(answer)));
         self.answer = None;
         match (self.tasks[0], answer) {

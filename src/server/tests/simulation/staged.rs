@@ -9,7 +9,7 @@ use crate::kv::Command;
 use crate::server::tests::Dice;
 use crate::server::tests::formats::frames;
 use crate::server::wire::{Frame, Trailer};
-use crate::server::{Answer, Failure, Goal, Packet, Settings};
+use crate::server::{ClientResult, Failure, Goal, Packet, Settings};
 use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
 
 const N1: NodeId = NodeId(1);
@@ -63,7 +63,7 @@ impl Stage {
         assert_eq!(self.clients.call(&mut self.world, node, Command::Put { key: key.into(), value }), Ok(Ok(None)));
     }
 
-    fn get(&mut self, node: NodeId) -> Checked<Answer> {
+    fn get(&mut self, node: NodeId) -> Checked<ClientResult> {
         self.clients.call(&mut self.world, node, Command::Get { key: "x".into() })
     }
 

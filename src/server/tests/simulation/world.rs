@@ -16,7 +16,7 @@ use crate::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::server::tests::Dice;
 use crate::server::tests::folder::Memory;
 use crate::server::{
-    Answer, Batch, Failure, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
+    Batch, ClientResult, Failure, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, Settings, Storage,
 };
 use crate::types::{LogIndex, NodeId};
 
@@ -210,14 +210,18 @@ impl World {
         &mut self,
         id: NodeId,
         give: impl FnOnce(&mut Replica, Reply, Instant) + 'static,
-    ) -> oneshot::Receiver<Answer> {
+    ) -> oneshot::Receiver<ClientResult> {
         let (reply, answer) = oneshot::channel();
         self.schedule(id, Duration::ZERO, Event::Input(Box::new(|replica, now| give(replica, reply, now))));
         answer
     }
 
     /// Runs until the answer comes, which must be within `limit`.
-    pub(super) fn wait_for(&mut self, mut answer: oneshot::Receiver<Answer>, limit: Duration) -> Checked<Answer> {
+    pub(super) fn wait_for(
+        &mut self,
+        mut answer: oneshot::Receiver<ClientResult>,
+        limit: Duration,
+    ) -> Checked<ClientResult> {
         let end = self.now + limit;
         loop {
             match answer.try_recv() {
