@@ -7,7 +7,7 @@ use crate::protocol::view::{NodeView, Peer, Slot};
 use crate::scenario::condition::formula::{Number, number_in};
 use crate::scenario::condition::{Condition, Formula, NodeField};
 use crate::scenario::former_texts::has_value;
-use crate::types::{ClientId, NodeId, NodeSet};
+use crate::types::{ClientId, NodeId, NodeSet, Span};
 
 /// What a plain condition finds in a cluster.
 struct Seen {
@@ -16,6 +16,16 @@ struct Seen {
     text: String,
     /// The value, if it is a number.
     number: Option<Number>,
+}
+
+impl Seen {
+    fn new(holds: bool, text: String) -> Seen {
+        Seen { holds, text, number: None }
+    }
+
+    fn with_count(self, count: Option<u64>) -> Seen {
+        Seen { number: count.map(|count| vec![count]), ..self }
+    }
 }
 
 impl Condition {
@@ -39,12 +49,13 @@ impl Condition {
 
     /// Whether the condition holds, and what is true of the things that it names. Fails like [`Condition::evaluate`].
     pub(in crate::scenario) fn observe(&self, cluster: &Playground) -> Result<(bool, String), String> {
-        let Formula { plain, is_negated, accepts, is_highest } = match self.formula(cluster) {
+        let formula = match self.formula(cluster) {
             Ok(formula) => formula,
             // No node has the role.
             Err(why) => return Ok((false, why)),
         };
-        let seen = plain.look(cluster, is_highest)?;
+        let seen = check_plain(&formula, cluster)?;
+        let Formula { plain, is_negated, accepts, .. } = formula;
         let order = || Some(seen.number.as_ref()?.cmp(&plain.number()?));
         let holds = accepts.map_or(seen.holds, |accepts| order().is_some_and(|order| accepts.contains(&order)));
         Ok((holds != is_negated, seen.text))
@@ -63,160 +74,201 @@ impl Condition {
         }
     }
 
-    /// Checks a plain condition.
-    fn look(&self, cluster: &Playground, is_highest: bool) -> Result<Seen, String> {
+    /// The least view in which a plain condition can be checked. Stores and logs can be large.
+    fn view_for(&self, cluster: &Playground) -> View {
         let keys = match self {
             Condition::Kv(_, key, _) => ShownKeys::Only(key),
             Condition::SameKv => ShownKeys::All,
             _ => ShownKeys::None,
         };
         let from = if let Condition::Committed(slot) = self { (*slot).min(u64::MAX - WINDOW) } else { 1 };
-        let view = cluster.brief_view(Some(from), keys);
-        let result = |holds: bool, text: String| Ok(Seen { holds, text, number: None });
-        let counted = |holds: bool, text: String, count: Option<u64>| {
-            Ok(Seen { holds, text, number: count.map(|count| vec![count]) })
-        };
-        match self {
-            Condition::ByRole(text) => Err(format!("`{text}` is not a plain condition")),
-            Condition::Leader(None) => result(leaders(&view).next().is_some(), leader_text(&view)),
-            Condition::Leader(Some(node)) => result(node_card(&view, *node)?.is_leader(), leader_text(&view)),
-            Condition::NoLeader => result(leaders(&view).next().is_none(), leader_text(&view)),
-            Condition::TwoLeaders => result(leaders(&view).count() >= 2, leader_text(&view)),
-            Condition::Electable(node) => {
-                node_card(&view, *node)?;
-                let own = cluster.candidacies().into_iter().find(|each| each.node == *node);
-                let reasons: Vec<&str> = own.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).collect();
-                result(own.as_ref().is_none_or(|own| own.wins), reasons.join(" "))
-            }
-            Condition::Node(node, field, expected) => {
-                let highest = || view.nodes.iter().max_by_key(|card| field.number(&field.value(card)));
-                let seen = field.value(is_highest.then(highest).flatten().map_or_else(|| node_card(&view, *node), Ok)?);
-                if let (NodeField::Vote, Ok(vote)) = (field, expected.parse()) {
-                    node_card(&view, vote)?;
-                }
-                let text = match (field, is_highest) {
-                    (NodeField::Commit, true) => format!("the highest commitIndex is {seen}"),
-                    (NodeField::Commit, false) => format!("the commitIndex of {node} is {seen}"),
-                    (_, true) => format!("highest {} is {seen}", field.name()),
-                    (_, false) => format!("{} {node} is {seen}", field.name()),
-                };
-                Ok(Seen { holds: seen == *expected, text, number: field.number(&seen) })
-            }
-            Condition::Log(node, expected) => {
-                let seen = log(cluster, *node)?;
-                let text = if seen.is_empty() { "empty".to_string() } else { seen.join(" ") };
-                result(seen == *expected, format!("the log of {node} is {text}"))
-            }
-            Condition::Committed(slot) => {
-                let seen = view.committed;
-                // Multi-Paxos can choose a slot before an earlier one.
-                let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
-                let after_gap = seen < *slot && slots.any(|own| own.index == *slot && own.committed);
-                let text = match seen {
-                    _ if after_gap => format!("entry {slot} is committed, but entry {} is not", seen + 1),
-                    _ if view.nodes.iter().any(|card| card.node.committed > seen) => {
-                        format!("entry {} is the first that is not committed", seen + 1)
-                    }
-                    0 => "no entry is committed".to_string(),
-                    _ => format!("the last committed entry is {seen}"),
-                };
-                counted(seen >= *slot || after_gap, text, Some(seen))
-            }
-            Condition::Peer { next, leader, of, slot } => {
-                let seen = peer(&view, *leader, *of)?.map(|peer| if *next { peer.next } else { peer.matched });
-                counted(seen == Some(*slot), peer_text(*leader, *of, seen), seen)
-            }
-            Condition::State { leader, of, state } => {
-                let seen = peer(&view, *leader, *of)?.map(|peer| peer.state);
-                result(seen == Some(state), peer_text(*leader, *of, seen))
-            }
-            Condition::Members(node, expected) => {
-                let seen = &node_card(&view, *node)?.node.quorums;
-                expected.iter().flat_map(|side| side.iter()).try_for_each(|id| node_card(&view, id).map(drop))?;
-                let is_same = seen.len() == expected.len() && expected.iter().all(|side| seen.contains(side));
-                result(is_same, members_text(*node, seen))
-            }
-            Condition::Learners(node, expected) => {
-                let seen = node_card(&view, *node)?.node.learners;
-                expected.iter().try_for_each(|id| node_card(&view, id).map(drop))?;
-                let text = if seen.is_empty() { "none".to_string() } else { seen.to_string() };
-                result(seen == *expected, format!("the learners in the log of {node}: {text}"))
-            }
-            Condition::Joint(node, expected) => {
-                let seen = &node_card(&view, *node)?.node.quorums;
-                result((seen.len() > 1) == *expected, members_text(*node, seen))
-            }
-            Condition::Fact(node, name, expected) => {
-                let facts = &node_card(&view, *node)?.node.facts;
-                let seen = facts.iter().find(|fact| fact.name == name).map(|fact| &fact.value);
-                let text = match seen {
-                    Some(seen) => format!("it is {seen}"),
-                    None => format!("{node} has no value `{name}`"),
-                };
-                let holds = seen.is_some_and(|seen| has_value(seen, expected));
-                Ok(Seen { holds, text, number: seen.and_then(|seen| number_in(seen)) })
-            }
-            Condition::Kv(node, key, expected) => {
-                let card = node_card(&view, *node)?;
-                let store = card.node.store.as_ref().ok_or_else(|| format!("{} keeps no store", card.name))?;
-                let seen = store.iter().find(|(known, _)| known.as_str() == &**key).map(|(_, value)| value.as_str());
-                let text = match seen {
-                    Some(value) => format!("{node} has {key} = {value}"),
-                    None => format!("{node} has no key {key}"),
-                };
-                result(seen == expected.as_deref(), text)
-            }
-            Condition::SameKv => {
-                let running: Vec<&NodeCard> =
-                    view.nodes.iter().filter(|card| card.up && card.node.store.is_some()).collect();
-                match running.iter().find(|card| card.node.store != running[0].node.store) {
-                    None => result(true, "no two running nodes have different stores".to_string()),
-                    Some(other) => {
-                        result(false, format!("the stores of {} and {} are different", running[0].name, other.name))
-                    }
-                }
-            }
-            Condition::Up(node, expected) => {
-                let seen = node_card(&view, *node)?.up;
-                result(seen == *expected, format!("{node} {}", if seen { "runs" } else { "is down" }))
-            }
-            Condition::Answered(client, count) => {
-                let seen = client_card(&view, *client)?.answered;
-                counted(
-                    seen >= *count,
-                    format!("{client} has {seen} answer{}", if seen == 1 { "" } else { "s" }),
-                    Some(seen),
-                )
-            }
-            Condition::Waits(client, span) => {
-                let request = client_card(&view, *client)?.running.as_ref();
-                let waited = request.map(|request| view.now.since(request.since));
-                let text = match waited {
-                    Some(waited) if waited < *span => format!("{client} has waited for only {waited}"),
-                    Some(waited) => format!("{client} has waited for {waited}"),
-                    None => format!("{client} does not wait for an answer"),
-                };
-                counted(waited.is_some_and(|waited| waited >= *span), text, waited.map(|waited| waited.0))
-            }
-            Condition::Answer(client, expected) => {
-                let seen = client_card(&view, *client)?.last.as_ref().map(|last| last.answer.as_str());
-                let text = match seen {
-                    Some(answer) => format!("it is {answer}"),
-                    None => format!("{client} has no answer yet"),
-                };
-                result(seen == Some(expected), text)
-            }
-            Condition::Violation(expected) => {
-                let text = match &view.broken[..] {
-                    [] => "no guarantee is broken".to_string(),
-                    [one] => format!("{one} is broken"),
-                    several => format!("{} are broken", several.join(", ")),
-                };
-                let is_broken = |name: &String| view.broken.contains(&name.as_str());
-                result(expected.as_ref().map_or(view.broken.is_empty(), is_broken), text)
-            }
-        }
+        cluster.brief_view(Some(from), keys)
     }
+}
+
+/// Checks the plain condition of a formula, without its `not` and its comparison.
+fn check_plain(formula: &Formula, cluster: &Playground) -> Result<Seen, String> {
+    let view = &formula.plain.view_for(cluster);
+    let about_leaders = |holds| Ok(Seen::new(holds, leader_text(view)));
+    match &formula.plain {
+        Condition::ByRole(text) => Err(format!("`{text}` is not a plain condition")),
+        Condition::Leader(None) => about_leaders(leaders(view).next().is_some()),
+        Condition::Leader(Some(node)) => about_leaders(node_card(view, *node)?.is_leader()),
+        Condition::NoLeader => about_leaders(leaders(view).next().is_none()),
+        Condition::TwoLeaders => about_leaders(leaders(view).count() >= 2),
+        Condition::Electable(node) => node_card(view, *node).map(|_| check_electable(cluster, *node)),
+        Condition::Node(node, field, expected) if formula.is_highest => check_highest(view, *node, *field, expected),
+        Condition::Node(node, field, expected) => check_field(view, *node, *field, expected),
+        Condition::Log(node, expected) => check_log(cluster, *node, expected),
+        Condition::Committed(slot) => Ok(check_committed(view, *slot)),
+        Condition::Peer { next, leader, of, slot } => {
+            let seen = peer(view, *leader, *of)?.map(|peer| if *next { peer.next } else { peer.matched });
+            Ok(Seen::new(seen == Some(*slot), peer_text(*leader, *of, seen)).with_count(seen))
+        }
+        Condition::State { leader, of, state } => {
+            let seen = peer(view, *leader, *of)?.map(|peer| peer.state);
+            Ok(Seen::new(seen == Some(state), peer_text(*leader, *of, seen)))
+        }
+        Condition::Members(node, expected) => check_members(view, *node, expected),
+        Condition::Learners(node, expected) => check_learners(view, *node, *expected),
+        Condition::Joint(node, expected) => {
+            let seen = &node_card(view, *node)?.node.quorums;
+            Ok(Seen::new((seen.len() > 1) == *expected, members_text(*node, seen)))
+        }
+        Condition::Fact(node, name, expected) => check_fact(view, *node, name, expected),
+        Condition::Kv(node, key, expected) => check_key(view, *node, key, expected.as_deref()),
+        Condition::SameKv => Ok(check_same_stores(view)),
+        Condition::Up(node, expected) => {
+            let seen = node_card(view, *node)?.up;
+            Ok(Seen::new(seen == *expected, format!("{node} {}", if seen { "runs" } else { "is down" })))
+        }
+        Condition::Answered(client, count) => check_answered(view, *client, *count),
+        Condition::Waits(client, span) => check_waits(view, *client, *span),
+        Condition::Answer(client, expected) => check_last_answer(view, *client, expected),
+        Condition::Violation(expected) => Ok(check_violation(view, expected.as_deref())),
+    }
+}
+
+fn check_electable(cluster: &Playground, node: NodeId) -> Seen {
+    let own = cluster.candidacies().into_iter().find(|each| each.node == node);
+    let reasons: Vec<&str> = own.iter().flat_map(|each| &each.reasons).map(|why| &*why.text).collect();
+    Seen::new(own.as_ref().is_none_or(|own| own.wins), reasons.join(" "))
+}
+
+fn check_field(view: &View, node: NodeId, field: NodeField, expected: &str) -> Result<Seen, String> {
+    let subject = match field {
+        NodeField::Commit => format!("the commitIndex of {node}"),
+        _ => format!("{} {node}", field.name()),
+    };
+    compare_field(view, node_card(view, node)?, field, expected, &subject)
+}
+
+/// Checks the field of the node in which it is highest.
+fn check_highest(view: &View, node: NodeId, field: NodeField, expected: &str) -> Result<Seen, String> {
+    let subject = match field {
+        NodeField::Commit => "the highest commitIndex".to_string(),
+        _ => format!("highest {}", field.name()),
+    };
+    let highest = view.nodes.iter().max_by_key(|card| field.number(&field.value(card)));
+    compare_field(view, highest.map_or_else(|| node_card(view, node), Ok)?, field, expected, &subject)
+}
+
+fn compare_field(
+    view: &View,
+    card: &NodeCard,
+    field: NodeField,
+    expected: &str,
+    subject: &str,
+) -> Result<Seen, String> {
+    if let (NodeField::Vote, Ok(vote)) = (field, expected.parse()) {
+        node_card(view, vote)?;
+    }
+    let seen = field.value(card);
+    Ok(Seen { holds: seen == expected, text: format!("{subject} is {seen}"), number: field.number(&seen) })
+}
+
+fn check_log(cluster: &Playground, node: NodeId, expected: &[String]) -> Result<Seen, String> {
+    let seen = log(cluster, node)?;
+    let text = if seen.is_empty() { "empty".to_string() } else { seen.join(" ") };
+    Ok(Seen::new(seen == expected, format!("the log of {node} is {text}")))
+}
+
+fn check_committed(view: &View, slot: u64) -> Seen {
+    let seen = view.committed;
+    // Multi-Paxos can choose a slot before an earlier one.
+    let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
+    let after_gap = seen < slot && slots.any(|own| own.index == slot && own.committed);
+    let text = match seen {
+        _ if after_gap => format!("entry {slot} is committed, but entry {} is not", seen + 1),
+        _ if view.nodes.iter().any(|card| card.node.committed > seen) => {
+            format!("entry {} is the first that is not committed", seen + 1)
+        }
+        0 => "no entry is committed".to_string(),
+        _ => format!("the last committed entry is {seen}"),
+    };
+    Seen::new(seen >= slot || after_gap, text).with_count(Some(seen))
+}
+
+fn check_members(view: &View, node: NodeId, expected: &[NodeSet]) -> Result<Seen, String> {
+    let seen = &node_card(view, node)?.node.quorums;
+    expected.iter().flat_map(|side| side.iter()).try_for_each(|id| node_card(view, id).map(drop))?;
+    let is_same = seen.len() == expected.len() && expected.iter().all(|side| seen.contains(side));
+    Ok(Seen::new(is_same, members_text(node, seen)))
+}
+
+fn check_learners(view: &View, node: NodeId, expected: NodeSet) -> Result<Seen, String> {
+    let seen = node_card(view, node)?.node.learners;
+    expected.iter().try_for_each(|id| node_card(view, id).map(drop))?;
+    let text = if seen.is_empty() { "none".to_string() } else { seen.to_string() };
+    Ok(Seen::new(seen == expected, format!("the learners in the log of {node}: {text}")))
+}
+
+fn check_fact(view: &View, node: NodeId, name: &str, expected: &str) -> Result<Seen, String> {
+    let facts = &node_card(view, node)?.node.facts;
+    let seen = facts.iter().find(|fact| fact.name == name).map(|fact| &fact.value);
+    let text = match seen {
+        Some(seen) => format!("it is {seen}"),
+        None => format!("{node} has no value `{name}`"),
+    };
+    let holds = seen.is_some_and(|seen| has_value(seen, expected));
+    Ok(Seen { holds, text, number: seen.and_then(|seen| number_in(seen)) })
+}
+
+fn check_key(view: &View, node: NodeId, key: &str, expected: Option<&str>) -> Result<Seen, String> {
+    let card = node_card(view, node)?;
+    let store = card.node.store.as_ref().ok_or_else(|| format!("{} keeps no store", card.name))?;
+    let seen = store.iter().find(|(known, _)| known == key).map(|(_, value)| value.as_str());
+    let text = match seen {
+        Some(value) => format!("{node} has {key} = {value}"),
+        None => format!("{node} has no key {key}"),
+    };
+    Ok(Seen::new(seen == expected, text))
+}
+
+fn check_same_stores(view: &View) -> Seen {
+    let running: Vec<&NodeCard> = view.nodes.iter().filter(|card| card.up && card.node.store.is_some()).collect();
+    let different = running.iter().find(|card| card.node.store != running[0].node.store);
+    let text = match different {
+        None => "no two running nodes have different stores".to_string(),
+        Some(other) => format!("the stores of {} and {} are different", running[0].name, other.name),
+    };
+    Seen::new(different.is_none(), text)
+}
+
+fn check_answered(view: &View, client: ClientId, count: u64) -> Result<Seen, String> {
+    let seen = client_card(view, client)?.answered;
+    let text = format!("{client} has {seen} answer{}", if seen == 1 { "" } else { "s" });
+    Ok(Seen::new(seen >= count, text).with_count(Some(seen)))
+}
+
+fn check_waits(view: &View, client: ClientId, span: Span) -> Result<Seen, String> {
+    let request = client_card(view, client)?.running.as_ref();
+    let waited = request.map(|request| view.now.since(request.since));
+    let text = match waited {
+        Some(waited) if waited < span => format!("{client} has waited for only {waited}"),
+        Some(waited) => format!("{client} has waited for {waited}"),
+        None => format!("{client} does not wait for an answer"),
+    };
+    Ok(Seen::new(waited.is_some_and(|waited| waited >= span), text).with_count(waited.map(|waited| waited.0)))
+}
+
+fn check_last_answer(view: &View, client: ClientId, expected: &str) -> Result<Seen, String> {
+    let seen = client_card(view, client)?.last.as_ref().map(|last| last.answer.as_str());
+    let text = match seen {
+        Some(answer) => format!("it is {answer}"),
+        None => format!("{client} has no answer yet"),
+    };
+    Ok(Seen::new(seen == Some(expected), text))
+}
+
+/// Without a name, it holds if no guarantee is broken.
+fn check_violation(view: &View, expected: Option<&str>) -> Seen {
+    let text = match &view.broken[..] {
+        [] => "no guarantee is broken".to_string(),
+        [one] => format!("{one} is broken"),
+        several => format!("{} are broken", several.join(", ")),
+    };
+    Seen::new(expected.map_or(view.broken.is_empty(), |name| view.broken.contains(&name)), text)
 }
 
 impl NodeField {
