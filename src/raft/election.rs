@@ -19,6 +19,15 @@ use crate::raft::state::{Candidate, Leader, Role};
 use crate::raft::{CampaignReason, Config, Entry, Message, Note, Out, Raft, RequestVote, Timer};
 use crate::types::{LogIndex, NodeId, NodeSet, Spread, Term};
 
+/// An answer to a candidate: a RequestVoteReply, or its own vote.
+pub(super) struct Vote {
+    pub(super) from: NodeId,
+    pub(super) term: Term,
+    pub(super) granted: bool,
+    /// Whether it answers a pre-vote.
+    pub(super) pre: bool,
+}
+
 impl Raft {
     /// Whether this node may become a candidate: it is a voter, either now or if its uncommitted membership changes are
     /// lost. A node that has removed itself may have to lead until that change is committed (dissertation, §4.2.2).
@@ -61,7 +70,7 @@ impl Raft {
         self.start_vote_timers(config, out);
         self.request_votes(config, self.voting_peers(), out);
         // A pre-vote is not a promise, so the node's own one counts before anything is on disk.
-        self.count_vote(config, self.id, self.term.next(), true, true, out);
+        self.count_vote(config, Vote { from: self.id, term: self.term.next(), granted: true, pre: true }, out);
     }
 
     /// Enters a new term, votes for itself and asks the other voters for their votes.
@@ -110,15 +119,8 @@ impl Raft {
     }
 
     /// Counts a vote, including the candidate's own. Ignores duplicates and answers to earlier elections.
-    pub(super) fn count_vote(
-        &mut self,
-        config: &Config,
-        from: NodeId,
-        term: Term,
-        granted: bool,
-        pre: bool,
-        out: Out<'_>,
-    ) {
+    pub(super) fn count_vote(&mut self, config: &Config, vote: Vote, out: Out<'_>) {
+        let Vote { from, term, granted, pre } = vote;
         let Role::Candidate(candidate) = &mut self.role else { return };
         let expected_term = match (candidate.pre, granted) {
             (false, _) => self.term,

@@ -22,6 +22,14 @@ pub(super) fn confirmed_round(config: &Config, round: u64, may_be_old: bool) -> 
     if may_be_old && is_on { 0 } else { round }
 }
 
+/// Why a leader starts a round.
+#[derive(PartialEq)]
+pub(super) enum RoundFor {
+    /// Such a round also sends unanswered messages again.
+    Heartbeat,
+    Reads,
+}
+
 impl Raft {
     /// A new leader sends heartbeats at once, so that no other node starts an election (§5.2). With `noop`, it first
     /// appends an entry of its own term, which commits the entries of earlier terms (§8).
@@ -34,7 +42,7 @@ impl Raft {
         self.start_telling_untold(config, next);
         self.start_quorum_timer(config, out);
         fired!(out, Heartbeat, self.replication_targets().collect::<NodeSet>(), true);
-        self.start_round(config, true, out);
+        self.start_round(config, RoundFor::Heartbeat, out);
         out.arm(Timer::Heartbeat, Spread::exactly(config.heartbeat));
         // The only voter of a cluster is a majority by itself.
         self.record_answer(config, self.id, 0, out);
@@ -48,13 +56,13 @@ impl Raft {
         leader.removed.retain(|removed| removed.until_round > round);
         fired!(out, Heartbeat, self.replication_targets().collect::<NodeSet>(), false);
         out.arm(Timer::Heartbeat, Spread::exactly(config.heartbeat));
-        self.start_round(config, true, out);
+        self.start_round(config, RoundFor::Heartbeat, out);
         self.record_answer(config, self.id, 0, out);
     }
 
     /// Starts a round: sends a message to every node, which confirms with its answer that this node still leads.
-    /// `is_heartbeat`: also sends unanswered messages again.
-    pub(super) fn start_round(&mut self, config: &Config, is_heartbeat: bool, out: Out<'_>) {
+    pub(super) fn start_round(&mut self, config: &Config, purpose: RoundFor, out: Out<'_>) {
+        let is_heartbeat = purpose == RoundFor::Heartbeat;
         let Some(leader) = self.as_leader() else { return };
         leader.round += 1;
         if is_heartbeat {

@@ -403,7 +403,9 @@ impl Raft {
     fn handle_other_message(&mut self, config: &Config, from: NodeId, message: Message, out: Out<'_>) {
         match message {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),
-            Message::RequestVoteReply { term, granted, pre } => self.count_vote(config, from, term, granted, pre, out),
+            Message::RequestVoteReply { term, granted, pre } => {
+                self.count_vote(config, election::Vote { from, term, granted, pre }, out)
+            }
             Message::AppendEntriesReply { round, .. } | Message::InstallSnapshotReply { round, .. }
                 if self.is_before_rejoin(from, round) => {}
             Message::AppendEntriesReply { term, round, last, result } if term == self.term => {
@@ -442,7 +444,9 @@ impl Raft {
     fn handle_flushed(&mut self, config: &Config, receipt: Receipt, out: Out<'_>) {
         match receipt {
             // A candidate's vote for itself counts from now on.
-            Receipt::TermAndVote(term) => self.count_vote(config, self.id, term, true, false, out),
+            Receipt::TermAndVote(term) => {
+                self.count_vote(config, election::Vote { from: self.id, term, granted: true, pre: false }, out)
+            }
             Receipt::Entries(last, term) => self.handle_entries_flushed(config, last, term, out),
             Receipt::Snapshot(index) => self.flushed = self.flushed.max(index.min(self.log.last_index())),
         }

@@ -24,6 +24,7 @@ use crate::protocol::{After, Answer};
 use crate::quorum::VoteResult;
 use crate::raft::bugs::RaftBug;
 use crate::raft::fired::fired;
+use crate::raft::heartbeat::RoundFor;
 use crate::raft::state::{FollowerRead, Leader, LeaderRead, Lease, Reader, Role};
 use crate::raft::{Config, Message, Note, Out, Raft, Timer};
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Spread};
@@ -130,7 +131,7 @@ impl Raft {
         }
         let reads = leader.reads.len() as u64;
         out.note(Note::ReadRoundStarted { round: next, reads });
-        self.start_round(config, false, out);
+        self.start_round(config, RoundFor::Reads, out);
         // The only voter of a cluster is a majority by itself.
         self.record_answer(config, me, 0, out);
     }

@@ -138,15 +138,20 @@ impl Run {
         can_begin
     }
 
-    /// Fails if the solution does not solve the task, or if there was nothing to solve.
-    pub(super) fn check_goal(&self, is_solved: bool) -> Result<(), Failure> {
-        let Some(GoalCard { text, missing, .. }) = self.goal() else { return Ok(()) };
-        let seen = match missing {
-            Some(missing) if is_solved => missing,
-            None if !is_solved => "the goal is reached before the solution begins".to_string(),
-            _ => return Ok(()),
-        };
-        Err(Failure::Unexpected { line: format!("goal \"{text}\""), at: self.cluster.moment(), seen })
+    /// Fails if there is nothing to solve.
+    pub(super) fn check_goal_is_open(&self) -> Result<(), Failure> {
+        let Some(GoalCard { text, missing: None, .. }) = self.goal() else { return Ok(()) };
+        Err(self.goal_failure(&text, "the goal is reached before the solution begins".to_string()))
+    }
+
+    /// Fails if the solution has not solved the task.
+    pub(super) fn check_goal_is_reached(&self) -> Result<(), Failure> {
+        let Some(GoalCard { text, missing: Some(missing), .. }) = self.goal() else { return Ok(()) };
+        Err(self.goal_failure(&text, missing))
+    }
+
+    fn goal_failure(&self, goal: &str, seen: String) -> Failure {
+        Failure::Unexpected { line: format!("goal \"{goal}\""), at: self.cluster.moment(), seen }
     }
 
     /// The lines that describe the task, and the index of the line `solution`.

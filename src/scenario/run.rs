@@ -126,11 +126,11 @@ impl Run {
             self.step_until(Time::END, observer)?;
         }
         if self.begin_solution() {
-            self.check_goal(false)?;
+            self.check_goal_is_open()?;
             while self.next_line().is_some() {
                 self.step_until(Time::END, observer)?;
             }
-            self.check_goal(true)?;
+            self.check_goal_is_reached()?;
         }
         let last = self.scenario().script.last().map_or(String::new(), ToString::to_string);
         let requests = self.scenario().settings.requests_per_client;

@@ -74,8 +74,8 @@ pub(crate) fn find_bug_until(bug: &str, threads: usize, should_stop: ShouldStop<
         SearchMethod::Swarm { .. } => ("swarm", "events"),
     };
     let SearchResult { searched, found } = match &recipe.method {
-        SearchMethod::Explore(bounds) => explore(&recipe, true, *bounds, u16::MAX, threads, should_stop)?,
-        SearchMethod::Swarm { seeds } => run_seeds(&recipe, true, *seeds, threads, should_stop)?,
+        SearchMethod::Explore(bounds) => explore(&recipe, Variant::WithBug, *bounds, u16::MAX, threads, should_stop)?,
+        SearchMethod::Swarm { seeds } => run_seeds(&recipe, Variant::WithBug, *seeds, threads, should_stop)?,
     };
     let BugRecipe { bug, invariant, .. } = recipe;
     let (run, distance) = found.ok_or_else(|| {
@@ -113,10 +113,17 @@ pub(crate) fn search_without_bug_until(
         SearchMethod::Swarm { .. } => (false, "seeds"),
     };
     let SearchResult { searched, found } = match &recipe.method {
-        SearchMethod::Explore(bounds) => {
-            explore(&recipe, false, *bounds, u16::try_from(distance).unwrap_or(u16::MAX), threads, should_stop)?
+        SearchMethod::Explore(bounds) => explore(
+            &recipe,
+            Variant::WithoutBug,
+            *bounds,
+            u16::try_from(distance).unwrap_or(u16::MAX),
+            threads,
+            should_stop,
+        )?,
+        SearchMethod::Swarm { .. } => {
+            run_seeds(&recipe, Variant::WithoutBug, distance.max(MIN_CONTROL_SEEDS), threads, should_stop)?
         }
-        SearchMethod::Swarm { .. } => run_seeds(&recipe, false, distance.max(MIN_CONTROL_SEEDS), threads, should_stop)?,
     };
     match found {
         None => Ok(ControlSearch { searched, exhaustive }),
@@ -124,6 +131,13 @@ pub(crate) fn search_without_bug_until(
             Err(Refused(format!("{} breaks even without {bug}, within {distance} {unit}", recipe.invariant)))
         }
     }
+}
+
+/// Whether a search looks for the bug, or is the control for one that did.
+#[derive(Clone, Copy, PartialEq)]
+enum Variant {
+    WithBug,
+    WithoutBug,
 }
 
 /// The result of an exploration or of a swarm.
@@ -134,24 +148,27 @@ struct SearchResult {
     found: Option<(FailingRun, u64)>,
 }
 
-fn stopped_early(with_bug: bool) -> Refused {
-    Refused(format!("the search {} the bug has stopped early", if with_bug { "with" } else { "without" }))
+fn stopped_early(variant: Variant) -> Refused {
+    Refused(format!(
+        "the search {} the bug has stopped early",
+        if variant == Variant::WithBug { "with" } else { "without" }
+    ))
 }
 
 /// Tries all schedules within the bounds, breadth first.
 fn explore(
     recipe: &BugRecipe,
-    with_bug: bool,
+    variant: Variant,
     bounds: RecipeBounds,
     depth: u16,
     threads: usize,
     should_stop: ShouldStop<'_>,
 ) -> Result<SearchResult, Refused> {
-    let mut exploration = BugExploration::new(recipe, bounds, with_bug, depth)?;
+    let mut exploration = BugExploration::new(recipe, bounds, variant == Variant::WithBug, depth)?;
     let mut status = Status::Running;
     while status == Status::Running {
         if should_stop() {
-            return Err(stopped_early(with_bug));
+            return Err(stopped_early(variant));
         }
         status = exploration.advance(MOVES_PER_SLICE, threads);
     }
@@ -169,7 +186,7 @@ fn explore(
 /// bug and without it.
 fn run_seeds(
     recipe: &BugRecipe,
-    with_bug: bool,
+    variant: Variant,
     seeds: u64,
     threads: usize,
     should_stop: ShouldStop<'_>,
@@ -178,8 +195,8 @@ fn run_seeds(
     let span = if BUG_RECIPES.iter().any(|written| written.bug == recipe.bug) { SHORT_FAULTS } else { FAULTS };
     let config = SwarmConfig { settings: recipe.settings(true)?, span, invariant, randomize: true };
     let run = |seed: u64| -> Result<(u64, Option<FailedSeed>), Refused> {
-        let mut run = if with_bug { config.start(seed)? } else { config.start_without_bug(seed)? };
-        let end = run.finish_until(should_stop).ok_or_else(|| stopped_early(with_bug))?;
+        let mut run = if variant == Variant::WithBug { config.start(seed)? } else { config.start_without_bug(seed)? };
+        let end = run.finish_until(should_stop).ok_or_else(|| stopped_early(variant))?;
         Ok((run.steps(), end.err()))
     };
     let mut searched = 0;

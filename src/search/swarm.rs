@@ -39,6 +39,13 @@ pub struct SwarmConfig {
     pub randomize: bool,
 }
 
+/// Whether some faults of a run look at the cluster.
+#[derive(PartialEq)]
+enum Faults {
+    Blind,
+    Aimed,
+}
+
 impl SwarmConfig {
     /// The injected bug.
     fn bug(&self) -> Option<Bug> {
@@ -53,10 +60,11 @@ impl SwarmConfig {
     ///
     /// If the settings are invalid.
     pub fn draw(&self, seed: u64) -> Result<(Settings, FaultConfig), Refused> {
-        self.draw_with(seed, false)
+        self.draw_with(seed, Faults::Blind)
     }
 
-    fn draw_with(&self, seed: u64, is_aimed: bool) -> Result<(Settings, FaultConfig), Refused> {
+    fn draw_with(&self, seed: u64, kind: Faults) -> Result<(Settings, FaultConfig), Refused> {
+        let is_aimed = kind == Faults::Aimed;
         let bug = self.bug();
         let mut base = self.settings.clone();
         for (name, value) in bug.iter().flat_map(|bug| bug.with) {
@@ -115,7 +123,7 @@ impl SwarmConfig {
     /// As [`SwarmConfig::draw`].
     #[doc(hidden)]
     pub fn start_aimed(&self, seed: u64) -> Result<SeedRun, Refused> {
-        self.start_with(self.draw_with(seed, true)?)
+        self.start_with(self.draw_with(seed, Faults::Aimed)?)
     }
 
     /// Starts the same run without the injected bug: everything else that is random stays the same.

@@ -39,8 +39,8 @@ impl<P: Protocol> Cluster<P> {
     /// Changes links, clocks, disk speed, client traffic, or the timers of all nodes.
     fn change_environment(&mut self, step: &Step) -> Result<(), Refusal> {
         match step {
-            Step::Cut(links) => self.network.links.set_cut(*links, true)?,
-            Step::Heal(links) => self.network.links.set_cut(*links, false)?,
+            Step::Cut(links) => self.network.links.cut(*links)?,
+            Step::Heal(links) => self.network.links.heal(*links)?,
             Step::Rule(links, rule) => self.network.links.set_rule(*links, *rule)?,
             Step::Isolate(node) => {
                 self.check_node(*node)?;

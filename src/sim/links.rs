@@ -212,11 +212,12 @@ impl LinkTable {
         }
     }
 
-    /// Cuts or heals links.
-    pub(super) fn set_cut(&mut self, links: Links, cut: bool) -> Result<(), Refusal> {
-        self.check_links(links)?;
-        self.update(links, &mut |link| link.cut = cut);
-        Ok(())
+    pub(super) fn cut(&mut self, links: Links) -> Result<(), Refusal> {
+        self.check_links(links).map(|()| self.update(links, &mut |link| link.cut = true))
+    }
+
+    pub(super) fn heal(&mut self, links: Links) -> Result<(), Refusal> {
+        self.check_links(links).map(|()| self.update(links, &mut |link| link.cut = false))
     }
 
     /// Cuts the links between nodes for which `separated` is true, and heals all others between nodes.

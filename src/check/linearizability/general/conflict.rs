@@ -39,6 +39,19 @@ pub(super) struct Reducer<'a, M: Model + ?Sized> {
     gave_up: bool,
 }
 
+/// What a conflict may assume about the requests outside it: see [`Conflict::is_local`].
+#[derive(Clone, Copy, PartialEq)]
+enum Scope {
+    Local,
+    Whole,
+}
+
+impl Scope {
+    fn is_local(self) -> bool {
+        self == Scope::Local
+    }
+}
+
 impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     pub(super) fn new(model: &'a M, history: &'a [Operation<M::Op, M::Answer>], places: &'a [usize]) -> Self {
         let answered = places.iter().copied().filter(|place| history[*place].returned.is_some()).collect();
@@ -65,7 +78,7 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
                 tests.push([self.with_predecessors(*earlier), tests[test].clone()].concat());
             }
         }
-        if let Some(few) = tests.into_iter().find(|few| self.is_conflict(few, self.places, true)) {
+        if let Some(few) = tests.into_iter().find(|few| self.is_conflict(few, self.places, Scope::Local)) {
             return Some(few);
         }
         let mut reach = 8;
@@ -74,9 +87,9 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
             // A request that only excludes a state rarely matters, and has very many explanations.
             let is_exact = |at: &usize| !matches!(self.effect(*at).0, Before::IsNot(_));
             let exact: Vec<usize> = window.iter().copied().filter(is_exact).collect();
-            if exact.len() < window.len() && self.is_conflict(&exact, self.places, true) {
+            if exact.len() < window.len() && self.is_conflict(&exact, self.places, Scope::Local) {
                 return Some(exact);
-            } else if self.is_conflict(&window, self.places, true) {
+            } else if self.is_conflict(&window, self.places, Scope::Local) {
                 return Some(window);
             } else if window.len() == count || self.steps_left == 0 {
                 return None;
@@ -101,26 +114,26 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         self.steps_left -= reserve;
         let window = known.or_else(|| self.find_local(blocked));
         self.steps_left += reserve;
-        let Some(window) = window else { return self.minimize(self.answered.clone(), false) };
-        let local = self.minimize(window, true);
-        let whole = self.with_sources(&local.requests).filter(|more| self.is_conflict(more, self.places, false));
-        let whole = whole.map(|whole| self.minimize(whole, false));
+        let Some(window) = window else { return self.minimize(self.answered.clone(), Scope::Whole) };
+        let local = self.minimize(window, Scope::Local);
+        let whole = self.with_sources(&local.requests).filter(|more| self.is_conflict(more, self.places, Scope::Whole));
+        let whole = whole.map(|whole| self.minimize(whole, Scope::Whole));
         whole.filter(|whole| whole.is_minimal && whole.requests.len() <= local.requests.len() + 1).unwrap_or(local)
     }
 
-    fn minimize(&mut self, mut conflict: Vec<usize>, is_local: bool) -> Conflict {
-        let places: Vec<usize> = self.roles(&conflict, self.places, is_local).iter().map(|(place, _)| *place).collect();
+    fn minimize(&mut self, mut conflict: Vec<usize>, scope: Scope) -> Conflict {
+        let places: Vec<usize> = self.roles(&conflict, self.places, scope).iter().map(|(place, _)| *place).collect();
         // The first answer that cannot be explained is the wrong one. Later ones may only contradict it.
         conflict.sort_by_key(|place| end(&self.history[*place]));
         let count = conflict.len();
-        conflict.truncate(least_count(count, count, |count| self.is_conflict(&conflict[..count], &places, is_local)));
+        conflict.truncate(least_count(count, count, |count| self.is_conflict(&conflict[..count], &places, scope)));
         self.gave_up = false;
         let mut requests = remove_needless(conflict, &mut |fewer| {
             self.gave_up |= self.steps_left == 0;
-            (self.steps_left > 0).then(|| self.is_conflict(fewer, &places, is_local))
+            (self.steps_left > 0).then(|| self.is_conflict(fewer, &places, scope))
         });
         requests.sort_by_key(|place| (self.history[*place].call, *place));
-        Conflict { requests, is_minimal: !self.gave_up, is_local }
+        Conflict { requests, is_minimal: !self.gave_up, is_local: scope.is_local() }
     }
 
     fn effect(&self, place: usize) -> (Before<M::State>, After<M::State>) {
@@ -146,22 +159,22 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     }
 
     /// The requests among `places` that matter to the selected ones.
-    fn roles(&self, selected: &[usize], places: &[usize], is_local: bool) -> Vec<(usize, Role)> {
+    fn roles(&self, selected: &[usize], places: &[usize], scope: Scope) -> Vec<(usize, Role)> {
         let requests = || selected.iter().map(|place| &self.history[*place]);
-        let first = requests().map(|request| request.call).min().filter(|_| is_local).unwrap_or(0);
+        let first = requests().map(|request| request.call).min().filter(|_| scope.is_local()).unwrap_or(0);
         let last = requests().map(end).max().unwrap_or(0);
         let mut selected = selected.to_vec();
         selected.sort_unstable();
-        let other = if is_local { Role::Optional } else { Role::Unknown };
+        let other = if scope.is_local() { Role::Optional } else { Role::Unknown };
         let role = |place: &usize| if selected.binary_search(place).is_ok() { Role::Answered } else { other };
         let near = places.iter().filter(|at| self.history[**at].call <= last && end(&self.history[**at]) >= first);
         near.map(|place| (*place, role(place))).collect()
     }
 
     /// Whether no order explains the answers of the selected requests. False if the steps do not suffice to tell.
-    fn is_conflict(&mut self, selected: &[usize], places: &[usize], is_local: bool) -> bool {
-        let roles = self.roles(selected, places, is_local).into_iter();
-        let mut search = Search::new(Problem::new(self.model, self.history, roles, is_local));
+    fn is_conflict(&mut self, selected: &[usize], places: &[usize], scope: Scope) -> bool {
+        let roles = self.roles(selected, places, scope).into_iter();
+        let mut search = Search::new(Problem::new(self.model, self.history, roles, scope.is_local()));
         // One hard search must leave steps for the others.
         let progress = search.run(self.steps_left / 2, u64::MAX);
         self.steps_left = self.steps_left.saturating_sub(search.steps() + places.len() as u64 / 2 + 1);
