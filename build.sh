@@ -10,9 +10,9 @@ usage() {
   cat <<'EOF'
 usage: ./build.sh COMMAND
 
-  serve [port]     build the page and serve it on http://127.0.0.1:8080/
+  serve [port]     build the page, without making it small, and serve it on http://127.0.0.1:8080/
   dev [port]       the same, but rebuild and reload the page whenever a file changes
-  build            build the page: the wasm packages in www/pkg/, the whole page in dist/
+  build            build the page as it is published: the wasm packages in www/pkg/, the whole page in dist/
   crate, npm       pack the crate, with the page, in target/package/; pack the npm package in target/
   site [folder] [--url https://...]
                    make the page ready for a host, in target/site/; see docs/hosting.md
@@ -66,10 +66,21 @@ readonly TARGET_DIR
 
 # ---------------------------------------------------------------------------------------------- building
 
-# wasm_package FOLDER PROFILE: runs wasm-bindgen and wasm-opt. The files get the name of the folder. Does nothing if the
-# wasm and the tools have not changed since the last time.
+# wasm_file NAME PROFILE: where cargo writes the wasm. Each name has its own target folder, so that two can build at once.
+wasm_file() { echo "$TARGET_DIR/$1/$WASM_TARGET/$2/raft_playground.wasm"; }
+
+# compile_wasm NAME PROFILE FEATURES
+compile_wasm() {
+  local flags=(--profile "$2" --target "$WASM_TARGET" --no-default-features --features "$3")
+  note "cargo rustc ${flags[*]}"
+  # If it also had to build the rlib, cargo would silently leave out link-time optimisation.
+  cargo rustc --locked --lib --crate-type cdylib --target-dir "$TARGET_DIR/$1" "${flags[@]}"
+}
+
+# wasm_package NAME WASM small|quick: makes the package www/pkg/NAME. Does nothing if the wasm and the tools have not
+# changed since the last time.
 wasm_package() {
-  local folder=$1 name=${1##*/} wasm=$TARGET_DIR/${1##*/}/$WASM_TARGET/$2/raft_playground.wasm stamp fresh
+  local name=$1 wasm=$2 folder=www/pkg/$1 stamp fresh
   # wasm-opt reads the enabled wasm features from the file, so it needs no flags for them. What counts is the size with
   # gzip, which finds more repetitions if functions are neither inlined into their only caller nor merged, expressions
   # are not reused, and all control flow is rebuilt in one way.
@@ -79,8 +90,8 @@ wasm_package() {
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
     note "wasm-bindgen -> $folder"
     fresh=$(mktemp -d target/pkg-XXXXXX)
-    if [ "$2" = wasm-fast ]; then
-      # wasm-opt would take half a minute, and make it no faster.
+    if [ "$3" = quick ]; then
+      # wasm-opt would take minutes, and make it no faster.
       wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" --remove-name-section "$wasm"
     else
       wasm-bindgen --target web --out-dir "$fresh" --out-name "$name" "$wasm"
@@ -94,57 +105,56 @@ wasm_package() {
     printf '%s\n' "$stamp" >"$fresh/.made-from"
     chmod 755 "$fresh"
     rm -rf "$folder"
-    mkdir -p "$(dirname "$folder")"
+    mkdir -p www/pkg
     mv "$fresh" "$folder"
   fi
 }
 
-# reuse_dependencies FROM TO: fills the new folder of a cargo profile with what another one has compiled. cargo checks
-# which of it fits. The fingerprints come last, so that it trusts nothing that was copied in part.
-reuse_dependencies() {
-  [ ! -d "$2/.fingerprint" ] || return 0
-  mkdir -p "$2"
-  cp -a "$1"/{deps,build,.fingerprint} "$2"
+# compile_workers PROFILE. If RUSTFLAGS is set, cargo ignores the flags for small code in .cargo/config.toml.
+compile_workers() { RUSTFLAGS=${RUSTFLAGS:-} compile_wasm fast "$1" all-protocols,bugs,histories; }
+
+# What is published: a small package for the page, and a fast one for its workers.
+published_packages() {
+  # Each uses only one core. A pipeline runs both at once, and unlike a background job it ends with Ctrl-C.
+  {
+    compile_workers wasm-fast
+    wasm_package fast "$(wasm_file fast wasm-fast)" quick
+  } >&2 | {
+    compile_wasm raft wasm protocols,bugs
+    wasm_package raft "$(wasm_file raft wasm)" small
+  }
 }
 
-# build_wasm FOLDER PROFILE [FEATURES]: builds a wasm package with only these features. Each package has its own target
-# folder. With a common one, cargo would rebuild all each time, because their files have the same name.
-build_wasm() {
+# On loopback, size does not count. So the page gets the wasm of its workers, which can do all that its own does.
+local_packages() {
+  compile_workers wasm-local
+  wasm_package fast "$(wasm_file fast wasm-local)" quick >&2 | wasm_package raft "$(wasm_file fast wasm-local)" quick
+}
+
+# build_page published|local
+build_page() {
   # First what only the user can install, so that its absence shows at once.
   need_npm serve
   need_wasm_target
   need_wasm_bindgen
-  local flags=(--profile "$2" --target "$WASM_TARGET" --no-default-features --features "${3:-}")
-  note "cargo rustc ${flags[*]}"
-  # If it also had to build the rlib, cargo would silently leave out link-time optimisation.
-  cargo rustc --locked --lib --crate-type cdylib --target-dir "$TARGET_DIR/${1##*/}" "${flags[@]}"
-  wasm_package "$1" "$2"
-}
-
-# Builds the package for workers. If RUSTFLAGS is set, cargo ignores the flags for small code in .cargo/config.toml.
-build_fast_wasm() { RUSTFLAGS=${RUSTFLAGS:-} build_wasm www/pkg/fast wasm-fast all-protocols,bugs,histories; }
-
-build() {
   # Two builds at the same time would remove each other's folders.
   mkdir -p target
   if command -v flock >/dev/null; then
     exec 9>target/.build-lock
     flock 9
   fi
-  # The page first loads the small package. For everything except plain Raft it loads the full package.
-  build_wasm www/pkg/raft wasm
-  reuse_dependencies "$TARGET_DIR"/{raft,all_protocols}/wasm
-  reuse_dependencies "$TARGET_DIR"/{raft,all_protocols}/"$WASM_TARGET"/wasm
-  reuse_dependencies "$TARGET_DIR"/{raft/wasm,fast/wasm-fast}
-  # Each uses only one core. A pipeline runs both at once, and unlike a background job it ends with Ctrl-C.
-  build_fast_wasm >&2 | build_wasm www/pkg/all_protocols wasm all-protocols,bugs
-  local wasm
-  for wasm in www/pkg/*/*.wasm; do
-    printf '%s: %s bytes, %s with gzip\n' "$wasm" "$(wc -c <"$wasm")" "$(gzip -9 <"$wasm" | wc -c)"
-  done
+  "$1_packages"
   note "tools/bundle.mjs: www/ -> dist/"
   node tools/bundle.mjs www dist
   exec 9>&-
+}
+
+build() {
+  build_page published
+  local wasm
+  for wasm in www/pkg/{raft/raft,fast/fast}_bg.wasm; do
+    printf '%s: %s bytes, %s with gzip\n' "$wasm" "$(wc -c <"$wasm")" "$(gzip -9 <"$wasm" | wc -c)"
+  done
 }
 
 site() {
@@ -222,7 +232,7 @@ package() {
   [ "${1:-v$version}" = "v$version" ] || die "The tag $1 does not fit the version in Cargo.toml, $version."
   say "crate"
   pack_crate
-  # The examples of README.md and of the documentation, as programs that depend on the packed crate.
+  # The examples of the documentation, as programs that depend on the packed crate.
   unpacked=$(mktemp -d)
   tar --extract --file "$TARGET_DIR/package/raft-playground-$version.crate" --directory "$unpacked"
   cargo test --locked --doc --manifest-path "$unpacked/raft-playground-$version/Cargo.toml" --target-dir "$TARGET_DIR"
@@ -257,7 +267,7 @@ site) site "$@" ;;
 serve)
   [ $# -le 1 ] || unknown "serve takes one argument, the port"
   [[ ${1:-8080} =~ ^[0-9]{1,5}$ ]] || unknown "\"$1\" is not a port"
-  build
+  build_page local
   exec node tools/serve.mjs dist "${1:-8080}"
   ;;
 dev)

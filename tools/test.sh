@@ -62,6 +62,14 @@ need_program() {
   touch "$TEST_RUN/program"
 }
 
+# reuse_dependencies FROM TO: fills the new folder of a cargo profile with what another one has compiled. cargo checks
+# which of it fits. The fingerprints come last, so that it trusts nothing that was copied in part.
+reuse_dependencies() {
+  [ ! -d "$2/.fingerprint" ] || return 0
+  mkdir -p "$2"
+  cp -a "$1"/{deps,build,.fingerprint} "$2"
+}
+
 # wasm_tests ARGS...: runs `wasm-pack test`. It prints all results at the end, and has its own time limits.
 wasm_tests() {
   need_wasm_pack
@@ -123,8 +131,8 @@ stage_clippy-wasm() {
   need_component clippy clippy
   need_wasm_target
   cargo clippy --locked --lib --tests --target "$WASM_TARGET" -- -D warnings
-  # The small package of the page, and the library with Raft only.
-  cargo clippy --locked --lib --target "$WASM_TARGET" --no-default-features -- -D warnings
+  # The package of the page, and the library with Raft only.
+  cargo clippy --locked --lib --target "$WASM_TARGET" --no-default-features --features protocols,bugs -- -D warnings
   cargo clippy --locked --lib --no-default-features -- -D warnings
 }
 stage_doc() {
@@ -205,7 +213,7 @@ stage_crates() {
   # The first build of a new crate prints nothing.
   browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,released,serve}.test.js
 }
-# The README's commands, and a short form of what otherwise runs only by name.
+# The commands of docs/command-line.md, and a short form of what otherwise runs only by name.
 stage_smoke() {
   need_browsers chromium firefox
   need_page

@@ -14,17 +14,16 @@ const SCRIPTS = [
 ];
 const [, BINDGEN] = /^version = "(.*)"/m.exec(readFileSync('tools/wasm-bindgen/Cargo.toml', 'utf8'));
 
-/** They write empty files where the real ones write theirs. */
+/** They write tiny files where the real ones write theirs. */
 const TOOLS = {
-  cargo: `out=$7/$\{11}/$9; mkdir -p "$out" "$7/$9"/{deps,build,.fingerprint} "$out"/{deps,build,.fingerprint}
-    : >"$out/raft_playground.wasm"`,
+  cargo: `out=$7/$\{11}/$9; mkdir -p "$out"; echo "$9" >"$out/raft_playground.wasm"`,
   'wasm-bindgen': `[ "$1" != --version ] || { echo wasm-bindgen ${BINDGEN}; exit; }; : >"$4/$6_bg.wasm"`,
   node: '[ "$1" = --version ] && echo v20.0.0 || echo node "$@"',
   npm: 'mkdir -p node_modules',
   ...{ 'wasm-opt': '', rustc: '', rustup: '', cc: '' },
 };
 
-test('serve needs only the tools of POSIX, and a second build reuses the first', async (t) => {
+test('serve and build need only the tools of POSIX, only build makes the wasm small, and a second build reuses the first', async (t) => {
   const system = new System(t);
   for (const name of ['apt-get', 'apt-cache', 'readlink', 'xz']) rmSync(join(system.home, 'bin', name));
   for (const path of execFileSync('bash', ['-c', 'type -P cksum gzip wc'], { encoding: 'utf8' }).trim().split('\n'))
@@ -44,6 +43,11 @@ test('serve needs only the tools of POSIX, and a second build reuses the first',
   assert.doesNotMatch(first.stderr, /not found/);
   assert.match(first.stderr, /installing npm.*wasm-bindgen -> /s);
   assert.match(first.stdout, /node tools\/serve.mjs dist 8080\n$/);
+  assert.doesNotMatch(first.stderr, /wasm-opt/);
+  const published = await system.run('bash ~/clone/build.sh build');
+  assert.equal(published.status, 0, published.stderr);
+  assert.doesNotMatch(published.stderr, /not found/);
+  assert.match(published.stderr, /wasm-opt -Oz/);
   assert.doesNotMatch((await system.run('bash ~/clone/build.sh build')).stderr, /installing npm|wasm-bindgen -> /);
 });
 
