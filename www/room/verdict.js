@@ -11,7 +11,7 @@ import { readReport } from '../rules/report.js';
 /** The rules of each decision in the order of their checks, with the sections that Figure 2 cites. @type {Record<string, Record<string, string>>} */
 export const CHECKS = {
   vote: { newerTerm: '§5.1', voteTerm: '§5.1', vote: '§5.2, §5.4' },
-  append: { appendTerm: '§5.1', previous: '§5.3' },
+  append: { appendTerm: '§5.1', previousEntry: '§5.3' },
   commit: { accepted: '§5.3', commit: '§5.3, §5.4' },
 };
 

@@ -12,14 +12,14 @@ import { BEYOND, nodesOf } from './report.js';
 export const SECTIONS = {
   all: ['apply', 'newerTerm'],
   requestVote: ['voteTerm', 'vote'],
-  appendEntries: ['appendTerm', 'previous', 'conflict', 'append', 'followCommit'],
+  appendEntries: ['appendTerm', 'previousEntry', 'conflict', 'append', 'followCommit'],
   follower: ['respond', 'followerTimeout'],
   candidate: ['startElection', 'countVotes', 'leaderFound', 'candidateTimeout'],
   leader: ['heartbeat', 'command', 'sendEntries', 'accepted', 'rejected', 'commit'],
 };
 export const NUMBERED = ['requestVote', 'appendEntries'];
 /** These rules have two lines of values, and the others one. */
-export const TWO_LINES = ['vote', 'previous', 'followCommit', 'countVotes', 'commit'];
+export const TWO_LINES = ['vote', 'previousEntry', 'followCommit', 'countVotes', 'commit'];
 
 /**
  * What a node has done with a rule.
@@ -103,7 +103,7 @@ const RULES = {
   },
 
   appendTerm: checkTerm('success'),
-  previous: ({ index, term, ownTerm, last, compacted, passes }, { node, records }, { said, words }) => {
+  previousEntry: ({ index, term, ownTerm, last, compacted, passes }, { node, records }, { said, words }) => {
     const isCompacted = index > 0 && index < compacted;
     const isMissing = index > last;
     const found = isMissing ? 'missing' : isCompacted ? 'compacted' : index === 0 ? 'start' : undefined;
@@ -116,7 +116,7 @@ const RULES = {
       lines: [`prevLogIndex *${index}*, prevLogTerm {${term}}`, `${own}${passes ? '' : ' ⇒ *success = false*'}`],
       deviates: Boolean(passes) !== (isCompacted || (!isMissing && term === ownTerm)),
       ...(!passes && { rank: 9 }),
-      ...(!records.invalid && { sentence: said.previous[why](node, index, ownTerm, term) }),
+      ...(!records.invalid && { sentence: said.previousEntry[why](node, index, ownTerm, term) }),
       notes: [isCompacted && 'compacted'],
     };
   },

@@ -1,36 +1,6 @@
 // Reads what the core reports of a step: the rules that a node has applied, and to which values.
 
-/**
- * The names of the records and of their values, in the order of `Rule` in src/raft/fired.rs. Those without values are
- * not in Figure 2.
- */
-const RECORDS = [
-  'input node from hasBug',
-  'apply commit applied',
-  'newerTerm term own follows',
-  'voteTerm term own passes',
-  'vote votedFor index term ownIndex ownTerm grants',
-  'appendTerm term own passes',
-  'previous index term ownTerm last compacted passes',
-  'conflict index ownTerm term last',
-  'append after count added',
-  'followCommit leaderCommit end before after',
-  'respond isPositive',
-  'followerTimeout term',
-  'startElection term asked',
-  'countVotes votes voters oldVoters wins',
-  'leaderFound term',
-  'candidateTimeout term',
-  'heartbeat to isFirst',
-  'command first last term',
-  'answerClient index client',
-  'sendEntries to last next end',
-  'accepted index oldMatch match oldNext next',
-  'rejected index oldNext next retries',
-  'commit n commit term own stored voters oldVoters commits',
-  ...['noop', 'preVote', 'voteWithheld', 'askAgain', 'electionLost', 'resend', 'snapshot', 'read', 'redirect'],
-  ...['checkQuorum', 'transfer', 'members', 'operator', 'invalid'],
-].map((line) => line.split(' '));
+import { RECORDS } from './records.js';
 
 /** What the core does beyond Figure 2. */
 export const BEYOND = RECORDS.flatMap(([name, ...values]) => (values.length === 0 ? [name] : []));

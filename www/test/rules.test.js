@@ -88,7 +88,7 @@ const CHECKS = {
     assert.equal(now.vote === from, Boolean(grants) || `n${votedFor}` === from);
   },
   appendTerm: (values, context) => CHECKS.voteTerm(values, context),
-  previous({ index, term, ownTerm, last, passes }, { old, now, fields }) {
+  previousEntry({ index, term, ownTerm, last, passes }, { old, now, fields }) {
     assert.deepEqual([index, term, last], [Number(fields.prevLogIndex), Number(fields.prevLogTerm), old.last_slot]);
     checkTerm(old, index, ownTerm);
     if (!passes) assert.deepEqual([now.last_slot, lastTerm(now)], [old.last_slot, lastTerm(old)]);

@@ -45,7 +45,7 @@ export const texts = {
     leaderFound: 'Schickt ein neuer Leader AppendEntries, folge ich ihm.',
     candidateTimeout: 'Läuft mein Timer ab, beginne ich eine neue Wahl.',
     appendTerm: 'Ist die Amtszeit älter als meine, lehne ich ab.',
-    previous: 'Ich lehne ab, wenn mir der Eintrag vor den neuen fehlt oder er eine andere Amtszeit hat.',
+    previousEntry: 'Ich lehne ab, wenn mir der Eintrag vor den neuen fehlt oder er eine andere Amtszeit hat.',
     conflict: 'Hat ein Eintrag eine andere Amtszeit als der neue an seinem Index, lösche ich ihn und alle danach.',
     append: 'Ich hänge die Einträge an, die mir fehlen.',
     followCommit: 'Ich erhöhe commitIndex auf leaderCommit, höchstens bis zum letzten Eintrag dieser Nachricht.',
@@ -111,7 +111,7 @@ export const texts = {
       behind: (node, from) => `${node} lehnt ${from} ab, denn dessen Log ist weniger aktuell.`,
       refused: (node, from) => `${node} lehnt ${from} ab.`,
     },
-    previous: {
+    previousEntry: {
       passed: (node) => `${node} nimmt die Nachricht des Leaders an.`,
       missing: (node, index) => `${node} lehnt ab: Er hat keinen Eintrag ${index}.`,
       differs: (node, index, own, term) =>

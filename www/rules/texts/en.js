@@ -46,7 +46,7 @@ export const texts = {
     leaderFound: 'If a new leader sends AppendEntries, follow it.',
     candidateTimeout: 'If my timer runs out, start a new election.',
     appendTerm: 'Refuse if its term is older than mine.',
-    previous: 'Refuse unless I have the entry that comes before the new ones, with the same term.',
+    previousEntry: 'Refuse unless I have the entry that comes before the new ones, with the same term.',
     conflict: 'If one of my entries has another term than the new one at its index, drop it and all after it.',
     append: 'Append the entries that I lack.',
     followCommit: 'Raise my commitIndex to leaderCommit, but not past the last entry of this message.',
@@ -114,7 +114,7 @@ export const texts = {
       behind: (node, from) => `${node} refuses ${from}, whose log is less up to date.`,
       refused: (node, from) => `${node} refuses ${from}.`,
     },
-    previous: {
+    previousEntry: {
       passed: (node) => `${node} accepts the leader’s message.`,
       missing: (node, index) => `${node} refuses: it has no entry ${index}.`,
       differs: (node, index, own, term) => `${node} refuses: its entry ${index} is of term ${own}, not ${term}.`,
