@@ -1,4 +1,17 @@
 // The connection of a page to its master: the latest state, commands with their replies, and a new socket after each loss.
+//
+// The master runs the simulation and owns the state of a room, and a page only shows it. Each message of the master replaces
+// what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone that has slept needs no
+// history: it connects again, and shows the end of the newest scene.
+//
+// Losing the socket is ordinary, since phones lock their screens and change networks. One timer drives the whole cycle:
+//
+//   opening ── hello ──▶ online ── silence ──▶ pinged ── any message ──▶ online
+//      │                   │                     │
+//      └───────────────────┴─────────────────────┴── close, bye or no answer ──▶ pause ──▶ opening
+//
+// A page says who it is with one secret: a participant's random token, the presenter's key, or a ticket that is traded for the
+// key. A browser lets a socket set no header of its own, so the secret travels as a subprotocol, and stays out of the address.
 
 import { unzlibSync } from 'fflate';
 import { roomTexts } from './texts/room.js';
@@ -22,10 +35,10 @@ const KEY = 'key';
 export class Disconnected extends Error {}
 
 /**
- * Reads or writes a secret. Its name has the path of the site, because several masters can share an origin. A browser that forbids
- * `localStorage` may still let a tab remember it.
+ * Reads a secret, writes it, or with `null` removes it. Its name has the path of the site, because several masters can share an
+ * origin. A browser that forbids `localStorage` may still let a tab remember it.
  */
-function stored(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
+function storedSecret(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
   const item = `raft-playground.room ${location.pathname.replace(/room\/[^/]*$/, '')} ${name}`;
   for (const kind of /** @type {const} */ (['localStorage', 'sessionStorage'])) {
     try {
@@ -89,9 +102,9 @@ export class Connection {
   constructor({ code, as, onChange }) {
     this.#code = code;
     this.#onChange = onChange;
-    if (as === 'participant') this.#token = stored(`token.${code}`) ?? randomId() + randomId();
+    if (as === 'participant') this.#token = storedSecret(`token.${code}`) ?? randomId() + randomId();
     else {
-      this.#key = stored(KEY);
+      this.#key = storedSecret(KEY);
       this.#takeTicket();
       addEventListener('hashchange', () => this.#takeTicket() && this.reconnect());
     }
@@ -208,8 +221,8 @@ export class Connection {
     this.bye = this.#ticket = undefined;
     this.#failures = 0;
     this.#key = hello.key ?? this.#key;
-    if (this.#token) stored(`token.${this.#code}`, this.#token);
-    else if (hello.role === 'presenter') stored(KEY, this.#key);
+    if (this.#token) storedSecret(`token.${this.#code}`, this.#token);
+    else if (hello.role === 'presenter') storedSecret(KEY, this.#key);
   }
 
   /** @param {object} command */
@@ -245,7 +258,7 @@ export class Connection {
       this.#ticket = undefined;
       // A browser that has used a link before still has the key.
       if (wasTicket && this.#key) return this.#connect();
-      if (this.#key === stored(KEY)) stored(KEY, null);
+      if (this.#key === storedSecret(KEY)) storedSecret(KEY, null);
       this.#key = undefined;
     }
     // That the master has shut down stays true while nobody answers.

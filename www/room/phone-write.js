@@ -102,8 +102,8 @@ export class PhoneWrite {
     return this.#marked.look;
   }
 
-  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {boolean} isOpen @param {boolean} isMoving */
-  template(language, isOpen, isMoving) {
+  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {{ isOpen: boolean, isMoving: boolean }} state */
+  template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
     const [status, mood] = this.status(language, isMoving);
     const field = (/** @type {'key' | 'value'} */ name) =>

@@ -80,15 +80,16 @@ export class RoomStage {
     const fitted = { ...look, maxDuration: scene.rest && scene.rest * MOVING_SHARE };
     if (!isNew && look !== this.#look) this.#player.setLook(fitted);
     this.#look = look;
-    if (isNew) this.#begin(scene, `${room?.place} ${room?.part}`, isFinished || scene.isFinished, fitted);
+    if (isNew)
+      this.#begin(scene, `${room?.place} ${room?.part}`, { isFinished: isFinished || scene.isFinished, look: fitted });
     // A phone may have got the translation meanwhile.
     else this.#say(this.#words);
     // The class must see the moment that a question is about.
     if (room?.poll && !room.poll.graded && this.isMoving) this.finish();
   }
 
-  /** @param {Scene} scene @param {string} run @param {boolean} isFinished @param {Look} look */
-  #begin(scene, run, isFinished, look) {
+  /** @param {Scene} scene @param {string} run @param {{ isFinished: boolean, look: Look }} how */
+  #begin(scene, run, { isFinished, look }) {
     // A slow phone can be behind. The sentence of its scene must still come.
     if (this.isMoving) this.finish();
     this.#scene = scene;

@@ -2,6 +2,13 @@
 //
 //   screen.html?code=KQ7M               the projector
 //   screen.html?code=KQ7M&view=notes    the presenter's window
+//
+// Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a poll, is a
+// command to the master, and shows only when the master has answered. What concerns only the projector, such as the pen, the black
+// screen and the size of the code, goes directly from one window to the other, as in a lecture (lecture/windows.js).
+//
+// screen-actions.js lists what a presenter can do in each state of the room. Keys, buttons and the menu all read that list, so
+// they cannot disagree.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../model/format.js';
@@ -77,8 +84,8 @@ class RoomScreen {
   #lastForward = Promise.resolve();
   #askedAt = -Infinity;
 
-  /** @param {string} code @param {Language} language @param {boolean} isPresenter */
-  constructor(code, language, isPresenter) {
+  /** @param {string} code @param {Language} language @param {{ isPresenter: boolean }} window */
+  constructor(code, language, { isPresenter }) {
     this.#code = code;
     this.#language = language;
     this.#isPresenter = isPresenter;
@@ -416,7 +423,7 @@ applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);
 loadLanguage(query.get('lang') ?? navigator.language).then((language) => {
   document.documentElement.lang = language.tag;
   const code = query.get('code')?.trim().toUpperCase();
-  if (code) return void new RoomScreen(code, language, query.get('view') === 'notes');
+  if (code) return void new RoomScreen(code, language, { isPresenter: query.get('view') === 'notes' });
   const { noCode, allRooms } = screenTexts(language.tag);
   // The fragment may have a ticket.
   const link = html`<a href="steer.html${location.hash}">${allRooms}</a>`;
