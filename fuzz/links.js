@@ -1,9 +1,8 @@
-// The fuzz target for links: the text in a fragment, the scenario in that text, and the options in a query.
+// The fuzz target for links: the text in a fragment, and the options in a query.
 // `./build.sh fuzz links` runs it.
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import { deflateSync } from 'node:zlib';
-import { parseScenario } from '../www/app/scenario-file.js';
 import { decodeLink, encodeLink, readPastedText } from '../www/app/share-link.js';
 import { parseOptions } from '../www/app/url-options.js';
 
@@ -39,16 +38,6 @@ async function checkRefused(bytes) {
 }
 
 /** @param {string} text */
-function checkScenario(text) {
-  try {
-    parseScenario(text);
-  } catch (error) {
-    // A refusal is a plain Error. A TypeError or a RangeError is a mistake of the parser.
-    if (!(error instanceof Error) || error.name !== 'Error') throw error;
-  }
-}
-
-/** @param {string} text */
 function checkOptions(text) {
   const query = new URLSearchParams(text);
   const { speed, settings } = parseOptions((name) => query.get(name), PROTOCOLS, ['log', 'events']);
@@ -59,7 +48,6 @@ function checkOptions(text) {
 /** @param {Buffer} bytes */
 export async function checkLink(bytes) {
   const text = bytes.toString();
-  checkScenario(text);
   checkOptions(text);
   await Promise.all([checkPasted(text), isUtf8(bytes) ? checkRoundTrip(text) : checkRefused(bytes)]);
 }

@@ -354,7 +354,7 @@ async function makeEdition(edition, from, to, exercises, wasm) {
 /**
  * @param {string} from the page's sources
  * @param {string} to the folder of the built page
- * @param {string} wasm the full package, which makes the exercises and runs the experiments
+ * @param {string} wasm the package of the workers, which makes the exercises and runs the experiments
  */
 export async function makeBook(from, to, wasm) {
   const exercises = await loadExercises(wasm);

@@ -31,8 +31,8 @@ const ENTRIES = [
   'course/styles/learn.css',
   'course/styles/experiments.css',
 ];
-/** The simulation: the small package for the first view, the fast one for workers, and last the full one. */
-const WASM = ['raft', 'fast', 'all_protocols'].map((name) => `pkg/${name}/${name}_bg.wasm`);
+/** The simulation: the package of the page, and last that of the workers, which has everything. */
+const WASM = ['raft', 'fast'].map((name) => `pkg/${name}/${name}_bg.wasm`);
 
 /**
  * `import css from './file.css?text'` gives the text of a style sheet, with its imports.
@@ -61,7 +61,7 @@ const cssText = {
 const separatePackages = {
   name: 'separate-packages',
   setup(context) {
-    context.onResolve({ filter: /\/pkg\/(raft|fast|all_protocols)\// }, ({ path, kind }) =>
+    context.onResolve({ filter: /\/pkg\/(raft|fast)\// }, ({ path, kind }) =>
       kind === 'entry-point' ? undefined : { path: `./${basename(path)}`, external: true },
     );
   },
@@ -92,6 +92,9 @@ const separateFiles = (files) => ({
     });
   },
 });
+
+/** A built script or style sheet, without the address of its source map. @param {string} path */
+const readBuilt = async (path) => (await readFile(path, 'utf8')).replace(/\n\/[/*]# sourceMappingURL.*\n$/, '');
 
 /** @param {string} path */
 const exists = (path) =>
@@ -269,6 +272,18 @@ async function bundlePractice(from, to, options) {
   }
 }
 
+/**
+ * Programs written against a release import `all_protocols.js`, and some host only that file and its wasm. So both are whole
+ * copies of the workers' package. No page of ours loads them.
+ *
+ * @param {string} folder with the built files
+ */
+async function copyAllProtocols(folder) {
+  const script = await readBuilt(join(folder, 'fast.js'));
+  await writeFile(join(folder, 'all_protocols.js'), script.replace('fast_bg.wasm', 'all_protocols_bg.wasm'));
+  await cp(join(folder, 'fast_bg.wasm'), join(folder, 'all_protocols_bg.wasm'));
+}
+
 /** The pages of a room, by the name of their script. */
 const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.html' };
 
@@ -322,9 +337,9 @@ const writePage = (path, html) => writeFile(path, addPolicy(html, basename(path)
  * @param {string} folder with the built files
  */
 async function withFirstPaint(html, folder) {
-  const read = async (/** @type {string} */ name) =>
-    (await readFile(join(folder, name), 'utf8')).replace(/\n\/[/*]# sourceMappingURL.*\n$/, '');
-  const [script, style] = await Promise.all([read('first-paint.js'), read('style.css')]);
+  const [script, style] = await Promise.all(
+    ['first-paint.js', 'style.css'].map((name) => readBuilt(join(folder, name))),
+  );
   return allowInline(html, script, style)
     .replace('<link rel="stylesheet" href="./style.css" />', () => `<style>${style}</style>`)
     .replace('<script src="./first-paint.js"></script>', () => `<script>${script}</script>`);
@@ -382,6 +397,7 @@ export async function bundle(from, to, development) {
     const door = await doorPage();
     let page = (await readFile(join(from, 'page/index.html'), 'utf8')).replace('<!-- door -->', () => door);
     if (!development) {
+      await copyAllProtocols(fresh);
       const recording = await (await import('./first-picture.mjs')).recordDoor(from);
       page = page
         .replace('<!-- preload -->', () => preloads(metafile, [main, live]))

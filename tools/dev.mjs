@@ -4,7 +4,7 @@
 //   node tools/dev.mjs [port]
 //
 // It is quick because nothing is optimized: Rust compiles incrementally in the development profile, wasm-opt does not
-// run, and one wasm package with all protocols replaces the three packages of `./build.sh build`.
+// run, and one wasm package with everything replaces both packages of `./build.sh build`.
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
 import { appendFile, cp, mkdir, stat, writeFile } from 'node:fs/promises';
@@ -15,8 +15,8 @@ import { loadSimulation, settingNames } from './simulation.mjs';
 
 const TARGET = 'wasm32-unknown-unknown';
 const WASM = join(process.env.CARGO_TARGET_DIR ?? 'target', TARGET, 'debug/raft_playground.wasm');
-const PACKAGE = 'target/dev/all_protocols';
-const PACKAGE_WASM = join(PACKAGE, 'all_protocols_bg.wasm');
+const PACKAGE = 'target/dev/raft';
+const PACKAGE_WASM = join(PACKAGE, 'raft_bg.wasm');
 const PAGE = 'target/dev/page';
 
 /** @param {string} command @param {string[]} args @returns {Promise<void>} */
@@ -38,7 +38,7 @@ const lastWritten = (path) =>
 async function buildWasm() {
   await run('cargo', ['build', '--quiet', '--locked', '--lib', '--target', TARGET]);
   if ((await lastWritten(WASM)) < (await lastWritten(PACKAGE_WASM))) return;
-  await run('wasm-bindgen', ['--target', 'web', '--out-dir', PACKAGE, '--out-name', 'all_protocols', WASM]);
+  await run('wasm-bindgen', ['--target', 'web', '--out-dir', PACKAGE, '--out-name', 'raft', WASM]);
 }
 
 async function buildPage() {
@@ -51,8 +51,8 @@ async function buildPage() {
         {
           name: 'one-package',
           setup: (build) =>
-            build.onResolve({ filter: /\/pkg\/(raft|fast|all_protocols)\// }, () => ({
-              path: resolve(PACKAGE, 'all_protocols.js'),
+            build.onResolve({ filter: /\/pkg\/(raft|fast)\// }, () => ({
+              path: resolve(PACKAGE, 'raft.js'),
             })),
         },
         {
@@ -61,7 +61,7 @@ async function buildPage() {
           setup(build) {
             build.onResolve({ filter: /\/pkg\/recordings\// }, ({ path }) => ({ path, namespace: 'recordings' }));
             build.onLoad({ filter: /.*/, namespace: 'recordings' }, () => ({
-              contents: `export const recordings = {}; export const questions = {}; export const protocols = []; export const settingNames = ${JSON.stringify(names)};`,
+              contents: `export const recordings = {}; export const settingNames = ${JSON.stringify(names)};`,
             }));
           },
         },

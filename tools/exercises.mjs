@@ -48,7 +48,7 @@ export function translateExercise(question, tag) {
 /**
  * Generating the exercises takes longer than all the rest of a build, so they are kept until the simulation changes.
  *
- * @param {string} wasm the full package, `all_protocols_bg.wasm`
+ * @param {string} wasm the package of the workers, `fast_bg.wasm`
  * @returns {Promise<Exercises>}
  */
 export async function loadExercises(wasm) {

@@ -4,7 +4,7 @@ import * as setups from '../www/course/experiments/setups.js';
 import { cached } from './cache.mjs';
 import { loadSimulation } from './simulation.mjs';
 
-/** @typedef {import('../www/pkg/all_protocols/all_protocols.js').Playground} Run */
+/** @typedef {import('../www/pkg/fast/fast.js').Playground} Run */
 /** Opens a scenario, and returns what `measure` finds in it. @typedef {<T>(scenario: string, measure: (run: Run) => T) => T} Play */
 
 const CACHE = 'target/experiments';
@@ -87,7 +87,7 @@ const MEASURE = {
  * The results of an experiment. They take seconds, so they are kept until the simulation or the experiment changes.
  *
  * @param {string} name
- * @param {string} wasm the full package, `all_protocols_bg.wasm`
+ * @param {string} wasm the package of the workers, `fast_bg.wasm`
  */
 export async function loadResults(name, wasm) {
   const inputs = await Promise.all([wasm, ...SOURCES].map((path) => readFile(path)));

@@ -25,7 +25,7 @@ export const LAYOUTS = {
 
 /**
  * @typedef {object} Place
- * @property {string} wasm the full package, which runs the experiments
+ * @property {string} wasm the package of the workers, which runs the experiments
  * @property {string} tag of the lesson's language
  * @property {string} folder into which the lesson is written
  * @property {string} root the way from there to the root of the built page

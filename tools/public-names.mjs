@@ -39,11 +39,11 @@ export function findMissing(kinds, names) {
   return released.filter(({ name }) => !names.includes(name)).map(({ release, name }) => `${release}: ${name}`);
 }
 
-/** The wasm packages by their names. @returns {Promise<Record<string, any>>} */
+/** The wasm packages of the built site, by their names. @returns {Promise<Record<string, any>>} */
 export async function loadPackages(checkout = '.') {
   const load = async (/** @type {string} */ name) => [
     name,
-    await loadSimulation(join(checkout, `www/pkg/${name}/${name}_bg.wasm`)),
+    await loadSimulation(join(checkout, `dist/${name}_bg.wasm`)),
   ];
   return Object.fromEntries(await Promise.all(PACKAGES.map(load)));
 }
@@ -76,9 +76,9 @@ function listDeclared(path) {
     });
 }
 
-/** The types of the wasm packages, which all declare the same, and of the npm package: `type View.now`, `npm-type sim Cluster`. */
+/** The types of the wasm packages, and of the npm package: `type View.now`, `npm-type sim Cluster`. */
 export const listTypes = (checkout = '.') => [
-  ...listDeclared(join(checkout, 'www/pkg/raft/raft.d.ts')).map((name) => `type ${name}`),
+  ...listDeclared(join(checkout, 'www/pkg/fast/fast.d.ts')).map((name) => `type ${name}`),
   ...['raft-playground', 'sim'].flatMap((file) =>
     listDeclared(join(checkout, `tools/npm/${file}.d.ts`)).map((name) => `npm-type ${file} ${name}`),
   ),

@@ -1,31 +1,21 @@
 // Records the stories that come with the page, so that a figure can play them without the simulation.
 //
-// A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them. The questions of the stories also go to
-// a file of their own, for lectures: there a story runs live, in the small package, which cannot grade them.
+// A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Scenes } from '../www/story/scenes.js';
 import { Session } from '../www/app/session.js';
-import { Wasm } from '../www/app/wasm.js';
 import { textsOf } from '../www/story/recorded-texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
-import initFull, * as full from '../www/pkg/all_protocols/all_protocols.js';
-import init, * as raft from '../www/pkg/raft/raft.js';
 import { TRANSLATIONS } from './languages.mjs';
 import { packRecording } from './pack-recording.mjs';
-import { settingNames } from './simulation.mjs';
+import { loadSimulation, settingNames } from './simulation.mjs';
 
 /** @typedef {import('../www/story/recording.js').Recording} Recording */
-/** The questions, by the hash of the state after which they come and the title of their story. @typedef {Record<string, import('../www/model/types.js').GradedQuestion>} Questions */
+/** @typedef {import('../www/app/wasm.js').Wasm} Wasm */
 
-/** The simulation, as the page has it. @param {string} from the page's sources */
-export async function openWasm(from) {
-  await init({ module_or_path: await readFile(join(from, 'pkg/raft/raft_bg.wasm')) });
-  return new Wasm(/** @type {any} */ (raft), async () => {
-    await initFull({ module_or_path: await readFile(join(from, 'pkg/all_protocols/all_protocols_bg.wasm')) });
-    return /** @type {any} */ (full);
-  });
-}
+/** The simulation, as the page has it. @param {string} from the page's sources @returns {Promise<Wasm>} */
+export const openWasm = (from) => loadSimulation(join(from, 'pkg/raft/raft_bg.wasm'));
 
 /**
  * @param {string} from the page's sources
@@ -39,12 +29,10 @@ export async function recordStories(from, to) {
   const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
   /** @type {string[]} */
   const names = [];
-  /** @type {Questions} */
-  const questions = {};
   for (const file of await readdir(join(from, 'scenarios'))) {
     const text = await readFile(join(from, 'scenarios', file), 'utf8');
     if (!/^say /m.test(text)) continue;
-    const recording = await record(wasm, text, questions).catch((error) => {
+    const recording = await record(wasm, text).catch((error) => {
       throw new Error(`${file} cannot be recorded: ${error.message}`);
     });
     const name = file.replace('.toml', '');
@@ -61,18 +49,15 @@ export async function recordStories(from, to) {
     );
     names.push(name);
   }
-  const protocols = (await wasm.loadFull()).protocols();
   // A module for each recording: so every bundler can include them, and a figure loads only its own.
   const loaders = names.map((name) => `  ${name}: () => import('./${name}.js'),\n`).join('');
   const module = `export const recordings = {\n${loaders}};
-export const settingNames = ${JSON.stringify(settingNames(protocols))};\n`;
+export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
   await writeFile(join(to, 'index.js'), module);
-  await writeFile(join(to, 'protocols.js'), `export const protocols = ${JSON.stringify(protocols)};\n`);
-  await writeFile(join(to, 'questions.js'), `export const questions = ${JSON.stringify(questions)};\n`);
 }
 
-/** @param {Wasm} wasm @param {string} text of a scenario @param {Questions} questions gets those of the story @returns {Promise<Recording>} */
-async function record(wasm, text, questions) {
+/** @param {Wasm} wasm @param {string} text of a scenario @returns {Promise<Recording>} */
+async function record(wasm, text) {
   const session = new Session(wasm, {});
   const check = (/** @type {string | undefined} */ error) => {
     if (error !== undefined) throw new Error(error);
@@ -81,19 +66,10 @@ async function record(wasm, text, questions) {
   const story = new Scenes(session);
   /** @type {import('../www/story/scenes.js').StoryScene[]} */
   const scenes = [];
-  const keys = [];
   while (scenes.length < (story.total ?? 0)) {
     check(await story.next());
     await story.question();
     scenes.push(/** @type {import('../www/story/scenes.js').StoryScene} */ (story.current));
-    keys.push(`${session.view.hash} ${session.scenario.title}`);
-  }
-  for (const [at, { question, from, to }] of scenes.entries()) {
-    if (!question) continue;
-    const key = keys[at];
-    const isTaken = key in questions && questions[key].text !== question.text;
-    if (from === to || isTaken) throw new Error(`“${question.text}” needs a state of its own: put a step before it`);
-    questions[key] = question;
   }
   const { epoch } = session.vocabulary;
   const task = session.goal()?.text;

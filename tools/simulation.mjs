@@ -3,13 +3,13 @@ import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** @param {string} wasm the full package, `all_protocols_bg.wasm`. Its script is next to it. */
+/** @param {string} wasm the path of a package's `NAME_bg.wasm`. Its script is next to it. */
 export async function loadSimulation(wasm) {
   const script = pathToFileURL(resolve(wasm.replace('_bg.wasm', '.js'))).href;
   // With its time in the address, Node loads a rebuilt package again.
-  const full = await import(`${script}?${(await stat(wasm)).mtimeMs}`);
-  await full.default({ module_or_path: await readFile(wasm) });
-  return full;
+  const exported = await import(`${script}?${(await stat(wasm)).mtimeMs}`);
+  await exported.default({ module_or_path: await readFile(wasm) });
+  return exported;
 }
 
 /**

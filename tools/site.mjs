@@ -19,6 +19,9 @@ const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
 const ONLINE =
   /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
 
+/** Only other people's programs load this copy of the workers' package, so no visitor stores it. */
+const UNCACHED = /^all_protocols/;
+
 const HOW_TO_START = `Raft Playground, for a computer without a network
 
 Browsers load this page only from a web server. Python has one. Open a terminal in this folder and run:
@@ -92,7 +95,9 @@ export async function registerServiceWorker(folder) {
  */
 export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
   const checksum = (/** @type {Buffer} */ bytes) => `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
-  const files = (await readOffline(folder)).map(({ name, bytes }) => [name, checksum(bytes)]);
+  const files = (await readOffline(folder))
+    .filter(({ name }) => !UNCACHED.test(name))
+    .map(({ name, bytes }) => [name, checksum(bytes)]);
   const code = await readFile('www/site/service-worker.js', 'utf8');
   const list = JSON.stringify(Object.fromEntries(files), undefined, 1);
   await writeFile(

@@ -1,12 +1,12 @@
 // `raft-playground/sim`: the simulation for a front end of your own, in browsers and in Node. See docs/sim.md.
 
-import init, { Playground } from './pkg/all_protocols/all_protocols.js';
+import init, { Playground } from './pkg/raft/raft.js';
 
 /** @type {Promise<unknown> | undefined} */
 let loading;
 
 function load() {
-  const url = new URL('all_protocols_bg.wasm', import.meta.url);
+  const url = new URL('raft_bg.wasm', import.meta.url);
   // Node cannot fetch a file. An import of its module for files would break the bundlers of web pages.
   const files = url.protocol === 'file:' && Reflect.get(globalThis, 'process')?.getBuiltinModule?.('node:fs');
   return init(files ? { module_or_path: files.readFileSync(url) } : undefined);

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
+use crate::scenario::Scenario;
 use crate::sim::Refused;
 
 /// What a command expects in a file.
@@ -17,8 +18,10 @@ pub(crate) struct Kind {
 }
 
 /// A scenario, a saved run or a lecture.
-pub(crate) const SCENARIO: Kind =
-    Kind { expected: "a scenario file, or a name that `raft-playground list` shows", max_megabytes: 10 };
+pub(crate) const SCENARIO: Kind = Kind {
+    expected: "a scenario file, or a name that `raft-playground list` shows",
+    max_megabytes: Scenario::MAX_MEGABYTES as u64,
+};
 pub(crate) const HISTORY: Kind = Kind {
     expected: "a history, such as one of `run --history` or of Jepsen",
     max_megabytes: crate::history::MAX_MEGABYTES,

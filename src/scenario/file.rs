@@ -96,6 +96,10 @@ fn char_boundary(source: &str, at: usize) -> usize {
 }
 
 impl Scenario {
+    /// The size of the largest scenario or lecture that the command line and the page read.
+    #[cfg(any(target_arch = "wasm32", feature = "cli"))]
+    pub(crate) const MAX_MEGABYTES: u32 = 10;
+
     /// Parses a scenario file. A stored run that names no `format` is played once or twice, see
     /// `Scenario::from_entries`.
     ///
@@ -117,6 +121,13 @@ impl Scenario {
         let (candidates, warnings) =
             Scenario::read_tidy(&tidy_toml(source)).map_err(|error| error.with_line_of(source))?;
         Ok((candidates, warnings.into_iter().map(|warning| warning.with_line_of(source)).collect()))
+    }
+
+    /// The names and values of a file, in its order.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn entries_of(source: &str) -> Result<Vec<Entry>, ScenarioError> {
+        let located = read_entries(&tidy_toml(source)).map_err(|error| error.with_line_of(source))?;
+        Ok(located.into_iter().map(|located| located.entry).collect())
     }
 
     fn read_tidy(source: &str) -> Result<(Vec<Scenario>, Vec<ScenarioError>), ScenarioError> {

@@ -3,7 +3,7 @@
 use crate::playground::settings::Settings;
 use crate::scenario::{Entry, EntryError, ErrorLocation};
 
-/// The format that this version writes, and the newest that it reads. `www/app/scenario-file.js` has it, too.
+/// The format that this version writes, and the newest that it reads.
 pub(super) const FORMAT: u64 = 5;
 
 /// The options that turn on a deliberate change of behaviour: the first format that has it, the protocol, the option.

@@ -2,9 +2,9 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::scenario::{self, Scenario, ScenarioError};
+use crate::scenario::{self, Entry, Scenario, ScenarioError};
 use crate::types;
-use crate::wasm::{Playground, limits, refuse};
+use crate::wasm::{JsEntries, Playground, limits, plain, refuse};
 
 /// What errors call the file.
 const NAME: &str = "scenario";
@@ -31,6 +31,24 @@ impl Playground {
         }
         Playground::from_candidates(candidates)
     }
+}
+
+/// The entries of a scenario file, for the functions that take no text; see `Playground.open`.
+///
+/// # Errors
+///
+/// If the text cannot be read as names and values. Whether they make a scenario shows when they are opened.
+#[wasm_bindgen]
+pub fn scenario_entries(text: &str) -> Result<JsEntries, JsError> {
+    let entries = Scenario::entries_of(text).map_err(refuse)?;
+    plain(&entries.iter().map(|Entry { name, value, is_text }| (name, value, is_text)).collect::<Vec<_>>())
+}
+
+/// The size of the largest scenario or lecture, so that the page can refuse a file before it reads it.
+#[wasm_bindgen]
+#[must_use]
+pub fn max_scenario_megabytes() -> u32 {
+    Scenario::MAX_MEGABYTES
 }
 
 /// A scenario file as the program would write it.

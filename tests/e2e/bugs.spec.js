@@ -6,7 +6,7 @@ const readActiveBugs = (page) => readSession(page, 'activeBugs');
 test('a bug can be injected into a run, and removed again', async ({ page }) => {
   await openPaused(page);
   const before = await readView(page, 'hash');
-  expect(await readActiveBugs(page)).toBe(undefined);
+  expect(await readActiveBugs(page)).toEqual([]);
   const bug = await openBug(page, 'skip_up_to_date');
   await expect(bug.locator('.code-change code')).toHaveCount(2);
   await expectAccessible(page, { include: '.bug[data-name=skip_up_to_date]' });

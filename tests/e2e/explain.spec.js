@@ -77,11 +77,3 @@ test('"Show me" plays a future on a new branch, Escape stops it, and a button le
     { branch: 1, branches: 2 },
   ]);
 });
-
-test('if explanations cannot be loaded, the page says so', async ({ page, pageErrors }) => {
-  pageErrors.allow(/Failed to load resource|ERR_FAILED|NS_ERROR|import/i);
-  await openPaused(page);
-  await page.route(/all_protocols/, (route) => route.abort());
-  await page.getByRole('button', { name: 'Why?' }).first().click();
-  await expect(page.locator('.explanation .error')).toHaveText(/^Explanations could not be loaded: /);
-});

@@ -7,11 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadSimulation } from '../../tools/simulation.mjs';
-import { parseScenario } from '../../www/app/scenario-file.js';
 import { readPastedText } from '../../www/app/share-link.js';
 
 const OPTIONS = { encoding: 'utf8', timeout: 120_000 };
-const { Playground } = await loadSimulation('www/pkg/all_protocols/all_protocols_bg.wasm');
+const { Playground } = await loadSimulation('www/pkg/raft/raft_bg.wasm');
 
 /** Runs a command among the functions of tools/fuzz.sh. */
 function shell(command, ...args) {
@@ -28,7 +27,7 @@ function readSeeds(t, target) {
 
 function isScenario(text) {
   try {
-    Playground.open(parseScenario(text)).free();
+    Playground.open_text(text, () => {}).free();
     return true;
   } catch {
     return false;

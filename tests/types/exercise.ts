@@ -1,5 +1,5 @@
 // A program written for a release still compiles, and the later kinds of exercises have their own types. `tsc` checks it.
-import { exercise, type Exercise, type LaterExercise } from '../../www/pkg/all_protocols/all_protocols.js';
+import { exercise, type Exercise, type LaterExercise } from '../../www/pkg/fast/fast.js';
 
 type Equal<A, B> = [A, B] extends [B, A] ? true : false;
 type Holds<Claim extends true> = Claim;

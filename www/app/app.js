@@ -6,7 +6,6 @@
 import { errorMessage } from '../model/format.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
-import { isLecture } from './scenario-text.js';
 import { NO_BUGS } from './session-queries.js';
 import { whenReady } from './time-slice.js';
 
@@ -22,7 +21,7 @@ import { whenReady } from './time-slice.js';
  * Where an error appears. `caption` is the line above the caption, for keys and whatever has no other place.
  *
  * @typedef {'header' | 'caption' | 'inspector' | 'clients' | 'network' | 'partition' | 'open' | 'branches' | 'options'
- *   | 'bugs' | 'fuzz' | 'explore' | 'checks'} FeedbackPlace
+ *   | 'bugs' | 'fuzz' | 'explore'} FeedbackPlace
  */
 
 /**
@@ -266,7 +265,7 @@ export class App {
   async start(settings) {
     const hadFailed = this.session.failure !== undefined;
     const error = await this.session.start(settings);
-    if (error === undefined) this.#showRun(hadFailed);
+    if (error === undefined) this.#showRun({ hadFailed });
     return error !== '' && this.finish('header', error);
   }
 
@@ -275,28 +274,26 @@ export class App {
    *
    * @param {FeedbackPlace} place
    * @param {string} text
-   * @param {boolean} [isShared] whether it comes from a link or a file: then it opens paused
-   * @param {boolean} [isChecked] see `Session.open`
-   * @param {boolean} [isTyped] see `Session.open`
+   * @param {{ isPaused?: boolean }} [options] a run from a link or a file opens paused
    * @returns {Promise<boolean>} whether it is open
    */
-  async open(place, text, isShared = false, isChecked = false, isTyped = false) {
-    if (isLecture(text) && this.show('lecture', { text })) return true;
+  async open(place, text, { isPaused = false } = {}) {
+    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text })) return true;
     const hadFailed = this.session.failure !== undefined;
-    const error = await this.session.open(text, false, isChecked, isTyped);
+    const error = await this.session.open(text);
     if (error === '') return false;
     if (error !== undefined) return this.finish(place, error);
-    this.#showRun(hadFailed, isShared);
+    this.#showRun({ hadFailed, isPaused });
     this.setFeedback(this.defaultPlace, this.session.notice);
     return true;
   }
 
-  /** @param {boolean} hadFailed whether a failure had stopped the clock @param {boolean} [isShared] */
-  #showRun(hadFailed, isShared) {
+  /** @param {{ hadFailed: boolean, isPaused?: boolean }} state `hadFailed`: whether a failure had stopped the clock */
+  #showRun({ hadFailed, isPaused }) {
     this.selection = undefined;
     this.#feedback.clear();
     if (hadFailed) this.player.toggle();
-    this.player.showRun(isShared);
+    this.player.showRun(isPaused);
   }
 
   /**
@@ -304,39 +301,10 @@ export class App {
    *
    * @param {string[]} names
    * @param {[name: string, value: string][]} [settings] what the bugs need
-   * @returns {Promise<boolean>} whether it worked
+   * @returns {boolean} whether it worked
    */
-  async injectBugs(names, settings = []) {
-    return this.applyWithFullPackage('bugs', ...settings.map(settingStep), `set bug ${names.join(' ') || NO_BUGS}`);
-  }
-
-  /** Carries out steps that only the full package supports. @param {FeedbackPlace} place @param {...string} steps */
-  async applyWithFullPackage(place, ...steps) {
-    const isFull = this.session.activeBugs !== undefined || (await this.#continueInFullPackage(place));
-    return isFull && this.apply(place, ...steps);
-  }
-
-  /**
-   * Moves the current run to the full package if other runs need it: only then can they become branches.
-   *
-   * @param {FeedbackPlace} place
-   * @param {import('./autosave-store.js').SavedBranch[]} runs
-   * @returns {Promise<boolean>} whether they can run
-   */
-  async prepareFor(place, runs) {
-    return !(await this.session.needsFullPackageFor(runs)) || this.applyWithFullPackage(place);
-  }
-
-  /** @param {FeedbackPlace} place @returns {Promise<boolean>} whether it worked */
-  async #continueInFullPackage(place) {
-    const { branches, current } = this.session.exportBranches();
-    const error = await this.session.open(branches[current]?.text ?? '', true);
-    if (error === '') return false;
-    if (error === undefined) {
-      this.#showRun(false);
-      await this.session.importBranches(branches.filter((_, at) => at !== current));
-    }
-    return this.finish(place, error);
+  injectBugs(names, settings = []) {
+    return this.apply('bugs', ...settings.map(settingStep), `set bug ${names.join(' ') || NO_BUGS}`);
   }
 
   // ------------------------------------------------------------------------------------------------ time travel

@@ -6,7 +6,7 @@
 
 import { FORMATS, NEWER, isNewer } from '../model/formats.js';
 
-/** @typedef {{ name: string, text: string, isChecked?: boolean }} SavedBranch for `isChecked` see `Session.open` */
+/** @typedef {{ name: string, text: string }} SavedBranch */
 /** @typedef {{ branches: SavedBranch[], current: number }} SavedSession `current` is the index of the open branch */
 /**
  * @typedef {{ session: SavedSession, error?: undefined } | { error: string, backupKey: string, session?: undefined }}
@@ -178,7 +178,7 @@ export class AutosaveStore {
 
 /** @param {SavedSession} session */
 function serialize({ branches, current }) {
-  const saved = branches.map(({ name, text, isChecked }) => ({ name, text, isChecked }));
+  const saved = branches.map(({ name, text }) => ({ name, text }));
   return JSON.stringify({ format: FORMATS.session, sum: checksum(saved, current), saved, current });
 }
 

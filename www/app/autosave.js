@@ -96,16 +96,15 @@ export class Autosave {
     const app = this.#app;
     const { session } = app;
     const shown = branches[current];
-    if (!(await app.open('open', shown.text, true, shown.isChecked))) {
+    if (!(await app.open('open', shown.text, { isPaused: true }))) {
       return `Your last session could not be opened: ${app.feedback('open').split('\n')[0]}`;
     }
     const others = branches.filter((branch) => branch !== shown);
-    const canRun = await app.prepareFor('open', others);
     // With its next update the stage records the scene of the run, which refuses changes meanwhile.
     do await new Promise((done) => setTimeout(done));
     while (session.isTravelling);
     session.renameBranch(session.view.timeline.branch, shown.name);
-    const error = canRun ? await session.importBranches(others) : app.feedback('open');
+    const error = await session.importBranches(others);
     return error && `A branch of your last session could not be opened: ${error.split('\n')[0]}`;
   }
 

@@ -1,5 +1,5 @@
-// What the release e15841b offered to scripts and has another name now: members of `session`, `player` and `engine`, and
-// the event `told`. Importing this file adds the members. All are deprecated, and only old links and scripts need them.
+// What releases offered to scripts and the page itself does not use: members of `session`, `player` and `engine`, and the
+// event `told`. Importing this file adds the members. All are deprecated, and only old links and scripts need them.
 // docs/upgrading.md lists what could not be kept.
 
 import { Clock } from './clock.js';
@@ -7,7 +7,7 @@ import { Player } from './player.js';
 import { Session } from './session.js';
 import { StepLog } from './step-log.js';
 import { parseOptions } from './url-options.js';
-import { Wasm, loadWasm } from './wasm.js';
+import { loadWasm, loadWorkerPackage } from './wasm.js';
 
 /** @typedef {import('../model/types.js').EventLine} EventLine */
 /** @typedef {import('../model/types.js').ProtocolCard} ProtocolCard */
@@ -34,8 +34,8 @@ function extend({ prototype }, renamed, others = {}) {
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(others));
 }
 
-/** `here` says whether the small package runs it. @param {ProtocolCard[]} protocols */
-const oldCards = (protocols) => protocols.map((card, at) => ({ ...card, here: at === 0 }));
+/** `here` says whether the page's package runs it. @param {ProtocolCard[]} protocols */
+const oldCards = (protocols) => protocols.map((card) => ({ ...card, here: true }));
 
 /** @param {EventLine} event */
 const oldLine = (event) => (event.weight === 'key' ? { ...event, weight: 'turn' } : event);
@@ -56,6 +56,11 @@ const arrives = (session, goal, value = 0) =>
 /** The old methods of the player return whether they moved, today's why not. @param {unknown} outcome */
 const hasMoved = (outcome) => typeof outcome !== 'string';
 
+/** @this {Session} */
+async function loadBugs() {
+  return this.wasm.bugs(this.vocabulary.protocol);
+}
+
 const { submit } = Session.prototype;
 extend(
   Session,
@@ -66,7 +71,6 @@ extend(
     story: 'scenario',
     place: 'scriptPosition',
     complaint: 'settingsError',
-    broken: 'activeBugs',
     switchTo: 'switchBranch',
     rename: 'renameBranch',
     compare: 'compareBranches',
@@ -74,8 +78,6 @@ extend(
     choices: 'options',
     showFrom: 'showSlotsFrom',
     message: 'messageDetails',
-    bugs: 'loadBugs',
-    whole: 'loadFullPackage',
     stay: 'cancelLoading',
     adopt: 'importBranches',
     strip: 'timeline',
@@ -84,6 +86,15 @@ extend(
     get cards() {
       return oldCards(this.protocols);
     },
+    /** Undefined for a run without bugs. */
+    get broken() {
+      return this.activeBugs.length > 0 ? this.activeBugs : undefined;
+    },
+    bugs: loadBugs,
+    loadBugs,
+    whole: loadWorkerPackage,
+    loadFullPackage: loadWorkerPackage,
+    needsFullPackageFor: async () => false,
     get lines() {
       if (!lines.has(this.events)) lines.set(this.events, this.events.map(oldLine));
       return lines.get(this.events);
@@ -172,19 +183,18 @@ extend(
   },
 );
 
-extend(
-  Wasm,
-  { core: 'coreClass', whole: 'loadFull' },
-  {
-    get cards() {
-      return oldCards(this.protocols);
-    },
-    /** @param {string} protocol */
-    async bugs(protocol) {
-      return (await this.loadFull()).bugs?.(protocol) ?? [];
-    },
-  },
-);
+/** What scripts find in `raftPlayground.wasm` and `raftPlayground.engine`. @param {Session} session */
+export const engineOf = ({ wasm, protocols }) => ({
+  protocols,
+  cards: oldCards(protocols),
+  memory: wasm.memory,
+  load: async () => {},
+  core: () => wasm.Playground,
+  coreClass: () => wasm.Playground,
+  whole: loadWorkerPackage,
+  loadFull: loadWorkerPackage,
+  bugs: async (/** @type {string} */ protocol) => wasm.bugs(protocol),
+});
 
 /**
  * Sends `told` for each new event of the cluster. Time travel skips events, except on the stage, which has no other way
@@ -225,6 +235,6 @@ export function goToUntoldScene(session, scene) {
 
 /** The cluster that an element without attributes showed. */
 export async function startDefaultSession() {
-  const [wasm, { listAllProtocols }] = await Promise.all([loadWasm(), import('./protocol-list.js')]);
-  return new Session(wasm, parseOptions(() => undefined, listAllProtocols(wasm.protocols), []).settings);
+  const wasm = await loadWasm();
+  return new Session(wasm, parseOptions(() => undefined, wasm.protocols(), []).settings);
 }

@@ -1,15 +1,12 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
 import { errorMessage } from '../model/format.js';
-import { TOO_LARGE, isTooLarge, parsePlainScenario } from './scenario-text.js';
-import { isRefusal, needsFullPackage } from './wasm.js';
+import { isRefusal } from './wasm.js';
 
-/** @typedef {import('../model/types.js').ScenarioEntry} ScenarioEntry */
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./session.js').ErrorText} ErrorText */
 /** @typedef {import('./wasm.js').Core} Core */
-/** @typedef {import('./wasm.js').CoreClass} CoreClass */
-/** @typedef {CoreClass & { open_text(text: string, warn: (warning: string) => void): Core }} FullCoreClass */
+/** @typedef {import('./wasm.js').Wasm} Wasm */
 /** @typedef {import('./autosave-store.js').SavedBranch} SavedBranch */
 
 /** What `Core.replay_check` returns, as a warning. */
@@ -19,89 +16,42 @@ const NOTICES = [
   'An older version saved this run, so this moment may differ.',
 ];
 
-/** A `set` whose spelling only the full package can judge: the small one would refuse it when the run gets there. */
-const UNUSUAL_SET = /^[ \t]*(at \S+ )?set (?![a-z_]+ [a-z\d.%]+$)/m;
-
-const loadParser = async () => (await import('./scenario-file.js')).parseScenario;
-
-/** @param {CoreClass} CoreClass @param {ScenarioEntry[]} entries @param {boolean} [isChecked] */
-const openCore = (CoreClass, entries, isChecked) => CoreClass[isChecked ? 'open_checked' : 'open'](entries);
-
-/** Whether a class says that one of these runs needs the full package. @param {CoreClass} CoreClass @param {SavedBranch[]} runs */
-export async function needFullPackage(CoreClass, runs) {
-  const parseScenario = await loadParser();
-  return runs.some(({ text, isChecked }) => {
-    try {
-      return openCore(CoreClass, parseScenario(text), isChecked).free();
-    } catch (error) {
-      return needsFullPackage(error);
-    }
-  });
-}
+/** Goes to the goal of a core; undefined if that was cancelled. @typedef {(core: Core) => Promise<boolean | undefined>} Travel */
+/** @typedef {{ core: Core, notice?: string } | { error: string } | { panic: unknown }} Opened `error` as in `ErrorText` */
 
 /**
- * @typedef {object} SessionAccess what a session lends to these functions
- * @property {import('./wasm.js').Wasm} wasm
- * @property {(protocol: string | undefined, isFull: boolean, also?: Promise<unknown>) => Promise<ErrorText>} load
- * @property {(core: Core) => Promise<boolean | undefined>} travel goes to the goal of a core; undefined if cancelled
+ * Why a file or a text is too large for a scenario or a lecture, if it is.
+ *
+ * @param {Wasm} wasm
+ * @param {string} name which begins the sentence
+ * @param {Blob | string} content
+ * @returns {ErrorText}
  */
-
-/** @typedef {{ core: Core, notice?: string } | { error: string } | { panic: unknown }} Opened `error` as in `ErrorText` */
+export function sizeError(wasm, name, content) {
+  const megabytes = wasm.max_scenario_megabytes();
+  const isTooLarge = new Blob([content]).size > megabytes * 2 ** 20;
+  return isTooLarge ? `${name} is larger than ${megabytes} MB, the maximum for a scenario.` : undefined;
+}
 
 /**
  * Opens a text in a core of its own, while the current run continues.
  *
+ * @param {Wasm} wasm
  * @param {string} text
- * @param {{ isFull: boolean, isChecked: boolean, isTyped?: boolean }} how as for `Session.open`
- * @param {SessionAccess} session
+ * @param {Travel} travel
  * @returns {Promise<Opened>}
  */
-export async function openScenario(text, { isFull, isChecked, isTyped }, { wasm, load, travel }) {
-  if (isTooLarge(text)) return { error: `This text ${TOO_LARGE}` };
-  /** @type {string | undefined} */
-  let protocol;
-  /** Why the small package did not open it. @type {unknown} */
-  let refusal;
+export async function openScenario(wasm, text, travel) {
+  const error = sizeError(wasm, 'This text', text);
+  if (error) return { error };
   /** @type {string[]} */
   const warnings = [];
-  /** @param {Core} core @returns {Promise<Opened>} */
-  const arrive = async (core) => {
+  try {
+    const core = wasm.Playground.open_text(text, (warning) => warnings.push(warning));
     if ((await travel(core)) !== undefined)
       return { core, notice: NOTICES[core.replay_check()] ?? (warnings.join(' ') || undefined) };
     core.free();
     return { error: '' };
-  };
-  /** @returns {Promise<Opened | undefined>} undefined if the full package may do better */
-  const openInSmall = async () => {
-    let core;
-    try {
-      const plain = parsePlainScenario(text);
-      const parser = plain ? undefined : loadParser();
-      if ((await load(undefined, false, parser)) === '') return { error: '' };
-      const entries = plain ?? (await loadParser())(text);
-      protocol = entries.find(([name]) => name === 'protocol')?.[1];
-      core = openCore(wasm.coreClass(), entries, isChecked);
-      return await arrive(core);
-    } catch (reason) {
-      if (reason instanceof WebAssembly.RuntimeError) return { panic: reason };
-      if (needsFullPackage(reason)) return undefined;
-      refusal = reason;
-      return core && failure(reason);
-    }
-  };
-  const prefersFull = isTyped || (!isChecked && UNUSUAL_SET.test(text));
-  const small = isFull || prefersFull ? undefined : await openInSmall();
-  if (small) return small;
-  const error = await load(protocol, true);
-  if (error === '') return { error };
-  if (error !== undefined) {
-    // Without a network, the small package is better than none.
-    const fallback = prefersFull && !isFull ? await openInSmall() : undefined;
-    return fallback ?? { error: refusal ? errorMessage(refusal).split('\n')[0] : error };
-  }
-  try {
-    const FullCore = /** @type {FullCoreClass} */ (wasm.coreClass(undefined, true));
-    return await arrive(FullCore.open_text(text, (warning) => warnings.push(warning)));
   } catch (reason) {
     return failure(reason);
   }
@@ -116,18 +66,17 @@ const failure = (reason) =>
 /**
  * Adds runs as branches of the current run. They must begin as it did.
  *
+ * @param {Wasm} wasm
  * @param {SavedBranch[]} runs
- * @param {CoreClass} CoreClass of the current run
- * @param {{ travel: SessionAccess['travel'], addBranch(core: Core, name: string): ErrorText }} session
+ * @param {{ travel: Travel, addBranch(core: Core, name: string): ErrorText }} session
  * @returns {Promise<ErrorText>} the first error; the other runs are added all the same
  */
-export async function importBranches(runs, CoreClass, { travel, addBranch }) {
+export async function importBranches(wasm, runs, { travel, addBranch }) {
   /** @type {ErrorText} */
   let firstError;
-  const parseScenario = await loadParser();
-  for (const { name, text, isChecked } of runs) {
+  for (const { name, text } of runs) {
     try {
-      const core = openCore(CoreClass, parseScenario(text), isChecked);
+      const core = wasm.Playground.open_text(text, () => {});
       if ((await travel(core)) === undefined) {
         core.free();
         return '';
@@ -152,7 +101,6 @@ export async function importBranches(runs, CoreClass, { travel, addBranch }) {
  */
 export async function openAsBranch(app, place, run, knownId) {
   const { session, player } = app;
-  if (!(await app.prepareFor(place, [run]))) return undefined;
   const { runId } = session;
   const known = session.branches().find(({ id }) => id === knownId);
   const error = known ? undefined : await session.importBranches([run]);

@@ -110,11 +110,11 @@ export class SessionQueries {
     return this.query((core) => core.options()) ?? [];
   }
 
-  /** The injected bugs. Undefined in the small package, which cannot inject any. @returns {string[] | undefined} */
+  /** The injected bugs. @returns {string[]} */
   get activeBugs() {
     /** @type {string | undefined} */
-    const names = this.query((core) => ('bug' in core ? /** @type {any} */ (core).bug() : undefined));
-    return names?.split(' ').filter((name) => name !== NO_BUGS);
+    const names = this.query((core) => core.bug());
+    return names?.split(' ').filter((name) => name !== NO_BUGS) ?? [];
   }
 
   /** The current branch as a scenario that opens at this moment. @returns {string} */
@@ -123,22 +123,22 @@ export class SessionQueries {
   }
 
   /**
-   * A question to a learner, with its right answer at this moment. Undefined in the small package.
+   * A question to a learner, with its right answer at this moment.
    *
    * @param {string} line of the script
    * @returns {import('../model/types.js').GradedQuestion | undefined}
    */
   grade(line) {
     /** @type {import('../model/types.js').GradedQuestion | undefined} */
-    const question = this.query((core) => ('grade' in core ? /** @type {any} */ (core).grade(line) : undefined));
+    const question = this.query((core) => core.grade(line));
     // Recordings store the question, and the English of the claims is in its reasons already.
     const claims = question?.claims?.map((list) => list.map(({ kind, values }) => ({ kind, values })));
     return question && { ...question, claims };
   }
 
-  /** The task of the scenario, once the run has come to it. The small package knows none. @returns {GoalCard | undefined} */
+  /** The task of the scenario, once the run has come to it. @returns {GoalCard | undefined} */
   goal() {
-    return this.query((core) => ('goal' in core ? /** @type {any} */ (core).goal() : undefined));
+    return this.query((core) => core.goal());
   }
 
   /** Every branch as a scenario. @returns {import('./autosave-store.js').SavedSession} */
@@ -146,8 +146,6 @@ export class SessionQueries {
     /** @type {[name: string, text: string][]} */
     const pairs = this.query((core) => core.saved_branches()) ?? [];
     const current = this.branches().findIndex((branch) => branch.current);
-    // What the small package runs now it can run again.
-    const mark = this.activeBugs ? {} : { isChecked: true };
-    return { branches: pairs.map(([name, text]) => ({ name, text, ...mark })), current: Math.max(0, current) };
+    return { branches: pairs.map(([name, text]) => ({ name, text })), current: Math.max(0, current) };
   }
 }

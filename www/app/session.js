@@ -1,15 +1,14 @@
 // The running cluster. The page calls its simulation only through a session, which lends it to session-queries.js,
-// open-scenario.js, long-run.js and time-slice.js. Explanations and searches have copies of their own.
+// open-scenario.js, long-run.js and time-slice.js. Searches have copies of their own.
 //
 // After each change the session reads a new view and tells its listeners. The simulation refuses wrong steps with an
 // error message. If it panics, its memory is no longer reliable, so the session never calls it again.
 
 import { trimEvents } from '../model/event-list.js';
-import { errorMessage } from '../model/format.js';
 import { markJoiningNodes } from '../model/membership.js';
 import { recordViews, runToGoal } from './long-run.js';
-import { importBranches, needFullPackage, openScenario } from './open-scenario.js';
-import { NO_BUGS, NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
+import { importBranches, openScenario } from './open-scenario.js';
+import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
 import { runSlice, whenReady } from './time-slice.js';
 import { isRefusal } from './wasm.js';
@@ -33,14 +32,9 @@ import { isRefusal } from './wasm.js';
 
 /** Most travels end in the first slice of this length, in milliseconds. Longer ones show their progress. */
 const FIRST_SLICE = 25;
-const BUSY = 'Wait until the simulation is done, or cancel it.';
-
-/** @param {unknown} bug */
-const hasBugs = (bug) => bug !== undefined && bug !== NO_BUGS;
+export const BUSY = 'Wait until the simulation is done, or cancel it.';
 
 export class Session extends SessionQueries {
-  /** @type {Wasm} */
-  #wasm;
   /** @type {Core | undefined} */
   #core;
   /** @type {Set<() => void>} */
@@ -51,7 +45,9 @@ export class Session extends SessionQueries {
   /** Counts the runs that the user asked for: only the last one opens. */
   #requestCount = 0;
 
-  /** See `Wasm.protocols`. @type {ProtocolCard[]} */
+  /** What the simulation exports. */
+  wasm;
+  /** @type {ProtocolCard[]} */
   protocols;
   /** The words of the protocol that runs. @type {ProtocolCard} */
   vocabulary;
@@ -62,11 +58,11 @@ export class Session extends SessionQueries {
   /** Whether the simulation is on a long travel. `view` stays at its start. */
   isTravelling = false;
 
-  /** @param {Wasm} wasm which has loaded what these settings need @param {Settings} settings */
+  /** @param {Wasm} wasm @param {Settings} settings */
   constructor(wasm, settings) {
     super();
-    this.#wasm = wasm;
-    this.protocols = wasm.protocols;
+    this.wasm = wasm;
+    this.protocols = wasm.protocols();
     this.vocabulary = this.protocols[0];
     /** Why the first settings were replaced by defaults. */
     this.settingsError = this.#startNow(settings);
@@ -88,15 +84,14 @@ export class Session extends SessionQueries {
    * @returns {Promise<ErrorText>}
    */
   async start(settings) {
-    return (await this.#load(settings.protocol, hasBugs(settings.bug))) ?? this.#startNow(settings);
+    return (await this.#isLastRequest()) ? this.#startNow(settings) : '';
   }
 
   /** @param {Settings} settings @returns {ErrorText} */
   #startNow(settings) {
-    const CoreClass = this.#wasm.coreClass(settings.protocol, hasBugs(settings.bug));
     let core;
     try {
-      core = new CoreClass(settings);
+      core = new this.wasm.Playground(settings);
     } catch (error) {
       if (isRefusal(error)) return error.message;
       this.#failToOpen(settings, error);
@@ -110,35 +105,15 @@ export class Session extends SessionQueries {
    * Opens a scenario. After an error the current run continues.
    *
    * @param {string} text
-   * @param {boolean} [isFull] whether it opens in the full package even if the small one can run it
-   * @param {boolean} [isChecked] whether the build has checked its `expect` and `ask` lines, as in a shipped story: then
-   *   they are no reason to load the full package
-   * @param {boolean} [isTyped] whether it is the user's own file, which gets all checks and warnings of the command line
    * @returns {Promise<ErrorText>} perhaps with the line below
    */
-  async open(text, isFull = false, isChecked = false, isTyped = false) {
-    const result = await openScenario(
-      text,
-      { isFull, isChecked, isTyped },
-      {
-        wasm: this.#wasm,
-        load: (protocol, needsFull, also) => this.#load(protocol, needsFull, also),
-        travel: (core) => this.#runToGoal(core),
-      },
-    );
+  async open(text) {
+    if (!(await this.#isLastRequest())) return '';
+    const result = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
     if ('error' in result) return result.error;
     if ('panic' in result) this.#failToOpen(this.settings, result.panic);
     else this.#replaceCore(result.core, undefined, result.notice);
     return undefined;
-  }
-
-  get #coreClass() {
-    return /** @type {import('./wasm.js').CoreClass} */ (this.#core?.constructor);
-  }
-
-  /** Whether these runs can become branches only after a move to the full package. @param {SavedBranch[]} runs */
-  needsFullPackageFor(runs) {
-    return needFullPackage(this.#coreClass, runs);
   }
 
   /**
@@ -148,7 +123,7 @@ export class Session extends SessionQueries {
    * @returns {Promise<ErrorText>} the first error; the other runs are added all the same
    */
   async importBranches(runs) {
-    const error = await importBranches(runs, this.#coreClass, {
+    const error = await importBranches(this.wasm, runs, {
       travel: (core) => this.#runToGoal(core),
       addBranch: (core, name) => this.#call((own) => own.import_branch(core, name)).error,
     });
@@ -156,37 +131,16 @@ export class Session extends SessionQueries {
     return error;
   }
 
-  /**
-   * Loads what a protocol needs. If the user asks for another run in the meantime, that one wins.
-   *
-   * @param {string} [protocol]
-   * @param {boolean} [withBugs] @param {Promise<unknown>} [also] whatever else the run waits for
-   * @returns {Promise<ErrorText>}
-   */
-  async #load(protocol, withBugs, also) {
+  /** Cancels the runs that are still opening. @returns {Promise<boolean>} false if the caller's script cancels this one, too */
+  async #isLastRequest() {
     const request = (this.#requestCount += 1);
-    let error;
-    try {
-      await Promise.all([this.#wasm.load(protocol, withBugs), also]);
-    } catch (reason) {
-      error = errorMessage(reason);
-    }
-    return request === this.#requestCount ? error : '';
+    await Promise.resolve();
+    return request === this.#requestCount;
   }
 
-  /** Cancels a run that is still loading. */
+  /** Cancels a run that is still opening. */
   cancelLoading() {
     this.#requestCount += 1;
-  }
-
-  /** The bugs that this protocol can inject. */
-  async loadBugs() {
-    const { bugs } = await this.loadFullPackage();
-    return bugs?.(this.vocabulary.protocol) ?? [];
-  }
-
-  loadFullPackage() {
-    return this.#wasm.loadFull();
   }
 
   /** Frees the memory of the cluster. The session cannot be used after that. */
@@ -385,7 +339,7 @@ export class Session extends SessionQueries {
 
   /** Goes back to the start of the task. @param {boolean} showsSolution whether the script then plays it @returns {ErrorText} */
   restartGoal(showsSolution) {
-    return this.#jump((core) => /** @type {any} */ (core)[showsSolution ? 'show_solution' : 'restart_goal']());
+    return this.#jump((core) => (showsSolution ? core.show_solution() : core.restart_goal()));
   }
 
   /** @param {number} id @returns {ErrorText} */

@@ -26,8 +26,7 @@ async function suggestScenario(typed) {
     const all = await (await fetchShipped('index.json')).json();
     const names = all.map(({ name }) => name);
     if (names.includes(typed)) return '';
-    const full = await (await loadWasm()).loadFull();
-    return full.did_you_mean?.(typed, names) ?? '';
+    return (await loadWasm()).did_you_mean(typed, names);
   } catch {
     return '';
   }

@@ -3,7 +3,7 @@
 import { historyJobs } from './history-job.js';
 import { JobRunner } from './job-runner.js';
 import { errorMessage } from '../model/format.js';
-import init, { Explorer, Fuzzer, JudgedHistory, check_linearizability } from '../pkg/fast/fast.js';
+import init, { Explorer, Fuzzer, JudgedHistory, check_linearizability, scenario_entries } from '../pkg/fast/fast.js';
 
 /** @typedef {import('./job-runner.js').Job} Job */
 
@@ -21,8 +21,8 @@ const KINDS = {
     };
   },
   // Tries all schedules from a moment on, until an invariant fails or the limit of states is reached.
-  explore({ entries, bounds }) {
-    const explorer = new Explorer(entries, bounds);
+  explore({ script, bounds }) {
+    const explorer = new Explorer(scenario_entries(script), bounds);
     return {
       advance: (steps) => explorer.advance(steps),
       status: () => ({ ...explorer.status(), gaps: explorer.gaps(), memory: explorer.memory() }),
@@ -31,11 +31,11 @@ const KINDS = {
     };
   },
   // Checks whether the history of the clients is linearizable.
-  checkHistory({ entries }) {
+  checkHistory({ script }) {
     /** @type {object} */
     let report = {};
     const advance = () => {
-      report = check_linearizability(entries);
+      report = check_linearizability(scenario_entries(script));
       return false;
     };
     return { advance, status: () => report };

@@ -1,10 +1,11 @@
 // Files on the user's computer: their names, and reading one that was chosen or dropped.
 
-import { MAX_BYTES, TOO_LARGE, isTooLarge } from '../app/scenario-file.js';
+import { sizeError } from '../app/open-scenario.js';
 import { readPastedText } from '../app/share-link.js';
 import { decodeText } from '../model/decode-text.js';
 
 /** @typedef {import('../app/share-link.js').TextOrError} TextOrError */
+/** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
 /** In characters, without the time. */
 const MAX_NAME = 40;
@@ -21,10 +22,11 @@ export function titleAsName(title) {
 /** The name of a file for a moment: `figure-8-e-1.234s.toml`. @param {string} title @param {number} now in virtual microseconds */
 export const fileName = (title, now) => `${titleAsName(title)}-${(now / 1e6).toFixed(3)}s.toml`;
 
-/** The text of a file that the user chose. @param {File} file @returns {Promise<TextOrError>} */
-export async function readScenarioFile(file) {
+/** The text of a file that the user chose. @param {Wasm} wasm @param {File} file @returns {Promise<TextOrError>} */
+export async function readScenarioFile(wasm, file) {
   const name = `“${file.name}”`;
-  if (file.size > MAX_BYTES) return { error: `${name} ${TOO_LARGE}` };
+  const error = sizeError(wasm, name, file);
+  if (error) return { error };
   /** @type {ArrayBuffer} */
   let bytes;
   try {
@@ -65,13 +67,14 @@ export async function findHistory({ files, text }) {
 /**
  * The text that was dropped, as a file or directly.
  *
+ * @param {Wasm} wasm
  * @param {import('../ui/drop.js').Dropped} dropped
  * @returns {Promise<TextOrError>}
  */
-export async function readDropped({ files, text }) {
+export async function readDropped(wasm, { files, text }) {
   if (files.length > 1) return { error: `Drop one file, not ${files.length}.` };
-  if (files.length === 1) return readScenarioFile(files[0]);
+  if (files.length === 1) return readScenarioFile(wasm, files[0]);
   if (text.trim() === '') return { error: 'Drop a scenario file, or a text.' };
-  if (isTooLarge(text)) return { error: `This text ${TOO_LARGE}` };
-  return readPastedText(text);
+  const error = sizeError(wasm, 'This text', text);
+  return error ? { error } : readPastedText(text);
 }

@@ -67,7 +67,7 @@ export class Door {
 
   async #openRun() {
     this.#runId = undefined;
-    await this.#app.open('caption', RUN, true, true);
+    await this.#app.open('caption', RUN, { isPaused: true });
     this.#runId = this.#app.session.runId;
   }
 

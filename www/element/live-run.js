@@ -3,7 +3,6 @@
 import { App } from '../app/app.js';
 import { actionWithKey } from '../app/menus.js';
 import { Player } from '../app/player.js';
-import { listAllProtocols } from '../app/protocol-list.js';
 import { Session } from '../app/session.js';
 import { loadWasm } from '../app/wasm.js';
 import { sendTold } from '../app/compat.js';
@@ -14,7 +13,6 @@ import { keepUsedKeys } from './used-keys.js';
 /**
  * @typedef {object} RunSource
  * @property {string} [text] a scenario; without it, the settings of the attributes start a cluster
- * @property {boolean} [isChecked] see `Session.open`
  * @property {import('../model/moment.js').Moment} [moment] where it opens
  * @property {Session} [session] a cluster that has started already
  */
@@ -75,11 +73,10 @@ export class LiveRun {
    * @param {readonly string[]} [panelNames]
    * @throws {Error} if the run cannot be opened
    */
-  static async open(context, { text, isChecked, moment, session: started }, panelNames = []) {
+  static async open(context, { text, moment, session: started }, panelNames = []) {
     const { attributes, signal, root } = context;
     const wasm = await loadWasm();
-    const { settings, speed, errors } = attributes.read(listAllProtocols(wasm.protocols), panelNames);
-    await wasm.load(settings.protocol, settings.bug !== undefined);
+    const { settings, speed, errors } = attributes.read(wasm.protocols(), panelNames);
     const session = started ?? new Session(wasm, settings);
     const app = new App(session, new Player(session, !prefersStillness()));
     const run = new LiveRun(context, panelNames, app);
@@ -95,7 +92,7 @@ export class LiveRun {
       close();
       throw new Error(error);
     };
-    if (text !== undefined) check(await app.open('open', text, true, isChecked), 'open');
+    if (text !== undefined) check(await app.open('open', text, { isPaused: true }), 'open');
     const isThere = moment && app.player.travel(() => simulateUntil(session, moment));
     if (isThere) check(await app.finish('caption', isThere), 'caption');
     if (signal.aborted) close();
@@ -105,12 +102,6 @@ export class LiveRun {
     sendTold(session, context.send, root.dataset.mode === 'stage');
     run.refuse(errors);
     return run;
-  }
-
-  /** The current moment as a scenario, which opens there again. */
-  get saved() {
-    const { branches, current } = this.app.session.exportBranches();
-    return branches[current];
   }
 
   /** After a change of the attributes: other settings start another cluster. */

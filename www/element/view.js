@@ -25,7 +25,6 @@ import { addStyles, setContent } from './shadow-styles.js';
  *
  * @typedef {object} Opening
  * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
- * @property {boolean} [isChecked] whether that text comes from a shipped story
  * @property {string} [scene] another scene
  * @property {boolean} [isLive] whether the reader wants to change the cluster
  * @property {Session} [session] a cluster that a script has got, to show in place of the story
@@ -156,7 +155,7 @@ export class ElementView {
 
   /** How to open the current run again. @returns {Opening} */
   #keep() {
-    return this.run ? { ...this.run.saved } : { scene: this.#player?.scenes.id };
+    return this.run ? { text: this.run.app.session.script() } : { scene: this.#player?.scenes.id };
   }
 
   #applyControls() {
@@ -258,14 +257,6 @@ export class ElementView {
     return /^script\s*=/m.test(text) ? text : undefined;
   }
 
-  /** @param {string | null} name of a shipped scenario @param {Opening} opening @returns {Promise<import('./live-run.js').RunSource>} */
-  async #readSource(name, { text, isChecked }) {
-    if (text !== undefined) return { text, isChecked };
-    const fetched = await this.#fetchText(name);
-    // What was released without scenes keeps the package that its scripts had.
-    return { text: fetched, isChecked: name !== null && isRecorded(name) && !/^say 0a /m.test(fetched ?? '') };
-  }
-
   /** @param {string | null} name of a shipped scenario @returns {Promise<string | undefined>} undefined if the attributes describe a cluster */
   async #fetchText(name) {
     const src = this.#get('src');
@@ -291,8 +282,8 @@ export class ElementView {
     const content = this.#createContent('lab');
     const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
     const moment = text === undefined ? this.#moment : undefined;
-    const source = await this.#readSource(this.#get('scenario'), opening);
-    const lab = await LabElement.open(context, { ...source, moment, session });
+    const scenario = text ?? (await this.#fetchText(this.#get('scenario')));
+    const lab = await LabElement.open(context, { text: scenario, moment, session });
     content.story = lab;
     content.run = lab.run;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -319,7 +310,7 @@ export class ElementView {
     content.isAtMoment = text !== undefined || moment !== undefined;
     if (!scenes) {
       const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
-      const live = await openLive(context, { ...(await this.#readSource(name, opening)), moment }, language);
+      const live = await openLive(context, { text: text ?? (await this.#fetchText(name)), moment }, language);
       content.run = live.run;
       scenes = live.scenes;
     }

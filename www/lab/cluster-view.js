@@ -231,7 +231,7 @@ export class ClusterView {
     const { recoveryActions } = await import('./model/recovery-actions.js');
     const actions = recoveryActions(thing.id, app.session.view, app.session.vocabulary);
     const action = await this.#openPausedMenu({ x: left, y: top }, thing.id, actions);
-    if (action?.step) app.applyWithFullPackage(place, action.step);
+    if (action?.step) app.apply(place, action.step);
   }
 
   /** @param {Point} at @param {string} title @param {Action[]} actions @param {string} [facts] @returns {Promise<Action | undefined>} */

@@ -5,11 +5,10 @@ import { html, nothing, render } from 'lit-html';
 import { App } from '../app/app.js';
 import { Session } from '../app/session.js';
 import { ClusterView } from './cluster-view.js';
-import { errorMessage, formatCount } from '../model/format.js';
+import { formatCount } from '../model/format.js';
 import { keptSettings } from '../model/selectors.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 
-/** @typedef {import('../app/wasm.js').Wasm} Wasm */
 /** @typedef {{ session: Session, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
 
 /** More clusters do not fit next to the first one. */
@@ -18,7 +17,6 @@ const MAX_OTHERS = 2;
 export class Comparison {
   #rings;
   #app;
-  #wasm;
   /** The title of the first cluster. */
   #title = document.createElement('p');
   /** @type {Column[]} */
@@ -27,11 +25,10 @@ export class Comparison {
   /** The protocols next to the first one. @type {string[]} */
   protocols = [];
 
-  /** @param {HTMLElement} rings contains the column of the first cluster @param {App} app @param {Wasm} wasm */
-  constructor(rings, app, wasm) {
+  /** @param {HTMLElement} rings contains the column of the first cluster @param {App} app */
+  constructor(rings, app) {
     this.#rings = rings;
     this.#app = app;
-    this.#wasm = wasm;
     this.#title.className = 'column-title';
     app.subscribe(() => this.#update());
   }
@@ -39,15 +36,6 @@ export class Comparison {
   /** Restarts the cluster next to others. An empty list ends the comparison. @param {string[]} protocols */
   async show(protocols) {
     const { session } = this.#app;
-    const { runId } = session;
-    try {
-      for (const protocol of protocols) await this.#wasm.load(protocol);
-    } catch (error) {
-      this.#app.setFeedback('caption', errorMessage(error));
-      return;
-    }
-    const isReplaced = runId !== session.runId;
-    if (isReplaced) return;
     this.protocols = protocols.filter((name) => name !== session.vocabulary.protocol).slice(0, MAX_OTHERS);
     this.#runId = -1;
     if (this.protocols.length > 0) await this.#app.start({ ...session.settings, traffic: session.view.traffic });
@@ -91,7 +79,7 @@ export class Comparison {
   #createColumn(protocol) {
     const { session, player } = this.#app;
     const { seed, clients } = session.view;
-    const other = new Session(this.#wasm, { protocol, seed, ...keptSettings(session), num_clients: clients.length });
+    const other = new Session(session.wasm, { protocol, seed, ...keptSettings(session), num_clients: clients.length });
     const app = new App(other, player);
     player.addSession(other, (error) => app.setFeedback('caption', error));
     const element = document.createElement('div');

@@ -1,6 +1,5 @@
 // The Lab: all instruments for the run of the app. It loads when the user opens it first.
 
-import { listAllProtocols } from '../app/protocol-list.js';
 import { parseOptions } from '../app/url-options.js';
 import { ClusterView } from './cluster-view.js';
 import { Header } from './panels/header.js';
@@ -12,7 +11,6 @@ import { onSystemThemeChange } from '../ui/theme.js';
 /** @param {App} app @returns {Promise<void>} resolves when the cluster is visible */
 export function openLab(app) {
   const query = new URLSearchParams(location.search);
-  listAllProtocols(app.session.protocols);
   const { panels, errors } = parseOptions((name) => query.get(name), app.session.protocols, PANEL_NAMES);
   const view = new ClusterView(app, document.body, panels);
   const host = /** @type {HTMLElement} */ (document.querySelector('.header'));

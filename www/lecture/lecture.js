@@ -20,8 +20,8 @@ import { SharedSteps } from './shared-steps.js';
  * @property {string} title
  * @property {string} subtitle
  * @property {string} end
- * @property {{ title: string, sentence: string, text: string, isChecked?: boolean, story?: string }[]} parts each with its
- *   first sentence, whether it is a shipped story, and the name of that story if the part has the same scenes
+ * @property {{ title: string, sentence: string, text: string, story?: string }[]} parts each with its
+ *   first sentence, and the name of its shipped story if the part has the same scenes
  * @property {string[]} [warnings] what looks like a mistake in its file
  */
 
@@ -29,8 +29,7 @@ import { SharedSteps } from './shared-steps.js';
  * Opens a place of the lecture, whatever was there before. Part -1 is the title page, and the part after the last one is
  * the end. With `text`, another run opens for a while: an answer to a question, or what the user did in the Lab.
  *
- * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, isChecked?: boolean,
- *   start?: number }} OpenStep
+ * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number }} OpenStep
  */
 
 /**
@@ -214,7 +213,7 @@ export class Lecture {
   async openStory(text, start) {
     if (!this.#place) return;
     const { lecture, part } = this.#place;
-    await this.#open({ lecture, part, scene: this.#scene, text, isChecked: true, start });
+    await this.#open({ lecture, part, scene: this.#scene, text, start });
   }
 
   /** Closes an answer, or returns to the lecture. @returns {boolean} whether anything else was visible */
@@ -272,9 +271,9 @@ export class Lecture {
   async #show(place) {
     this.#place = place;
     const { lecture, part, scene, text, start = 1 } = place;
-    const shown = text === undefined ? lecture.parts[part] : { text, isChecked: place.isChecked };
+    const shown = text === undefined ? lecture.parts[part] : { text };
     if (!shown) return this.#stage.showAnswer();
-    await this.#app.open('open', shown.text, true, shown.isChecked);
+    await this.#app.open('open', shown.text, { isPaused: true });
     await this.#stage.whenReady();
     const first = text === undefined ? scene : start;
     if (first > 1) await this.#stage.goTo(first);

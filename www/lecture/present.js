@@ -261,7 +261,7 @@ export async function openLecture(app, stage, page, { name, text, presenter, pro
   const isPresenter = Boolean(presenter);
   // After a reload, the text of a lecture that was made here is no longer in the URL.
   const saved = isPresenter ? undefined : (text ?? stored('lecture'));
-  const file = saved === undefined ? undefined : await loadLecture(saved, () => app.session.loadFullPackage());
+  const file = saved === undefined ? undefined : await loadLecture(saved, app.session.wasm);
   if (saved !== undefined) stored('lecture', saved);
   if (current && file) {
     markAddress(name);

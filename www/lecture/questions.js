@@ -1,7 +1,7 @@
 // Questions that students ask in a lecture, each with its answer: a story, or what the simulation says about this moment.
 
 import { html, render } from 'lit-html';
-import { Explainer } from '../app/explain.js';
+import { explain } from '../app/explain.js';
 import { fetchScenario } from '../app/shipped-scenarios.js';
 import { errorMessage } from '../model/format.js';
 import { findScene } from '../model/scene-ids.js';
@@ -25,7 +25,6 @@ export class Questions {
   #showAnswer;
   #host;
   #openStory;
-  #explainer;
   #language;
   /** The texts of the stories, by question. @type {Map<string, Promise<string>>} */
   #texts = new Map();
@@ -43,12 +42,11 @@ export class Questions {
     this.#showAnswer = showAnswer;
     this.#host = host;
     this.#openStory = openStory;
-    this.#explainer = new Explainer(app.session);
   }
 
   /** Loads everything that an answer needs, so that it works without a network later. */
   async preload() {
-    await Promise.all([this.#app.session.loadFullPackage(), ...Object.keys(STORIES).map((name) => this.#load(name))]);
+    await Promise.all(Object.keys(STORIES).map((name) => this.#load(name)));
   }
 
   /** @param {string} name */
@@ -99,27 +97,25 @@ export class Questions {
       return;
     }
     const { list } = lectureTexts(this.#language.tag).questions;
-    const { wait } = this.#language.texts;
     const title = list[/** @type {keyof typeof list} */ (name)];
-    this.#showAnswer({ title, lines: [wait] });
     let lines;
     try {
-      lines = name === 'elections' ? await this.#explainElections() : await this.#explainEntry(entry);
+      lines = name === 'elections' ? this.#explainElections() : this.#explainEntry(entry);
     } catch (error) {
       lines = [errorMessage(error)];
     }
     await this.#showAnswer({ title, lines });
   }
 
-  async #explainElections() {
-    return electionLines((await this.#explainer.explain('elections')).claims, this.#language);
+  #explainElections() {
+    return electionLines(explain(this.#app.session, 'elections').claims, this.#language);
   }
 
   /** Explains an entry, or else the first one that is not committed. @param {{ node: string, index: number }} [entry] */
-  async #explainEntry(entry) {
+  #explainEntry(entry) {
     const { committed, last_slot: last } = this.#app.session.view;
     if (!entry && last <= committed) return [lectureTexts(this.#language.tag).questions.allCommitted];
     const question = entry ? `entry ${entry.node} ${entry.index}` : `entry ${committed + 1}`;
-    return entryLines((await this.#explainer.explain(question)).claims, this.#language);
+    return entryLines(explain(this.#app.session, question).claims, this.#language);
   }
 }

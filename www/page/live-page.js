@@ -28,24 +28,25 @@ const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`
  */
 export async function start(wasm, stage, resumes, earlyKeys) {
   const query = new URLSearchParams(location.search);
-  if (query.has('protocol') || query.has('beside'))
-    (await import('../app/protocol-list.js')).listAllProtocols(wasm.protocols);
-  const options = parseOptions((name) => query.get(name), wasm.protocols, []);
-  await wasm.load(options.settings.protocol, options.settings.bug !== undefined);
+  const options = parseOptions((name) => query.get(name), wasm.protocols(), []);
   const session = new Session(wasm, options.settings);
   const player = new Player(session, !prefersStillness());
   player.clock.speed = options.speed;
   const app = new App(session, player);
-  // For tests, and for experiments in the browser's console.
-  Object.assign(window, { raftPlayground: { session, player, wasm, engine: wasm, stage } });
   // The page itself works without the old names.
-  const oldNames = import('../app/compat.js').catch(() => {});
+  const oldNames = import('../app/compat.js')
+    .catch(() => undefined)
+    .then((compat) => {
+      const engine = compat?.engineOf(session);
+      // For tests, and for experiments in the browser's console.
+      Object.assign(window, { raftPlayground: { session, player, wasm: engine, engine, stage } });
+    });
   const menus = import('../app/menus.js').catch(() => undefined);
   showFailures(app);
   addThemeCommands(app);
 
   const views = new Views(app, stage);
-  const dialogs = new Dialogs(app, wasm);
+  const dialogs = new Dialogs(app);
   const sharedRuns = new SharedRuns(app);
   await app.load(async () => {
     const hasLink = await sharedRuns.openLink(resumes);
@@ -97,17 +98,15 @@ function addThemeCommands(app) {
 /** The dialogs of the page. */
 class Dialogs {
   #app;
-  #wasm;
   #host = find('dialogs');
   /** @type {import('../lab/compare.js').Comparison | undefined} */
   #comparison;
   /** @type {Promise<import('../app/autosave.js').Autosave> | undefined} */
   autosave;
 
-  /** @param {App} app @param {Wasm} wasm */
-  constructor(app, wasm) {
+  /** @param {App} app */
+  constructor(app) {
     this.#app = app;
-    this.#wasm = wasm;
     const host = this.#host;
     const add = (/** @type {string} */ name, /** @type {(request?: any) => Promise<unknown>} */ open) =>
       app.addPanel(name, (request) =>
@@ -132,7 +131,7 @@ class Dialogs {
 
   async comparison() {
     const { Comparison } = await import('../lab/compare.js');
-    return (this.#comparison ??= new Comparison(find('rings'), this.#app, this.#wasm));
+    return (this.#comparison ??= new Comparison(find('rings'), this.#app));
   }
 
   /** Loads dialogs that take keys: a slow load would take the user's next keys for shortcuts. */

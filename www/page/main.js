@@ -35,7 +35,6 @@ async function openPage() {
     .then(async ({ loadWasm, start }) => ({ wasm: await loadWasm(), start }));
   // What other addresses than the front door need can load alongside the simulation.
   if (dataset.door !== 'loading') import('../app/autosave.js').catch(() => {});
-  if (resumes || location.hash) import('../app/scenario-file.js').catch(() => {});
   const language = await loadLanguage(document.documentElement.lang).catch(failToLoad);
   const stage = createStage(find('stage-page'), language, () => {
     // Most actions begin in a menu, which can load alongside the simulation.

@@ -27,7 +27,7 @@ export class SharedRuns {
         const { findHistory, readDropped } = await import('../dialogs/files.js');
         const file = await findHistory(dropped);
         if (file) app.show('check', { file });
-        else await this.#open(await readDropped(dropped), true);
+        else await this.#open(await readDropped(app.session.wasm, dropped));
       }),
     );
   }
@@ -53,12 +53,11 @@ export class SharedRuns {
    * After an error the user can correct the text in the dialog "Share and open".
    *
    * @param {TextOrError} result
-   * @param {boolean} [isTyped] see `Session.open`
    */
-  async #open({ text, error }, isTyped) {
+  async #open({ text, error }) {
     const app = this.#app;
     if (text === undefined) app.setFeedback('open', error);
-    else if (await app.open('open', text, true, false, isTyped)) {
+    else if (await app.open('open', text, { isPaused: true })) {
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       return;
     }

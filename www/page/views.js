@@ -138,12 +138,9 @@ export class Views {
 
   /** @param {string} name */
   async #openStory(name) {
-    const [text, { isRecorded }] = await Promise.all([
-      fetchChosenScenario(name),
-      import('../story/recorded-scenes.js'),
-    ]);
+    const text = await fetchChosenScenario(name);
     if (text === undefined) return;
-    if (!(await this.#app.open('open', text, true, isRecorded(name)))) {
+    if (!(await this.#app.open('open', text, { isPaused: true }))) {
       if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
       return;
     }
@@ -184,7 +181,7 @@ export class Views {
     const [{ Questions }] = await Promise.all([import('../lecture/questions.js').then(withTexts), loadLateStyles()]);
     const openStory = async (/** @type {string} */ text, /** @type {number} */ start) => {
       if (this.#lecture) return this.#lecture.openStory(text, start);
-      await this.#app.open('open', text, true, true);
+      await this.#app.open('open', text, { isPaused: true });
       await this.#stage.whenReady();
       await this.#stage.goTo(start);
     };

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { encodeLink } from '../app/share-link.js';
+import { loadWasm } from '../app/wasm.js';
 import { elementSnippet } from '../dialogs/embed.js';
 import { readScenarioFile, titleAsName } from '../dialogs/files.js';
 import { errorMessage } from '../model/format.js';
@@ -122,7 +123,7 @@ export const askForStory = (host, { another, untitled }, others) =>
       </div>`;
     const read = async () => {
       const file = fieldOf(body, 'input').files?.[0];
-      if (file) answer(await readScenarioFile(file));
+      if (file) answer(await readScenarioFile(await loadWasm(), file));
     };
     return html`<p>${another.text}</p>
       <div class="row">${SERVER_COUNTS.map(start)}</div>

@@ -225,7 +225,7 @@ export class Draft {
     /** @type {Map<Question, import('../model/types.js').GradedQuestion | undefined>} */
     const answers = new Map();
     for (const at of next < 0 ? [now] : [now, next]) {
-      await this.#reach(this.story, this.played.slice(0, at + 1), true);
+      await this.#reach(this.story, this.played.slice(0, at + 1));
       for (const offer of offers) {
         if (isPrediction(offer) === (at === next)) answers.set(offer, this.#session.grade(askLine(offer)));
       }
@@ -251,15 +251,15 @@ export class Draft {
     return played;
   }
 
-  /** Takes the session to the end of these scenes, by playing their file. @param {Story} story @param {Played[]} played @param {boolean} [isFull] */
-  async #reach({ servers, scenes }, played, isFull = false) {
+  /** Takes the session to the end of these scenes, by playing their file. @param {Story} story @param {Played[]} played */
+  async #reach({ servers, scenes }, played) {
     const session = this.#session;
-    if (!isFull && this.#reached && this.#reached === played.at(-1)) return;
+    if (this.#reached && this.#reached === played.at(-1)) return;
     this.#reached = undefined;
     const written = played.flatMap(({ refusal, until }, at) =>
       refusal ? [] : { caption: '-', step: scenes[at].step, until },
     );
-    let error = await session.open(writeStory('', servers, written), isFull);
+    let error = await session.open(writeStory('', servers, written));
     // The lines before the first scene take one travel, too.
     for (let count = 0; count <= written.length; count += 1) error ??= await session.travel('scene');
     if (error !== undefined) throw new Error(error);

@@ -8,7 +8,6 @@ import { MAX_QUIET, MAX_SCENES } from './consequences.js';
 import { Scenes } from './scenes.js';
 
 /** @typedef {import('../stage/stage.js').Thing} Thing */
-/** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
 
 export class LiveScenes extends Scenes {
   /** @param {import('../app/app.js').App} app */
@@ -19,25 +18,6 @@ export class LiveScenes extends Scenes {
 
   get epoch() {
     return this.app.session.vocabulary.epoch;
-  }
-
-  /**
-   * The small package cannot grade questions, so the build has graded those of the shipped stories. The hash of a state
-   * finds its question: a lecture can then leave out scenes, and a run that the reader has changed has none. The title belongs
-   * to the key, because two stories can begin alike.
-   *
-   * @override
-   * @returns {Promise<GradedQuestion | undefined>}
-   */
-  async question() {
-    const own = await super.question();
-    // If nothing happens in a scene, its state has the question of the scene before.
-    if (own || !this.current || this.current.from === this.current.to) return own;
-    const { view, scenario } = this.app.session;
-    const { questions } = await import('../pkg/recordings/questions.js');
-    return /** @type {Record<string, GradedQuestion>} */ (/** @type {unknown} */ (questions))[
-      `${view.hash} ${scenario.title}`
-    ];
   }
 
   /** Why the consequences of an action have stopped, unless the sentence says so. @param {typeof import('../texts/en/stage.js').texts.time} texts */

@@ -8,15 +8,14 @@ import { Autosave } from '../app/autosave.js';
 import { Player } from '../app/player.js';
 import { Scenes } from '../story/scenes.js';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { fakeStorage } from './fake-storage.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 /** @param {Storage} storage of the browser @param {Storage} [own] of the tab, which makes this a reload */
 async function openTab(storage, own) {
-  const session = new Session(new Wasm(fullPackage, () => Promise.reject(new Error('all is loaded'))), {});
+  const session = new Session(wasm, {});
   const app = new App(session, new Player(session));
   const tabStorage = own ?? fakeStorage();
   const autosave = new Autosave(app, new AutosaveStore(() => storage), new AutosaveStore(() => tabStorage));
@@ -61,8 +60,8 @@ test('opening and watching replace nothing, and a reload shows what the tab show
   for (const watch of [
     () => session.seekTime(500_000),
     () => app.start({ seed: '9' }),
-    () => app.open('open', 'opens_at = "1s"\nscript = "at 600ms crash n2"', true),
-    () => app.open('open', story, true),
+    () => app.open('open', 'opens_at = "1s"\nscript = "at 600ms crash n2"', { isPaused: true }),
+    () => app.open('open', story, { isPaused: true }),
     () => scenes.next(),
     () => scenes.next(),
     () => scenes.next(),

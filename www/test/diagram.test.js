@@ -4,20 +4,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readStyles } from '../../tools/styles.mjs';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { Camera } from '../diagram/camera.js';
 import { describeStep } from '../diagram/describe.js';
 import { diagramFile } from '../diagram/diagram-file.js';
 import { drawDiagram } from '../diagram/picture.js';
 import { MAX_STEPS, StepWindow } from '../diagram/step-window.js';
 import { diagramTexts } from '../diagram/texts.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const SIZE = { width: 900, height: 480 };
 const same = (text) => text;
 
-const createSession = (settings = {}) => new Session(new Wasm(fullPackage, async () => fullPackage), settings);
+const createSession = (settings = {}) => new Session(wasm, settings);
 
 /** Takes steps; a number lets so many milliseconds pass. */
 async function play(session, ...steps) {
@@ -53,7 +52,7 @@ function draw(session, history, options = {}) {
 /** n1 leads, commits x=7 and crashes, and another node is elected. */
 const failOver = () => play(createSession({ seed: 3 }), 'timeout n1', 200, 'put c1 x 7 to n1', 200, 'crash n1', 700);
 
-for (const { protocol } of fullPackage.protocols()) {
+for (const { protocol } of wasm.protocols()) {
   test(`${protocol}: arrows and lanes agree with the views of the run, and causes with vector clocks`, async () => {
     const session = createSession({ protocol, seed: 2, traffic: true });
     await play(

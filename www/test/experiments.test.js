@@ -11,7 +11,7 @@ import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../course/exper
 import { COURSE_LANGUAGES } from '../../tools/languages.mjs';
 import { Playground } from './packages.js';
 
-const WASM = 'www/pkg/all_protocols/all_protocols_bg.wasm';
+const WASM = 'www/pkg/fast/fast_bg.wasm';
 const place = { wasm: WASM, tag: 'en', folder: 'target/experiments', root: '../' };
 const results = {};
 for (const name of Object.keys(experiments)) results[name] = await loadResults(name, WASM);

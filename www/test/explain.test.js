@@ -1,73 +1,46 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Explainer } from '../app/explain.js';
+import { explain } from '../app/explain.js';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { findCauses, questionsAbout } from '../lab/panels/explanation.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { view } from './sample-views.js';
 
-/** A session, its explainer, and the number of copies that were made. */
-function createExplainer() {
-  const counts = { copies: 0 };
-  class CountingPlayground {
-    /** @param {any} entries */
-    static open(entries) {
-      counts.copies += 1;
-      return fullPackage.Playground.open(entries);
-    }
-  }
-  const full = /** @type {any} */ ({ ...fullPackage, Playground: CountingPlayground });
-  const session = new Session(new Wasm(fullPackage, () => Promise.resolve(full)), { seed: 1 });
-  return { session, explainer: new Explainer(session), counts };
-}
+const createSession = () => new Session(wasm, { seed: 1 });
 
-test('an explanation is about the current moment', async () => {
-  const { session, explainer } = createExplainer();
-  assert.equal((await explainer.explain('leader')).chain.length, 0);
+test('an explanation is about the current moment', () => {
+  const session = createSession();
+  assert.equal(explain(session, 'leader').chain.length, 0);
   session.runUntil(500_000);
-  const { reasons, moment, chain } = await explainer.explain('leader');
+  const { reasons, moment, chain } = explain(session, 'leader');
   assert.match(reasons[0].text, /\bn5\b/);
   assert.equal(moment, `500ms#${session.view.steps}`);
   assert.ok(chain.length > 2 && chain.every(({ steps }) => steps <= session.view.steps));
-  explainer.close();
 });
 
-test('the copy contains the user’s steps and follows time travel', async () => {
-  const { session, explainer } = createExplainer();
+test('an explanation knows the user’s steps and follows time travel', () => {
+  const session = createSession();
   session.runUntil(500_000);
   assert.equal(session.apply('isolate n5'), undefined);
   session.runUntil(600_000);
   const { hash } = session.view;
-  assert.match((await explainer.explain('leader')).reasons.map(({ text }) => text).join(' '), /n1, n2, n3 and n4/);
+  assert.match(
+    explain(session, 'leader')
+      .reasons.map(({ text }) => text)
+      .join(' '),
+    /n1, n2, n3 and n4/,
+  );
   assert.equal(session.view.hash, hash, 'the session does not change');
   session.seekStep(3);
-  assert.equal((await explainer.explain('leader')).moment.split('#')[1], '3');
-  explainer.close();
+  assert.equal(explain(session, 'leader').moment.split('#')[1], '3');
 });
 
-test('the copy is reused until the session moves on', async () => {
-  const { session, explainer, counts } = createExplainer();
+test('a question without an answer is refused, and the next one is answered', () => {
+  const session = createSession();
   session.runUntil(400_000);
-  await explainer.explain('leader');
-  await explainer.explain('node n1');
-  await assert.rejects(explainer.explain('node n9'), /n9/);
-  await assert.rejects(explainer.explain('so what'), /so what/);
-  await explainer.explain('client c1');
-  assert.equal(counts.copies, 1);
-  session.travel('event');
-  await explainer.explain('client c1');
-  assert.equal(counts.copies, 2);
-  explainer.close();
-});
-
-test('after a failed download the next question tries again', async () => {
-  let attempts = 0;
-  const load = () => ((attempts += 1), attempts === 1 ? Promise.reject(new Error('offline')) : fullPackage);
-  const explainer = new Explainer(new Session(new Wasm(fullPackage, async () => load()), {}));
-  await assert.rejects(explainer.explain('leader'), /^Error: Explanations could not be loaded: offline$/);
-  assert.ok((await explainer.explain('leader')).reasons.length > 0);
-  explainer.close();
+  assert.throws(() => explain(session, 'node n9'), /n9/);
+  assert.throws(() => explain(session, 'so what'), /so what/);
+  assert.ok(explain(session, 'node n1').reasons.length > 0);
 });
 
 test('each kind of thing has its questions', () => {

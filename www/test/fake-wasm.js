@@ -1,10 +1,9 @@
 // A fake simulation, for tests of the code around it: one event every ten milliseconds, and a sample as its view. The
 // steps `panic` and `violate` cause a panic and a violation.
 
-import { Wasm } from '../app/wasm.js';
 import { samples, vocabulary } from './sample-views.js';
 
-/** @returns {{ wasm: Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is not freed */
+/** @returns {{ wasm: import('../app/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is not freed */
 export function createFakeWasm() {
   const counts = [
     { name: 'num_nodes', label: 'nodes', min: 1, max: 9, value: 5 },
@@ -82,7 +81,6 @@ export function createFakeWasm() {
       Playground.runs -= 1;
     }
   }
-  const small = /** @type {any} */ ({ protocols: () => [{ ...vocabulary, counts }], Playground });
-  const noFullPackage = () => Promise.reject(new Error('there is no full package'));
-  return { wasm: new Wasm(small, noFullPackage), countRuns: () => Playground.runs };
+  const wasm = /** @type {any} */ ({ protocols: () => [{ ...vocabulary, counts }], Playground });
+  return { wasm, countRuns: () => Playground.runs };
 }

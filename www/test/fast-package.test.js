@@ -1,12 +1,12 @@
-// The wasm package of the workers: it computes what the full one does, and its fuzzer can run a share of the seeds.
+// The wasm package of the workers: it computes what the page's does, and its fuzzer can run a share of the seeds.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { parseScenario } from '../app/scenario-file.js';
 import * as fast from '../pkg/fast/fast.js';
-import { fullPackage as full } from './packages.js';
+import { wasm as page } from './packages.js';
+import { shippedScenarios } from './shipped-scenarios.js';
 
 const wasm = readFileSync(new URL('../pkg/fast/fast_bg.wasm', import.meta.url));
 fast.initSync({ module: wasm });
@@ -25,10 +25,10 @@ test('the fast package has less than 1,220 kB with gzip', () => {
   assert.ok(length < 1_220_000, `it has ${length} bytes`);
 });
 
-test('the runs of each protocol have the same hashes in the fast and in the full package', () => {
-  assert.deepEqual(fast.protocols(), full.protocols());
-  for (const { protocol } of full.protocols()) {
-    const [ours, theirs] = [fast, full].map(({ Playground }) => {
+test('the runs of each protocol have the same hashes in both packages', () => {
+  assert.deepEqual(fast.protocols(), page.protocols());
+  for (const { protocol } of page.protocols()) {
+    const [ours, theirs] = [fast, page].map(({ Playground }) => {
       const run = new Playground({ protocol, seed: 7, traffic: true, 'network.loss': '5%' });
       run.tick(2_000_000);
       run.apply('crash n1');
@@ -39,14 +39,15 @@ test('the runs of each protocol have the same hashes in the fast and in the full
   }
 });
 
-test('both packages find and shrink the same failure, and explore the same states', () => {
-  const [ours, theirs] = [fast, full].map(({ Explorer, Fuzzer }) => {
-    const explorer = new Explorer(parseScenario('num_nodes = 3'), { epochs: 1 });
+test('a search finds and shrinks the same failure each time, and explores the same states', () => {
+  const search = () => {
+    const explorer = new fast.Explorer(fast.scenario_entries('num_nodes = 3'), { epochs: 1 });
     explorer.advance(20_000);
-    return [findFailures(new Fuzzer({ bug: 'half_quorum' }, 1), 1), explorer.status()];
-  });
-  assert.deepEqual(ours, theirs);
-  assert.ok(ours[1].states > 100);
+    return [findFailures(new fast.Fuzzer({ bug: 'half_quorum' }, 1), 1), explorer.status()];
+  };
+  const first = search();
+  assert.deepEqual(search(), first);
+  assert.ok(first[1].states > 100);
 });
 
 test('fuzzers that share the seeds find the failures of a single one', () => {
@@ -69,4 +70,24 @@ test('a share has no exploration, and may lie above the highest first seed', () 
   fuzzer.run_only(2 ** 32, 3);
   assert.deepEqual([fuzzer.status().seed, fuzzer.status().states], [2 ** 32, undefined]);
   assert.throws(() => fuzzer.run_only(1, 0), /expected at least 1/);
+});
+
+test('entries keep their order, and those of tables start with the name of the table', () => {
+  const text = "seed = 18446744073709551615\ntraffic = true\n[network]\nloss = '5%'\n[given.n1]\nterm = 2\n";
+  assert.deepEqual(fast.scenario_entries(text), [
+    ['seed', '18446744073709551615', false],
+    ['traffic', 'true', false],
+    ['network.loss', '5%', true],
+    ['given.n1.term', '2', false],
+  ]);
+});
+
+test('the entries of each shipped scenario open as its text does', () => {
+  const { Playground, scenario_entries: entriesOf } = fast;
+  for (const { name, text } of shippedScenarios) {
+    const runs = [Playground.open(entriesOf(text)), Playground.open_text(text, () => {})];
+    assert.equal(runs[0].script(), runs[1].script(), name);
+    for (const run of runs) run.free();
+  }
+  assert.throws(() => entriesOf('seed = 1\ntitle = [5]'), /^Error: line 2, column 9: /);
 });

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeLink } from '../app/share-link.js';
-import { MAX_BYTES } from '../app/scenario-file.js';
 import { fileName, readDropped, readScenarioFile } from '../dialogs/files.js';
+import { wasm } from './packages.js';
 
+const MAX_BYTES = 10 * 2 ** 20;
 const TEXT = 'num_nodes = 3\n# → ü\n';
 /** @param {BlobPart} content @param {string} [name] */
 const createFile = (content, name = 'mine.toml') => new File([content], name);
@@ -25,14 +26,14 @@ test('a file name consists of title and time', () => {
 });
 
 test('a file may contain a scenario or a link', async () => {
-  assert.deepEqual(await readScenarioFile(createFile(TEXT)), { text: TEXT });
-  assert.deepEqual(await readScenarioFile(createFile(`\ufeff${TEXT}`)), { text: TEXT });
+  assert.deepEqual(await readScenarioFile(wasm, createFile(TEXT)), { text: TEXT });
+  assert.deepEqual(await readScenarioFile(wasm, createFile(`\ufeff${TEXT}`)), { text: TEXT });
   const link = `https://example.org/${await encodeLink(TEXT)}\n`;
-  assert.deepEqual(await readScenarioFile(createFile(link, 'link.txt')), { text: TEXT });
+  assert.deepEqual(await readScenarioFile(wasm, createFile(link, 'link.txt')), { text: TEXT });
 });
 
 test('other files get an error with their name', async () => {
-  const errorOf = async (/** @type {File} */ file) => (await readScenarioFile(file)).error ?? '';
+  const errorOf = async (/** @type {File} */ file) => (await readScenarioFile(wasm, file)).error ?? '';
   const picture = createFile(new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13, 0, 0]), 'x.png');
   assert.match(await errorOf(picture), /“x.png” is not a text/);
   assert.match(await errorOf(createFile('a\0b')), /not a text/);
@@ -42,11 +43,13 @@ test('other files get an error with their name', async () => {
 });
 
 test('a drop contains one file or one text', async () => {
-  const errorOf = async (/** @type {Parameters<typeof readDropped>[0]} */ transfer) =>
-    (await readDropped(transfer)).error ?? '';
-  assert.deepEqual(await readDropped(createTransfer({ files: [createFile(TEXT)] })), { text: TEXT });
-  assert.deepEqual(await readDropped(createTransfer({ text: TEXT })), { text: TEXT });
-  assert.deepEqual(await readDropped(createTransfer({ text: `http://x/${await encodeLink(TEXT)}` })), { text: TEXT });
+  const errorOf = async (/** @type {Parameters<typeof readDropped>[1]} */ transfer) =>
+    (await readDropped(wasm, transfer)).error ?? '';
+  assert.deepEqual(await readDropped(wasm, createTransfer({ files: [createFile(TEXT)] })), { text: TEXT });
+  assert.deepEqual(await readDropped(wasm, createTransfer({ text: TEXT })), { text: TEXT });
+  assert.deepEqual(await readDropped(wasm, createTransfer({ text: `http://x/${await encodeLink(TEXT)}` })), {
+    text: TEXT,
+  });
   assert.match(await errorOf(createTransfer({ files: [createFile(TEXT), createFile(TEXT)] })), /one file, not 2/);
   assert.match(await errorOf(createTransfer({})), /Drop a scenario/);
   assert.match(await errorOf(createTransfer({ text: 'x'.repeat(MAX_BYTES + 1) })), /larger than 10 MB/);

@@ -2,22 +2,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { App } from '../app/app.js';
-import { Explainer } from '../app/explain.js';
+import { explain } from '../app/explain.js';
 import { Future } from '../lab/model/future.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
-import * as small from '../pkg/raft/raft.js';
 import { MAX_LETTERS, electionLines, entryLines } from '../lecture/answers.js';
 import { loadLanguage } from '../texts/languages.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));
-small.initSync({ module: read('../pkg/raft/raft_bg.wasm') });
 
 /** The story of Figure 8 at (c), where a majority has entry 2. */
 async function figure8(session) {
-  assert.equal(await session.open(String(read('../scenarios/figure_8_overwritten.toml')), false, true), undefined);
+  assert.equal(await session.open(String(read('../scenarios/figure_8_overwritten.toml'))), undefined);
   while (session.view.steps < 84) await session.travel('event');
   return 2;
 }
@@ -38,12 +35,11 @@ async function lonelyLeader(session) {
   return session.view.last_slot;
 }
 
-async function ask(prepare, wasmPackage = small) {
-  const session = new Session(new Wasm(wasmPackage, async () => fullPackage), { seed: 1 });
+async function ask(prepare) {
+  const session = new Session(wasm, { seed: 1 });
   const app = new App(session, new Player(session));
   const slot = await prepare(session);
-  const explainer = new Explainer(session);
-  const { claims, origin } = await explainer.explain(`entry ${slot}`);
+  const { claims, origin } = explain(session, `entry ${slot}`);
   const futureOf = (kind) =>
     new Future(
       app,
@@ -52,20 +48,20 @@ async function ask(prepare, wasmPackage = small) {
     );
   const { holder } = claims.find(({ kind }) => kind === 'can-be-overwritten').values;
   const entry = () => session.view.nodes.find(({ id }) => id === holder).node.slots.find(({ index }) => index === slot);
-  return { app, session, explainer, claims, futureOf, entry };
+  return { app, session, claims, futureOf, entry };
 }
 
 const atOnce = async () => {};
 
-for (const [name, prepare, wasmPackage, travel, wait] of [
-  ['a story in the small package', figure8, small, atOnce, atOnce],
-  ['a story in the full package, after a travel back', figure8, fullPackage, (app) => app.seekStep(9), atOnce],
-  ['the past of a story', figure8Revisited, small, atOnce, atOnce],
-  ['the live end of a run', lonelyLeader, small, atOnce, atOnce],
-  ['a run that has gone on, without motion', lonelyLeader, small, (app) => app.seekTime(2_000_000), undefined],
+for (const [name, prepare, travel, wait] of [
+  ['a story', figure8, atOnce, atOnce],
+  ['a story, after a travel back', figure8, (app) => app.seekStep(9), atOnce],
+  ['the past of a story', figure8Revisited, atOnce, atOnce],
+  ['the live end of a run', lonelyLeader, atOnce, atOnce],
+  ['a run that has gone on, without motion', lonelyLeader, (app) => app.seekTime(2_000_000), undefined],
 ]) {
   test(`both futures of an entry are branches, and the user's branch stays: ${name}`, async () => {
-    const { app, session, futureOf, entry } = await ask(prepare, wasmPackage);
+    const { app, session, futureOf, entry } = await ask(prepare);
     const [asked, { text }] = [session.view, entry()];
     await travel(app);
     const [own] = session.branches();
@@ -115,13 +111,13 @@ for (const [tag, verdict, reason, election] of [
   ['de', /kann noch überschrieben werden: n5/, /aus Amtszeit 2, und ein Leader/, /^n1: ja\. n1 ist Leader/],
 ]) {
   test(`${tag}: a lecture has room for the verdict on an entry and for its reason, and for each candidate`, async () => {
-    const { claims, explainer } = await ask(figure8);
+    const { claims, session } = await ask(figure8);
     const language = await loadLanguage(tag);
     const text = entryLines(claims, language).join('');
     assert.match(text, verdict);
     assert.match(text, reason);
     assert.ok(text.length <= MAX_LETTERS);
-    const lines = electionLines((await explainer.explain('elections')).claims, language);
+    const lines = electionLines(explain(session, 'elections').claims, language);
     assert.deepEqual(
       lines.slice(0, 5).map((line) => line.slice(0, 2)),
       ['n1', 'n2', 'n3', 'n4', 'n5'],

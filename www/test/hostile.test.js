@@ -6,7 +6,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseScenario } from '../app/scenario-file.js';
 import { MAX_BYTES } from '../app/share-link.js';
 import { runSlice } from '../app/time-slice.js';
 import { hostileText } from './hostile.js';
@@ -37,11 +36,6 @@ test('a text from an attacker opens or gets an error, and never takes long', () 
         if (millis > longest.millis) Object.assign(longest, { millis, call: `${name} of text ${number}` });
       }
     };
-    try {
-      measure('parseScenario', () => parseScenario(text));
-    } catch {
-      // The full package says what is wrong.
-    }
     /** @type {Playground | undefined} */
     let run;
     try {

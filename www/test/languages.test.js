@@ -3,14 +3,13 @@ import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { readStoryTexts } from '../../tools/story-texts.mjs';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { questions } from '../pkg/recordings/questions.js';
 import { Scenes } from '../story/scenes.js';
 import { textsOf } from '../story/recorded-texts.js';
 import { reasonFor } from '../story/quiz.js';
 import { loadLanguage } from '../texts/languages.js';
 import { claims, kinds } from '../texts/de/live.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 test('every sentence of a shipped story or lecture has a translation', async () => {
   const said = /^(?:(?:title|subtitle|end) = |say (?:[\w-]+ )?|(?:ask|note|goal|hint) )"(.*?)"(?= (?:now )?\w|$)/gm;
@@ -119,7 +118,7 @@ test('so has every kind of event and refusal that the stage can show, with value
 
 test('a scene that an event tells, and a refusal, are translated whatever their English is', async () => {
   const { translate } = await loadLanguage('de');
-  const session = new Session(new Wasm(fullPackage, () => Promise.reject(new Error('all is loaded'))), {});
+  const session = new Session(wasm, {});
   const scenes = new Scenes(session);
   const tell = async (step) => {
     assert.equal(session.apply(step), undefined);

@@ -5,10 +5,9 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { LECTURES } from '../model/lectures.js';
 import { parse } from 'smol-toml';
-import { isLecture } from '../app/scenario-file.js';
 import { applyPart, parseLecture, readStory, writeLecture } from '../lecture/lecture-file.js';
 import { loadLecture } from '../lecture/load-lecture.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 /** @param {string} path */
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
@@ -19,7 +18,7 @@ test('the shipped lectures consist of scenarios that are told in scenes', () => 
   for (const [name, title] of Object.entries(LECTURES)) {
     const text = read(`lecture/lectures/${name}.toml`);
     assert.equal(parseLecture(text).title, title);
-    assert.ok(isLecture(text), name);
+    assert.ok(wasm.is_lecture(text), name);
     for (const { scenario, skip = [] } of parseLecture(text).part) {
       const { scenes } = readStory(read(`scenarios/${scenario}.toml`));
       assert.ok(scenes.length > skip.length, `${name}: ${scenario}`);
@@ -65,7 +64,7 @@ test('a lecture is the same after it was saved', () => {
     [[part]]\nscenario = "election"\nskip = [2]\nsay = { 3 = "Hello." }
     [[part]]\ntext = "script = 'say \\"x\\"'"`);
   assert.deepEqual(parseLecture(writeLecture(lecture)), lecture);
-  assert.ok(isLecture(writeLecture(lecture)));
+  assert.ok(wasm.is_lecture(writeLecture(lecture)));
   assert.match(writeLecture(lecture), /^format = 1\n/);
 });
 
@@ -89,8 +88,7 @@ test('a wrong lecture is refused with a sentence', () => {
   }
 });
 
-const load = (text, loadFull = async () => fullPackage) =>
-  loadLecture(text, loadFull, async (name) => read(`scenarios/${name}.toml`));
+const load = (text) => loadLecture(text, wasm, async (name) => read(`scenarios/${name}.toml`));
 
 test('a lecture as people type it is the clean lecture', async () => {
   const clean = `title = "2024"
@@ -102,7 +100,7 @@ say = { 3 = "Hello, you." }
 text = """script = 'say "Mine."'"""
 say = { 1 = "Yours." }`;
   const resultOf = ({ parts, ...rest }) => ({ ...rest, parts: parts.map(({ text }) => readStory(text)) });
-  const expected = resultOf(await load(clean, () => assert.fail('a clean lecture needs no repair')));
+  const expected = resultOf(await load(clean));
   assert.deepEqual([expected.warnings, expected.parts[1].scenes[0].sentence], [[], 'Yours.']);
   for (const [from, to] of [
     ['\n', '\r'],
@@ -126,7 +124,6 @@ test('a lecture with a misspelt key or a missing scene opens, and says so', asyn
   assert.equal(warnings.length, 2);
   assert.match(warnings[0], /^`notes` in part 1 is ignored: .*Did you mean `note`\?$/);
   assert.match(warnings[1], /^Scene 40 of `say` in part 1 is ignored: its story has the scenes 1 to \d+\.$/);
-  assert.equal((await load(text, () => Promise.reject(new Error('offline')))).warnings.length, 2);
 });
 
 test('a shipped or a stored lecture gets no warning', async () => {
@@ -147,8 +144,8 @@ test('the page reads a lecture as the master does', async () => {
     }
     const { parts, ...rest } = await loading;
     const scriptOf = (part) => String(parse(part.text).script ?? '').trim();
-    const shown = parts.map((part) =>
-      part.isChecked
+    const shown = parts.map((part, at) =>
+      'story' in expected.parts[at]
         ? { story: part.story ?? null }
         : { title: part.title, script: scriptOf(part).replaceAll('\n', ' | ') },
     );

@@ -20,7 +20,7 @@ import { releasedFiles } from './released-files.js';
 /** What has come since the last release. */
 const GOLDEN = 'tests/golden/link-targets.txt';
 
-const exercises = await loadExercises('www/pkg/all_protocols/all_protocols_bg.wasm');
+const exercises = await loadExercises('www/pkg/fast/fast_bg.wasm');
 const stories = await targets.storyTargets('www');
 const lessons = await targets.lessonTargets('www', 'www/course/lessons');
 
@@ -52,7 +52,7 @@ test('a story can get scenes and other words, but only in a way that keeps its n
   const folder = await makeFolder();
   await mkdir(join(folder, 'scenarios'));
   await mkdir(join(folder, 'pkg'));
-  for (const name of ['pkg/raft', 'pkg/all_protocols']) await symlink(resolve('www', name), join(folder, name));
+  for (const name of ['pkg/raft', 'pkg/fast']) await symlink(resolve('www', name), join(folder, name));
   const changesOf = async (text) => {
     await writeFile(join(folder, 'scenarios/election.toml'), text);
     await recordStories(folder, join(folder, 'pkg/recordings'));

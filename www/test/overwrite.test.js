@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseOptions, writeSettings } from '../app/url-options.js';
 import { keptSettings, suggestWrite } from '../model/selectors.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 /** @param {string} query */
-const parse = (query) => parseOptions((name) => new URLSearchParams(query).get(name), fullPackage.protocols(), []);
+const parse = (query) => parseOptions((name) => new URLSearchParams(query).get(name), wasm.protocols(), []);
 
 test('the address names the store only if it overwrites', () => {
   const url = new URL('https://example.org/?overwrite=true');
@@ -20,7 +20,7 @@ test('the address names the store only if it overwrites', () => {
 
 test('suggested writes succeed in both stores, and replace a value if they can', () => {
   for (const [query, store] of Object.entries({ '': 'a,val_1,b,val_2', 'overwrite=on': 'a,val_2' })) {
-    const run = new fullPackage.Playground(parse(`protocol=single_server&${query}`).settings);
+    const run = new wasm.Playground(parse(`protocol=single_server&${query}`).settings);
     for (let count = 0; count < 2; count += 1) {
       const { key, value } = suggestWrite(run.view(), run.settings());
       run.apply(`put c1 ${key} ${value}`);

@@ -1,12 +1,15 @@
-// The wasm package with all protocols, for tests in Node.
+// The wasm package of the page, for tests in Node.
 
 import { readFileSync } from 'node:fs';
-import * as all from '../pkg/all_protocols/all_protocols.js';
+import * as exported from '../pkg/raft/raft.js';
 
-const { memory } = all.initSync({
-  module: readFileSync(new URL('../pkg/all_protocols/all_protocols_bg.wasm', import.meta.url)),
+export const { memory } = exported.initSync({
+  module: readFileSync(new URL('../pkg/raft/raft_bg.wasm', import.meta.url)),
 });
 
-export { memory };
-export { Playground } from '../pkg/all_protocols/all_protocols.js';
-export const fullPackage = /** @type {import('../app/wasm.js').WasmPackage} */ (/** @type {unknown} */ (all));
+export const { Playground } = exported;
+/** What `loadWasm` gives to the page. @type {import('../app/wasm.js').Wasm} */
+export const wasm = { ...exported, memory };
+
+/** Opens a scenario at its start, whatever its warnings are. @param {string} text */
+export const openText = (text) => Playground.open_text(text, () => {});

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { Draft } from '../record/draft.js';
 import { offerActions, offerWrite, writeStep } from '../record/offers.js';
 import { loadStory, otherStories, saveStory } from '../record/storage.js';
@@ -11,11 +10,11 @@ import { MAX_SCENES, newStory } from '../record/story-file.js';
 import { Scenes } from '../story/scenes.js';
 import { recorderTexts } from '../record/texts.js';
 import { useTranslation } from '../texts/languages.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 await useTranslation('de');
 const words = recorderTexts('en');
-const newSession = () => new Session(new Wasm(fullPackage, async () => fullPackage), {});
+const newSession = () => new Session(wasm, {});
 
 /** A step that ends in `!` holds time. */
 async function record(steps, servers = 5, language = words) {
@@ -32,7 +31,7 @@ const stepsOf = (draft) => draft.story.scenes.map(({ step }) => step).slice(1);
 /** Opens the file as the command line does, and compares each scene. @returns its questions */
 async function playFile(draft) {
   const session = newSession();
-  assert.equal(await session.open(draft.text, true, false, true), undefined);
+  assert.equal(await session.open(draft.text), undefined);
   assert.equal(session.notice, undefined);
   assert.equal(session.scenario.title, draft.title);
   const scenes = new Scenes(session);

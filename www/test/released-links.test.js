@@ -4,12 +4,10 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { AutosaveStore } from '../app/autosave-store.js';
-import { parseScenario } from '../app/scenario-file.js';
 import { Session } from '../app/session.js';
 import { encodeLink, readPastedText } from '../app/share-link.js';
-import { Wasm } from '../app/wasm.js';
 import { useStorage } from './fake-storage.js';
-import { Playground, fullPackage } from './packages.js';
+import { Playground, openText, wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 
 const RELEASED = new URL('../../tests/released/', import.meta.url);
@@ -26,7 +24,7 @@ const openedHashes = (folder) =>
 
 /** Opens a link or a text, as if it was dropped. @param {string} dropped */
 async function open(dropped) {
-  const session = new Session(new Wasm(fullPackage, async () => fullPackage), {});
+  const session = new Session(wasm, {});
   const { text, error } = await readPastedText(dropped);
   assert.equal(error ?? (await session.open(text)), undefined);
   return session;
@@ -49,7 +47,7 @@ test('every link opens as the same run, also after it is shared again', async ()
 
 test('the rest of the script in a link plays under the rules of its release', async () => {
   for (const folder of FOLDERS) {
-    const core = Playground.open(parseScenario((await open(read(`${folder}link-in-a-script.txt`))).script()));
+    const core = openText((await open(read(`${folder}link-in-a-script.txt`))).script());
     while (core.continue_seek(1000) === undefined);
     const { lines } = core.story();
     // No script has more scenes than lines.
@@ -92,7 +90,7 @@ test('a dropped saved run opens at its start, and warns only if it is different'
 });
 
 test('a scenario is tried against its hash in slices, so that the page can cancel', () => {
-  const core = Playground.open(parseScenario('traffic = true\nlength = "999999s"\nhash = "0123456789abcdef"'));
+  const core = openText('traffic = true\nlength = "999999s"\nhash = "0123456789abcdef"');
   assert.equal(core.continue_seek(100), undefined);
 });
 
@@ -105,10 +103,10 @@ test('a saved run that is too large to be tried opens all the same', async () =>
 
 test('the page reads the format that it writes, and refuses the next one as the command line does', () => {
   const format = Number(/^format = (\d+)\n/.exec(new Playground({}).script())?.[1]);
-  assert.doesNotThrow(() => parseScenario(`format = ${format}`));
+  assert.doesNotThrow(() => openText(`format = ${format}`));
   const sentence = new RegExp(
     `his scenario has format ${format + 1}, and this version reads formats up to ${format}: open it with a newer version`,
   );
-  assert.throws(() => parseScenario(`nodes = [1, 2]\nformat = ${format + 1}`), sentence);
+  assert.throws(() => openText(`nodes = [1, 2]\nformat = ${format + 1}`), sentence);
   assert.throws(() => Playground.open([['format', String(format + 1), false]]), sentence);
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { readLessons } from '../../tools/lesson-files.mjs';
 import { COUNT, KINDS, LEVELS } from '../../tools/exercises.mjs';
 import { ruleListsOf } from '../../tools/lesson-end.mjs';
-import { listAllProtocols } from '../app/protocol-list.js';
+import { loadSimulation } from '../../tools/simulation.mjs';
 import { decodeLink } from '../app/share-link.js';
 import { parseOptions } from '../app/url-options.js';
 import { parseResult } from '../course/exam.js';
@@ -17,9 +17,10 @@ import { PANEL_NAMES } from '../lab/panels/index.js';
 import { loadLanguage } from '../texts/languages.js';
 import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
 import { useStorage } from './fake-storage.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 
+const fast = await loadSimulation('www/pkg/fast/fast_bg.wasm');
 const offered = { kinds: Object.keys(KINDS), levels: LEVELS, count: COUNT };
 const ruleLists = (await readLessons()).flatMap(ruleListsOf);
 const stored = releasedFiles('storage.json').map(({ release, text }) => ({ release, ...JSON.parse(text) }));
@@ -57,7 +58,7 @@ for (const { release, text } of releasedFiles('links.json')) {
     const urlOf = (/** @type {{ link: string }} */ { link }) => new URL(link, 'http://page/');
     for (const cluster of clusters) {
       const query = urlOf(cluster).searchParams;
-      const { settings, speed, errors } = parseOptions((name) => query.get(name), listAllProtocols([]), PANEL_NAMES);
+      const { settings, speed, errors } = parseOptions((name) => query.get(name), wasm.protocols(), PANEL_NAMES);
       assert.deepEqual([settings, speed, errors], [cluster.settings, cluster.speed, []]);
     }
     if (lecture) assertLecture((await decodeLink(urlOf(lecture).hash))?.text, release);
@@ -65,7 +66,7 @@ for (const { release, text } of releasedFiles('links.json')) {
       const { kind, level, seed, answer } = exercise;
       assert.deepEqual(parseAddress(urlOf(exercise).search, offered), { kind, level, seed });
       /** @type {import('../model/types.js').ExerciseQuestion} */
-      const { choices } = /** @type {any} */ (fullPackage).exercise(kind, seed, level).question;
+      const { choices } = fast.exercise(kind, seed, level).question;
       assert.deepEqual(
         choices.filter(({ is_right }) => is_right).map(({ id }) => id),
         answer,

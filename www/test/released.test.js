@@ -2,6 +2,7 @@
 // tests/e2e/released.spec.js has what needs a browser, and tests/crates/released.test.js what needs the program or npm.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import {
@@ -14,14 +15,16 @@ import {
   loadSim,
 } from '../../tools/public-names.mjs';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { sendTold } from '../app/compat.js';
+import * as fast from '../pkg/fast/fast.js';
 import { createFakeWasm } from './fake-wasm.js';
 import { releasedFiles } from './released-files.js';
 
 const packages = await loadPackages();
+// `session.whole()` fetches this package, and Node cannot fetch a file.
+fast.initSync({ module: readFileSync('www/pkg/fast/fast_bg.wasm') });
 const sim = await loadSim();
-const createSession = () => new Session(new Wasm(packages.raft, async () => packages.all_protocols), {});
+const createSession = () => new Session(packages.raft, {});
 
 const programArguments = { 'wasm.js': () => packages, 'sim.js': () => sim, 'session.js': createSession };
 

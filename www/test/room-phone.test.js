@@ -2,14 +2,13 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { loadPhoneLanguage } from '../room/phone-language.js';
 import { PhonePoll } from '../room/phone-poll.js';
 import { PhoneWrite, problemOf } from '../room/phone-write.js';
 import { tellScene } from '../room/tell-scene.js';
 import { ENGLISH } from '../texts/languages.js';
 import { fakePage, settle } from './fake-master.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
 const OPEN = { id: 1, phase: 'open', text: 'Who?', kind: 'nodes', choices: ['n1', 'n2', 'n3'] };
 const room = (more) => ({ type: 'room', poll: { ...OPEN, ...more } });
@@ -123,7 +122,7 @@ test('a write whose reply was lost is followed once the master tells of it', asy
 });
 
 test('a scene without a sentence tells its event, or else how things stand', async () => {
-  const session = new Session(new Wasm(fullPackage, () => Promise.reject(new Error('all is loaded'))), {});
+  const session = new Session(wasm, {});
   const before = session.view;
   assert.equal(session.apply('crash n2'), undefined);
   const scene = { views: [before, session.view], events: [...session.events] };

@@ -7,17 +7,13 @@ import { actionWithKey } from '../app/menus.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
 import { parseOptions } from '../app/url-options.js';
-import { Wasm } from '../app/wasm.js';
 import { formatReport } from '../dialogs/failure.js';
 import { findLeader } from '../model/selectors.js';
 import { createFakeWasm } from './fake-wasm.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 
-const createWasm = (coreClass) =>
-  new Wasm({ ...fullPackage, Playground: coreClass }, () => Promise.reject(new Error('all is loaded')));
-
-function createApp(settings = {}, wasm = createWasm(fullPackage.Playground)) {
-  const session = new Session(wasm, settings);
+function createApp(settings = {}, exported = wasm) {
+  const session = new Session(exported, settings);
   return new App(session, new Player(session));
 }
 
@@ -37,7 +33,7 @@ test('a run opens ten milliseconds before its first event', () => {
 });
 
 test('at the first speed, a leader is visible two seconds after the page has opened', () => {
-  const { session, player } = createApp(parseOptions(() => null, fullPackage.protocols(), []).settings);
+  const { session, player } = createApp(parseOptions(() => null, wasm.protocols(), []).settings);
   for (let wall = 0; wall <= 2000; wall += 16) player.tick(wall);
   assert.ok(findLeader(session.view));
 });
@@ -136,7 +132,7 @@ test('wrong settings are an error, and the run continues', async () => {
 });
 
 test('a first run with wrong settings uses the defaults', () => {
-  const session = new Session(createWasm(fullPackage.Playground), { seed: '99999999999999999999999' });
+  const session = new Session(wasm, { seed: '99999999999999999999999' });
   assert.match(String(session.settingsError), /seed/);
   assert.equal(session.runId, 1);
 });
@@ -167,7 +163,7 @@ test('commands act on the leader and on the selected node', () => {
 });
 
 test('each protocol runs and answers', () => {
-  for (const { protocol, title } of fullPackage.protocols()) {
+  for (const { protocol, title } of wasm.protocols()) {
     const app = createApp({ protocol });
     play(app, 1000);
     app.submit({ client: 'c1', operation: 'put', key: 'a', value: 'val_1' });
@@ -206,13 +202,13 @@ test('after a panic there is a report, and another run can start', async () => {
 });
 
 test('the report has exact moments and a command that repeats the run', () => {
-  class Fragile extends fullPackage.Playground {
+  class Fragile extends wasm.Playground {
     apply(step) {
       if (step === 'panic') throw new WebAssembly.RuntimeError('unreachable');
       super.apply(step);
     }
   }
-  const app = createApp({ seed: '1', num_nodes: 5 }, createWasm(Fragile));
+  const app = createApp({ seed: '1', num_nodes: 5 }, { ...wasm, Playground: Fragile });
   app.apply('caption', 'align');
   // Five timers are due at the same time. The crash comes after the fourth.
   for (let events = 0; events < 4; events += 1) app.run('next-event');
@@ -305,7 +301,7 @@ test('the script of a scenario plays line by line', async () => {
 test('compared clusters have the same time and the same steps', () => {
   const app = createApp({ seed: 4, traffic: true });
   const settings = { protocol: 'single_server', seed: 4, traffic: true };
-  const other = new Session(createWasm(fullPackage.Playground), settings);
+  const other = new Session(wasm, settings);
   const errors = [];
   app.player.addSession(other, (error) => errors.push(error));
   play(app, 800);

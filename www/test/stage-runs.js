@@ -1,8 +1,7 @@
 // Frames of real runs, for the tests of the stage.
 
-import { parseScenario } from '../app/scenario-file.js';
 import { frameOf } from '../stage/frame.js';
-import { Playground } from './packages.js';
+import { openText } from './packages.js';
 
 /** As in story/scenes.js. */
 const MAX_STEPS = 160;
@@ -14,7 +13,7 @@ const MAX_STEPS = 160;
  * @returns {import('../stage/frame.js').Frame[][]}
  */
 export function record(text) {
-  const core = Playground.open(parseScenario(text));
+  const core = openText(text);
   const seek = (/** @type {any} */ target, value = 0) => {
     core.start_seek(target, value);
     while (core.continue_seek(1000) === undefined);

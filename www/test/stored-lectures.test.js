@@ -20,13 +20,10 @@ import { loadLecture } from '../lecture/load-lecture.js';
 const read = (path) => readFileSync(path, 'utf8');
 /** @param {string} name */
 const shippedStory = (name) => read(`www/scenarios/${name}.toml`);
+const repair = () => assert.fail('a stored lecture needs no repair');
+const NO_REPAIRS = { tidy_toml: repair, tidy_scenario: repair, did_you_mean: repair };
 /** @param {string} text */
-const load = (text) =>
-  loadLecture(
-    text,
-    () => assert.fail('a stored lecture needs no repair'),
-    async (name) => shippedStory(name),
-  );
+const load = (text) => loadLecture(text, NO_REPAIRS, async (name) => shippedStory(name));
 
 /** @type {Record<string, Record<string, string[]>>} */
 const SPLIT = JSON.parse(read('tests/split-scenes.json'));
@@ -79,7 +76,7 @@ test('an appended scene follows the last one, and a format line counts in any sp
   const shown = async (/** @type {string} */ head, /** @type {number} */ skip) => {
     const { parts } = await loadLecture(
       `${head}\n[[part]]\nscenario = "x"\nskip = ${skip}`,
-      assert.fail,
+      NO_REPAIRS,
       async () => story,
     );
     return readStory(parts[0].text).scenes.map(({ sentence }) => sentence);

@@ -4,20 +4,19 @@ import assert from 'node:assert/strict';
 import { App } from '../app/app.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { Autoplay } from '../story/autoplay.js';
 import { LiveScenes } from '../story/live-scenes.js';
 import { SceneSource } from '../story/source.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 export const textOf = (name) => shippedScenarios.find((scenario) => scenario.name === name).text;
 
 /** The stage without its picture: it has the same scenes, and decides as the page does which of them follow. */
 export async function openStage(text) {
-  const session = new Session(new Wasm(fullPackage, async () => fullPackage), {});
+  const session = new Session(wasm, {});
   const app = new App(session, new Player(session, false));
-  assert.ok(await app.open('open', text, true), app.feedback('open'));
+  assert.ok(await app.open('open', text, { isPaused: true }), app.feedback('open'));
   const scenes = new LiveScenes(app);
   const errors = [];
   const source = new SceneSource({ onRun() {}, onMove() {}, onError: (error) => errors.push(error) });

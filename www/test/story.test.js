@@ -1,4 +1,4 @@
-// A story is the same from its recording, live in the small package, and as a file of a user.
+// A story is the same from its recording, and live.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -6,8 +6,6 @@ import { test } from 'node:test';
 import { App } from '../app/app.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
-import * as small from '../pkg/raft/raft.js';
 import { LiveScenes } from '../story/live-scenes.js';
 import { Quiz, reasonFor } from '../story/quiz.js';
 import { RecordedScenes } from '../story/recorded-scenes.js';
@@ -17,18 +15,17 @@ import { suggestChanges } from '../story/suggestions.js';
 import { answerText } from '../lecture/ask-audience.js';
 import { applyPart } from '../lecture/lecture-file.js';
 import { ENGLISH } from '../texts/languages.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));
-small.initSync({ module: read('../pkg/raft/raft_bg.wasm') });
 const textOf = (name) => read(`../scenarios/${name}.toml`).toString();
 const recorded = (name) => new RecordedScenes(unpackRecording(JSON.parse(read(`../pkg/recordings/${name}.json`))));
 
-async function live(text, isChecked) {
-  const session = new Session(new Wasm(small, async () => fullPackage), {});
+async function live(text) {
+  const session = new Session(wasm, {});
   const app = new App(session, new Player(session, false));
-  assert.ok(await app.open('open', text, true, isChecked), app.feedback('open'));
+  assert.ok(await app.open('open', text, { isPaused: true }), app.feedback('open'));
   const scenes = new LiveScenes(app);
   await scenes.next();
   return scenes;
@@ -51,14 +48,7 @@ const questionsOf = async (scenes) => (await tell(scenes)).map(({ question }) =>
 for (const { name, text } of shippedScenarios.filter((scenario) => /^ask /m.test(scenario.text))) {
   test(`${name} has the same scenes and questions from each source, and they can be answered`, async () => {
     const told = await tell(recorded(name));
-    assert.deepEqual(await tell(await live(text, true)), told);
-    // With other words, no question of the build can stand in for the user's own.
-    const own = await tell(await live(text.replace(/^ask "/gm, 'ask "Mine: '), false));
-    const mine = (question) => question && { question: { ...question, text: `Mine: ${question.text}` } };
-    assert.deepEqual(
-      own,
-      told.map((scene) => ({ ...scene, ...mine(scene.question) })),
-    );
+    assert.deepEqual(await tell(await live(text)), told);
 
     const asked = text.split(/^say /m).map((scene) => /^ask "(.*?)" /m.exec(scene)?.[1]);
     assert.deepEqual(
@@ -89,13 +79,13 @@ test('a choice can be taken back until the answer is checked', async () => {
 
 test('a question is still there if a lecture leaves out a scene before it', async () => {
   const [, ...rest] = await questionsOf(recorded('replication'));
-  assert.deepEqual(await questionsOf(await live(applyPart(textOf('replication'), { skip: [1] }), true)), rest);
+  assert.deepEqual(await questionsOf(await live(applyPart(textOf('replication'), { skip: [1] }))), rest);
 });
 
 test('an `expect` that fails is reported in its scene, also if a question has looked ahead', async () => {
   const text = textOf('election_restriction').replace(/^(ask [^]*?^say .*\n)/m, '$1expect down n2\n');
   const errorsOf = async (asks) => {
-    const scenes = await live(text, false);
+    const scenes = await live(text);
     const errors = [];
     while (errors.length < scenes.total && errors.at(-1) === undefined) {
       if (asks) await scenes.question();
@@ -111,7 +101,7 @@ test('an `expect` that fails is reported in its scene, also if a question has lo
 const createSource = (goLive) => new SceneSource({ goLive, onRun() {}, onMove() {}, onError: assert.fail });
 
 test('changes of a recording wait for the live run, and each becomes a scene', async () => {
-  const scenes = await live(textOf('election'), true);
+  const scenes = await live(textOf('election'));
   await scenes.goTo(6);
   const source = createSource(async () => (source.open(scenes), scenes));
   source.open(recorded('election'));
@@ -130,10 +120,10 @@ test('a story that opens while another run is still recorded has all its scenes'
   // As on a slow computer, one event is recorded after the other.
   let now = 0;
   context.mock.method(performance, 'now', () => (now += 30));
-  await session.open(textOf('partition'), false, true);
+  await session.open(textOf('partition'));
   source.whenReady();
   while (!session.isTravelling) await new Promise(setImmediate);
-  await session.open(textOf('one_server'), false, true);
+  await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));
   assert.deepEqual([scenes.number, scenes.current.sentence], [2, 'A client stores x=1. The server says yes.']);

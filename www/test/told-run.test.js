@@ -3,16 +3,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { decodeLink } from '../app/share-link.js';
 import { MAX_LENGTH, shortLink } from '../page/dialogs/qr-code.js';
 import { Scenes } from '../story/scenes.js';
 import { readStory } from '../lecture/lecture-file.js';
 import { tellRun } from '../lecture/told-run.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
-
-const wasm = new Wasm(fullPackage, async () => fullPackage);
 
 async function open(text) {
   const session = new Session(wasm, {});

@@ -5,14 +5,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Session } from '../app/session.js';
-import { Wasm } from '../app/wasm.js';
 import { readScenarioFile } from '../dialogs/files.js';
 import { decodeText } from '../model/decode-text.js';
-import * as small from '../pkg/raft/raft.js';
-import { fullPackage } from './packages.js';
+import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
-small.initSync({ module: readFileSync(new URL('../pkg/raft/raft_bg.wasm', import.meta.url)) });
 const table = JSON.parse(readFileSync(new URL('../../tests/typed-files.json', import.meta.url), 'utf8'));
 
 function bytesOf({ text = table.clean.join('\n'), replace = [], repeat, encoding = 'utf8' }) {
@@ -22,10 +19,10 @@ function bytesOf({ text = table.clean.join('\n'), replace = [], repeat, encoding
 }
 
 /** What a file comes to when it is dropped, or when an element loads it. */
-async function play(row, isTyped, fetchFull = async () => fullPackage) {
-  const session = new Session(new Wasm(small, fetchFull), {});
-  const file = await readScenarioFile(new File([bytesOf(row)], 'x.toml'));
-  const error = file.error ?? (await session.open(file.text, false, false, isTyped));
+async function play(row) {
+  const session = new Session(wasm, {});
+  const file = await readScenarioFile(wasm, new File([bytesOf(row)], 'x.toml'));
+  const error = file.error ?? (await session.open(file.text));
   if (error !== undefined) return { error };
   const { title, lines } = session.scenario;
   while (session.scriptPosition.next < lines.length && !session.scriptPosition.failed) await session.travel('scene');
@@ -34,9 +31,9 @@ async function play(row, isTyped, fetchFull = async () => fullPackage) {
 }
 
 test('a file gives the result of the clean one, or a message with its line', async () => {
-  const clean = await play({}, true);
+  const clean = await play({});
   for (const row of table.files) {
-    const { error, result, notice, fails } = await play(row, true);
+    const { error, result, notice, fails } = await play(row);
     const said = error ?? notice;
     const context = `${JSON.stringify(row)}\n${said}`;
     const message = row.error ?? row.warning ?? row.notice;
@@ -48,24 +45,16 @@ test('a file gives the result of the clean one, or a message with its line', asy
   }
 });
 
-test('what the small package cannot read goes to the full one', async () => {
+test('spelling that is almost right is repaired, and a wrong word gets a suggestion', async () => {
   const script = (line) => ({ text: `script = '''\n${line}\n'''` });
   for (const [typed, clean] of [
     [script('Crash S1'), script('crash n1')],
     [script('set pre_vote True'), script('set pre_vote true')],
     [{ text: 'Seed = “7”' }, { text: 'seed = 7' }],
   ]) {
-    assert.deepEqual(await play(typed, false), await play(clean, false));
+    assert.deepEqual(await play(typed), await play(clean));
   }
-  assert.match((await play(script('crahs n1'), false)).error, /^scenario:2:1: .*Did you mean `crash`/);
-});
-
-test('without the full package, a plain file still opens, and another one gets its reason', async () => {
-  const offline = () => Promise.reject(new Error('offline'));
-  const plain = { text: "script = 'crash n1'" };
-  assert.deepEqual(await play(plain, true, offline), await play(plain, true));
-  assert.match((await play({ text: "script = 'crahs n1'" }, true, offline)).error, /^`crahs` is not a step/);
-  assert.match((await play({ text: "script = 'when leader'" }, true, offline)).error, /could not be loaded: offline/);
+  assert.match((await play(script('crahs n1'))).error, /^scenario:2:1: .*Did you mean `crash`/);
 });
 
 test('each line of a file has its own encoding', () => {
@@ -74,6 +63,6 @@ test('each line of a file has its own encoding', () => {
 
 test('no shipped scenario gets a warning', () => {
   for (const { name, text } of shippedScenarios) {
-    fullPackage.Playground.open_text(text, (warning) => assert.fail(`${name}: ${warning}`)).free();
+    wasm.Playground.open_text(text, (warning) => assert.fail(`${name}: ${warning}`)).free();
   }
 });

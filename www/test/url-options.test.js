@@ -4,7 +4,7 @@ import { parseOptions } from '../app/url-options.js';
 import { createFakeWasm } from './fake-wasm.js';
 
 const PANEL_NAMES = ['header', 'log', 'events'];
-const [raft] = createFakeWasm().wasm.protocols;
+const [raft] = createFakeWasm().wasm.protocols();
 const protocols = [raft, { ...raft, protocol: 'other', title: 'Other', counts: [] }];
 /** @param {string} query */
 const parseQuery = (query) => {

@@ -6,7 +6,6 @@
 import { errorMessage } from '../../model/format.js';
 import { displayName } from '../../model/selectors.js';
 import { runToGoal } from '../../app/long-run.js';
-import { parseScenario } from '../../app/scenario-file.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../app/explain.js').Origin} Origin */
@@ -95,11 +94,7 @@ export class Future {
     if (session.branches().some(({ id }) => id === this.branch)) return true;
     const { runId } = session;
     const error = await this.#write().then(
-      // What the small package runs now it can run again.
-      (text) =>
-        runId === session.runId
-          ? session.importBranches([{ name: this.name, text, isChecked: !session.activeBugs }])
-          : '',
+      (text) => (runId === session.runId ? session.importBranches([{ name: this.name, text }]) : ''),
       errorMessage,
     );
     const isAdded = this.#app.finish('inspector', error) && runId === session.runId;
@@ -109,17 +104,14 @@ export class Future {
 
   /** The run with this future, as a scenario. */
   async #write() {
-    const { Playground } = await this.#app.session.loadFullPackage();
-    const copy = Playground.open(parseScenario(this.origin.script));
+    const copy = this.#app.session.wasm.Playground.open_text(this.origin.script, () => {});
     await runToGoal(copy);
     for (const step of this.#schedule) copy.apply(step);
-    // The script ends with the lines that a story has not played yet. They tell another future, and would fail in this one.
-    const unplayed = copy.story().lines.length - copy.script_position().next;
-    const lines = copy.script().split('\n');
+    // The lines that a story has not played yet tell another future, and would fail in this one.
+    copy.end_script();
+    const text = copy.script();
     copy.free();
-    const end = lines.lastIndexOf("'''");
-    if (end >= 0) lines.splice(end - unplayed, unplayed);
-    return lines.join('\n');
+    return text;
   }
 
   /** @param {number | undefined} branch @param {number} steps */

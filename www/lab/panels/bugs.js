@@ -3,7 +3,6 @@
 import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { readableName } from '../../model/format.js';
-import { ProtocolData } from './protocol-data.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').Bug} Bug */
@@ -25,11 +24,12 @@ const isSize = ([name]) => name.startsWith('num_');
 export class BugsPanel {
   #host;
   #app;
-  /** `recipes` has the bugs that exploring finds. @type {ProtocolData<{ bugs: Bug[], recipes: SuggestedBounds[] }>} */
-  #data = new ProtocolData(
-    (protocol) => this.#load(protocol),
-    () => this.render(),
-  );
+  /** The protocol whose bugs are listed. */
+  #protocol = '';
+  /** @type {Bug[]} */
+  #bugs = [];
+  /** For the bugs that exploring finds. @type {SuggestedBounds[]} */
+  #recipes = [];
   /** Shows only bugs that break this guarantee; empty shows all. */
   #guarantee = '';
   /** The names of the bugs whose details are open. @type {Set<string>} */
@@ -45,18 +45,14 @@ export class BugsPanel {
     /** @type {HTMLElement | null} */ (this.#host.querySelector('select, button'))?.focus();
   }
 
-  /** @param {string} protocol */
-  async #load(protocol) {
-    const { session } = this.#app;
-    const bugs = await session.loadBugs();
-    const { explore_options: exploreOptions } = await session.loadFullPackage();
-    return { bugs, recipes: exploreOptions?.(protocol).suggested_bounds ?? [] };
-  }
-
   render() {
-    const { protocol } = this.#app.session.vocabulary;
-    const data = this.#data.get(protocol);
-    render(data ? this.#template(data.bugs) : this.#data.placeholder(protocol), this.#host);
+    const { wasm, vocabulary } = this.#app.session;
+    if (this.#protocol !== vocabulary.protocol) {
+      this.#protocol = vocabulary.protocol;
+      this.#bugs = wasm.bugs(this.#protocol);
+      this.#recipes = wasm.explore_options(this.#protocol).suggested_bounds;
+    }
+    render(this.#template(this.#bugs), this.#host);
   }
 
   /** @param {Bug[]} bugs */
@@ -99,7 +95,7 @@ export class BugsPanel {
 
   /** @param {Bug[]} bugs */
   #activeBugs(bugs) {
-    const active = this.#app.session.activeBugs ?? [];
+    const active = this.#app.session.activeBugs;
     const labels = bugs.filter(({ name }) => active.includes(name)).map(({ label }) => label);
     const remove = html`<button type="button" @click=${() => this.#app.injectBugs([])}>Remove all bugs</button>`;
     return html`<span class="state" role="status"
@@ -114,7 +110,7 @@ export class BugsPanel {
   /** @param {Bug} bug */
   #bugTemplate(bug) {
     const { name, label, sentence, breaks } = bug;
-    const isActive = this.#app.session.activeBugs?.includes(name) ?? false;
+    const isActive = this.#app.session.activeBugs.includes(name);
     const toggle = (/** @type {Event} */ event) => {
       if (/** @type {HTMLDetailsElement} */ (event.currentTarget).open) this.#open.add(name);
       else this.#open.delete(name);
@@ -142,10 +138,10 @@ export class BugsPanel {
   /** @param {Bug} bug @param {boolean} isActive */
   #buttons(bug, isActive) {
     const app = this.#app;
-    const others = (app.session.activeBugs ?? []).filter((name) => name !== bug.name);
+    const others = app.session.activeBugs.filter((name) => name !== bug.name);
     const withThis = [...others, bug.name];
     const settings = bug.with.filter((setting) => !isSize(setting));
-    const recipe = this.#data.get(app.session.vocabulary.protocol)?.recipes.find((each) => each.bug === bug.name);
+    const recipe = this.#recipes.find((each) => each.bug === bug.name);
     const canFind = app.canShow('find');
     const button = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
       html`<button type="button" @click=${click}>${label}</button>`;
@@ -168,11 +164,11 @@ export class BugsPanel {
   }
 
   /** @param {Bug} bug @param {string[]} names of all bugs to inject @param {SuggestedBounds} recipe */
-  async #explore(bug, names, recipe) {
+  #explore(bug, names, recipe) {
     const app = this.#app;
     const settings = [...bug.with, ...recipe.with].filter((setting) => !isSize(setting));
     app.player.pause();
-    if (await app.injectBugs(names, settings)) app.show('find', { mode: 'explore', bug });
+    if (app.injectBugs(names, settings)) app.show('find', { mode: 'explore', bug });
   }
 
   /** Starts the same cluster again, with the bug from the start. @param {Bug} bug */

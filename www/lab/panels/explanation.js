@@ -4,7 +4,7 @@
 // its futures.
 
 import { html, nothing } from 'lit-html';
-import { Explainer } from '../../app/explain.js';
+import { explain } from '../../app/explain.js';
 import { Future } from '../model/future.js';
 import { errorMessage, formatCount, formatMoment } from '../../model/format.js';
 import { thingKey } from '../../model/labels.js';
@@ -60,7 +60,6 @@ const futureKey = ({ script }, { schedule }) => `${script}${schedule}`;
 
 export class ExplanationView {
   #app;
-  #explainer;
   /** What the answer is about. Undefined if the view is closed. @type {string | undefined} */
   #subject;
   #question = '';
@@ -71,13 +70,10 @@ export class ExplanationView {
   /** What "Show me" has opened since the view did, by `futureKey`. @type {Map<string, Future>} */
   #futures = new Map();
   #error = '';
-  /** Counts questions: only the last one gets an answer. */
-  #questionCount = 0;
 
   /** @param {App} app */
   constructor(app) {
     this.#app = app;
-    this.#explainer = new Explainer(app.session);
   }
 
   /** @param {Thing | undefined} thing */
@@ -85,9 +81,8 @@ export class ExplanationView {
     return `${thing ? thingKey(thing) : ''} ${this.#app.session.runId}`;
   }
 
-  /** @param {string} question see `Explainer` */
-  async ask(question) {
-    const number = (this.#questionCount += 1);
+  /** @param {string} question see `explain` */
+  ask(question) {
     this.#subject = this.#subjectOf(this.#app.selection);
     this.#branch = this.#app.session.view.timeline.branch;
     this.#question = question;
@@ -95,12 +90,9 @@ export class ExplanationView {
     this.#answer = undefined;
     this.#highlight(undefined);
     try {
-      const explanation = await this.#explainer.explain(question);
-      if (number !== this.#questionCount) return;
-      this.#answer = explanation;
-      this.#highlight(findCauses(explanation.chain));
+      this.#answer = explain(this.#app.session, question);
+      this.#highlight(findCauses(this.#answer.chain));
     } catch (error) {
-      if (number !== this.#questionCount) return;
       this.#error = errorMessage(error);
       this.#app.update();
     }
@@ -113,12 +105,10 @@ export class ExplanationView {
   }
 
   #close = () => {
-    this.#questionCount += 1;
     this.#subject = undefined;
     this.#answer = undefined;
     for (const future of this.#futures.values()) future.stop();
     this.#futures.clear();
-    this.#explainer.close();
     this.#highlight(undefined);
   };
 
@@ -229,7 +219,7 @@ export class ExplanationView {
 
   #answerTemplate() {
     if (this.#error) return html`<p class="error">${this.#error}</p>`;
-    if (!this.#answer) return html`<p class="muted">…</p>`;
+    if (!this.#answer) return nothing;
     const { reasons, claims, origin } = this.#answer;
     const { steps, at } = origin;
     const moment = `${formatMoment(at)}, after ${formatCount(steps, 'event')}`;

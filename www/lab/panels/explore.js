@@ -3,12 +3,10 @@
 import { html, nothing, render } from 'lit-html';
 import { WorkerJob } from '../../app/job.js';
 import { openAsBranch } from '../../app/open-scenario.js';
-import { parseScenario } from '../../app/scenario-file.js';
 import { formatCount, formatMoment, readableName } from '../../model/format.js';
 import { findLeader } from '../../model/selectors.js';
 import { boundsForm } from './explore-bounds.js';
 import { defaultBounds, describeBounds, describeProgress, describeResult, formatMemory } from './explore-text.js';
-import { ProtocolData } from './protocol-data.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').Bug} Bug */
@@ -31,11 +29,6 @@ export class ExploreForm {
   #app;
   /** @type {WorkerJob<JobStatus>} */
   #job = new WorkerJob(() => this.render());
-  /** @type {ProtocolData<ExploreOptions>} */
-  #options = new ProtocolData(
-    (protocol) => this.#loadOptions(protocol),
-    () => this.render(),
-  );
   /** What the user has chosen; the rest is at its default. @type {Bounds} */
   #chosen = {};
   /** @type {Start | undefined} */
@@ -61,13 +54,12 @@ export class ExploreForm {
    *
    * @param {{ bug?: Bug, invariant?: string }} [request]
    */
-  async focus(request) {
-    await this.#options.loading;
+  focus(request) {
     this.render();
     /** @type {HTMLElement | null} */ (this.#host.querySelector('.start-button'))?.focus();
     if (request?.invariant !== undefined) this.#choose('invariant', request.invariant);
-    const options = this.#options.get(this.#app.session.vocabulary.protocol);
-    if (!request?.bug || !options) return;
+    if (!request?.bug) return;
+    const options = this.#options;
     const { name, breaks } = request.bug;
     const recipe = options.suggested_bounds.find(({ bug }) => bug === name);
     this.#chosen = { ...this.#chosen, invariant: breaks, ...Object.fromEntries(recipe?.bounds ?? []) };
@@ -78,11 +70,10 @@ export class ExploreForm {
     this.#explore(options);
   }
 
-  /** @param {string} protocol */
-  async #loadOptions(protocol) {
-    const { explore_options: exploreOptions } = await this.#app.session.loadFullPackage();
-    if (!exploreOptions) throw new Error('This page cannot explore.');
-    return exploreOptions(protocol);
+  /** @returns {ExploreOptions} */
+  get #options() {
+    const { wasm, vocabulary } = this.#app.session;
+    return wasm.explore_options(vocabulary.protocol);
   }
 
   /** The chosen bounds, as far as this protocol has them. @param {ExploreOptions} options @returns {Bounds} */
@@ -112,14 +103,12 @@ export class ExploreForm {
     this.#app.setFeedback('explore');
     // A worker never returns memory, so each exploration starts a new one.
     this.#job.terminate();
-    this.#job.start('explore', { entries: parseScenario(script), bounds });
+    this.#job.start('explore', { script, bounds });
     this.#host.querySelector('.find-result')?.scrollTo(0, 0);
   }
 
   render() {
-    const { protocol } = this.#app.session.vocabulary;
-    const options = this.#options.get(protocol);
-    render(options ? this.#template(options) : this.#options.placeholder(protocol), this.#host);
+    render(this.#template(this.#options), this.#host);
   }
 
   /** @param {ExploreOptions} options */

@@ -57,7 +57,7 @@ export class FuzzForm {
     const changeSeed = (/** @type {Event} */ event) => {
       this.#seedText = /** @type {HTMLInputElement} */ (event.currentTarget).value;
     };
-    const toggle = () => (isRunning ? this.#job.stop() : this.#start(this.#app.session.activeBugs ?? []));
+    const toggle = () => (isRunning ? this.#job.stop() : this.#start(this.#app.session.activeBugs));
     return html`<label
         >First seed
         <input

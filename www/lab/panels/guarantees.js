@@ -30,23 +30,12 @@ export class GuaranteesPanel {
     render(
       html`<div class="scroll guarantees" tabindex="0" role="group" aria-label="Guarantees">
         <p class=${isBroken ? 'error' : 'muted'} role="status">${guaranteeSummary(rows)}</p>
-        ${session.activeBugs ? nothing : this.#smallPackageNote()}
         <ul>
           ${rows.map((row) => this.#row(row))}
         </ul>
       </div>`,
       this.#host,
     );
-  }
-
-  /** The small package has no check of linearizability. The full one replays the run, and so checks all of it. */
-  #smallPackageNote() {
-    const check = () => this.#app.applyWithFullPackage('checks');
-    const error = this.#app.feedback('checks');
-    return html`<p class="muted">
-        Linearizability is not checked yet. <button type="button" class="link" @click=${check}>Check it too</button>
-      </p>
-      ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`;
   }
 
   /** @param {GuaranteeRow} row */

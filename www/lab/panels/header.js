@@ -201,13 +201,8 @@ export class Header {
     const select = /** @type {HTMLSelectElement} */ (event.currentTarget);
     const { session } = this.#app;
     const { value: protocol } = select;
-    const isOther = protocol !== session.vocabulary.protocol;
-    select.setAttribute('aria-busy', String(isOther));
-    if (!isOther) return session.cancelLoading();
+    if (protocol === session.vocabulary.protocol) return;
     await this.#app.start({ protocol, seed: session.view.seed, ...keptSettings(session) });
-    // Loading takes time, and the user may have chosen another one since.
-    if (select.value !== protocol) return;
-    select.setAttribute('aria-busy', 'false');
     select.value = session.vocabulary.protocol;
   };
 

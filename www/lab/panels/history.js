@@ -4,7 +4,6 @@
 
 import { html, nothing, render, svg } from 'lit-html';
 import { WorkerJob } from '../../app/job.js';
-import { parseScenario } from '../../app/scenario-file.js';
 import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars.js';
 import { formatMoment } from '../../model/format.js';
 import { PAGE_SIZE, describeVerdict, firstOnPage, layoutRequests, nowPosition } from '../../model/request-chart.js';
@@ -80,7 +79,7 @@ export class HistoryPanel {
     }
     this.#checkedBranch = branch;
     this.#startedAt = performance.now();
-    this.#job.start('checkHistory', { entries: parseScenario(session.script()) });
+    this.#job.start('checkHistory', { script: session.script() });
   }
 
   /** @param {number} delay in milliseconds */

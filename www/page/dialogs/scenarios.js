@@ -164,9 +164,8 @@ export async function openScenarios(host, app, autosave) {
 
   draw();
   body.querySelector('input')?.focus();
-  const loading = Promise.all([loadList(), import('../../app/protocol-list.js')]).then(
-    ([loaded, { listAllProtocols }]) => {
-      listAllProtocols(app.session.protocols);
+  const loading = loadList().then(
+    (loaded) => {
       all = loaded;
       isLoaded = true;
     },

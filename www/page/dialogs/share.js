@@ -163,7 +163,7 @@ function openForm(app, body, draw, showsDraft) {
   };
   const open = async (/** @type {TextOrError} */ { text, error }, /** @type {string} */ source = '') => {
     if (text === undefined) return fail(error);
-    if (!(await app.open('open', text, true, false, true))) {
+    if (!(await app.open('open', text, { isPaused: true }))) {
       const reason = app.feedback('open');
       return fail(reason && source + reason);
     }
@@ -181,7 +181,7 @@ function openForm(app, body, draw, showsDraft) {
     const file = input.files?.[0];
     if (!file) return;
     if (await findHistory({ files: [file], text: '' })) return check({ file });
-    const result = await readScenarioFile(file);
+    const result = await readScenarioFile(app.session.wasm, file);
     // Otherwise the browser ignores the same file after a correction.
     input.value = '';
     // The text appears above the error, unless the user has typed something else. Then the error names the file.

@@ -1,12 +1,9 @@
-// The reader of scenario files together with the simulation.
+// Scenario files, as the page opens them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isLecture, parseScenario } from '../app/scenario-file.js';
-import { parsePlainScenario } from '../app/scenario-text.js';
 import { encodeLink } from '../app/share-link.js';
-import { RUN } from '../door/run.js';
-import { Playground } from './packages.js';
+import { Playground, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 /** Runs to the goal in one go. @param {Playground} run */
@@ -19,7 +16,7 @@ function finishTravel(run) {
 
 /** @param {string} text */
 function openText(text) {
-  const run = Playground.open(parseScenario(text));
+  const run = Playground.open_text(text, () => {});
   finishTravel(run);
   return run;
 }
@@ -48,16 +45,6 @@ test('each shipped scenario opens, and so does the text that the simulation writ
   }
 });
 
-test('entries keep their order, and those of tables start with the name of the table', () => {
-  const text = "seed = 18446744073709551615\ntraffic = true\n[network]\nloss = '5%'\n[given.n1]\nterm = 2\n";
-  assert.deepEqual(parseScenario(text), [
-    ['seed', '18446744073709551615', false],
-    ['traffic', 'true', false],
-    ['network.loss', '5%', true],
-    ['given.n1.term', '2', false],
-  ]);
-});
-
 test('an error shows the line with a mark below it', () => {
   for (const [text, line] of [
     ['num_nodes = 3\nseed = x\n', '2 | seed = x'],
@@ -76,9 +63,9 @@ test('an error shows the line with a mark below it', () => {
 
 test('a lecture is known by its parts, however they are written', () => {
   for (const text of ['  [[part]]', '\ufeff[[ Part ]]', 'a = 1\r[part]', 'part = [{ scenario = "election" }]']) {
-    assert.ok(isLecture(text), text);
+    assert.ok(wasm.is_lecture(text), text);
   }
-  for (const text of ['# [[part]]', 'story = """\n[[part]]\n"""', '[partition]']) assert.ok(!isLecture(text), text);
+  for (const text of ['# [[part]]', 'story = """\n[[part]]\n"""', '[partition]']) assert.ok(!wasm.is_lecture(text), text);
 });
 
 test('a damaged scenario opens or gets an error, and nothing else happens', () => {
@@ -108,22 +95,4 @@ test('a link to the end of each shipped scenario is short', async () => {
     assert.ok(length + 100 < 2000, `${name}: ${length}`);
     run.free();
   }
-});
-
-test('a plain text is read without the parser, exactly as with it', () => {
-  const texts = [RUN, ...shippedScenarios.map(({ text }) => text)];
-  const plain = texts.filter((text) => parsePlainScenario(text));
-  assert.ok(plain.includes(RUN) && plain.length > 20);
-  for (const text of plain) assert.deepEqual(parsePlainScenario(text), parseScenario(text));
-  const others = [
-    'a = 1\na = 2',
-    'a = 01',
-    'a = "\\n"',
-    'a = "\0"',
-    'format = 9',
-    '[disk]',
-    "a = '''\nb''''",
-    'a = 1 b',
-  ];
-  for (const text of others) assert.equal(parsePlainScenario(`${text}\n`), undefined, text);
 });
