@@ -24,7 +24,7 @@ type Results = (
     (View, EventLine, MessageDetails, OptionCard, CheckCard, Metrics, Answer, Candidacy, ProtocolCard, Vocabulary),
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
-    (Explained, ExplainedQuestion, Outline, PreparedLecture),
+    (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene),
 );
 
 const HEADER: &str = "\
@@ -41,6 +41,8 @@ export interface View {
   rules?: Array<number>;
   /** The slots near the end of the log whose put or delete the store has refused. */
   refused?: Array<number>;
+  /** The leaders that have lost their majority while others have gone on to a later epoch. */
+  overtaken?: Array<string>;
 }
 ";
 

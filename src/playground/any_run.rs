@@ -43,6 +43,10 @@ pub(super) trait AnyRun: RunState + Any {
     fn checks(&self) -> Vec<CheckCard>;
     fn gaps(&self) -> &[Gap];
     fn hash(&self) -> u64;
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn clients(&self) -> &[crate::sim::Client];
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn last_arrival(&self) -> Option<Time>;
     fn delivery_steps(&self, links: Links) -> Vec<Step>;
     fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId>;
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
@@ -121,6 +125,16 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn hash(&self) -> u64 {
         self.cluster().trace_hash()
+    }
+
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn clients(&self) -> &[crate::sim::Client] {
+        self.cluster().clients()
+    }
+
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    fn last_arrival(&self) -> Option<Time> {
+        self.cluster().network().flights().map(|flight| flight.arrives).max()
     }
 
     fn delivery_steps(&self, links: Links) -> Vec<Step> {

@@ -367,6 +367,18 @@ impl Playground {
         client_history::check(self, steps)
     }
 
+    /// The clients with their commands and answers, of which a view has only the texts.
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    pub(crate) fn clients(&self) -> &[crate::sim::Client] {
+        self.present().clients()
+    }
+
+    /// When the last of the messages in flight arrives; none if there is none. Those that wait for a paused node have arrived.
+    #[cfg(any(feature = "room", target_arch = "wasm32"))]
+    pub(crate) fn last_arrival(&self) -> Option<Time> {
+        self.present().last_arrival()
+    }
+
     /// The steps that deliver all messages on these links, the oldest first; see
     /// [`Cluster::delivery_steps`](crate::sim::Cluster::delivery_steps).
     #[doc(hidden)]

@@ -16,6 +16,7 @@ mod history;
 mod limits;
 mod outline;
 mod questions;
+mod scenes;
 mod seek;
 #[cfg(feature = "all-protocols")]
 mod workers;
@@ -197,7 +198,6 @@ fn micros(number: f64) -> Result<Span, JsError> {
 }
 
 /// The scenario of the entries of its file.
-#[cfg(feature = "all-protocols")]
 fn scenario(entries: &JsEntries) -> Result<Scenario, JsValue> {
     Ok(Scenario::choose(candidates(entries)?).map_err(refuse)?)
 }
@@ -392,7 +392,9 @@ impl Playground {
         let from_slot = from_slot.map(micros).transpose()?.map(|span| span.0);
         let mut view = self.run.cluster().view(from_slot);
         limits::limit_messages(&mut view.messages);
+        let overtaken = crate::story::overtaken_leaders(&view);
         let view: JsView = plain(&view)?;
+        set(&view, "overtaken", &plain(&overtaken)?);
         set(&view, "rules", &plain(self.run.cluster().rules())?);
         set(&view, "refused", &plain(self.run.cluster().refused_slots())?);
         Ok(compat::with(compat::VIEW)(view))

@@ -280,6 +280,9 @@ export interface Distribution {
   buckets: Array<Bucket>;
 }
 
+/** Why no scene follows by itself. A master stores these names. */
+export type Ending = 'calm' | 'stuck' | 'slow' | 'busy' | 'solved' | 'broken' | 'held' | 'over';
+
 /** The epoch of a node, a message or a slot: Raft's term, or a ballot. It only grows. */
 export interface Epoch {
   /** Selects the colour. */
@@ -719,6 +722,16 @@ export interface LoggedEvent {
   landmark?: Landmark;
 }
 
+/** What a story remembers from scene to scene, so that it tells nothing again and again. */
+export interface Memory {
+  /** The topics that have been told since the last fault or the last new leader. */
+  told: Array<string>;
+  /** How many entries were committed at the last fault. A node that stores one of these is catching up. */
+  committed: number;
+  /** How many scenes in a row have followed by themselves. */
+  consequences: number;
+}
+
 /** A message in flight. */
 export interface MessageCard {
   /** The name in steps: `n1->n3#17`. */
@@ -793,6 +806,18 @@ export interface Metrics {
   answer: Distribution;
   /** The periods in which nodes led, in the order of their starts; at least the latest 128. */
   leader_periods: Array<LeaderPeriod>;
+}
+
+/** What a scene without a sentence of a script says, and when. */
+export interface Narration {
+  /** The sentence. */
+  saying: Saying;
+  /** Whether it tells how things stand, which the next scene can make false. What has happened stays true. */
+  is_state: boolean;
+  /** How many steps the run has had when the sentence becomes true. None if it stands from the start. */
+  cue?: number;
+  /** How things stand until the cue, unless that changes on the way. */
+  meanwhile?: Saying;
 }
 
 /** A fault that a bug needs to cause a failure. */
@@ -1101,6 +1126,36 @@ export interface RunningRequest {
   retry: Time;
   /** Whether a leader refused the last attempt because it was overloaded. */
   busy: boolean;
+}
+
+/** What a scene says, in no language. `www/texts/en/narration.js` has the English for each kind. */
+export interface Saying {
+  /** Selects the sentence: `leader-crashed`. The kinds of events are among these. */
+  kind: string;
+  /** The subject, if the sentence has one. */
+  who?: Process;
+  /** What the sentence names, and what its wording depends on. */
+  values: Record<string, string | number | boolean | string[]>;
+  /** The simulation's own sentence about the event, for a kind that has no words. Empty if no event is told. */
+  text: string;
+}
+
+/** A piece of a run with one idea and one sentence. */
+export interface Scene {
+  /** How many steps the run has had at the first picture. The steps that the scene skips before are routine. */
+  first: number;
+  /** How many it has had at the last picture. */
+  to: number;
+  /** What the scene says. */
+  narration: Narration;
+  /** Why no further scene follows by itself. None if one does. */
+  ending?: Ending;
+  /** The bound that is reached: a number of scenes if the ending is `busy`, and of seconds if it is `slow`. */
+  bound?: number;
+  /** Its place among the consequences of an action, which itself has 0. None for steps that had happened before. */
+  place?: number;
+  /** What the next scene starts with. */
+  memory: Memory;
 }
 
 /** A line of a script. */
@@ -1435,4 +1490,6 @@ export interface View {
   rules?: Array<number>;
   /** The slots near the end of the log whose put or delete the store has refused. */
   refused?: Array<number>;
+  /** The leaders that have lost their majority while others have gone on to a later epoch. */
+  overtaken?: Array<string>;
 }

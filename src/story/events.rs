@@ -1,0 +1,82 @@
+//! Reads the subject and the values of an event. `docs/kinds.md` lists the kinds with their values.
+
+use crate::playground::timeline::LoggedEvent;
+use crate::protocol::Value;
+use crate::protocol::view::Weight;
+use crate::types::{NodeId, Process};
+
+/// What somebody does to a cluster, to break it or to repair it.
+const FAULTS: [&str; 22] = [
+    "crashed",
+    "write-torn",
+    "restarted",
+    "started",
+    "paused",
+    "resumed",
+    "disk-wiped",
+    "disk-backed-up",
+    "disk-restored",
+    "partitioned",
+    "isolated",
+    "links-cut",
+    "links-healed",
+    "link-rule-set",
+    "drift-set",
+    "disk-latency-set",
+    "traffic-set",
+    "option-set",
+    "timers-aligned",
+    "timers-spread",
+    "message-delayed",
+    "message-duplicated",
+];
+
+impl LoggedEvent {
+    /// The subject, if it is a node.
+    pub(super) fn node(&self) -> Option<NodeId> {
+        match self.line.who? {
+            Process::Node(id) => Some(id),
+            Process::Client(_) => None,
+        }
+    }
+
+    pub(super) fn node_named(&self, name: &str) -> Option<NodeId> {
+        match self.values.get(name)? {
+            Value::Process(Process::Node(id)) => Some(*id),
+            _ => None,
+        }
+    }
+
+    /// Zero if the event has no such number.
+    pub(super) fn number(&self, name: &str) -> u64 {
+        if let Some(Value::Number(number)) = self.values.get(name) { *number } else { 0 }
+    }
+
+    pub(super) fn flag(&self, name: &str) -> bool {
+        self.values.get(name) == Some(&Value::Bool(true))
+    }
+
+    /// A value that a script writes as a text, or the kind of a reason. Empty if the event has none.
+    pub(super) fn word(&self, name: &str) -> &str {
+        if let Some(Value::Text(text)) = self.values.get(name) { text } else { "" }
+    }
+
+    pub(super) fn is_detail(&self) -> bool {
+        self.line.event.weight == Weight::Detail
+    }
+
+    /// Whether it changes the conditions under which the cluster runs. The loss of one message does not.
+    pub(super) fn is_fault(&self) -> bool {
+        FAULTS.contains(&self.kind)
+    }
+
+    /// Whether it is the doing of a script or a person, provided that it is no detail: the network loses messages, too.
+    pub(super) fn is_interference(&self) -> bool {
+        match self.kind {
+            "message-lost" | "admin-command-received" => true,
+            // A script triggers heartbeats only because no time passes in it.
+            "timer-triggered" => self.word("timer") != "heartbeat",
+            _ => self.is_fault(),
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! The sentence of a scene, and the step from which it may stand above the picture.
+//!
+//! A scene moves for some seconds, and its sentence is often true only at the end: "n2 leads" must not appear while the votes
+//! are still on their way. So a narration has a *cue*, and something true to say until then.
+
+use serde::Serialize;
+
+use super::describe::{Bounds, silent_steps};
+use super::highlights::{Highlight, Rank};
+use super::saying::Saying;
+use super::situation::situation;
+use crate::playground::view::View;
+
+/// What a scene without a sentence of a script says, and when.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Narration {
+    /// The sentence.
+    pub(crate) saying: Saying,
+    /// Whether it tells how things stand, which the next scene can make false. What has happened stays true.
+    pub(crate) is_state: bool,
+    /// How many steps the run has had when the sentence becomes true. None if it stands from the start.
+    pub(crate) cue: Option<u64>,
+    /// How things stand until the cue, unless that changes on the way.
+    pub(crate) meanwhile: Option<Saying>,
+}
+
+impl Narration {
+    /// For what a person has done. It is the cause of all that the scene shows, so it needs no cue.
+    pub(super) fn of_action(highlight: Option<&Highlight>, bounds: Bounds<'_>) -> Narration {
+        let saying = highlight.map_or_else(|| silent_steps(bounds), |highlight| highlight.saying(bounds));
+        Narration { saying, is_state: false, cue: None, meanwhile: None }
+    }
+
+    /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
+    pub(super) fn new(highlight: Option<&Highlight>, bounds: Bounds<'_>, shown: &[View]) -> Narration {
+        let states: Vec<Saying> = shown.iter().map(situation).collect();
+        let position = match highlight {
+            Some(told) => shown.iter().position(|view| view.event_count >= told.event.line.number),
+            None => states.iter().rposition(|state| Some(state) != states.last()).map(|last_other| last_other + 1),
+        };
+        // The first view is the end of the scene before.
+        let position = position.unwrap_or(0).max(1);
+        let cue = shown.get(position).map(|view| view.steps);
+        let holds_until_cue = |first: &&Saying| cue.is_some() && states[..position].iter().all(|state| state == *first);
+        Narration {
+            saying: highlight.map_or_else(|| situation(bounds.after), |highlight| highlight.saying(bounds)),
+            is_state: highlight.is_none_or(|highlight| highlight.rank < Rank::Major),
+            cue,
+            meanwhile: states.first().filter(holds_until_cue).cloned(),
+        }
+    }
+}

@@ -1,0 +1,388 @@
+//! Where a scene ends: after an action, among steps that have happened, or as the cluster goes on.
+
+use serde::Serialize;
+
+use super::describe::Bounds;
+use super::highlights::{Highlight, Memory, Rank, Telling};
+use super::narration::Narration;
+use super::situation::{are_nodes_at_rest, glance, has_hopeful_candidate, is_stuck, waiting_client};
+use super::task;
+use crate::playground::Playground;
+use crate::playground::timeline::LoggedEvent;
+use crate::playground::view::View;
+use crate::scenario::Run;
+use crate::sim::Refused;
+use crate::types::Span;
+
+/// The consequences of an action end after this many scenes, which take about a minute to watch.
+const MAX_CONSEQUENCES: u32 = 20;
+/// A scene ends if nothing has mattered for this many seconds: ten of the longest default election timeouts.
+const MAX_QUIET_SECONDS: u64 = 3;
+/// No scene has more steps, so that cutting one does not make the page stutter.
+const MAX_STEPS: u64 = 4_000;
+/// A round of heartbeats ends after this many steps. On a slow network the next one begins before it has arrived.
+const MAX_ROUND_STEPS: u64 = 60;
+/// A scene shows at most this many steps, the last ones. More would pass too quickly to be seen.
+pub(crate) const MAX_SHOWN_STEPS: u64 = 160;
+/// Of the routine before its first news, a scene shows this many steps: four rounds of heartbeats among five nodes.
+const LEAD_IN_STEPS: u64 = 36;
+
+/// The topic in a [`Memory`] once requests have had to wait for their turn.
+const QUEUE: &str = "queue";
+
+/// A piece of a run with one idea and one sentence.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Scene {
+    /// How many steps the run has had at the first picture. The steps that the scene skips before are routine.
+    pub(crate) first: u64,
+    /// How many it has had at the last picture.
+    pub(crate) to: u64,
+    /// What the scene says.
+    pub(crate) narration: Narration,
+    /// Why no further scene follows by itself. None if one does.
+    pub(crate) ending: Option<Ending>,
+    /// The bound that is reached: a number of scenes if the ending is `busy`, and of seconds if it is `slow`.
+    pub(crate) bound: Option<u64>,
+    /// Its place among the consequences of an action, which itself has 0. None for steps that had happened before.
+    pub(crate) place: Option<u32>,
+    /// What the next scene starts with.
+    pub(crate) memory: Memory,
+}
+
+/// Why no scene follows by itself. A master stores these names.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "room", derive(serde::Deserialize))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Ending {
+    /// Only routine is left.
+    Calm,
+    /// There is no majority.
+    Stuck,
+    /// A request or an election could still succeed, but has not for a long time.
+    Slow,
+    /// There were too many scenes in a row.
+    Busy,
+    /// The goal of a task is reached.
+    Solved,
+    /// A guarantee is broken.
+    Broken,
+    /// A task holds time still.
+    Held,
+    /// In a room, the script has ended or failed.
+    #[cfg(feature = "room")]
+    Over,
+}
+
+/// How far a scene of the future reaches, unless the cluster comes to rest before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Extent {
+    /// To the next event that matters.
+    News,
+    /// The same, but over attempts to lead: the first scene of a run shows a whole election.
+    Opening,
+    /// To the end of a round of heartbeats at most.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    Round,
+    /// Over the answers to clients, up to the last one: a room sends the writes of many participants at once.
+    Batch,
+}
+
+/// Whether the consequences stop when they solve a task. That suits only a screen which then says so.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AtGoal {
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    Stop,
+    GoOn,
+}
+
+/// A run just before somebody acts.
+pub(crate) struct BeforeAction {
+    view: View,
+    has_open_task: bool,
+}
+
+impl BeforeAction {
+    pub(crate) fn of(run: &Run) -> BeforeAction {
+        BeforeAction { view: glance(run.cluster()), has_open_task: task::is_open(run) }
+    }
+
+    /// The number of the last event before the action.
+    #[cfg(feature = "room")]
+    pub(crate) fn event_count(&self) -> u64 {
+        self.view.event_count
+    }
+}
+
+/// The steps that somebody has just taken, as one scene whatever their events are.
+pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>) -> Scene {
+    let (cluster, after) = (run.cluster(), glance(run.cluster()));
+    let mut memory = Memory::new(&after);
+    let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full);
+    highlight.iter().for_each(|highlight| memory.remember(highlight));
+    let narration = Narration::of_action(highlight.as_ref(), Bounds { before: &before.view, after: &after, cluster });
+    let ending = if task::is_open(run) {
+        (task::is_readers_turn(run) && task::holds_time(&run.scenario().script)).then_some(Ending::Held)
+    } else {
+        before.has_open_task.then_some(Ending::Solved)
+    };
+    Scene { first: before.view.steps, to: after.steps, narration, ending, bound: None, place: Some(0), memory }
+}
+
+/// The next scene among the steps that have happened, of which `end` is the last. The cluster moves to the end of the scene.
+///
+/// These steps were not made for a reader, and there can be thousands, so requests are told briefly. On the other hand the
+/// next steps are known, so a scene can take in what only completes its highlight.
+pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Result<Scene, Refused> {
+    let mut draft = Draft::new(cluster, memory);
+    let mut to = cluster.steps();
+    let last = end.min(to + MAX_STEPS);
+    let mut best: Option<Highlight> = None;
+    let mut is_interrupted = false;
+    while to < last {
+        cluster.seek(to + 1)?;
+        let events = draft.new_events(cluster);
+        if best.as_ref().is_some_and(|best| is_major(best) && events.iter().any(|it| it.line.at != best.event.line.at))
+        {
+            break;
+        }
+        if let Some(found) = draft.find_news(cluster, events, Telling::Brief) {
+            match (sequel(best.as_ref(), &found), &mut best) {
+                (Sequel::Joins, Some(best)) => {
+                    best.events.extend(found.events);
+                    (best.event, best.view) = (found.event, found.view);
+                }
+                (Sequel::Replaces, _) => best = Some(found),
+                (Sequel::StartsAnew, _) => break,
+                (Sequel::Interrupts, _) => {
+                    is_interrupted = true;
+                    break;
+                }
+                _ => {}
+            }
+        }
+        to += 1;
+    }
+    // What is left of a run that has long been quiet is no news.
+    best.take_if(|best| !is_major(best) && to == end && cluster.moment().at > best.event.line.at);
+    if let Some(best) = best.as_ref().filter(|best| is_interrupted || (is_major(best) && !has_aftermath(best))) {
+        to = best.view.steps;
+    }
+    draft.memory.consequences = 0;
+    draft.finish(cluster, to, best.as_ref())
+}
+
+/// What a later step means for the scene of the past that is being cut.
+enum Sequel {
+    /// It belongs to the scene, and changes nothing about it.
+    Passes,
+    /// It becomes the highlight.
+    Replaces,
+    /// It shares the sentence of the highlight: "n1 and n2 crash."
+    Joins,
+    /// Somebody acts, so the scene ends just before.
+    StartsAnew,
+    /// It is news of its own, so the steps since the highlight lead up to the next scene.
+    Interrupts,
+}
+
+fn sequel(best: Option<&Highlight>, found: &Highlight) -> Sequel {
+    let is_interference = found.events.iter().any(LoggedEvent::is_interference);
+    match best {
+        Some(best) if is_major(best) => {
+            if is_interference && found.event.kind == best.event.kind && has_plural(best) {
+                Sequel::Joins
+            } else if is_interference || found.event.kind == "request-sent" {
+                Sequel::StartsAnew
+            } else if found.rank >= Rank::Minor {
+                Sequel::Interrupts
+            } else {
+                Sequel::Passes
+            }
+        }
+        Some(_) if is_interference => Sequel::StartsAnew,
+        _ if found.rank >= best.map_or(Rank::Minor, |best| best.rank) => Sequel::Replaces,
+        _ => Sequel::Passes,
+    }
+}
+
+fn is_major(highlight: &Highlight) -> bool {
+    highlight.rank >= Rank::Major
+}
+
+/// Whether several such events at the same instant share a scene.
+fn has_plural(Highlight { event, .. }: &Highlight) -> bool {
+    let is_fault = matches!(event.kind, "crashed" | "restarted" | "started" | "resumed" | "links-cut" | "links-healed");
+    is_fault || matches!(event.kind, "message-lost" | "election-started" | "pre-vote-started")
+}
+
+/// Whether the routine that follows at the same instant only completes the event, as the first heartbeats complete an election.
+fn has_aftermath(Highlight { event, .. }: &Highlight) -> bool {
+    matches!(
+        event.kind,
+        "elected" | "ballot-won" | "entries-committed" | "request-answered" | "entries-stored" | "note"
+    )
+}
+
+/// Lets the cluster go on until something matters, or until it rests.
+pub(crate) fn cut_future(run: &mut Run, memory: Memory, extent: Extent, at_goal: AtGoal) -> Result<Scene, Refused> {
+    // What a script has left does not fit a run that goes on by itself. A task keeps its solution for later.
+    if !task::is_readers_turn(run) {
+        run.end_script();
+    }
+    let mut draft = Draft::new(run.cluster(), memory);
+    let (highlight, ending) = play_on(run, &mut draft, extent, at_goal);
+    let place = draft.memory.consequences + 1;
+    let ending = ending.or((place >= MAX_CONSEQUENCES).then_some(Ending::Busy));
+    draft.memory.consequences = if ending.is_some() { 0 } else { place };
+    let bound = match ending {
+        Some(Ending::Busy) => Some(MAX_CONSEQUENCES.into()),
+        Some(Ending::Slow) => Some(MAX_QUIET_SECONDS),
+        _ => None,
+    };
+    let to = run.cluster().steps();
+    Ok(Scene { ending, bound, place: Some(place), ..draft.finish(run.cluster_mut(), to, highlight.as_ref())? })
+}
+
+/// All scenes that follow an action by themselves. The last one has an ending.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
+    let mut scenes: Vec<Scene> = Vec::new();
+    while scenes.last().is_none_or(|last| last.ending.is_none()) {
+        let memory = scenes.last().map_or_else(|| Memory::new(&glance(run.cluster())), |last| last.memory.clone());
+        scenes.push(cut_future(run, memory, Extent::News, AtGoal::GoOn)?);
+    }
+    Ok(scenes)
+}
+
+/// Takes the steps of a scene of the future. Returns its highlight and its ending, of which it has at least one unless a batch
+/// of writes is slow.
+fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) -> (Option<Highlight>, Option<Ending>) {
+    let watches_goal = at_goal == AtGoal::Stop && task::is_open(run);
+    let telling = draft.choose_telling(extent);
+    let (start, first_step) = (draft.before.now, draft.before.steps);
+    // Timers that start after this moment have started because of routine.
+    let last_arrival = run.cluster().last_arrival().map_or(start, |arrival| arrival.max(start));
+    while run.step() {
+        let cluster = run.cluster();
+        let events = draft.new_events(cluster);
+        let found = draft.find_news(cluster, events, telling);
+        if found.as_ref().is_some_and(|found| found.rank == Rank::Violation) {
+            return (found, Some(Ending::Broken));
+        }
+        if watches_goal && !task::is_open(run) {
+            return (found.filter(|found| found.rank > Rank::Routine), Some(Ending::Solved));
+        }
+        if found.as_ref().is_some_and(|found| extent.ends_with(found)) {
+            return (found, None);
+        }
+        let (steps, is_silent) = (cluster.steps() - first_step, cluster.last_arrival().is_none());
+        if extent == Extent::Round && (is_silent || steps >= MAX_ROUND_STEPS) {
+            break;
+        }
+        let is_late = cluster.moment().at.since(start) >= Span::secs(MAX_QUIET_SECONDS) || steps >= MAX_STEPS;
+        if !is_late && !is_silent {
+            continue;
+        }
+        let view = glance(cluster);
+        let has_waiting_client = waiting_client(&view).is_some();
+        let expects_news = if is_stuck(&view) {
+            // A task can ask for a client that waits in vain.
+            has_waiting_client && watches_goal
+        } else if has_waiting_client || has_hopeful_candidate(&view) {
+            if is_late {
+                // Participants wait for the writes of a batch, so these get further scenes.
+                return (None, (extent != Extent::Batch).then_some(Ending::Slow));
+            }
+            true
+        } else {
+            view.traffic
+        };
+        if is_late || (!expects_news && are_nodes_at_rest(&view, last_arrival)) {
+            break;
+        }
+    }
+    (None, Some(if is_stuck(&glance(run.cluster())) { Ending::Stuck } else { Ending::Calm }))
+}
+
+impl Extent {
+    fn ends_with(self, found: &Highlight) -> bool {
+        match self {
+            Extent::Opening if found.rank == Rank::Campaign => is_stuck(&found.view),
+            Extent::Batch if found.event.kind == "request-answered" => waiting_client(&found.view).is_none(),
+            _ => is_major(found),
+        }
+    }
+}
+
+/// A scene whose end is not known yet.
+struct Draft {
+    before: View,
+    memory: Memory,
+    /// The number of the last event that it has seen.
+    event_count: u64,
+    /// How many steps the run had after the first one that was no routine.
+    first_news: Option<u64>,
+}
+
+impl Draft {
+    fn new(cluster: &Playground, memory: Memory) -> Draft {
+        let before = glance(cluster);
+        Draft { event_count: before.event_count, before, memory, first_news: None }
+    }
+
+    /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any more.
+    fn choose_telling(&mut self, extent: Extent) -> Telling {
+        if self.before.clients.iter().any(|client| client.queued > 0) {
+            self.memory.add(QUEUE);
+        }
+        match extent {
+            Extent::Batch => Telling::Crowd,
+            _ if self.before.traffic || self.memory.knows(QUEUE) => Telling::Brief,
+            _ => Telling::Full,
+        }
+    }
+
+    fn new_events(&mut self, cluster: &Playground) -> Vec<LoggedEvent> {
+        let events = cluster.logged_events(self.event_count);
+        self.event_count = events.last().map_or(self.event_count, |event| event.line.number);
+        events
+    }
+
+    /// The highlight of the last step, unless it has only details. Most steps have, and so need no view.
+    fn find_news(&mut self, cluster: &Playground, mut events: Vec<LoggedEvent>, telling: Telling) -> Option<Highlight> {
+        events.retain(|event| !event.is_detail());
+        if events.is_empty() {
+            return None;
+        }
+        self.first_news.get_or_insert(cluster.steps());
+        Highlight::find(events, glance(cluster), &self.memory, telling)
+    }
+
+    /// Ends the scene, and leaves the cluster, after `to` steps. The cue depends on all steps that the scene shows, so the cluster replays them.
+    fn finish(mut self, cluster: &mut Playground, to: u64, highlight: Option<&Highlight>) -> Result<Scene, Refused> {
+        let lead_in = self.first_news.unwrap_or(to).min(to).saturating_sub(LEAD_IN_STEPS);
+        let first = lead_in.max(self.before.steps).max(to.saturating_sub(MAX_SHOWN_STEPS));
+        let mut shown = Vec::new();
+        if first < to {
+            for step in first..=to {
+                cluster.seek(step)?;
+                shown.push(glance(cluster));
+            }
+        }
+        let after = shown.last().unwrap_or(&self.before);
+        let narration = Narration::new(highlight, Bounds { before: &self.before, after, cluster }, &shown);
+        highlight.iter().for_each(|highlight| self.memory.remember(highlight));
+        Ok(Scene { first, to, narration, ending: None, bound: None, place: None, memory: self.memory })
+    }
+}
+
+/// The narration for steps that somebody else has cut out of a run, as a room does around the decision of a team. `shown` has
+/// a view before these steps and one after each, and the cluster is at the last. Without events, it tells how things stand.
+#[cfg(feature = "room")]
+pub(crate) fn narrate(cluster: &Playground, shown: &[View], events: Vec<LoggedEvent>) -> Option<Narration> {
+    let (before, after) = (shown.first()?, shown.last()?);
+    let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);
+    Some(Narration::new(highlight.as_ref(), Bounds { before, after, cluster }, shown))
+}

@@ -1,0 +1,95 @@
+//! JavaScript bindings for cutting a run into scenes; see [`crate::story`]. They serve the stage, and are no stable interface.
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, micros, plain, refuse, text};
+use crate::story::{self, AtGoal, BeforeAction, Extent, Memory};
+
+#[wasm_bindgen]
+extern "C" {
+    /// A piece of a run with one idea and one sentence.
+    #[wasm_bindgen(typescript_type = "Scene")]
+    pub type JsScene;
+    /// Scenes in a row.
+    #[wasm_bindgen(typescript_type = "Scene[]")]
+    pub type JsScenes;
+    /// What a story remembers from scene to scene.
+    #[wasm_bindgen(typescript_type = "Memory")]
+    pub type JsMemory;
+    #[wasm_bindgen(method, getter)]
+    fn told(this: &JsMemory) -> js_sys::Array;
+    #[wasm_bindgen(method, getter)]
+    fn committed(this: &JsMemory) -> f64;
+    #[wasm_bindgen(method, getter)]
+    fn consequences(this: &JsMemory) -> u32;
+}
+
+impl Playground {
+    /// The memory of the scene before, or else a fresh one. serde would need more code for this.
+    fn memory(&self, memory: Option<JsMemory>) -> Result<Memory, JsError> {
+        let Some(memory) = memory else { return Ok(Memory::new(&story::glance(self.run.cluster()))) };
+        let told = memory.told().iter().map(|topic| text(&topic)).collect();
+        Ok(Memory { told, committed: micros(memory.committed())?.0, consequences: memory.consequences() })
+    }
+}
+
+#[doc(hidden)]
+#[wasm_bindgen]
+impl Playground {
+    /// For the stage; not a stable interface. The steps after the first `from` as one scene, which tells the events with a number
+    /// above `since`. The run stays where it is.
+    ///
+    /// # Errors
+    ///
+    /// If the run has not had so many steps.
+    pub fn cut_action(&mut self, from: u32, since: u32) -> Result<JsScene, JsError> {
+        let cluster = self.opened_run().cluster_mut();
+        // A replay keeps only the events of its last steps.
+        let (events, end) = (cluster.logged_events(since.into()), cluster.exact_moment());
+        if u64::from(from) > cluster.steps() {
+            return Err(refuse(format!("event {from} has not happened yet: expected at most {}", cluster.steps())));
+        }
+        cluster.seek(from.into()).map_err(refuse)?;
+        let before = BeforeAction::of(&self.run);
+        self.run.cluster_mut().seek_moment(end).map_err(refuse)?;
+        plain(&story::cut_action(&self.run, &before, events))
+    }
+
+    /// For the stage; not a stable interface. The next scene among the steps up to `end`. The run moves to its last step.
+    ///
+    /// # Errors
+    ///
+    /// If the run ends before.
+    pub fn cut_past(&mut self, end: u32, memory: Option<JsMemory>) -> Result<JsScene, JsError> {
+        self.opened_run();
+        let memory = self.memory(memory)?;
+        plain(&story::cut_past(self.run.cluster_mut(), end.into(), memory).map_err(refuse)?)
+    }
+
+    /// For the stage; not a stable interface. Lets the cluster go on for a scene: up to the next `news`, for the `opening`
+    /// election, or for a `round` of heartbeats.
+    ///
+    /// # Errors
+    ///
+    /// If `extent` is none of these.
+    pub fn cut_future(&mut self, extent: &str, memory: Option<JsMemory>) -> Result<JsScene, JsError> {
+        let extent = match extent {
+            "news" => Extent::News,
+            "opening" => Extent::Opening,
+            "round" => Extent::Round,
+            _ => return Err(refuse(format!("`{extent}` is not an extent: expected news, opening or round"))),
+        };
+        self.opened_run();
+        let memory = self.memory(memory)?;
+        plain(&story::cut_future(&mut self.run, memory, extent, AtGoal::Stop).map_err(refuse)?)
+    }
+
+    /// For the recorder; not a stable interface. Plays all consequences of the last action at once.
+    ///
+    /// # Errors
+    ///
+    /// None: a replay repeats steps that succeeded.
+    pub fn cut_consequences(&mut self) -> Result<JsScenes, JsError> {
+        plain(&story::cut_consequences(self.opened_run()).map_err(refuse)?)
+    }
+}
