@@ -148,7 +148,7 @@ impl Fuzzer {
     }
 
     /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules.
-    #[cfg(target_arch = "wasm32")]
+    #[cfg(all(feature = "all-protocols", target_arch = "wasm32"))]
     pub(crate) fn run_only(&mut self, first: u64, stride: u64) -> Result<(), Refused> {
         self.run = (self.start)(&self.config, first)?;
         (self.seed, self.stride, self.exploration, self.found) = (first, stride, None, None);
