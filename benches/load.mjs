@@ -1,11 +1,12 @@
-// How long a first visit takes on a slow phone: until the picture moves, until the leader has crashed, and until another
-// one is elected.
+// How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the leader, and
+// until another one is elected; and, in a visit of its own, until a first action that needs the simulation has happened.
 //
 //   node benches/load.mjs [folder of the built page] [visits] [fast]
 //
 // Chromium loads the page with a processor that is 4 times slower, over "Fast 3G" (1.44 Mbit/s, 562 ms for each
 // request), without a cache; with `fast`, nothing is slowed down. The server compresses with gzip, as hosts do. The
-// visitor clicks once: on the leader, as soon as the picture moves. Prints the median of the visits: the seconds, with the
+// visitor clicks once, as soon as the picture moves: on the leader, or on "Write".
+// Prints the median of the visits: the seconds, with the
 // goals of the project as peers, and the bytes of all files that have arrived by then.
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -19,7 +20,7 @@ const VISITS = Number(process.argv[3] ?? (IS_SMOKE ? 1 : 5));
 const NETWORK = { offline: false, latency: 562.5, downloadThroughput: 180_000, uploadThroughput: 84_375 };
 const SLOWDOWN = 4;
 const IS_SLOW = process.argv[4] !== 'fast' && !IS_SMOKE;
-const GOALS = { first_moving_picture: 1.5, first_action: 4, second_leader: 15 };
+const GOALS = { first_moving_picture: 1.5, invited_click: 3.2, second_leader: 15, other_first_action: 5 };
 
 /** @typedef {keyof typeof GOALS} Goal */
 /** @typedef {{ seconds: number, bytes: number }} Cost */
@@ -35,8 +36,8 @@ const server = createServer(async (request, response) => {
   return response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? '', 'content-encoding': 'gzip' }).end(body);
 });
 
-/** Runs in the page, and sets `window.costs` when the last goal is on screen. */
-function pursue() {
+/** Runs in the page, and sets `window.costs` when the last goal is on screen. @param {'crash' | 'write'} action */
+function pursue(action) {
   const find = (/** @type {string} */ selector) =>
     [...document.querySelectorAll(selector)].find((element) => element.getBoundingClientRect().width > 0);
   let picture = '';
@@ -47,10 +48,15 @@ function pursue() {
       picture = find('.stage .message')?.getAttribute('transform') ?? '';
       // The frame before this one has been painted.
       if (before === '' || picture === '' || before === picture) return false;
-      return find('.stage .head.crown')?.dispatchEvent(new MouseEvent('click', { bubbles: true })) !== undefined;
+      const target = find(action === 'crash' ? '.stage .head.crown' : '.door [data-do="write"]');
+      return target?.dispatchEvent(new MouseEvent('click', { bubbles: true })) !== undefined;
     },
-    first_action: () => find('.sentence')?.textContent?.includes('crashes'),
-    second_leader: () => find('.stage .head.crashed') && find('.stage .head.crown'),
+    ...(action === 'crash'
+      ? {
+          invited_click: () => find('.sentence')?.textContent?.includes('crashes'),
+          second_leader: () => find('.stage .head.crashed') && find('.stage .head.crown'),
+        }
+      : { other_first_action: () => document.documentElement.dataset.door === 'told' }),
   };
   const open = Object.entries(goals);
   /** @type {Record<string, Cost>} */
@@ -71,8 +77,8 @@ function pursue() {
   requestAnimationFrame(look);
 }
 
-/** @param {import('@playwright/test').Browser} browser @param {string} url @returns {Promise<Record<Goal, Cost>>} */
-async function measure(browser, url) {
+/** @param {import('@playwright/test').Browser} browser @param {string} url @param {'crash' | 'write'} action @returns {Promise<Record<Goal, Cost>>} */
+async function measure(browser, url, action) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
   if (IS_SLOW) {
     const cdp = await page.context().newCDPSession(page);
@@ -80,7 +86,7 @@ async function measure(browser, url) {
     await cdp.send('Network.emulateNetworkConditions', NETWORK);
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
   }
-  await page.addInitScript(pursue);
+  await page.addInitScript(pursue, action);
   await page.goto(url, { waitUntil: 'commit' });
   const read = () => /** @type {any} */ (window).costs;
   const costs = await (await page.waitForFunction(read, undefined, { timeout: 60_000, polling: 500 })).jsonValue();
@@ -90,7 +96,8 @@ async function measure(browser, url) {
 
 await visit(server, async (browser, url) => {
   const visits = [];
-  for (let i = 0; i < VISITS; i += 1) visits.push(await measure(browser, url));
+  for (let i = 0; i < VISITS; i += 1)
+    visits.push({ ...(await measure(browser, url, 'write')), ...(await measure(browser, url, 'crash')) });
   for (const [goal, peer] of Object.entries(GOALS)) {
     const costs = visits.map((each) => each[/** @type {Goal} */ (goal)]);
     const { seconds, bytes } = costs.sort((a, b) => a.seconds - b.seconds)[Math.floor(VISITS / 2)];

@@ -186,10 +186,10 @@ async function withFewChunks(options, main, second) {
 function preloads({ outputs }, scripts) {
   const outputOf = (/** @type {string} */ entry) =>
     Object.keys(outputs).find((path) => outputs[path].entryPoint?.endsWith(entry)) ?? '';
-  const preload = (/** @type {string} */ path) => `<link rel="preload" as="fetch" crossorigin href="./${path}" />`;
   const modules = [...new Set(scripts.flatMap((script) => importsOf(outputs, outputOf(script)))), 'raft.js'];
   return [
-    preload('raft_bg.wasm'),
+    // It starts at once, since it takes longest, but gives way to the modules, with which the invited click plays.
+    '<link rel="preload" as="fetch" crossorigin fetchpriority="low" href="./raft_bg.wasm" />',
     ...modules.map((path) => `<link rel="modulepreload" href="./${basename(path)}" />`),
   ].join('\n    ');
 }

@@ -1,8 +1,6 @@
-// Records what the front door shows until the simulation has loaded: a round of heartbeats of its real run, as SVG with
+// Records what the front door shows until the modules of the page have loaded: a round of heartbeats of its real run, as SVG with
 // keyframes. www/door/recording.js plays it, again and again.
-import { Session } from '../www/app/session.js';
 import { NUMBER, TRANSFORMS } from '../www/door/recording.js';
-import { RUN } from '../www/door/run.js';
 import { animate } from '../www/stage/animation.js';
 import { pointAt } from '../www/stage/curves.js';
 import { corners, findPieces } from '../www/stage/keyframes.js';
@@ -10,11 +8,10 @@ import { layoutScene } from '../www/stage/layout.js';
 import { paintHints } from '../www/stage/paint-hints.js';
 import { LAYERS, drawPicture } from '../www/stage/picture.js';
 import { element, escapeXml } from '../www/stage/to-svg.js';
-import { Scenes } from '../www/story/scenes.js';
 import { doorTexts } from '../www/door/texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { LANGUAGES } from './languages.mjs';
-import { openWasm } from './recordings.mjs';
+import { openWasm, recordFrontDoor } from './recordings.mjs';
 
 /** @typedef {import('../www/stage/picture.js').Mark} Mark */
 
@@ -27,19 +24,6 @@ const ROOMS = {
 const STEP = 40;
 /** How far a message may be off its way, in pixels. */
 const TOLERANCE = 1.5;
-
-/** @param {import('../www/app/wasm.js').Wasm} wasm */
-async function playRound(wasm) {
-  const session = new Session(wasm, {});
-  const scenes = new Scenes(session);
-  const error = (await session.open(RUN)) ?? (await scenes.next()) ?? (await scenes.idle());
-  const { frames = [], isIdle } = scenes.current ?? {};
-  if (error !== undefined || !isIdle)
-    throw new Error(`the front door cannot be recorded: ${error ?? 'it is not calm'}`);
-  const { epoch } = session.vocabulary;
-  session.close();
-  return { frames, epoch };
-}
 
 /** The marks of all variants. Those that differ get the classes of their variant. @param {{ classes: string, marks: Mark[] }[]} variants */
 function merge(variants) {
@@ -138,7 +122,8 @@ function drawPiece({ mark, shapes, spans, tracks }) {
 
 /** @param {string} from the page's sources @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones */
 export async function recordDoor(from) {
-  const { frames, epoch } = await playRound(await openWasm(from));
+  const { scenes, epoch } = await recordFrontDoor(await openWasm(from));
+  const [{ frames }] = scenes;
   const look = { paintMore: paintHints, isSteady: true, showsClient: true, hasLabels: true };
   const animation = animate(frames, look);
   const variants = (await Promise.all(LANGUAGES.map(loadLanguage))).flatMap(({ tag, translate }) =>

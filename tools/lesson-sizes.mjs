@@ -5,8 +5,6 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { figuresOf } from './lesson-files.mjs';
 
-/** In bytes with gzip. */
-export const LESSON_LIMIT = 80_000;
 const LINKED = /<(?:link rel="stylesheet" href|script(?: type="module")? src)="(.*?)"/g;
 const IMPORTED = /(?:from|import(\()?) ?"(\.\/.*?\.js)"/g;
 

@@ -1,10 +1,11 @@
-// Records the stories that come with the page, so that a figure can play them without the simulation.
+// Records the stories that come with the page, and its front door, so that a figure can play them without the simulation.
 //
 // A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Scenes } from '../www/story/scenes.js';
 import { Session } from '../www/app/session.js';
+import { RUN, playCrashScene, playRound } from '../www/door/run.js';
 import { textsOf } from '../www/story/recorded-texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { TRANSLATIONS } from './languages.mjs';
@@ -54,6 +55,44 @@ export async function recordStories(from, to) {
   const module = `export const recordings = {\n${loaders}};
 export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
   await writeFile(join(to, 'index.js'), module);
+  await writeFile(
+    join(to, 'front-door.js'),
+    `export const recording = ${packRecording(await recordFrontDoor(wasm))};\n`,
+  );
+}
+
+/** What the player needs of a scene that no script has told. */
+const DOOR_FIELDS = /** @type {const} */ ([
+  'sentence',
+  'event',
+  'isState',
+  'cue',
+  'meanwhile',
+  'name',
+  'frames',
+  'from',
+  'to',
+  'place',
+  'ending',
+  'isIdle',
+]);
+
+/** A round of heartbeats, the crash of the leader, and its consequences. @param {Wasm} wasm @returns {Promise<Recording>} */
+export async function recordFrontDoor(wasm) {
+  const session = new Session(wasm, {});
+  const live = new Scenes(session);
+  /** @type {any[]} */
+  const scenes = [];
+  let error = await session.open(RUN);
+  while (error === undefined && (scenes.length < 2 || !live.isSettled)) {
+    error = await (scenes.length === 0 ? playRound(live) : playCrashScene(session, live));
+    scenes.push(Object.fromEntries(DOOR_FIELDS.map((name) => [name, live.current?.[name]])));
+  }
+  if (error !== undefined || !scenes[0].isIdle)
+    throw new Error(`the front door cannot be recorded: ${error ?? 'it is not calm'}`);
+  const recording = { title: session.scenario.title, epoch: session.vocabulary.epoch, scenes };
+  session.close();
+  return recording;
 }
 
 /** @param {Wasm} wasm @param {string} text of a scenario @returns {Promise<Recording>} */

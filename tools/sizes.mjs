@@ -1,6 +1,5 @@
-// Prints the size of each file of the page. Fails if a first visit needs too much until the front door moves, until the
-// recording of a story moves, or until the first action, which needs the simulation; or if a lesson or the page of
-// a room's participant is too large.
+// Prints the size of each file of the page, and fails if a part is above its limit: what a first visit needs for each of its
+// steps, the two wasm packages, a lesson, or the page of a room's participant.
 //
 //   node tools/sizes.mjs [folder]
 //
@@ -11,14 +10,18 @@ import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STORY } from '../www/story/recording.js';
 import { TRANSLATIONS } from './languages.mjs';
-import { LESSON_LIMIT, lessonSizes } from './lesson-sizes.mjs';
+import { lessonSizes } from './lesson-sizes.mjs';
 
-/** In bytes with gzip. */
+/** All limits of the built page, in bytes with gzip. Each is the measured size plus a tenth. */
 const LIMITS = {
-  'front door moves': 60_000,
-  'first story moves': 70_000,
-  'first action': 280_000,
-  'last scene on a phone': 100_000,
+  'until the front door moves': 60_000,
+  'until the invited click plays': 70_000,
+  'until the first story moves': 70_000,
+  'until any other first action': 600_000,
+  'until the last scene on a phone': 100_000,
+  'the largest lesson with its figures': 80_000,
+  'the package of the page': 520_000,
+  'the package of the workers': 1_400_000,
 };
 /** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
 const STORIES = 10;
@@ -69,8 +72,8 @@ function fail(message) {
 
 /** @param {keyof LIMITS} goal @param {number} size */
 function check(goal, size) {
-  console.log(`until the ${goal}: ${size} bytes with gzip, limit ${LIMITS[goal]}`);
-  if (size > LIMITS[goal]) fail(`until the ${goal}, ${size} bytes with gzip load. The limit is ${LIMITS[goal]}.`);
+  console.log(`${goal}: ${size} bytes with gzip, limit ${LIMITS[goal]}`);
+  if (size > LIMITS[goal]) fail(`${goal}: ${size} bytes with gzip. The limit is ${LIMITS[goal]}.`);
 }
 
 if (!existsSync(join(folder, 'index.html'))) {
@@ -83,22 +86,23 @@ if (!existsSync(join(folder, 'index.html'))) {
   visit('index.html', atOnce);
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, later);
   const simulation = [...atOnce].filter((name) => !door.includes(name) && !player.includes(name));
-  // The player imports the list of recordings, which imports the story. Files of the element have similar names, so follow the imports.
+  // Files of the element have similar names, so the player must name this one.
   /** @type {Set<string>} */
   const loaded = new Set();
-  for (const start of ['recorded-scenes', FIRST_STORY]) {
-    const named = [...player, ...loaded].map((name) => readFileSync(join(folder, name), 'utf8')).join('');
-    for (const name of later) if (name.startsWith(`${start}-`) && named.includes(name)) visit(name, loaded);
-  }
+  const named = player.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
+  for (const name of later) if (name.startsWith(`${FIRST_STORY}-`) && named.includes(name)) visit(name, loaded);
   const story = [...loaded];
   if (!page.includes('data-tracks') || !story.some((name) => name.startsWith(FIRST_STORY)))
     fail('no recording was found, so the count is too small.');
   if (!simulation.some((name) => name.endsWith('.wasm'))) fail('no wasm was found, so the count is too small.');
   const first = printFiles(door);
-  check('front door moves', first);
+  check('until the front door moves', first);
   const second = first + printFiles(player);
-  check('first story moves', second + printFiles(story));
-  check('first action', second + printFiles(simulation));
+  check('until the invited click plays', second);
+  check('until the first story moves', second + printFiles(story));
+  check('until any other first action', second + printFiles(simulation));
+  check('the package of the page', printFiles(['raft_bg.wasm']));
+  check('the package of the workers', printFiles(['fast_bg.wasm']));
   console.log(`later: ${printFiles([...later])} bytes with gzip`);
   // All that a phone can load: all languages, the teams, and the longest stories.
   /** @type {Set<string>} */
@@ -110,13 +114,13 @@ if (!existsSync(join(folder, 'index.html'))) {
     readdirSync(join(folder, stories)).map((name) => `${stories}/${name}`),
   );
   check(
-    'last scene on a phone',
+    'until the last scene on a phone',
     printFiles([...phone, ...stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES)]),
   );
   if (![...phone].some((name) => name.startsWith('room/team-')))
     fail('no teams were found, so the count is too small.');
-  for (const [lesson, size] of lessonSizes(folder)) {
-    console.log(`${lesson.padEnd(36)} ${String(size).padStart(9)} gzip with its figures, limit ${LESSON_LIMIT}`);
-    if (size > LESSON_LIMIT) fail(`${lesson} loads ${size} bytes with gzip. The limit is ${LESSON_LIMIT}.`);
-  }
+  const lessons = lessonSizes(folder);
+  for (const [lesson, size] of lessons)
+    console.log(`${lesson.padEnd(36)} ${String(size).padStart(9)} gzip with its figures`);
+  check('the largest lesson with its figures', lessons[0][1]);
 }

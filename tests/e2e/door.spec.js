@@ -53,6 +53,42 @@ test('it moves without its modules, keeps a click, and elects a leader by itself
   await expect(node(page, 'n3')).toHaveAccessibleName(/leader, term 1/);
 });
 
+/** Opens the page while only the simulation is on its way. The returned function lets it arrive. */
+async function openRecorded(page) {
+  const release = await holdFiles(page, '**/*.wasm');
+  await page.goto('/', { waitUntil: 'commit' });
+  await expect(node(page, 'n3')).toBeVisible();
+  return () => (release(), waitUntilReady(page));
+}
+
+test('the invited click plays without the simulation, and the run goes on live at the same scene', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const arrive = await openRecorded(page);
+  await node(page, 'n3').click();
+  await expect(page.locator('.sentence')).toContainText('crashes');
+  await expect(page.getByRole('table')).toContainText('candidate');
+  await button(page, 'Pause').click();
+  const readScene = () => Promise.all([page.locator('.sentence').innerText(), page.getByRole('table').textContent()]);
+  const recorded = await readScene();
+  await arrive();
+  expect(await readScene()).toEqual(recorded);
+  expect(await readCrashed(page)).toEqual(['n3']);
+  expect(await readView(page, 'timeline')).toMatchObject({ live: true, branches: 1 });
+  await button(page, 'Play').click();
+  await expect(callout(page)).toHaveText('Click n3 to restart it', { timeout: 20_000 });
+});
+
+test('other actions wait for the simulation, say so, and happen once and in their order', async ({ page }) => {
+  const arrive = await openRecorded(page);
+  await button(page, 'Write a value').dblclick();
+  await expect(page.getByRole('status')).toHaveText('One moment…');
+  await button(page, 'Crash the leader').click();
+  await arrive();
+  await expect.poll(() => readCrashed(page)).toEqual(['n3']);
+  const script = await page.evaluate(() => window.raftPlayground.session.script());
+  expect(script.match(/^at \S+ (put|crash)/gm).map((line) => line.split(' ')[2])).toEqual(['put', 'crash']);
+});
+
 for (const [name, viewport, hasTouch] of [
   ['a wide window', { width: 1500, height: 700 }, false],
   ['a phone', { width: 390, height: 844 }, true],

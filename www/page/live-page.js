@@ -6,6 +6,7 @@ import { App } from '../app/app.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
 import { parseOptions } from '../app/url-options.js';
+import { loadWasm } from '../app/wasm.js';
 import { SharedRuns } from './shared-runs.js';
 import { listenToKeys } from '../ui/keyboard.js';
 import { prefersStillness } from '../ui/motion.js';
@@ -13,20 +14,32 @@ import { loadLateStyles } from '../ui/styles.js';
 import { toggleDark, toggleLargeText } from '../ui/theme.js';
 import { Views } from './views.js';
 
-export { loadWasm } from '../app/wasm.js';
-
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
 /** @param {string} className @returns {HTMLElement} */
 const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
 
+/** Loads the simulation, and meanwhile the modules that `start` waits for: afterwards, each would cost a request's time. */
+export function load() {
+  const modules = [
+    import('../app/autosave.js'),
+    import('../app/menus.js'),
+    location.hash && import('../app/share-link.js'),
+  ];
+  // `start` imports them again, and handles their errors.
+  Promise.allSettled(modules);
+  return loadWasm();
+}
+
 /**
  * @param {Wasm} wasm
- * @param {import('../story/player.js').StoryPlayer} stage
- * @param {boolean} resumes whether the tab's own run opens again
- * @param {AbortController} earlyKeys ends when the app takes the keys
+ * @param {object} page what main.js has started
+ * @param {import('../story/player.js').StoryPlayer} page.stage
+ * @param {import('../door/door.js').Door} [page.door]
+ * @param {boolean} page.resumes whether the tab's own run opens again
+ * @param {AbortController} page.earlyKeys ends when the app takes the keys
  */
-export async function start(wasm, stage, resumes, earlyKeys) {
+export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   const query = new URLSearchParams(location.search);
   const options = parseOptions((name) => query.get(name), wasm.protocols(), []);
   const session = new Session(wasm, options.settings);
@@ -45,18 +58,20 @@ export async function start(wasm, stage, resumes, earlyKeys) {
   showFailures(app);
   addThemeCommands(app);
 
-  const views = new Views(app, stage);
+  const views = new Views(app, stage, door);
   const dialogs = new Dialogs(app);
   const sharedRuns = new SharedRuns(app);
   await app.load(async () => {
     const hasLink = await sharedRuns.openLink(resumes);
     // The front door restores nothing, so it does not wait for the autosave.
-    const door = document.documentElement.dataset.door === 'loading' ? views.start(true) : undefined;
-    dialogs.autosave = Promise.resolve(door).then(async () => new (await import('../app/autosave.js')).Autosave(app));
+    const opening = door && !resumes ? views.start(true) : undefined;
+    dialogs.autosave = Promise.resolve(opening).then(
+      async () => new (await import('../app/autosave.js')).Autosave(app),
+    );
     const autosave = await dialogs.autosave;
     const error = await autosave.restore(resumes && !hasLink);
     const isFresh = !hasLink && session.scenario.lines.length === 0;
-    await (door ?? views.start(isFresh));
+    await (opening ?? views.start(isFresh));
     if (error) app.setFeedback(app.defaultPlace, error);
     if (isFresh && options.compared.length > 0) (await dialogs.comparison()).show(options.compared);
     autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));

@@ -1,5 +1,6 @@
-// The page: plays a story from its recording, until live-page.js has loaded and has started the cluster.
+// The page: plays the front door or a story from its recording, until live-page.js has loaded and has started the cluster.
 
+import { Door } from '../door/door.js';
 import { errorMessage } from '../model/format.js';
 import { createStage, playRecording } from './stage-page.js';
 import { loadLanguage, withTexts } from '../texts/languages.js';
@@ -32,20 +33,19 @@ async function openPage() {
   document.addEventListener('click', leaveButton, { signal: earlyKeys.signal });
   const loaded = import('./live-page.js')
     .then(withTexts)
-    .then(async ({ loadWasm, start }) => ({ wasm: await loadWasm(), start }));
-  // What other addresses than the front door need can load alongside the simulation.
-  if (dataset.door !== 'loading') import('../app/autosave.js').catch(() => {});
+    .then(async ({ load, start }) => ({ wasm: await load(), start }));
   const language = await loadLanguage(document.documentElement.lang).catch(failToLoad);
   const stage = createStage(find('stage-page'), language, () => {
     // Most actions begin in a menu, which can load alongside the simulation.
     Promise.all([import('../app/thing-menu.js'), loadLateStyles()]).catch(() => {});
     return live;
   });
+  const door = dataset.door ? new Door(stage) : undefined;
   // A reload opens the run of this tab, and not the start of the story.
-  const recording = resumes || dataset.door ? undefined : playRecording(stage, earlyKeys.signal);
+  const recording = resumes ? undefined : door ? door.playRecording() : playRecording(stage, earlyKeys.signal);
   /** @type {Promise<import('../story/live-scenes.js').LiveScenes>} */
   const live = Promise.all([loaded, recording])
-    .then(([{ wasm, start }]) => start(wasm, stage, resumes, earlyKeys))
+    .then(([{ wasm, start }]) => start(wasm, { stage, door, resumes, earlyKeys }))
     .catch(failToLoad);
   await live.catch(async (error) => {
     await recording;

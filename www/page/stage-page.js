@@ -6,6 +6,7 @@ import { isNewer } from '../model/formats.js';
 import { findLinkedScene } from '../model/scene-ids.js';
 import { button } from '../story/controls.js';
 import { StoryPlayer } from '../story/player.js';
+import { isRecorded, loadRecording } from '../story/recorded-scenes.js';
 import { FIRST_STORY } from '../story/recording.js';
 import { pageTexts } from '../texts/page.js';
 import { focusContextOf } from '../ui/keyboard.js';
@@ -75,11 +76,17 @@ export async function playRecording(stage, keys) {
   const opensOther = location.hash.startsWith('#v') || LECTURE_OPTIONS.some((option) => query.has(option));
   if (document.documentElement.dataset.view !== 'stage' || opensOther || isNewer('link', query.get('format'))) return;
   // Without its recording the story runs live. So does a task, which begins with a change.
-  const recording = await import('../story/recorded-scenes.js')
-    .then(({ isRecorded, loadRecording }) => (isRecorded(name) ? loadRecording(name) : undefined))
-    .catch(() => undefined);
+  const recording = isRecorded(name) ? await loadRecording(name).catch(() => undefined) : undefined;
   if (!recording || recording.task) return;
   stage.open(recording);
+  // The live run needs the story's text. Fetched only after the simulation, it would delay the first action by a request.
+  const preload = {
+    rel: 'preload',
+    as: 'fetch',
+    crossOrigin: '',
+    href: new URL(`./scenarios/${name}.toml`, import.meta.url),
+  };
+  document.head.append(Object.assign(document.createElement('link'), preload));
   document.addEventListener('keydown', (event) => handleEarlyKey(stage, event), { signal: keys });
   await openScene(stage, query.get('scene'));
 }

@@ -1,7 +1,6 @@
 // The two views of a run: the stage for everybody, and the Lab with all instruments.
 
 import { fetchChosenScenario } from '../app/shipped-scenarios.js';
-import { Door } from '../door/door.js';
 import { NEWER, isNewer } from '../model/formats.js';
 import { withTexts } from '../texts/languages.js';
 import { LECTURE_OPTIONS, openScene } from './stage-page.js';
@@ -32,14 +31,14 @@ export class Views {
   #lecture;
   /** @type {import('../lecture/questions.js').Questions | undefined} */
   #questions;
-  /** @type {Door | undefined} */
   #door;
   #page = find('stage-page');
   /** The shipped story that runs, unless the user has changed it. @type {{ name: string, runId: number } | undefined} */
   #story;
 
-  /** @param {App} app @param {import('../story/player.js').StoryPlayer} stage with a recording, or still empty */
-  constructor(app, stage) {
+  /** @param {App} app @param {import('../story/player.js').StoryPlayer} stage with a recording, or still empty @param {import('../door/door.js').Door} [door] */
+  constructor(app, stage, door) {
+    this.#door = door;
     this.#app = app;
     this.#stage = stage;
     this.#scenes = new LiveScenes(app);
@@ -98,8 +97,7 @@ export class Views {
 
   /** @param {boolean} isFresh */
   async #openAddress(isFresh) {
-    if (document.documentElement.dataset.door) this.#door = new Door(this.#app, this.#stage, this.#scenes);
-    if (this.#door) return this.#door.open(isFresh);
+    if (this.#door) return this.#door.goLive(this.#scenes, { isRestored: !isFresh });
     const story = this.#query.get('story');
     if (this.#stage.scenes !== this.#scenes) return this.#continueRecording(story ?? FIRST_STORY);
     if (this.#current === 'lab') {

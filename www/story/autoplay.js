@@ -51,12 +51,12 @@ export class Autoplay {
     const isStart = scene === this.#start;
     // An action that has just happened gets its own scene first.
     if (live?.isBehind) return 'wait';
-    if (this.keepsRunning && live?.canIdle) return 'idle';
-    if (this.mode === 'consequences' && !isStart && live?.isSettled !== false) return 'stop';
+    if (this.keepsRunning && scenes.canIdle) return 'idle';
+    if (this.mode === 'consequences' && !isStart && scenes.isSettled) return 'stop';
     const isEnd = scene?.ending === 'solved' || scene?.ending === 'broken' || (scene?.hasLines && scenes.isOver);
     if (isEnd && !isStart) return 'stop';
     // A consequence can begin to move under the sentence before it.
-    if (live && scene?.event && this.unread > 0 && (this.mode === 'all' || prefersStillness())) return 'wait';
+    if (scene?.event && this.unread > 0 && (this.mode === 'all' || prefersStillness())) return 'wait';
     return this.mode === 'all' ? 'next' : 'consequence';
   }
 }

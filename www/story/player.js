@@ -121,6 +121,11 @@ export class StoryPlayer {
     this.#source.whenLive(action, isChange);
   }
 
+  /** Whether a change of the cluster waits for the live run. */
+  get hasWaitingChange() {
+    return this.#source.hasWaitingChange;
+  }
+
   /** Resolves when the scenes contain everything that has happened. */
   whenReady() {
     return this.#source.whenReady();
@@ -177,7 +182,7 @@ export class StoryPlayer {
       this.#answer = this.#questions.quiz = this.entry = undefined;
       if (!cue) this.#autoplay.show(this.sentence);
     }
-    const { actionCount = 0 } = this.#source.live ?? {};
+    const { actionCount } = this.scenes;
     if (actionCount > this.#actionCount) this.#begin(this.isSettled ? undefined : 'consequences');
     this.#actionCount = actionCount;
     this.#frame = undefined;
@@ -322,7 +327,7 @@ export class StoryPlayer {
     // After the end of a story, a lecture has its next one.
     if (move === 'next' || (move === 'stop' && sequence && this.#autoplay.mode === 'all')) this.next();
     else if (move === 'stop') this.pause();
-    else if (move === 'idle') this.#source.move(() => live?.idle());
+    else if (move === 'idle') this.#source.move(() => this.scenes.idle());
     else if (move === 'consequence')
       this.#source.step(async () => void (await (sequence ? sequence.playOn?.() : this.nextScene())));
   }
@@ -398,7 +403,7 @@ export class StoryPlayer {
 
   /** Whether no consequence of an action is left to play. */
   get isSettled() {
-    return this.#source.live?.isSettled ?? true;
+    return this.scenes?.isSettled ?? true;
   }
 
   /** Whether a calm cluster goes on with heartbeats. They begin at once, unless the reader prefers reduced motion. */

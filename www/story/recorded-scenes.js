@@ -1,10 +1,10 @@
-// The scenes of a shipped story without the simulation, from the recording that tools/recordings.mjs has made.
+// The scenes of a shipped story, or of the front door, without the simulation, from the recording that tools/recordings.mjs has made.
 
 import { sceneIds } from '../model/scene-ids.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { unpackRecording } from './recording.js';
 
-/** Whether a scenario is a shipped story, which the build has played with all its conditions. @param {string} name */
+/** Whether a scenario is a shipped story. @param {string} name */
 export const isRecorded = (name) => Object.hasOwn(recordings, name);
 
 /** @param {string} name of a story that is recorded @returns {Promise<any>} its module */
@@ -35,6 +35,27 @@ export class RecordedScenes {
 
   get isOver() {
     return this.number === this.total;
+  }
+
+  /** How many scenes up to the current one are actions of the user. */
+  get actionCount() {
+    return this.#scenes.slice(0, this.number).filter(({ place }) => place === 0).length;
+  }
+
+  /** Whether no consequence of an action is left to play. */
+  get isSettled() {
+    return this.current.place === undefined || this.current.ending !== undefined;
+  }
+
+  /** Whether the scene is a round of heartbeats. */
+  get canIdle() {
+    return this.current.isIdle === true;
+  }
+
+  /** Repeats that round. The player takes a copy for a new scene. */
+  idle() {
+    this.current = { ...this.#scenes[this.number - 1] };
+    return undefined;
   }
 
   /** @param {number} number */

@@ -3,8 +3,7 @@
 // Two frames differ in little. So a file has the first frame, and then only what changes from each frame to the next.
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
-/** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
-/** `question` comes after the scene. Only live scenes have an `event`. @typedef {{ sentence: string, name: string, frames: Frame[], question?: GradedQuestion, event?: import('../texts/phrases.js').Source }} RecordedScene */
+/** `question` comes after the scene. The front door records more of a live scene than a story does. @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./scenes.js').StoryScene>} RecordedScene */
 
 /**
  * @typedef {object} Recording

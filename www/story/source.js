@@ -1,5 +1,5 @@
 // Where the player gets its scenes: from a recording, or from a live run. Both have `current`, `number`, `next`, `back`,
-// `goTo` and `question`. Only a live run can be changed, so what the reader does to a recording waits until there is one.
+// `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits until there is one.
 
 import { errorMessage } from '../model/format.js';
 
@@ -45,6 +45,10 @@ export class SceneSource {
 
   get isBusy() {
     return this.#moveCount + this.#stepCount > 0;
+  }
+
+  get hasWaitingChange() {
+    return this.#waitingChange !== undefined;
   }
 
   /** @param {RecordedScenes | LiveScenes} scenes */
@@ -124,7 +128,7 @@ export class SceneSource {
     if (this.live && !this.#waiting) return void action(this.live);
     const done = this.#after(this.#waiting, async () => {
       const live = await this.#listener.goLive();
-      if (live) action(live);
+      if (live) await action(live);
       await this.whenReady();
     }).then(() => {
       if (this.#waiting === done) this.#waiting = this.#waitingChange = undefined;

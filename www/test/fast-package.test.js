@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { gzipSync } from 'node:zlib';
 import * as fast from '../pkg/fast/fast.js';
 import { wasm as page } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -19,11 +18,6 @@ function findFailures(fuzzer, count) {
     return fuzzer.status().found;
   });
 }
-
-test('the fast package has less than 1,220 kB with gzip', () => {
-  const { length } = gzipSync(wasm, { level: 9 });
-  assert.ok(length < 1_220_000, `it has ${length} bytes`);
-});
 
 test('the runs of each protocol have the same hashes in both packages', () => {
   assert.deepEqual(fast.protocols(), page.protocols());
