@@ -49,7 +49,7 @@ export class Door {
   /** Takes over from the picture in index.html, at the moment that it shows. A page of `./build.sh dev` has no recordings. */
   async playRecording() {
     if (!recording) return;
-    const scenes = new RecordedScenes(unpackRecording(recording));
+    const scenes = new RecordedScenes(unpackRecording(/** @type {any} */ (recording)));
     if (isPaused()) scenes.current = { ...scenes.current, frames: scenes.current.frames.slice(0, 1) };
     const picture = /** @type {HTMLElement | null} */ (document.querySelector('.door-recording'));
     this.#stage.look = { ...this.#lookOf(scenes), startsAt: Number(picture?.dataset.time ?? 0) };
