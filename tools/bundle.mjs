@@ -17,6 +17,7 @@ import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
 import { makeManual } from './manual.mjs';
 import { drawScenes } from './picture.mjs';
+import { openWasm } from './simulation.mjs';
 import { readStoryTexts } from './story-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from './styles.mjs';
 import { translationImports } from './translation-imports.mjs';
@@ -106,17 +107,19 @@ const exists = (path) =>
 /**
  * What the page lists of each shipped scenario, in the order of `list.toml`.
  *
- * @param {string} folder
+ * @param {string} from the page's sources
  */
-async function listScenarios(folder) {
-  const read = async (/** @type {string} */ name) => parse(await readFile(join(folder, `${name}.toml`), 'utf8'));
-  const themes = /** @type {{ name: string, scenarios: string[] }[]} */ ((await read('list')).theme);
+async function listScenarios(from) {
+  const wasm = await openWasm(from);
+  const read = (/** @type {string} */ name) => readFile(join(from, `scenarios/${name}.toml`), 'utf8');
+  const themes = /** @type {{ name: string, scenarios: string[] }[]} */ (parse(await read('list')).theme);
   const names = themes.flatMap(({ name: theme, scenarios }) => scenarios.map((name) => ({ name, theme })));
   return Promise.all(
     names.map(async ({ name, theme }) => {
-      const { title, keywords = '', story = '', protocol = 'raft', script = '' } = await read(name);
-      const scenes = String(script).match(/^say /gm)?.length ?? 0;
-      return { name, theme, title, keywords, story: String(story).trim(), protocol, scenes };
+      const text = await read(name);
+      const { title, story, protocol, scenes } = wasm.read_outline(text);
+      const { keywords = '' } = Object.fromEntries(wasm.scenario_entries(text));
+      return { name, theme, title, keywords, story: story.trim(), protocol, scenes: scenes.length };
     }),
   );
 }
@@ -406,10 +409,7 @@ export async function bundle(from, to, development) {
     page = addPolicy(page, 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
     await cp(join(from, 'lecture/lectures'), join(fresh, 'lectures'), { recursive: true });
-    await writeFile(
-      join(fresh, 'scenarios', 'index.json'),
-      JSON.stringify(await listScenarios(join(from, 'scenarios'))),
-    );
+    await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(await listScenarios(from)));
     await chmod(fresh, 0o755);
     await mkdir(dirname(to), { recursive: true });
     await rm(to, { recursive: true, force: true });

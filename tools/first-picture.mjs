@@ -11,7 +11,8 @@ import { element, escapeXml } from '../www/stage/to-svg.js';
 import { doorTexts } from '../www/door/texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { LANGUAGES } from './languages.mjs';
-import { openWasm, recordFrontDoor } from './recordings.mjs';
+import { recordFrontDoor } from './recordings.mjs';
+import { openWasm } from './simulation.mjs';
 
 /** @typedef {import('../www/stage/picture.js').Mark} Mark */
 

@@ -1,8 +1,8 @@
 // Reads the Markdown files of the lessons, and the stories that they show. docs/teaching.md explains what a lesson contains.
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parse } from 'smol-toml';
 import { findScene } from '../www/model/scene-ids.js';
+import { openWasm } from './simulation.mjs';
 
 const FOLDER = 'www/course/lessons';
 
@@ -73,11 +73,8 @@ export async function readStory(from, name) {
       cause,
     });
   });
-  const { script } = parse(text);
-  const says = [...String(script).matchAll(/^say (?:([\w-]+) )?"(.*)"$/gm)];
-  const names = says.map(([, sceneName = '']) => sceneName);
-  const sentenceOf = (/** @type {string} */ scene) => says[findScene(names, scene) - 1]?.[2];
-  const questions = [...String(script).matchAll(/^ask "(.*?)" /gm)].map(([, question]) => question);
-  const [, task] = /^goal "(.*?)" /m.exec(String(script)) ?? [];
-  return { sentenceOf, scenes: says.length, questions, task };
+  const { scenes, questions, task } = (await openWasm(from)).read_outline(text);
+  const names = scenes.map((scene) => scene.name);
+  const sentenceOf = (/** @type {string} */ scene) => scenes[findScene(names, scene) - 1]?.sentence;
+  return { sentenceOf, scenes: scenes.length, questions, task };
 }

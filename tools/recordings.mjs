@@ -10,13 +10,10 @@ import { textsOf } from '../www/story/recorded-texts.js';
 import { loadLanguage } from '../www/texts/languages.js';
 import { TRANSLATIONS } from './languages.mjs';
 import { packRecording } from './pack-recording.mjs';
-import { loadSimulation, settingNames } from './simulation.mjs';
+import { openWasm, settingNames } from './simulation.mjs';
 
 /** @typedef {import('../www/story/recording.js').Recording} Recording */
 /** @typedef {import('../www/app/wasm.js').Wasm} Wasm */
-
-/** The simulation, as the page has it. @param {string} from the page's sources @returns {Promise<Wasm>} */
-export const openWasm = (from) => loadSimulation(join(from, 'pkg/raft/raft_bg.wasm'));
 
 /**
  * @param {string} from the page's sources
@@ -32,7 +29,7 @@ export async function recordStories(from, to) {
   const names = [];
   for (const file of await readdir(join(from, 'scenarios'))) {
     const text = await readFile(join(from, 'scenarios', file), 'utf8');
-    if (!/^say /m.test(text)) continue;
+    if (file === 'list.toml' || wasm.read_outline(text).scenes.length === 0) continue;
     const recording = await record(wasm, text).catch((error) => {
       throw new Error(`${file} cannot be recorded: ${error.message}`);
     });

@@ -5,12 +5,12 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sceneIds } from '../www/model/scene-ids.js';
+import { fileURLToPath } from 'node:url';
 import { escapeXml } from '../www/stage/to-svg.js';
 import { FIRST_STORY } from '../www/story/recording.js';
-import { readStory } from '../www/lecture/lecture-file.js';
 import { addPolicy } from './csp.mjs';
 import { staticServer } from './serve.mjs';
+import { openWasm } from './simulation.mjs';
 import { visit } from './visit.mjs';
 
 /** @typedef {{ name: string, title: string, story: string, scenes: number, scene?: string }} Story `scene` is the one to open */
@@ -30,11 +30,13 @@ const takePictures = (folder, stories) =>
   visit(staticServer(folder), async (browser, url) => {
     const page = await browser.newPage({ viewport: PICTURE, colorScheme: 'light', reducedMotion: 'reduce' });
     await page.addInitScript(() => addEventListener('refused', () => (window.name = 'refused')));
+    const wasm = await openWasm(fileURLToPath(new URL('../www', import.meta.url)));
     for (const { name } of stories) {
-      const { scenes } = readStory(await readFile(join(folder, `scenarios/${name}.toml`), 'utf8'));
+      const { scenes } = wasm.read_outline(await readFile(join(folder, `scenarios/${name}.toml`), 'utf8'));
       // A figure leaves out the solution of a task, and so do the pictures of the build.
       const isShown = (/** @type {string} */ id) => existsSync(join(folder, `pictures/${name}-${id}.svg`));
-      const last = sceneIds(scenes.map((scene) => scene.name))
+      const last = scenes
+        .map(({ id }) => id)
         .filter(isShown)
         .at(-1);
       await page.goto(`${url}frame.html?scenario=${name}&scene=${last}&controls=none`);

@@ -26,11 +26,12 @@ export function menuOf(app, thing) {
  * @param {import('../model/labels.js').Thing} thing
  */
 export function stageMenuOf(app, thing) {
-  const commandsIn = (text = '') => [...text.matchAll(/^(?:at \S+ )?tell \S+ (\S+)/gm)].map(([, verb]) => verb);
-  const used = commandsIn(app.session.script());
+  const { wasm, vocabulary } = app.session;
+  // The saved run also has the steps of the user, and the solution of a task.
+  const used = wasm.read_outline(app.session.script()).lines.flatMap(({ step }) => step?.command ?? []);
+  const isUsed = (step = '') => used.includes(wasm.read_step(step, vocabulary.protocol)?.command ?? '');
   return menuOf(app, thing).filter(
-    ({ isForExperts, step, form, operation }) =>
-      (!isForExperts || used.includes(commandsIn(step)[0])) && (!form || operation === 'put'),
+    ({ isForExperts, step, form, operation }) => (!isForExperts || isUsed(step)) && (!form || operation === 'put'),
   );
 }
 

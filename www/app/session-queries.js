@@ -11,6 +11,7 @@
 /** @typedef {import('../model/types.js').OptionCard} OptionCard */
 /** @typedef {import('../model/types.js').GoalCard} GoalCard */
 /** @typedef {import('../model/types.js').Story} Story */
+/** @typedef {import('../model/types.js').Outline} Outline */
 /** @typedef {import('../model/types.js').ScriptPosition} ScriptPosition */
 
 /** The value of the option `bug` for a run without injected bugs. */
@@ -18,6 +19,8 @@ export const NO_BUGS = 'none';
 
 /** @type {Story} */
 export const NO_SCENARIO = { title: '', story: '', lines: [] };
+/** @type {Outline} */
+const NO_OUTLINE = { title: '', story: '', protocol: '', scenes: [], questions: [], lines: [] };
 /** @type {ScriptPosition} */
 export const NO_SCRIPT = { next: 0, by_hand: false };
 
@@ -42,6 +45,15 @@ export class SessionQueries {
   failure;
   /** What the simulation has thrown last. @type {any} */
   lastError;
+  #outlined = { scenario: NO_SCENARIO, outline: NO_OUTLINE };
+
+  /** The lines of `scenario` as data. A saved run can have thousands, so they are converted only when someone asks. */
+  get outline() {
+    const { scenario } = this;
+    if (this.#outlined.scenario !== scenario)
+      this.#outlined = { scenario, outline: this.query((core) => core.outline()) ?? NO_OUTLINE };
+    return this.#outlined.outline;
+  }
 
   /** The refusal that has this text, for translations. @param {string} text @returns {import('../texts/phrases.js').Source | undefined} */
   refusalOf(text) {

@@ -19,6 +19,7 @@ import { saveFile } from '../ui/save-file.js';
  * @property {string} [story] the name of a shipped scenario, if the user has changed nothing
  * @property {string} scene its ID
  * @property {string} text the run as a scenario file
+ * @property {boolean} hasQuestions whether its script asks any
  * @property {import('../stage/picture-file.js').Story} recording of this scene alone
  */
 
@@ -26,11 +27,11 @@ import { saveFile } from '../ui/save-file.js';
 const fileUrl = (name) => new URL(name, location.href.replace(/[?#].*/, '')).href;
 
 /** @param {Partial<Moment> & { text: string }} moment */
-export function elementSnippet({ story, scene, text }) {
+export function elementSnippet({ story, scene, text, hasQuestions }) {
   const script = `<script type="module" src="${fileUrl('raft-playground.js')}"></script>`;
   const element = story
     ? `<raft-playground scenario="${story}" scene="${scene}"></raft-playground>`
-    : `<raft-playground${/^ask /m.test(text) ? ' questions' : ''}>\n${escapeXml(text.trim())}\n</raft-playground>`;
+    : `<raft-playground${hasQuestions ? ' questions' : ''}>\n${escapeXml(text.trim())}\n</raft-playground>`;
   return `${script}\n${element}`;
 }
 

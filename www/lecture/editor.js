@@ -2,11 +2,10 @@
 
 import { html, nothing, render } from 'lit-html';
 import { encodeLink } from '../app/share-link.js';
-import { fetchScenario, fetchShipped } from '../app/shipped-scenarios.js';
+import { fetchShipped } from '../app/shipped-scenarios.js';
 import { loadWasm } from '../app/wasm.js';
 import { errorMessage } from '../model/format.js';
 import { LECTURES } from '../model/lectures.js';
-import { sceneIds } from '../model/scene-ids.js';
 import { texts as words } from './texts/en/editor.js';
 import { copyText } from '../ui/clipboard.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
@@ -14,8 +13,8 @@ import { icon } from '../ui/icons.js';
 import { pageUrl } from '../ui/page-url.js';
 import { isNewerPreference, readPreference, savePreference } from '../ui/preferences.js';
 import { saveFile } from '../ui/save-file.js';
-import { MAX_PARTS, isNewerLecture, parseLecture, readStory, writeLecture } from './lecture-file.js';
-import { followOrigins, predatesInsertedScenes } from './origins.js';
+import { MAX_PARTS, writeLecture } from './lecture-file.js';
+import { fetchStories, isNewerLecture } from './load-lecture.js';
 import { fetchLecture } from './present.js';
 import { tellRun } from './told-run.js';
 
@@ -23,13 +22,22 @@ import { tellRun } from './told-run.js';
 /** @typedef {import('../model/scenario-search.js').ListedScenario} ListedScenario */
 /** @typedef {import('./lecture-file.js').LectureFile} LectureFile */
 /** @typedef {import('./lecture-file.js').Part} Part */
-/** @typedef {ReturnType<typeof readStory>} Story */
+/** @typedef {Pick<import('../model/types.js').Outline, 'title' | 'scenes'>} Story */
 
 /** What the dialog begins with, unless the user has stored a lecture. */
 const [FIRST_LECTURE] = Object.keys(LECTURES);
 
 /** @param {Event} event */
 const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
+
+/** A story that cannot be read has no scenes, so that the user can still remove it. @param {string} text @param {App} app @returns {Story} */
+function readStory(text, app) {
+  try {
+    return app.session.wasm.read_outline(text);
+  } catch {
+    return { title: '', scenes: [] };
+  }
+}
 
 class LectureEditor {
   #app;
@@ -49,31 +57,33 @@ class LectureEditor {
     this.#app = app;
     this.#body = body;
     this.#stories = stories;
-    this.#lecture = parseLecture(example);
+    this.#lecture = app.session.wasm.read_lecture(example);
   }
 
   /** Opens the lecture of the last time, or the example. @param {string | null} saved */
   async open(saved) {
-    this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved);
-    let isOld = false;
+    const { wasm } = this.#app.session;
+    this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved, wasm);
+    let stored;
     try {
-      if (saved !== null) {
-        this.#lecture = parseLecture(saved);
-        isOld = predatesInsertedScenes(saved);
-      }
+      stored = wasm.read_lecture(saved ?? '');
     } catch {
-      // It has no parts, or is of a newer version.
+      // There is none, it has no parts, or it is of a newer version.
+      return this.#loadParts();
     }
-    await this.#loadParts(isOld);
+    const stories = await fetchStories(stored);
+    // It is saved again in the present format, in which its numbers may mean less than they did.
+    this.#lecture = wasm.prepare_lecture(saved ?? '', stories).file;
+    this.#showParts(stories);
   }
 
-  /** @param {boolean} [isOld] whether the lecture predates inserted scenes. It is saved with a format, so it must name them. */
-  async #loadParts(isOld = false) {
-    const { part } = this.#lecture;
-    this.#parts = await Promise.all(
-      part.map(async ({ scenario, text }) => readStory(text ?? (await fetchScenario(scenario ?? '')))),
-    );
-    if (isOld) this.#lecture.part = part.map((each, at) => followOrigins(each, this.#parts[at].scenes));
+  async #loadParts() {
+    this.#showParts(await fetchStories(this.#lecture));
+  }
+
+  /** @param {string[]} stories the scenario file of each part */
+  #showParts(stories) {
+    this.#parts = stories.map((text) => readStory(text, this.#app));
     this.draw();
   }
 
@@ -102,11 +112,11 @@ class LectureEditor {
     });
   }
 
-  /** @param {Part} part */
-  async add(part) {
+  /** @param {Pick<Part, 'scenario' | 'text'>} story */
+  async add(story) {
     const { length } = this.#lecture.part;
     if (length >= MAX_PARTS) return this.#tell(words.full(MAX_PARTS));
-    this.#change(() => this.#lecture.part.push(part));
+    this.#change(() => this.#lecture.part.push({ ...story, skip: [], say: {}, note: {} }));
     await this.#loadParts();
     this.#tell(words.added(this.#parts[length].title, length + 1));
   }
@@ -201,7 +211,7 @@ class LectureEditor {
   async #startFrom(name) {
     const text = await fetchLecture(name);
     this.#store(name === FIRST_LECTURE ? undefined : text);
-    this.#lecture = parseLecture(text);
+    this.#lecture = this.#app.session.wasm.read_lecture(text);
     await this.#loadParts();
   }
 
@@ -212,8 +222,6 @@ class LectureEditor {
       this.#change(
         () => (part.title = [original, ''].includes(valueOf(event).trim()) ? undefined : valueOf(event).trim()),
       );
-    const skipped = part.skip ?? [];
-    const ids = sceneIds(scenes.map(({ name }) => name));
     const button = (
       /** @type {'higher' | 'lower' | 'close'} */ shape,
       /** @type {string} */ label,
@@ -237,11 +245,11 @@ class LectureEditor {
     return html`<li>
       <details>
         <summary>
-          ${title} <span class="muted">${words.scenesOf(scenes.length - skipped.length, scenes.length)}</span>
+          ${title} <span class="muted">${words.scenesOf(scenes.length - part.skip.length, scenes.length)}</span>
         </summary>
         <label class="part-title">${words.partTitle} <input .value=${title} @change=${rename} /></label>
         <ul>
-          ${scenes.map((scene, i) => this.#sceneTemplate(part, scene, ids[i]))}
+          ${scenes.map((scene) => this.#sceneTemplate(part, scene))}
         </ul>
       </details>
       ${button('lower', words.up, () => this.#move(at, at - 1), { isPossible: at > 0 })}
@@ -250,13 +258,13 @@ class LectureEditor {
     </li>`;
   }
 
-  /** @param {Part} part @param {Story['scenes'][number]} scene @param {string} id */
-  #sceneTemplate(part, { sentence, notes }, id) {
+  /** @param {Part} part @param {Story['scenes'][number]} scene */
+  #sceneTemplate(part, { id, sentence, notes }) {
     const number = Number(id) || id;
-    const isShown = !part.skip?.includes(number);
+    const isShown = !part.skip.includes(number);
     const toggle = () =>
       this.#change(() => {
-        const others = part.skip?.filter((each) => each !== number) ?? [];
+        const others = part.skip.filter((each) => each !== number);
         part.skip = isShown ? [...others, number].sort((a, b) => parseInt(`${a}`) - parseInt(`${b}`)) : others;
       });
     /** An empty field, or the original text, restores the scenario's own text. */
@@ -273,14 +281,14 @@ class LectureEditor {
       <input type="checkbox" aria-label="${words.show}: ${sentence}" .checked=${isShown} @change=${toggle} />
       <input
         aria-label="${words.sentence} ${number}"
-        .value=${part.say?.[number] ?? sentence}
+        .value=${part.say[number] ?? sentence}
         ?disabled=${!isShown}
         @change=${write('say', sentence)}
       />
       <input
         aria-label="${words.note} ${number}"
         placeholder=${words.note}
-        .value=${part.note?.[number] ?? note}
+        .value=${part.note[number] ?? note}
         ?disabled=${!isShown}
         @change=${write('note', note)}
       />

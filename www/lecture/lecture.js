@@ -3,10 +3,8 @@
 // The projector and the presenter's window run the same lecture. Whatever happens in one of them becomes a step in their
 // common list; see shared-steps.js. Each window has its own simulation and computes the same states.
 
-import { sceneIds } from '../model/scene-ids.js';
 import { randomId } from '../ui/random-id.js';
 import { askAudience } from './ask-audience.js';
-import { readStory } from './lecture-file.js';
 import { SharedSteps } from './shared-steps.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -136,8 +134,7 @@ export class Lecture {
     const { part = -1, lecture } = this.#place ?? {};
     const { story, text = '' } = lecture?.parts[Math.max(0, Math.min(part, lecture.parts.length - 1))] ?? {};
     if (!story || this.isInterrupted || this.#hash !== this.#lastHash) return undefined;
-    const [first] = sceneIds(readStory(text).scenes.map(({ name }) => name));
-    return { story, scene: this.isPage ? first : this.#scenes.id };
+    return { story, scene: this.isPage ? this.#app.session.wasm.read_outline(text).scenes[0].id : this.#scenes.id };
   }
 
   /** The question that the audience can get after this scene. */

@@ -19,7 +19,7 @@ import { Pen } from './pen.js';
 import { PresenterPanel } from './presenter.js';
 import { fitProjector, hideIdlePointer, openChannel } from './windows.js';
 
-export { isNewerLecture } from './lecture-file.js';
+export { isNewerLecture } from './load-lecture.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */

@@ -8,7 +8,6 @@ import { findScene } from '../model/scene-ids.js';
 import { lectureTexts } from './texts/lecture.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { electionLines, entryLines } from './answers.js';
-import { readStory } from './lecture-file.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/controls.js').StageAnswer} StageAnswer */
@@ -92,7 +91,7 @@ export class Questions {
     const story = STORIES[name];
     if (story) {
       const text = await this.#load(name);
-      const names = readStory(text).scenes.map((scene) => scene.name);
+      const names = this.#app.session.wasm.read_outline(text).scenes.map((scene) => scene.name);
       await this.#openStory(text, story.start ? findScene(names, story.start) : 1);
       return;
     }

@@ -3,18 +3,21 @@
 // The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say` lines
 // between its steps. No step moves, so the story is the same run.
 
-import { parse, stringify } from 'smol-toml';
+import { editScenario } from '../app/edit-scenario.js';
 import { Session } from '../app/session.js';
 import { cleanText } from '../record/story-file.js';
 import { freshMemory, seek, tellPast, viewOf } from '../story/consequences.js';
-import { SAY } from '../story/scenes.js';
 import { texts as words } from './texts/en/editor.js';
 
 /** What comes after so many scenes is one more. */
 const MAX_SCENES = 40;
-const WAITS = /^(at|when) /;
 /** These keys open a saved run at its moment, or end it there. */
-const MOMENT_KEYS = ['opens_at', 'opens_hash', 'length', 'hash'];
+const WITHOUT_MOMENT = { opens_at: undefined, opens_hash: undefined, length: undefined, hash: undefined };
+
+/** @typedef {Pick<import('../model/types.js').ScriptLine, 'text' | 'wait'>} Line */
+
+/** @param {Line[]} lines */
+const textsOf = (lines) => lines.map(({ text }) => text);
 
 /**
  * @param {import('../app/wasm.js').Wasm} wasm
@@ -30,26 +33,33 @@ export async function tellRun(wasm, current) {
   try {
     const error = await session.open(saved);
     if (error !== undefined) throw new Error(error);
-    const file = parse(saved, { integersAsBigInt: true });
-    for (const key of MOMENT_KEYS) delete file[key];
-    file.title ||= words.myRun(session.vocabulary.title);
-    const all = session.scenario.lines;
+    const { title, scenes, lines: all } = session.outline;
+    const write = (/** @type {string[] | undefined} */ script = undefined) =>
+      editScenario(wasm, saved, {
+        ...WITHOUT_MOMENT,
+        title: title || words.myRun(session.vocabulary.title),
+        ...(script && { script: script.join('\n') }),
+      });
 
-    if (!isChanged && all.some((line) => SAY.test(line))) return stringify(file);
+    if (!isChanged && scenes.length > 0) return write();
     // After a step of the user, the rest of a script no longer fits.
     if (!isChanged) await session.travel('scene');
     const { steps, now } = session.view;
     if (steps === 0) return undefined;
-    const lines = [...all.slice(0, session.scriptPosition.next), `at ${now}us#${steps}`];
+    const { next } = session.scriptPosition;
+    /** @type {Line[]} */
+    const lines = [...all.slice(0, next), { text: `at ${now}us#${steps}`, wait: 'at' }];
 
     // The lines up to the first step of the user after the last sentence have their scenes already.
-    const lastSay = lines.map((line) => SAY.test(line)).lastIndexOf(true);
-    const start =
-      lastSay < 0 ? 0 : lines.findIndex((line, at) => at > lastSay && /^at \S+ /.test(line) && !written.has(line));
-    if (start < 0) return stringify({ ...file, script: lines.join('\n') });
+    const lastSay = scenes.filter(({ line }) => line < next).at(-1)?.line ?? -1;
+    const byUser = all
+      .slice(0, next)
+      .findIndex(({ text, wait, action }, at) => at > lastSay && wait === 'at' && action !== '' && !written.has(text));
+    const start = lastSay < 0 ? 0 : byUser;
+    if (start < 0) return write(textsOf(lines));
     /** @type {string[] | undefined} */
     const told = session.query((core) => tellLines(core, lines, start));
-    return stringify({ ...file, script: [...lines.slice(0, start), ...(told ?? [])].join('\n') });
+    return write([...textsOf(lines.slice(0, start)), ...(told ?? [])]);
   } finally {
     session.close();
   }
@@ -57,7 +67,7 @@ export async function tellRun(wasm, current) {
 
 /**
  * @param {import('../app/wasm.js').Core} core which has played the lines
- * @param {string[]} lines
+ * @param {Line[]} lines
  * @param {number} start the first line that needs a scene
  */
 function tellLines(core, lines, start) {
@@ -77,13 +87,13 @@ function tellLines(core, lines, start) {
   for (let count = 0; count < MAX_SCENES; count += 1) {
     const scene = tellPast(core, end, memory);
     const say = `say "${cleanText(scene.sentence)}"`;
-    if (scene.to >= end) return [...told, say, ...lines.slice(next)];
+    if (scene.to >= end) return [...told, say, ...textsOf(lines.slice(next))];
     ({ memory } = scene);
     const position = Math.max(next, core.script_position().next);
     // A scene can end while a line waits, but not in the middle of one such as `settle`.
-    const wait = WAITS.test(lines[position]) ? [`at ${viewOf(core).now}us#${scene.to}`] : [];
-    if (position > next || wait.length > 0) told.push(say, ...lines.slice(next, position), ...wait);
+    const wait = lines[position]?.wait ? [`at ${viewOf(core).now}us#${scene.to}`] : [];
+    if (position > next || wait.length > 0) told.push(say, ...textsOf(lines.slice(next, position)), ...wait);
     next = position;
   }
-  return [...told, `say "${words.rest}"`, ...lines.slice(next)];
+  return [...told, `say "${words.rest}"`, ...textsOf(lines.slice(next))];
 }

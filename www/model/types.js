@@ -11,6 +11,12 @@
 /** @typedef {import('../../src/wasm/wasm.js').MessageWord} MessageWord */
 /** @typedef {import('../../src/wasm/wasm.js').AdminCommandWord} AdminCommandWord */
 
+// What scripts and lectures say.
+/** @typedef {import('../../src/wasm/wasm.js').Outline} Outline */
+/** @typedef {import('../../src/wasm/wasm.js').ScriptLine} ScriptLine */
+/** @typedef {import('../../src/wasm/wasm.js').StepParts} StepParts */
+/** @typedef {import('../../src/wasm/wasm.js').LectureFile} LectureFile */
+
 // What a view shows.
 /** @typedef {import('../../src/wasm/wasm.js').NodeCard} NodeCard */
 /** @typedef {import('../../src/wasm/wasm.js').NodeView} NodeView */

@@ -157,7 +157,7 @@ export class Views {
     ]);
     await this.#show('stage');
     const file = text ?? (name ? await fetchLecture(name) : undefined);
-    if (isNewerLecture(file)) return this.#refuse(NEWER.lecture);
+    if (isNewerLecture(file, this.#app.session.wasm)) return this.#refuse(NEWER.lecture);
     this.#door?.close();
     this.#lecture = await openLecture(this.#app, this.#stage, this.#page, { name, text: file, presenter, projector });
     // Lecture halls have bad networks.
@@ -220,7 +220,8 @@ export class Views {
     const { session } = this.#app;
     const { id, current } = this.#scenes;
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [current] : [] };
-    const moment = { story: this.#visibleStory, scene: id, text: session.script(), recording };
+    const hasQuestions = session.outline.questions.length > 0;
+    const moment = { story: this.#visibleStory, scene: id, text: session.script(), hasQuestions, recording };
     openEmbed(find('dialogs'), this.#current === 'stage' ? this.#page : undefined, moment);
   }
 

@@ -9,6 +9,8 @@ import { isOvertaken } from '../story/situation.js';
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
 /** @typedef {import('./texts.js').Words} Words */
 
+/** The text of a step, with its parts if it is a valid one. @typedef {{ text: string } & Partial<import('../model/types.js').StepParts>} Step */
+
 /** A second consequence is told only if the caption stays this short. */
 const SHORT = 64;
 
@@ -27,17 +29,15 @@ function follows({ nodes }, id, leader) {
 /**
  * What a step is called on its card, and its sentence.
  *
- * @param {string} step
+ * @param {Step} step
  * @param {View} before
  * @param {Words} words
  * @returns {string[]}
  */
-export function describeStep(step, before, { steps }) {
-  const [verb, first = '', ...rest] = step.split(' ');
-  const ends = first.split(/--|->|#/);
+export function describeStep({ text, verb, arguments: [first = '', ...rest] = [], link, groups }, before, { steps }) {
+  if (text === '') return steps.wait;
+  const asTyped = [text, `${text}.`];
   switch (verb) {
-    case '':
-      return steps.wait;
     case 'crash':
       return steps.crash(first, findLeader(before)?.id === first && !isOvertaken(before, first));
     case 'restart':
@@ -49,36 +49,34 @@ export function describeStep(step, before, { steps }) {
     case 'timeout':
       return rest.length > 0 ? steps.timer(first, rest[0]) : steps.timeout(first);
     case 'partition': {
-      const named = [first, ...rest]
-        .join(' ')
-        .split('|')
-        .map((side) => side.trim().split(' '));
-      const others = before.nodes.map(({ id }) => id).filter((id) => !named.flat().includes(id));
-      const sides = (others.length > 0 ? [...named, others] : named).sort((a, b) => a.length - b.length);
+      if (!groups) return asTyped;
+      const others = before.nodes.map(({ id }) => id).filter((id) => !groups.flat().includes(id));
+      const sides = [...groups, ...(others.length > 0 ? [others] : [])].sort((a, b) => a.length - b.length);
       return sides.length > 1 ? steps.partition(sides) : steps.healAll;
     }
     case 'heal':
     case 'cut':
-      if (ends.length < 2) return verb === 'heal' ? steps.healAll : steps.cutAll;
-      return steps[first.includes('->') ? /** @type {const} */ (`${verb}OneWay`) : verb](ends[0], ends[1]);
+      if (first === '' || first === 'all') return verb === 'heal' ? steps.healAll : steps.cutAll;
+      return link
+        ? steps[link.is_one_way ? /** @type {const} */ (`${verb}OneWay`) : verb](link.from, link.to)
+        : asTyped;
     case 'deliver':
     case 'drop':
     case 'duplicate':
     case 'delay':
-      return steps[verb](ends[0], ends[1]);
+      return link ? steps[verb](link.from, link.to) : asTyped;
     case 'put':
       return steps.put(`${rest[0]}=${rest[1]}`);
     case 'get':
     case 'delete':
       return steps[verb](rest[0]);
     default:
-      return [step, `${step}.`];
+      return asTyped;
   }
 }
 
-/** What has become of the request that this step has sent. @param {string} step @param {View} before @param {View} after @param {Words} words */
-function describeAnswer(step, before, after, { outcomes }) {
-  const [verb, id] = step.split(' ');
+/** What has become of the request that this step has sent. @param {Step} step @param {View} before @param {View} after @param {Words} words */
+function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
   const [earlier, client] = [before, after].map(({ clients }) => clients.find((each) => each.id === id));
   if (!earlier || !client) return undefined;
   const { last, running, queued } = client;
@@ -123,14 +121,14 @@ function describeChanges(before, after, { outcomes }) {
   ];
 }
 
-/** @param {import('./story-file.js').Scene} scene @param {View} before @param {View} after @param {Words} words */
+/** @param {{ step: Step, isHeld?: boolean }} scene @param {View} before @param {View} after @param {Words} words */
 export function writeCaption({ step, isHeld }, before, after, words) {
   const [, action] = describeStep(step, before, words);
   if (isHeld) return action;
   const answer = describeAnswer(step, before, after, words);
   if (answer) return `${action} ${answer}`;
   const [first, second] = describeChanges(before, after, words);
-  const [, subject] = /^(?:restart|resume) (\S+)/.exec(step) ?? [];
+  const subject = step.verb === 'restart' || step.verb === 'resume' ? step.arguments?.[0] : undefined;
   if (subject && first === words.outcomes.catchesUp([subject])) return words.outcomes.rejoins(action);
   // Without a change there is a leader, and it has led before.
   const id = findLeader(after)?.id ?? '';

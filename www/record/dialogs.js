@@ -162,7 +162,7 @@ export async function showResult(host, { result: words }, draft, { onTitle, addT
     const { text } = draft;
     try {
       const fragment = await encodeLink(text);
-      if (text === draft.text) [link, done] = [url.href + (/^ask /m.test(text) ? '&questions' : '') + fragment, {}];
+      if (text === draft.text) [link, done] = [url.href + (draft.hasQuestions ? '&questions' : '') + fragment, {}];
     } catch (error) {
       done = { link: errorMessage(error) };
     }
@@ -204,7 +204,7 @@ export async function showResult(host, { result: words }, draft, { onTitle, addT
         </label>
         ${section('link', link, 1, link ? html`<a href=${link} target="_blank">${words.watch}</a>` : nothing)}
         ${section('file', draft.text, 6, html`<button type="button" @click=${save}>${words.save}</button>`)}
-        ${section('figure', elementSnippet({ text: draft.text }), 2)}
+        ${section('figure', elementSnippet({ text: draft.text, hasQuestions: draft.hasQuestions }), 2)}
         <section>
           <h3>${words.lecture}</h3>
           <button type="button" @click=${addToLecture}>${words.addToLecture}</button>

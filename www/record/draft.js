@@ -6,7 +6,7 @@
 import { frameOf } from '../stage/frame.js';
 import { recorderTexts } from './texts.js';
 import { describeStep, writeCaption } from './captions.js';
-import { findOffer, isPrediction, offerQuestions } from './offers.js';
+import { findOffer, offerQuestions } from './offers.js';
 import { playOut } from './play-out.js';
 import { MAX_SCENES, askLine, cleanText, newStory, readStory, writeStory } from './story-file.js';
 
@@ -19,6 +19,7 @@ import { MAX_SCENES, askLine, cleanText, newStory, readStory, writeStory } from 
  * What happens in a scene.
  *
  * @typedef {object} Played
+ * @property {import('./captions.js').Step} step
  * @property {string} label of its action
  * @property {string} caption the prewritten one
  * @property {string} outcome the prewritten caption in English, whatever the language of the page is
@@ -78,7 +79,7 @@ export class Draft {
   /** Whether the question of a scene lacks the next scene, which has its answer. @param {number} at */
   lacksAnswer(at) {
     const { question } = this.story.scenes[at];
-    return question !== undefined && isPrediction(question) && this.#nextOf(at) < 0;
+    return this.#nextOf(at) < 0 && findOffer(this.#offersAt(at), question)?.isPrediction === true;
   }
 
   /** Whether the question of a scene is about something that the scene no longer has. @param {number} at */
@@ -102,15 +103,24 @@ export class Draft {
     return this.story.title || labels.slice(0, 3).join(' · ') || this.#words.untitled;
   }
 
-  /** The scenario file. It has only the scenes that can be played, and only questions that fit and have an answer. */
-  get text() {
-    const scenes = this.story.scenes.flatMap(({ step, question }, at) => {
+  /** The scenes that can be played, with the questions that fit and have an answer. */
+  get #writtenScenes() {
+    return this.story.scenes.flatMap(({ step, question }, at) => {
       const { until, refusal } = this.played[at];
       const offer = this.lacksAnswer(at) ? undefined : findOffer(this.#offersAt(at), question);
       const asked = offer && question && { ...offer, text: question.text };
       return refusal ? [] : { caption: this.captionOf(at), step, until, question: asked };
     });
-    return writeStory(this.title, this.story.servers, scenes);
+  }
+
+  /** The scenario file. */
+  get text() {
+    return writeStory(this.title, this.story.servers, this.#writtenScenes);
+  }
+
+  /** Whether the file asks anything. */
+  get hasQuestions() {
+    return this.#writtenScenes.some(({ question }) => question);
   }
 
   // ------------------------------------------------------------------------------------------------ changes
@@ -122,7 +132,7 @@ export class Draft {
 
   /** Takes the story of a file. @param {string} text @returns {Promise<boolean>} false if the recorder has not written it so */
   async openFile(text) {
-    const file = readStory(text);
+    const file = readStory(this.#session.wasm, text);
     if (!file) return false;
     const scenes = file.scenes.map(({ step, until, question }) => ({ step, isHeld: until === undefined, question }));
     const story = { title: file.title, servers: file.servers, scenes };
@@ -133,7 +143,7 @@ export class Draft {
         ({ condition }) => condition === question?.condition,
       );
       const caption = ownCaption(file.scenes[at].caption, played[at]);
-      return { ...scene, caption, question: offer && question && { ...offer, text: question.text } };
+      return { ...scene, caption, question: offer && question && { ...question, entry: offer.entry } };
     });
     if (withWords.some(({ question }, at) => !question && scenes[at].question)) return false;
     this.#keep({ ...story, scenes: withWords }, played, played.length - 1);
@@ -227,7 +237,7 @@ export class Draft {
     for (const at of next < 0 ? [now] : [now, next]) {
       await this.#reach(this.story, this.played.slice(0, at + 1));
       for (const offer of offers) {
-        if (isPrediction(offer) === (at === next)) answers.set(offer, this.#session.grade(askLine(offer)));
+        if (offer.isPrediction === (at === next)) answers.set(offer, this.#session.grade(askLine(offer)));
       }
     }
     return offers.map((offer) => ({ ...offer, answer: answers.get(offer) }));
@@ -271,16 +281,17 @@ export class Draft {
     const session = this.#session;
     const words = this.#words;
     const before = session.view;
-    const still = { frames: [frameOf(before)], view: before };
+    const step = { text: scene.step, ...session.wasm.read_step(scene.step, session.vocabulary.protocol) };
+    const still = { step, frames: [frameOf(before)], view: before };
     /** @param {(words: import('./texts.js').Words) => string} write */
     const told = (write) => ({ caption: write(words), outcome: write(recorderTexts('en')) });
     if (isFirst) return { label: words.start, ...told((each) => each.startCaption(before.nodes.length)), ...still };
-    const [label] = describeStep(scene.step, before, words);
+    const [label] = describeStep(step, before, words);
     const error = scene.step ? session.apply(scene.step) : undefined;
     if (error !== undefined)
       return {
         label,
-        ...told((each) => describeStep(scene.step, before, each)[1]),
+        ...told((each) => describeStep(step, before, each)[1]),
         refusal: this.#translate(error, session.refusalOf(error)).replace(/: expected .*/, ''),
         ...still,
       };
@@ -288,7 +299,14 @@ export class Draft {
     const until = scene.isHeld ? undefined : session.view.now;
     const frames = await session.recordViews(before.steps, session.view.steps, frameOf);
     const { view } = session;
-    return { label, ...told((each) => writeCaption(scene, before, view, each)), frames, view, until };
+    return {
+      step,
+      label,
+      ...told((each) => writeCaption({ ...scene, step }, before, view, each)),
+      frames,
+      view,
+      until,
+    };
   }
 
   /** Plays the consequences of an action, as far as one scene can show them. @param {number} from the steps before it */

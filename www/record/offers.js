@@ -6,6 +6,7 @@ import { requestText } from '../stage/frame.js';
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('./texts.js').Words} Words */
 /** @typedef {import('./story-file.js').Question} Question */
+/** `isPrediction`: whether the next scene has the answer. @typedef {Question & { isPrediction: boolean }} Offer */
 
 const KEYS = 'xyzabcdefghijklmnopqrstuvw';
 
@@ -27,9 +28,9 @@ export function offerActions(view, { actions }) {
   ];
 }
 
-/** A write with a key that the story has not used: `y=2`. @param {{ step: string }[]} scenes */
+/** A write with a key that the story has not used: `y=2`. @param {{ step: import('./captions.js').Step }[]} scenes */
 export function offerWrite(scenes) {
-  const used = scenes.flatMap(({ step }) => /^put \S+ (\S+)/.exec(step)?.[1] ?? []);
+  const used = scenes.flatMap(({ step }) => (step.verb === 'put' ? [step.arguments?.[1]] : []));
   return `${[...KEYS].find((key) => !used.includes(key)) ?? `k${used.length}`}=${used.length + 1}`;
 }
 
@@ -47,16 +48,13 @@ export function writeStep(typed, view, { client, to = findLeader(view)?.id } = {
   return key && `put ${id} ${key} ${value}${to ? ` to ${to}` : ''}`;
 }
 
-/** Whether the next scene has the answer. @param {Question} question */
-export const isPrediction = ({ condition }) => !condition.startsWith('now ');
-
 /** The index in a condition changes with the scenes before it. @param {Question} question */
 const kindOf = ({ condition, entry = '' }) => `${condition.replace(/committed \d+/, 'committed')} ${entry}`;
 
 /** @template {Question} T @param {T[]} offers @param {Question} [question] in any words */
 export const findOffer = (offers, question) => question && offers.find((offer) => kindOf(offer) === kindOf(question));
 
-/** @param {View} view at the end of the scene @param {Words} words @returns {Question[]} */
+/** @param {View} view at the end of the scene @param {Words} words @returns {Offer[]} */
 export function offerQuestions(view, { questions }) {
   const slots = view.nodes.flatMap(({ node }) => node.slots);
   const newest = slots.filter(({ index }) => index === view.last_slot);
@@ -64,13 +62,19 @@ export function offerQuestions(view, { questions }) {
   const isAlone = newest.length > 0 && newest.every(({ digest }) => digest === newest[0].digest);
   const entry = isAlone ? requestText(newest[0].text) : '';
   const candidates = view.nodes.filter(({ up, node }) => up && node.mark === 'seeking');
-  return [
+  const aboutNow = [
     { text: questions.electable, condition: 'now electable ?' },
     ...(entry ? [{ text: questions.isCommitted(entry), condition: `now committed ${view.last_slot}`, entry }] : []),
     ...(view.last_slot > 1 ? [{ text: questions.committed, condition: 'now committed ?' }] : []),
+  ];
+  const predictions = [
     { text: questions.willBeLeader, condition: 'leader' },
     { text: questions.willLead, condition: 'leader ?' },
     ...candidates.map(({ id }) => ({ text: questions.willVote(id), condition: `vote ? = ${id}` })),
     { text: questions.willCommit, condition: `committed ${view.committed + 1}` },
+  ];
+  return [
+    ...aboutNow.map((question) => ({ ...question, isPrediction: false })),
+    ...predictions.map((question) => ({ ...question, isPrediction: true })),
   ];
 }

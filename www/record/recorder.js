@@ -151,7 +151,7 @@ class Recorder {
   }
 
   get #offeredWrite() {
-    return offerWrite(this.#draft.story.scenes);
+    return offerWrite(this.#draft.played);
   }
 
   /** @param {Thing} thing @param {{ x: number, y: number }} at */

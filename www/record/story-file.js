@@ -5,8 +5,7 @@
 //   at 254.108ms
 //   ask "Which servers could lead now?" now electable ?
 
-import { parse } from 'smol-toml';
-import { SAY } from '../story/scenes.js';
+import { tomlText } from '../model/toml.js';
 
 /**
  * A scene as the user has made it. Everything else follows from playing it.
@@ -19,6 +18,7 @@ import { SAY } from '../story/scenes.js';
  */
 
 /** @typedef {{ text: string, condition: string, entry?: string }} Question `condition` as in an `ask` line; `entry` is the one that it names */
+/** @typedef {import('../app/wasm.js').Wasm} Wasm */
 /** @typedef {{ title: string, servers: number, scenes: Scene[] }} Story */
 /** @typedef {{ caption: string, step: string, until?: number, question?: Question }} WrittenScene `until` is in microseconds */
 
@@ -31,8 +31,6 @@ export const SERVER_COUNTS = [3, 4, 5, 7];
 const FORMATS = [5, 4];
 /** Every story begins with a leader. */
 const PRELUDE = ['timeout n1', 'settle'];
-const ASK = /^ask "(.*)" ([^"]+)$/;
-const UNTIL = /^at ([\d.]+)ms$/;
 
 /** @param {number} servers @returns {Story} */
 export const newStory = (servers) => ({ title: '', servers, scenes: [{ step: '', isHeld: true }] });
@@ -44,12 +42,9 @@ export const cleanText = (text) =>
 /** @param {Question} question */
 export const askLine = ({ text, condition }) => `ask "${text}" ${condition}`;
 
-/** @param {string} text */
-const escape = (text) => text.replace(/["\\]/g, '\\$&');
-
 /** The last entry of a scenario file. Between ''' nothing needs an escape, but nothing can have one. @param {string} lines */
 const scriptEntry = (lines) =>
-  lines.includes("'''") ? `script = """\n${escape(lines)}\n"""\n` : `script = '''\n${lines}\n'''\n`;
+  lines.includes("'''") ? `script = ${tomlText(lines)}\n` : `script = '''\n${lines}\n'''\n`;
 
 /** @param {string} title @param {number} servers @param {WrittenScene[]} scenes */
 export function writeStory(title, servers, scenes) {
@@ -61,7 +56,7 @@ export function writeStory(title, servers, scenes) {
   ]);
   const settings = [
     `format = ${FORMATS[0]}`,
-    `title = "${escape(title)}"`,
+    `title = ${tomlText(title)}`,
     `num_nodes = ${servers}`,
     'num_clients = 3',
     'noop = false',
@@ -70,39 +65,42 @@ export function writeStory(title, servers, scenes) {
   return `${settings.join('\n')}\n${scriptEntry([PRELUDE, ...blocks].map((lines) => lines.join('\n')).join('\n\n'))}`;
 }
 
+/** The entries of a file as they are typed. @param {Wasm} wasm @param {string} text */
+function entriesOf(wasm, text) {
+  const { format, script = '', ...others } = Object.fromEntries(wasm.scenario_entries(text));
+  const lines = String(script)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const content = JSON.stringify(Object.entries({ ...others, title: '', lines }).sort());
+  return { format: Number(format), servers: Number(others.num_nodes), lines, content };
+}
+
 /**
  * The scenes of a file that has the form of a recorded one.
  *
+ * @param {Wasm} wasm
  * @param {string} text
  * @returns {{ title: string, servers: number, scenes: WrittenScene[] } | undefined} undefined if the recorder would lose a
  *   setting or a line of it
  */
-export function readStory(text) {
+export function readStory(wasm, text) {
   try {
-    const { title = '', ...file } = parse(text);
-    if (!FORMATS.some((format) => format === file.format)) return undefined;
-    const linesOf = (/** @type {unknown} */ script) =>
-      String(script)
-        .split('\n')
-        .map((line) => line.trim())
-        .filter(Boolean);
+    const { title, lines } = wasm.read_outline(text);
+    const { format, servers, lines: typed, content } = entriesOf(wasm, text);
     /** @type {WrittenScene[]} */
     const scenes = [];
-    for (const line of linesOf(file.script).slice(PRELUDE.length)) {
-      const [say, ask, until] = [SAY, ASK, UNTIL].map((pattern) => pattern.exec(line));
+    for (const [index, { kind, sentence = '', condition = '', at }] of [...lines.entries()].slice(PRELUDE.length)) {
       const scene = scenes[scenes.length - 1];
-      if (say) scenes.push({ caption: cleanText(say[2]), step: '' });
-      else if (ask) scene.question = { text: cleanText(ask[1]), condition: ask[2] };
-      else if (until) scene.until = Math.round(Number(until[1]) * 1000);
-      else scene.step = line;
+      if (kind === 'say') scenes.push({ caption: cleanText(sentence), step: '' });
+      else if (kind === 'ask') scene.question = { text: cleanText(sentence), condition };
+      else if (kind === 'wait') scene.until = at;
+      else scene.step = typed[index];
     }
-    const story = { title: cleanText(String(title)), servers: Number(file.num_nodes), scenes };
-    /** @param {Record<string, unknown>} table */
-    const contentOf = (table) =>
-      JSON.stringify(Object.entries({ ...table, format: 0, title: '', script: linesOf(table.script) }).sort());
-    const isSame = contentOf(file) === contentOf(parse(writeStory('', story.servers, scenes)));
-    return isSame && SERVER_COUNTS.includes(story.servers) && scenes.length <= MAX_SCENES && scenes[0].step === ''
-      ? story
+    const isSame = content === entriesOf(wasm, writeStory('', servers, scenes)).content;
+    const isKnown = FORMATS.includes(format) && SERVER_COUNTS.includes(servers);
+    return isSame && isKnown && scenes.length <= MAX_SCENES && scenes[0].step === ''
+      ? { title: cleanText(title), servers, scenes }
       : undefined;
   } catch {
     return undefined;

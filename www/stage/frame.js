@@ -68,6 +68,7 @@ import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/memb
  * @property {string} id
  * @property {string} [to] the node that it talks to
  * @property {string} [request]
+ * @property {string} [wanted] the key whose value it waits for
  * @property {string} [answer] missing while it waits
  * @property {boolean} [isOk]
  * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
@@ -256,9 +257,9 @@ function countsOf({ id, node }) {
 /** @param {ClientCard} client @returns {FrameClient} */
 function frameClient({ id, running, last, leader }) {
   const to = running?.to ?? leader;
-  if (running) return { id, to, request: requestText(running.text) };
+  const [verb, key] = (running ?? last)?.text.split(' ') ?? [];
+  if (running) return { id, to, request: requestText(running.text), ...(verb === 'get' && { wanted: key }) };
   if (!last) return { id, to };
-  const [verb, key] = last.text.split(' ');
   const request = requestText(last.text);
   if (last.ok) {
     return {

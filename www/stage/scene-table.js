@@ -64,22 +64,25 @@ class Describer {
     const cuts = end.cuts.map((cut) => cut.split('->'));
     const isInside = (/** @type {string[]} */ ends) =>
       (groups.length > 1 ? groups : [ids]).some((group) => ends.every((id) => group.includes(id)));
-    const timers = Object.entries(end.timers).map(
-      ([id, timer]) => `${id} ${Math.round(100 * (leftOf(timer, end) ?? 0))}%`,
-    );
+    const timers = Object.entries(end.timers).map(([id, timer]) => ({
+      id,
+      left: Math.round(100 * (leftOf(timer, end) ?? 0)),
+    }));
+    const timerList = timers.map(({ id, left }) => `${id} ${left}%`).join(', ');
     return [
       ...(groups.length > 1 ? [words.split(groups)] : []),
       ...cuts.filter(isInside).map(([from, to]) => words.cut(from, to)),
       ...end.nodes.flatMap(({ name, counts }) =>
         counts.length > 1 ? counts.map((count, i) => words.group(name, i === 0, count)) : [],
       ),
-      ...end.clients.flatMap(({ id, request, answer, failure = '' }, i) => {
+      ...end.clients.flatMap(({ id, request, wanted, answer, failure = '' }, i) => {
         if (request === undefined || (answer !== undefined && answer === start.clients[i]?.answer)) return [];
+        if (wanted !== undefined) return words.reads(id, wanted);
         return answer === undefined
           ? words.waits(id, request)
           : words.answered(id, failure ? answer.replace(failure, this.#translate(failure)) : answer);
       }),
-      ...(timers.some((text) => !text.endsWith(' 100%')) ? [words.timers(timers.join(', '))] : []),
+      ...(timers.some(({ left }) => left !== 100) ? [words.timers(timerList)] : []),
     ];
   }
 

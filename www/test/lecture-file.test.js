@@ -4,10 +4,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { LECTURES } from '../model/lectures.js';
-import { parse } from 'smol-toml';
-import { applyPart, parseLecture, readStory, writeLecture } from '../lecture/lecture-file.js';
-import { loadLecture } from '../lecture/load-lecture.js';
-import { wasm } from './packages.js';
+import { writeLecture } from '../lecture/lecture-file.js';
+import { isNewerLecture, loadLecture } from '../lecture/load-lecture.js';
+import { applyPart, wasm } from './packages.js';
 
 /** @param {string} path */
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
@@ -17,17 +16,17 @@ test('the shipped lectures consist of scenarios that are told in scenes', () => 
   assert.deepEqual(readdirSync(new URL('../lecture/lectures', import.meta.url)).sort(), files.sort());
   for (const [name, title] of Object.entries(LECTURES)) {
     const text = read(`lecture/lectures/${name}.toml`);
-    assert.equal(parseLecture(text).title, title);
+    assert.equal(wasm.read_lecture(text).title, title);
     assert.ok(wasm.is_lecture(text), name);
-    for (const { scenario, skip = [] } of parseLecture(text).part) {
-      const { scenes } = readStory(read(`scenarios/${scenario}.toml`));
+    for (const { scenario, skip = [] } of wasm.read_lecture(text).part) {
+      const { scenes } = wasm.read_outline(read(`scenarios/${scenario}.toml`));
       assert.ok(scenes.length > skip.length, `${name}: ${scenario}`);
     }
   }
 });
 
 test('the first lecture teaches the election restriction before Figure 8, which relies on it', () => {
-  const parts = parseLecture(read('lecture/lectures/ten_minutes.toml')).part.map(({ scenario }) => scenario);
+  const parts = wasm.read_lecture(read('lecture/lectures/ten_minutes.toml')).part.map(({ scenario }) => scenario);
   assert.deepEqual(
     parts.filter((name) => /restriction|figure_8/.test(name)),
     ['election_restriction', 'figure_8_overwritten', 'figure_8_committed'],
@@ -37,35 +36,40 @@ test('the first lecture teaches the election restriction before Figure 8, which 
 test('a shipped lecture fits into about ten minutes, at seven seconds for a scene', async () => {
   for (const name of Object.keys(LECTURES)) {
     const { parts } = await load(read(`lecture/lectures/${name}.toml`));
-    const minutes = (parts.flatMap(({ text }) => readStory(text).scenes).length * 7) / 60;
+    const minutes = (parts.flatMap(({ text }) => wasm.read_outline(text).scenes).length * 7) / 60;
     assert.ok(minutes <= 11, `${name} takes ${minutes} minutes: leave out scenes with \`skip\``);
   }
 });
 
 test('a part can leave out scenes, and say something else', () => {
   const text = read('scenarios/election.toml');
-  const { scenes } = readStory(text);
+  const { scenes } = wasm.read_outline(text);
   const changed = applyPart(text, { skip: [2], say: { 3: 'My "own"\nsentence. \\o/' }, note: { 1: 'Welcome!' } });
   assert.deepEqual(
-    readStory(changed).scenes.map(({ sentence }) => sentence),
+    wasm.read_outline(changed).scenes.map(({ sentence }) => sentence),
     [scenes[0].sentence, 'My "own" sentence. \\o/', ...scenes.slice(3).map(({ sentence }) => sentence)],
   );
-  assert.deepEqual(readStory(changed).scenes[0].notes, ['Welcome!']);
+  assert.deepEqual(wasm.read_outline(changed).scenes[0].notes, ['Welcome!']);
   // What happens in a scene that is left out still happens.
   const stepsOf = (/** @type {string} */ scenario) =>
-    String(parse(scenario).script)
-      .split('\n')
-      .filter((line) => line !== '' && !/^(say|note|ask|expect) /.test(line));
+    wasm.read_outline(scenario).lines.filter(({ kind }) => kind !== 'say' && kind !== 'note');
   assert.deepEqual(stepsOf(changed), stepsOf(text));
 });
 
 test('a lecture is the same after it was saved', () => {
-  const lecture = parseLecture(`title = "T"\nend = "E"
+  const lecture = wasm.read_lecture(`title = "T"\nend = "E"
     [[part]]\nscenario = "election"\nskip = [2]\nsay = { 3 = "Hello." }
     [[part]]\ntext = "script = 'say \\"x\\"'"`);
-  assert.deepEqual(parseLecture(writeLecture(lecture)), lecture);
+  assert.deepEqual(wasm.read_lecture(writeLecture(lecture)), lecture);
   assert.ok(wasm.is_lecture(writeLecture(lecture)));
   assert.match(writeLecture(lecture), /^format = 1\n/);
+});
+
+test('any text of a lecturer survives saving', () => {
+  const typed = "a \"b\" \\ ''' \n\t\0\x7f 😀";
+  const part = [{ scenario: 'x', title: typed, skip: [2, '2a'], say: { '1a': typed }, note: { 3: typed } }];
+  const lecture = { title: typed, subtitle: '', end: 'half \ud83d', part };
+  assert.deepEqual(wasm.read_lecture(writeLecture(lecture)), { ...lecture, end: 'half \ufffd' });
 });
 
 test('a wrong lecture is refused with a sentence', () => {
@@ -84,7 +88,7 @@ test('a wrong lecture is refused with a sentence', () => {
     ['[[part]', /cannot be read, in line 1/],
     ['[[part]]\nscenario = "x"\n'.repeat(51), /51 parts, the maximum is 50/],
   ]) {
-    assert.throws(() => parseLecture(String(text)), { message: expected });
+    assert.throws(() => wasm.read_lecture(String(text)), { message: expected });
   }
 });
 
@@ -99,7 +103,7 @@ say = { 3 = "Hello, you." }
 [[part]]
 text = """script = 'say "Mine."'"""
 say = { 1 = "Yours." }`;
-  const resultOf = ({ parts, ...rest }) => ({ ...rest, parts: parts.map(({ text }) => readStory(text)) });
+  const resultOf = ({ parts, ...rest }) => ({ ...rest, parts: parts.map(({ text }) => wasm.read_outline(text)) });
   const expected = resultOf(await load(clean));
   assert.deepEqual([expected.warnings, expected.parts[1].scenes[0].sentence], [[], 'Yours.']);
   for (const [from, to] of [
@@ -111,6 +115,9 @@ say = { 1 = "Yours." }`;
     ['[2]', '["2"]'],
     ['"leader_crash"', '"ｌeader_crash."'],
     ['[2]', '2'],
+    ['[2]', '0.2e1'],
+    ['title =', 'format = true\ntitle ='],
+    ['"leader_crash"', '"𝐥eader_crash"'],
     ['"Hello, you."', '“Hello, you.”'],
     ['say "Mine."', 'Say “Mine.” # mine'],
   ]) {
@@ -124,6 +131,20 @@ test('a lecture with a misspelt key or a missing scene opens, and says so', asyn
   assert.equal(warnings.length, 2);
   assert.match(warnings[0], /^`notes` in part 1 is ignored: .*Did you mean `note`\?$/);
   assert.match(warnings[1], /^Scene 40 of `say` in part 1 is ignored: its story has the scenes 1 to \d+\.$/);
+});
+
+test('a wrong story spoils only its part, and the title page says so', async () => {
+  const { parts, warnings } = await load('[[part]]\ntext = "num_nodes = 99"\n[[part]]\nscenario = "election"');
+  assert.deepEqual([parts[0].text, parts[1].story], ['num_nodes = 99', 'election']);
+  assert.match(warnings.join('\n'), /^The text of part 1 is wrong in line 1, column 13: .*out of range.*$/);
+});
+
+test('a lecture is known as one, and as a newer one, even if it cannot be read', () => {
+  assert.ok(wasm.is_lecture('title = [1 2]\n[[part]]\nscenario = "x"'));
+  assert.deepEqual(
+    ['format = 2', 'format = 1', 'format = 0', null].map((text) => isNewerLecture(text, wasm)),
+    [true, false, false, false],
+  );
 });
 
 test('a shipped or a stored lecture gets no warning', async () => {
@@ -143,11 +164,11 @@ test('the page reads a lecture as the master does', async () => {
       continue;
     }
     const { parts, ...rest } = await loading;
-    const scriptOf = (part) => String(parse(part.text).script ?? '').trim();
+    const scriptOf = (part) => wasm.read_outline(part.text).lines.map((line) => line.text);
     const shown = parts.map((part, at) =>
       'story' in expected.parts[at]
         ? { story: part.story ?? null }
-        : { title: part.title, script: scriptOf(part).replaceAll('\n', ' | ') },
+        : { title: part.title, script: scriptOf(part).join(' | ') },
     );
     assert.deepEqual({ ...rest, parts: shown }, { title: '', subtitle: '', end: '', warnings: [], ...expected }, text);
   }

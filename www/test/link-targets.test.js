@@ -11,11 +11,11 @@ import { ruleListsOf } from '../../tools/lesson-end.mjs';
 import { recordStories } from '../../tools/recordings.mjs';
 import { parseResult } from '../course/exam.js';
 import { rightAnswers } from '../course/progress.js';
-import { applyPart, readStory } from '../lecture/lecture-file.js';
 import { findScene } from '../model/scene-ids.js';
 import { useStorage } from './fake-storage.js';
 import * as targets from './link-targets.js';
 import { releasedFiles } from './released-files.js';
+import { applyPart, wasm } from './packages.js';
 
 /** What has come since the last release. */
 const GOLDEN = 'tests/golden/link-targets.txt';
@@ -58,7 +58,7 @@ test('a story can get scenes and other words, but only in a way that keeps its n
     await recordStories(folder, join(folder, 'pkg/recordings'));
     return targets.findChanges(before, await targets.storyTargets(folder)).join('\n');
   };
-  const { scenes } = readStory(original);
+  const { scenes } = wasm.read_outline(original);
   const positionOf = (all, id) =>
     findScene(
       all.map(({ name }) => name),
@@ -74,9 +74,9 @@ test('a story can get scenes and other words, but only in a way that keeps its n
   const edited = original.replace(third, 'say 2z "New."\nsay "Other words."');
   assert.equal(await changesOf(edited), '');
 
-  const now = readStory(edited).scenes;
+  const now = wasm.read_outline(edited).scenes;
   assert.equal(now[positionOf(now, '3') - 1].sentence, 'Other words.');
-  const sentencesOf = (part) => readStory(applyPart(edited, part)).scenes.map(({ sentence }) => sentence);
+  const sentencesOf = (part) => wasm.read_outline(applyPart(edited, part)).scenes.map(({ sentence }) => sentence);
   const all = sentencesOf({});
   assert.deepEqual(
     sentencesOf({ say: { 3: 'Mine.' } }),
@@ -106,7 +106,7 @@ test('lessons can be added, moved and rewritten, and progress and results still 
 
   const [question, dropped] = exam.questions;
   await edit(`> ${question.slice(0, 20)}`, `> Now: ${question.slice(0, 20)}`);
-  assert.match(await changes(), /is gone. Add its name to www\/teach\/learn\/renamed-questions.js/);
+  assert.match(await changes(), /is gone. Add its name to www\/course\/renamed-questions.js/);
   const renamed = { [exam.name]: { 'question-1': question, [question]: `Now: ${question}`, [dropped]: '' } };
   assert.equal(await changes(renamed), '');
   useStorage({ 'raft-playground.lessons': JSON.stringify({ [exam.name]: { right: ['question-1', dropped] } }) });

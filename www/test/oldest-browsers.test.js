@@ -19,8 +19,6 @@ const NEWER_IN_SCRIPTS = {
   '.adoptedStyleSheets': 'element/shadow-styles.js uses <style> instead',
   'new CSSStyleSheet': 'the same',
   '.replaceSync': 'the same',
-  '.isWellFormed': 'smol-toml calls it only to write TOML, and only if it exists',
-  '.toWellFormed': 'the same',
   '.captureStackTrace': 'fflate calls it only if it exists',
   CompressionStream: 'app/share-link.js says that it is missing',
   DecompressionStream: 'the same',

@@ -65,7 +65,8 @@ test('a lecture is known by its parts, however they are written', () => {
   for (const text of ['  [[part]]', '\ufeff[[ Part ]]', 'a = 1\r[part]', 'part = [{ scenario = "election" }]']) {
     assert.ok(wasm.is_lecture(text), text);
   }
-  for (const text of ['# [[part]]', 'story = """\n[[part]]\n"""', '[partition]']) assert.ok(!wasm.is_lecture(text), text);
+  for (const text of ['# [[part]]', 'story = """\n[[part]]\n"""', '[partition]'])
+    assert.ok(!wasm.is_lecture(text), text);
 });
 
 test('a damaged scenario opens or gets an error, and nothing else happens', () => {

@@ -1,6 +1,7 @@
 // The wasm package of the page, for tests in Node.
 
 import { readFileSync } from 'node:fs';
+import { writeLecture } from '../lecture/lecture-file.js';
 import * as exported from '../pkg/raft/raft.js';
 
 export const { memory } = exported.initSync({
@@ -13,3 +14,9 @@ export const wasm = { ...exported, memory };
 
 /** Opens a scenario at its start, whatever its warnings are. @param {string} text */
 export const openText = (text) => Playground.open_text(text, () => {});
+
+/** A story as a lecture shows it. @param {string} text of a scenario @param {object} changes keys of a part */
+export function applyPart(text, changes) {
+  const part = [{ text, skip: [], say: {}, note: {}, ...changes }];
+  return wasm.prepare_lecture(writeLecture({ title: '', subtitle: '', end: '', part }), [text]).parts[0].text;
+}

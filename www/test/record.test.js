@@ -99,7 +99,7 @@ test('whatever the buttons offer can be recorded, in both languages', async () =
     for (let turn = 0, seed = servers; turn < 6; turn += 1) {
       const { view } = draft.played.at(-1);
       const steps = [...offerActions(view, words).flatMap(({ step }) => step ?? [])];
-      steps.push(writeStep(offerWrite(draft.story.scenes), view));
+      steps.push(writeStep(offerWrite(draft.played), view));
       seed = (seed * 75 + 74) % 65537;
       assert.equal(await draft.add({ step: steps[seed % steps.length] }), undefined);
     }

@@ -11,7 +11,6 @@ import { parseOptions } from '../app/url-options.js';
 import { parseResult } from '../course/exam.js';
 import { addressOf, parseAddress } from '../course/exercise-html.js';
 import { currentName, readProgress, rightAnswers, saveProgress } from '../course/progress.js';
-import { parseLecture } from '../lecture/lecture-file.js';
 import { NEWER } from '../model/formats.js';
 import { PANEL_NAMES } from '../lab/panels/index.js';
 import { loadLanguage } from '../texts/languages.js';
@@ -27,7 +26,7 @@ const stored = releasedFiles('storage.json').map(({ release, text }) => ({ relea
 
 /** @param {string | null | undefined} text of the lecture that this release wrote @param {string} release */
 function assertLecture(text, release) {
-  const { title, part } = parseLecture(text ?? '');
+  const { title, part } = wasm.read_lecture(text ?? '');
   assert.deepEqual({ title, part }, stored.find((each) => each.release === release).meant.lecture);
 }
 

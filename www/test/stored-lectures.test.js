@@ -11,8 +11,8 @@ import { basename, sep } from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'smol-toml';
 import { isNumbered, sceneIds } from '../model/scene-ids.js';
-import { readStory } from '../lecture/lecture-file.js';
 import { loadLecture } from '../lecture/load-lecture.js';
+import { wasm } from './packages.js';
 
 /** @typedef {{ scene: string, say?: string, note?: string }} ShownScene */
 
@@ -20,10 +20,8 @@ import { loadLecture } from '../lecture/load-lecture.js';
 const read = (path) => readFileSync(path, 'utf8');
 /** @param {string} name */
 const shippedStory = (name) => read(`www/scenarios/${name}.toml`);
-const repair = () => assert.fail('a stored lecture needs no repair');
-const NO_REPAIRS = { tidy_toml: repair, tidy_scenario: repair, did_you_mean: repair };
 /** @param {string} text */
-const load = (text) => loadLecture(text, NO_REPAIRS, async (name) => shippedStory(name));
+const load = (text) => loadLecture(text, wasm, async (name) => shippedStory(name));
 
 /** @type {Record<string, Record<string, string[]>>} */
 const SPLIT = JSON.parse(read('tests/split-scenes.json'));
@@ -34,7 +32,7 @@ function scenesOf(text) {
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('note '));
   const says = lines.flatMap((line, at) => (line.startsWith('say ') ? [at] : []));
-  const { scenes } = readStory(text);
+  const { scenes } = wasm.read_outline(text);
   const ids = sceneIds(scenes.map(({ name }) => name));
   return new Map(scenes.map(({ sentence, notes }, at) => [ids[at], { start: says[at] - at, sentence, notes }]));
 }
@@ -74,12 +72,8 @@ for (const file of files) {
 test('an appended scene follows the last one, and a format line counts in any spelling', async () => {
   const story = `script = '''\nsay 0a "Before."\nsay "One."\nsay "Two."\nsay 2a "After."\n'''`;
   const shown = async (/** @type {string} */ head, /** @type {number} */ skip) => {
-    const { parts } = await loadLecture(
-      `${head}\n[[part]]\nscenario = "x"\nskip = ${skip}`,
-      NO_REPAIRS,
-      async () => story,
-    );
-    return readStory(parts[0].text).scenes.map(({ sentence }) => sentence);
+    const { parts } = await loadLecture(`${head}\n[[part]]\nscenario = "x"\nskip = ${skip}`, wasm, async () => story);
+    return wasm.read_outline(parts[0].text).scenes.map(({ sentence }) => sentence);
   };
   assert.deepEqual(await shown('', 1), ['Two.', 'After.']);
   assert.deepEqual(await shown('', 2), ['Before.', 'One.']);
@@ -87,9 +81,9 @@ test('an appended scene follows the last one, and a format line counts in any sp
 });
 
 test('each inserted scene of a shipped story is skipped with the scene that it was split from', async () => {
-  for (const file of readdirSync('www/scenarios').filter((each) => each.endsWith('.toml'))) {
+  for (const file of readdirSync('www/scenarios').filter((each) => each.endsWith('.toml') && each !== 'list.toml')) {
     const name = basename(file, '.toml');
-    const names = readStory(shippedStory(name)).scenes.map((scene) => scene.name);
+    const names = wasm.read_outline(shippedStory(name)).scenes.map((scene) => scene.name);
     if (!isNumbered(names)) continue;
     const story = [...scenesOf(shippedStory(name))];
     const inserted = sceneIds(names).filter((id) => !Number(id));

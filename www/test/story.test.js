@@ -13,9 +13,8 @@ import { unpackRecording } from '../story/recording.js';
 import { SceneSource } from '../story/source.js';
 import { suggestChanges } from '../story/suggestions.js';
 import { answerText } from '../lecture/ask-audience.js';
-import { applyPart } from '../lecture/lecture-file.js';
 import { ENGLISH } from '../texts/languages.js';
-import { wasm } from './packages.js';
+import { applyPart, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));

@@ -6,7 +6,6 @@ import { Session } from '../app/session.js';
 import { decodeLink } from '../app/share-link.js';
 import { MAX_LENGTH, shortLink } from '../page/dialogs/qr-code.js';
 import { Scenes } from '../story/scenes.js';
-import { readStory } from '../lecture/lecture-file.js';
 import { tellRun } from '../lecture/told-run.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -20,7 +19,7 @@ async function open(text) {
 /** @returns the title and the sentences of the part, whose end is compared with that of the session */
 async function tell(session) {
   const text = await tellRun(wasm, session);
-  const { title, scenes } = readStory(text);
+  const { title, scenes } = wasm.read_outline(text);
   const part = await open(text);
   assert.equal(part.view.steps, 0);
   while (part.scriptPosition.next < part.scenario.lines.length && !part.scriptPosition.failed)
@@ -47,7 +46,7 @@ test('a story keeps its scenes, up to where the user has changed it', async () =
   const session = await open('leader_crash');
   const scenes = new Scenes(session);
   await scenes.goTo(2);
-  const whole = readStory(await tellRun(wasm, session)).scenes.map(({ sentence }) => sentence);
+  const whole = wasm.read_outline(await tellRun(wasm, session)).scenes.map(({ sentence }) => sentence);
   assert.equal(whole.length, scenes.total);
   session.apply('crash n2');
   const [title, ...sentences] = await tell(session);
@@ -68,7 +67,7 @@ test('Figure 8 fits into a QR code also after a change, and opens at the same mo
   const session = await open('figure_8_overwritten');
   await new Scenes(session).goTo(8);
   session.apply('crash n2');
-  const link = await shortLink('https://example.org/raft-playground/?view=stage', session.script());
+  const link = await shortLink('https://example.org/raft-playground/?view=stage', session);
   assert.ok(link.length <= MAX_LENGTH, `${link.length} characters`);
   const opened = await open((await decodeLink(new URL(link).hash)).text);
   assert.deepEqual([opened.view.hash, opened.notice], [session.view.hash, undefined]);

@@ -15,7 +15,7 @@ import { runToGoal } from '../../app/long-run.js';
 const PAUSES = { key: 1200, story: 600, detail: 200 };
 /** The same for the steps that only clear the way. */
 const SHORT_PAUSE = 40;
-const MINOR_STEP = /^(?:drop|flush) /;
+const MINOR_VERBS = ['drop', 'flush'];
 
 export class Future {
   #app;
@@ -67,10 +67,10 @@ export class Future {
       await wait(pause);
       const hasMoved = session.jumpId !== jumpId || session.view.steps !== view.steps || player.isPlaying;
       if (hasMoved || count !== this.#playCount || this.#app.signal.aborted) break;
-      const step = this.#schedule[this.position];
+      const { verb = '' } = session.wasm.read_step(this.#schedule[this.position], session.vocabulary.protocol) ?? {};
       goesOn = await this.#travel(() => session.travel('event'));
       const events = session.events.filter(({ number }) => number > view.event_count);
-      pause = Math.max(SHORT_PAUSE, ...(MINOR_STEP.test(step) ? [] : events.map(({ weight }) => PAUSES[weight])));
+      pause = Math.max(SHORT_PAUSE, ...(MINOR_VERBS.includes(verb) ? [] : events.map(({ weight }) => PAUSES[weight])));
     }
     if (count === this.#playCount) this.stop();
   }

@@ -63,6 +63,8 @@ export class ExplanationView {
   /** What the answer is about. Undefined if the view is closed. @type {string | undefined} */
   #subject;
   #question = '';
+  /** The slot that the question is about, as the user has typed it. @type {string | undefined} */
+  #slot;
   /** @type {Answer & { origin: Origin } | undefined} */
   #answer;
   /** The branch on which the question was asked. */
@@ -81,11 +83,12 @@ export class ExplanationView {
     return `${thing ? thingKey(thing) : ''} ${this.#app.session.runId}`;
   }
 
-  /** @param {string} question see `explain` */
-  ask(question) {
+  /** @param {string} question see `explain` @param {string} [slot] which it names */
+  ask(question, slot) {
     this.#subject = this.#subjectOf(this.#app.selection);
     this.#branch = this.#app.session.view.timeline.branch;
     this.#question = question;
+    this.#slot = slot;
     this.#error = '';
     this.#answer = undefined;
     this.#highlight(undefined);
@@ -186,16 +189,16 @@ export class ExplanationView {
   #slotForm(thing) {
     const { vocabulary, view } = this.#app.session;
     const node = thing?.kind === 'node' ? `${thing.id} ` : '';
-    const asked = /^entry .*?(\d+)$/.exec(this.#question)?.[1];
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
-      this.ask(`entry ${node}${data.get('slot')}`);
+      const slot = String(data.get('slot'));
+      this.ask(`entry ${node}${slot}`, slot);
     };
     return html`<form class="row" @submit=${submit}>
       <label>
         ${vocabulary.slot}
-        <input name="slot" type="number" min="1" required value=${asked ?? Math.max(1, view.last_slot)} />
+        <input name="slot" type="number" min="1" required value=${this.#slot ?? Math.max(1, view.last_slot)} />
       </label>
       <button type="submit">Is this entry safe?</button>
     </form>`;
@@ -209,7 +212,7 @@ export class ExplanationView {
       const button = /** @type {HTMLElement} */ (currentTarget);
       if (button.matches(':focus-visible')) button.closest('section')?.querySelector('button')?.focus();
       const isAnswered = this.#belongsToAnswer(future);
-      if ((await future.leave()) && !isAnswered) this.ask(this.#question);
+      if ((await future.leave()) && !isAnswered) this.ask(this.#question, this.#slot);
     };
     return html`<p class="future">
       <span>New branch “${future.name}”, step ${future.position} of ${future.length}.</span>

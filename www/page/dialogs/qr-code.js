@@ -1,7 +1,7 @@
 // The QR code of the current moment, as large as the screen allows. The phone that scans it shows the same moment.
 
 import { html, render } from 'lit-html';
-import { parse, stringify } from 'smol-toml';
+import { editScenario } from '../../app/edit-scenario.js';
 import { encodeLink } from '../../app/share-link.js';
 import { FORMATS } from '../../model/formats.js';
 import { pageTexts } from '../../texts/page.js';
@@ -15,22 +15,26 @@ const ONLY_HERE =
   'No phone can open this address, which leads to this computer only: put the page on a web server first.';
 const TOO_LONG = 'This run is too long for a QR code. Copy its link in the Lab.';
 /** Lines that change nothing in a run: first those that a reader never sees, then also the sentences. */
-const SPARE_LINES = [/^(expect|note) /, /^(expect|note|say|ask) /];
+const SPARE_LINES = [
+  ['expect', 'note'],
+  ['expect', 'note', 'say', 'ask'],
+];
 
 /**
  * A link to the same moment of a run, without the lines that would make it too long.
  *
  * @param {string} page its address
- * @param {string} text a saved run
+ * @param {import('../../app/session.js').Session} session
  */
-export async function shortLink(page, text) {
-  const scenario = parse(text, { integersAsBigInt: true });
-  const lines = String(scenario.script ?? '').split('\n');
-  delete scenario.story;
+export async function shortLink(page, session) {
+  const saved = session.script();
+  const { lines } = session.wasm.read_outline(saved);
   let link = '';
   for (const spare of SPARE_LINES) {
-    const script = lines.filter((line) => !spare.test(line)).join('\n');
-    link = page + (await encodeLink(stringify(scenario.script ? { ...scenario, script } : scenario)));
+    // A line that waits lets time pass, whatever it does then.
+    const kept = lines.filter(({ kind, wait }) => wait !== undefined || !spare.includes(kind));
+    const script = kept.map(({ text }) => text).join('\n');
+    link = page + (await encodeLink(editScenario(session.wasm, saved, { story: undefined, script })));
     if (link.length <= MAX_LENGTH) break;
   }
   return link;
@@ -46,7 +50,7 @@ export async function showQrCode(host, session, shipped) {
   // On the hosted site, stories have pages with a preview for chats.
   const { stories, view } = document.documentElement.dataset;
   if (view === 'stage') url.searchParams.set('view', 'stage');
-  if (!shipped) return openQrCode(host, await shortLink(url.href, session.script()));
+  if (!shipped) return openQrCode(host, await shortLink(url.href, session));
   const scene = `format=${FORMATS.link}&scene=${shipped.scene}`;
   url.searchParams.set('story', shipped.story);
   openQrCode(host, stories ? new URL(`${stories}${shipped.story}.html?${scene}`, url).href : `${url.href}&${scene}`);

@@ -1,6 +1,7 @@
 // The list of shipped scenarios, by theme or as a search result. tools/bundle.mjs makes the list from the files.
 
 import { html, nothing, render } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import { fetchChosenScenario, fetchShipped } from '../../app/shipped-scenarios.js';
 import { errorMessage } from '../../model/format.js';
 import { LECTURES } from '../../model/lectures.js';
@@ -23,12 +24,20 @@ function loadList() {
   return list;
 }
 
-/** Enough to tell sessions apart: the title, the branches, and the last step. @param {SavedSession} session */
-function describeSession({ branches, current }) {
-  const { text } = branches[current];
-  const title = /^title = "(.*)"$/m.exec(text)?.[1];
+/** The title and the last timed line; none if this version cannot read the run. @param {string} text @param {App} app */
+function describeRun(text, app) {
+  try {
+    const { title, lines } = app.session.wasm.read_outline(text);
+    return { title, lastStep: lines.filter(({ wait, action }) => wait === 'at' && action).at(-1)?.action };
+  } catch {
+    return {};
+  }
+}
+
+/** Enough to tell sessions apart: the title, the branches, and the last step. @param {SavedSession} session @param {App} app */
+function describeSession({ branches, current }, app) {
+  const { title, lastStep } = describeRun(branches[current].text, app);
   const names = branches.map(({ name }) => name).join(', ');
-  const lastStep = [...text.matchAll(/^at \S+ (.*)$/gm)].at(-1)?.[1];
   const parts = [title, branches.length === 1 ? 'One branch' : `${branches.length} branches: ${names}`, lastStep];
   return parts.filter(Boolean).join(' · ');
 }
@@ -100,7 +109,7 @@ export async function openScenarios(host, app, autosave) {
   const sessionButton = (/** @type {SavedSession} */ session, /** @type {string} */ label) =>
     html`<button type="button" class="scenario" @click=${() => resumeSession(session)}>
       <strong>${label}</strong>
-      <span class="story">${describeSession(session)}</span>
+      <span class="story">${guard([session], () => describeSession(session, app))}</span>
     </button>`;
   const sessions = () =>
     html`${sessionButton(lastSession, 'Resume last session')}

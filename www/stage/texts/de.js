@@ -24,10 +24,8 @@ export const texts = {
   removed: (index, text) => `Eintrag ${index}, ${text}, ist weg`,
   nowCommitted: (index, text) => `Eintrag ${index}, ${text}, ist bestätigt`,
   split: (groups) => `Das Netz ist getrennt: ${groups.map((ids) => ids.join(', ')).join(' | ')}.`,
-  waits: (client, request) =>
-    request.endsWith('=?')
-      ? `Client ${client} wartet auf den Wert von ${request.slice(0, -2)}.`
-      : `Client ${client} wartet auf eine Antwort auf ${request}.`,
+  waits: (client, request) => `Client ${client} wartet auf eine Antwort auf ${request}.`,
+  reads: (client, key) => `Client ${client} wartet auf den Wert von ${key}.`,
   answered: (client, answer) => `Client ${client} hat seine Antwort: ${answer}.`,
   cut: (from, to) => `Die Verbindung von ${from} nach ${to} ist unterbrochen.`,
   group: (name, isOld, { voters, granted, needed }) =>

@@ -25,9 +25,8 @@ export const texts = {
   split: (/** @type {string[][]} */ groups) =>
     `The network is split: ${groups.map((ids) => ids.join(', ')).join(' | ')}.`,
   waits: (/** @type {string} */ client, /** @type {string} */ request) =>
-    request.endsWith('=?')
-      ? `Client ${client} waits for the value of ${request.slice(0, -2)}.`
-      : `Client ${client} waits for an answer to ${request}.`,
+    `Client ${client} waits for an answer to ${request}.`,
+  reads: (/** @type {string} */ client, /** @type {string} */ key) => `Client ${client} waits for the value of ${key}.`,
   answered: (/** @type {string} */ client, /** @type {string} */ answer) =>
     `Client ${client} has its answer: ${answer}.`,
   cut: (/** @type {string} */ from, /** @type {string} */ to) => `The link from ${from} to ${to} is cut.`,
