@@ -76,7 +76,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 use crate::kv::ShownKeys;
-use crate::protocol::view::{DescribeMessage, DescribeNote, NodeFigures, NodeView, Vocabulary, Window};
+use crate::protocol::view::{DescribeMessage, DescribeNote, NodeView, Vocabulary, Window};
 use crate::rng::Ratio;
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -197,13 +197,6 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
     fn observe_keys(&self, config: &Self::Config, window: Window, keys: ShownKeys<'_>) -> NodeView {
         let _ = keys;
         self.observe(config, window)
-    }
-
-    /// What the page needs of the node besides its view.
-    #[doc(hidden)]
-    fn stage_figures(&self, config: &Self::Config) -> NodeFigures {
-        let _ = config;
-        NodeFigures::default()
     }
 
     /// The highest slot that any node has known to be committed so far in this run. Nodes forget this in a crash, the

@@ -147,7 +147,7 @@ use show::{explain, options, vocabulary};
 use verify::invariants;
 
 use crate::kv::{Read, ShownKeys};
-use crate::protocol::view::{NodeFigures, NodeView, Vocabulary, Window};
+use crate::protocol::view::{NodeView, Vocabulary, Window};
 use crate::protocol::{
     self, AdminCommand, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant, NodeChange,
     Protocol, ProtocolOption, StepContext, Topic,
@@ -269,10 +269,6 @@ impl Protocol for Raft {
 
     fn observe_keys(&self, config: &Config, window: Window, keys: ShownKeys<'_>) -> NodeView {
         self.node_view(config, window, keys)
-    }
-
-    fn stage_figures(&self, config: &Config) -> NodeFigures {
-        self.node_figures(config)
     }
 
     fn options() -> &'static [ProtocolOption<Config>] {

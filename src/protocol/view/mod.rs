@@ -58,32 +58,6 @@ impl Fact {
     }
 }
 
-/// Numbers that the stage draws, and that a [`NodeView`] has only in the text of a [`Fact`].
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[doc(hidden)]
-#[non_exhaustive]
-pub struct NodeFigures {
-    /// How many of each group of voters the node needs. Empty if it needs majorities.
-    pub needed: Vec<u32>,
-    /// A snapshot of which only parts have arrived.
-    pub incoming: Option<IncomingSnapshot>,
-}
-
-/// A snapshot on its way to a node.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[doc(hidden)]
-#[non_exhaustive]
-pub struct IncomingSnapshot {
-    /// The last slot that it contains.
-    pub slot: u64,
-    /// How many of its bytes have arrived.
-    pub received: u64,
-    /// Its size in bytes.
-    pub total: u64,
-}
-
 /// One slot of a node's log.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -2,9 +2,7 @@
 
 use crate::kv::{Command, Read, ShownKeys};
 use crate::protocol::listed;
-use crate::protocol::view::{
-    Fact, IncomingSnapshot, NodeFigures, NodeView, Peer, RoleMark, Slot, SlotKind, SnapshotView, Tally, Window,
-};
+use crate::protocol::view::{Fact, NodeView, Peer, RoleMark, Slot, SlotKind, SnapshotView, Tally, Window};
 use crate::raft::bugs::RaftBug;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::{Candidate, Leader, Role};
@@ -48,16 +46,6 @@ impl Raft {
             store: Some(self.state_machine.store.texts(keys)),
             facts: self.facts(config),
         }
-    }
-
-    pub(in crate::raft) fn node_figures(&self, config: &Config) -> NodeFigures {
-        let lowered = self.members().quorums().filter(|_| config.has_bug(RaftBug::HalfQuorum));
-        let incoming = self.incoming_snapshot.as_ref().map(|snapshot| IncomingSnapshot {
-            slot: snapshot.index().0,
-            received: snapshot.received(),
-            total: snapshot.total(),
-        });
-        NodeFigures { needed: lowered.map(|voters| config.quorum_size(voters)).collect(), incoming }
     }
 
     fn role_name(&self) -> (&'static str, RoleMark) {
