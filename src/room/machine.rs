@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::definitions::Program;
+use super::moves::Entrance;
 use super::picture::Picture;
 use super::poll::Polls;
 use super::requests;
@@ -214,7 +215,7 @@ impl Room {
         match command {
             Command::Next => self.next()?,
             Command::Back => self.back()?,
-            Command::Open { part } => self.open(part, 1, false)?,
+            Command::Open { part } => self.open(part, 1, Entrance::Moving)?,
             Command::Class => self.show_class()?,
             Command::Return => self.return_to_lecture()?,
             Command::Step { step } => self.inject(&step)?,

@@ -46,7 +46,6 @@
 //! | `master/` | the command `master`, which serves rooms |
 //! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a master, and their connection |
 
-mod consequences;
 mod decisions;
 mod definitions;
 mod machine;

@@ -1,9 +1,13 @@
 //! How a room moves from picture to picture: forwards, back, to another place, and by itself.
+//!
+//! A picture is usually a whole scene. If the class plays in teams, a scene is shown in pieces that end before each round of
+//! decisions, so the screens can be behind the run. `next` therefore finishes what is open before it plays on: first a poll,
+//! then a round, then the rest of the scene.
 
 use std::time::Duration;
 
 use super::machine::{Room, SavedRoom, Shown};
-use super::picture::Picture;
+use super::picture::{Picture, Topic};
 use super::poll::Phase;
 use super::show::Show;
 use super::teams::Teams;
@@ -19,6 +23,15 @@ const READING: Duration = Duration::from_secs(8);
 const RECONNECTING: Duration = Duration::from_secs(20);
 
 const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
+
+/// How a picture comes onto the screens.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Entrance {
+    /// Its steps play.
+    Moving,
+    /// It shows its end at once, as after `back`.
+    Finished,
+}
 
 impl Room {
     /// How long after the start of the scene on screen [`Room::tick`] is due.
@@ -114,14 +127,18 @@ impl Room {
         let shown = self.saved.shown.to;
         if let Some(end) = self.saved.teams.as_mut().and_then(Teams::resolve) {
             self.show_mut().into_iter().for_each(|show| show.extend(end));
-            return self.present(shown, end, false);
+            return self.present(shown, end, Entrance::Moving);
         }
         if !self.is_whole() {
             return self.present_until_decision(shown);
         }
         let Some(show) = self.show().filter(|show| !show.is_over()) else {
             let is_end = self.saved.part >= self.scenarios.len().cast_signed();
-            return if is_end { Err("this is the end".to_string()) } else { self.open(self.saved.part + 1, 1, false) };
+            return if is_end {
+                Err("this is the end".to_string())
+            } else {
+                self.open(self.saved.part + 1, 1, Entrance::Moving)
+            };
         };
         if show.is_changed() {
             show.check_limits(0)?;
@@ -129,7 +146,11 @@ impl Room {
         let requests = self.saved.writes.send(&self.free_clients());
         let is_batch = self.saved.is_class && self.saved.writes.has_sent();
         let show = self.show_mut().ok_or(NO_CLUSTER)?;
-        show.next(requests, is_batch);
+        if is_batch {
+            show.next_batch(requests)
+        } else {
+            show.next()
+        }
         let from = show.scene().from;
         self.present_until_decision(from)
     }
@@ -143,13 +164,13 @@ impl Room {
             return Ok(());
         }
         if self.show_mut().is_some_and(Show::take_back) {
-            return self.present_scene(true);
+            return self.present_scene(Entrance::Finished);
         }
         match self.show() {
             _ if self.saved.is_class => Err("the cluster of the class has nothing more to undo".to_string()),
             Some(show) if show.is_changed() => self.return_to_lecture(),
-            Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, true),
-            _ => self.open((self.saved.part - 1).max(-1), usize::MAX, true),
+            Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, Entrance::Finished),
+            _ => self.open((self.saved.part - 1).max(-1), usize::MAX, Entrance::Finished),
         }
     }
 
@@ -157,7 +178,7 @@ impl Room {
         if !self.can_return() {
             return Ok(());
         }
-        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), true)
+        self.open(self.saved.part, self.lecture.as_ref().map_or(1, Show::scripted), Entrance::Finished)
     }
 
     pub(super) fn can_return(&self) -> bool {
@@ -169,7 +190,7 @@ impl Room {
         usize::try_from(self.saved.part).ok().filter(|part| *part < self.scenarios.len())
     }
 
-    pub(super) fn open(&mut self, part: isize, scene: usize, is_finished: bool) -> Result<(), String> {
+    pub(super) fn open(&mut self, part: isize, scene: usize, entrance: Entrance) -> Result<(), String> {
         let end = self.scenarios.len().cast_signed();
         if !(-1..=end).contains(&part) {
             return Err(format!("there is no part {part}: expected -1 for the title page, up to {end} for the end"));
@@ -182,7 +203,7 @@ impl Room {
         self.saved.teams.take_if(|_| self.saved.is_class);
         (self.saved.part, self.saved.is_class, self.saved.takes_writes) = (part, false, false);
         self.saved.plays &= part < end;
-        self.present_scene(is_finished)
+        self.present_scene(entrance)
     }
 
     pub(super) fn show_class(&mut self) -> Result<(), String> {
@@ -193,7 +214,7 @@ impl Room {
             self.class = Some(Show::class()?);
         }
         self.saved.is_class = true;
-        self.present_scene(true)
+        self.present_scene(Entrance::Finished)
     }
 
     pub(super) fn inject(&mut self, text: &str) -> Result<(), String> {
@@ -205,7 +226,7 @@ impl Room {
         let steps = &mut self.saved.steps;
         steps.push((steps.last().map_or(1, |(number, _)| number + 1), step));
         steps.drain(..steps.len().saturating_sub(SHOWN_STEPS));
-        self.present_scene(false)
+        self.present_scene(Entrance::Moving)
     }
 
     /// Ends the poll and the round.
@@ -215,10 +236,13 @@ impl Room {
     }
 
     /// Shows the scene that the presenter has jumped to.
-    fn present_scene(&mut self, is_finished: bool) -> Result<(), String> {
+    fn present_scene(&mut self, entrance: Entrance) -> Result<(), String> {
         self.interrupt();
         let (from, to) = self.show().map_or((0, 0), |show| (show.scene().from, show.scene().to));
-        if is_finished { self.present(from, to, true) } else { self.present_until_decision(from) }
+        match entrance {
+            Entrance::Finished => self.present(from, to, entrance),
+            Entrance::Moving => self.present_until_decision(from),
+        }
     }
 
     /// Shows the scene from a step on, up to its end or until a team has to decide. Nobody has to in the scene that
@@ -231,11 +255,12 @@ impl Room {
             let teams = self.saved.teams.as_mut().filter(|_| self.saved.polls.current.is_none());
             teams.and_then(|teams| teams.hold(id, show.cluster(), from, to, show.is_changed())).unwrap_or(to)
         });
-        self.present(from, to, false)
+        self.present(from, to, Entrance::Moving)
     }
 
-    fn present(&mut self, from: u64, to: u64, is_finished: bool) -> Result<(), String> {
+    fn present(&mut self, from: u64, to: u64, entrance: Entrance) -> Result<(), String> {
         let has_round = self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
+        let is_finished = entrance == Entrance::Finished;
         self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished, has_round };
         self.draw()?;
         let Some(Picture { cluster, .. }) = &self.picture else { return Ok(()) };
@@ -255,7 +280,16 @@ impl Room {
         // Only the cluster of the class gets long. Whatever leads to it, or back in it, shows a finished scene.
         let last = self.picture.take().filter(|_| self.saved.is_class && !is_finished);
         let picture = self.show().map(|show| {
-            Picture::new(show.cluster(), last, from, to, show.scene().told.filter(|_| is_whole), has_round)
+            let scene = show.scene();
+            let topic = match scene.told {
+                _ if is_whole && (scene.sentence.is_some() || scene.narration.is_some()) => {
+                    Topic::Scene(scene.narration.clone())
+                }
+                Some(number) if is_whole => Topic::EventsAfter(number),
+                _ if has_round => Topic::Piece,
+                _ => Topic::Situation,
+            };
+            Picture::new(show.cluster(), last, from, to, topic)
         });
         self.picture = picture.transpose().map_err(|Refused(why)| why)?;
         self.question = self.show().filter(|_| is_whole).and_then(Show::question);

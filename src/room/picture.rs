@@ -1,4 +1,4 @@
-//! What the screens get of a scene: a view after each step, and the events to tell.
+//! What the screens get of a scene: a view after each step, and what to say about them.
 //!
 //! Two views differ in little. So each node, entry, message and client is sent once, in a table, and a view has their
 //! places in the tables. `www/room/unpack-scene.js` puts the views together again.
@@ -14,12 +14,10 @@ use crate::playground::Playground;
 use crate::playground::view::{ClientCard, LinkCard, MessageCard, NodeCard, View};
 use crate::protocol::view::{Slot, Weight};
 use crate::sim::Refused;
+use crate::story::{self, MAX_SHOWN_STEPS};
 
-/// A scene shows at most this many steps, the last ones, as in `www/story/scenes.js`.
-const MAX_FRAMES: u64 = 160;
 /// A view has at most this many messages. Thousands can wait for a paused node.
 const MAX_MESSAGES: usize = 200;
-const MAX_EVENTS: usize = 100;
 /// Larger stores are left out. The stage draws a store only in place of a log.
 const MAX_KEYS: usize = 24;
 /// The facts that `www/stage/frame.js` reads.
@@ -33,54 +31,77 @@ const MIN_LENGTH: u64 = 2_400;
 const STEP_LENGTH: u64 = 700;
 const MAX_LENGTH: u64 = 5_600;
 
+/// What a picture is about.
+pub(super) enum Topic {
+    /// A whole scene, with its narration unless the script has a sentence.
+    Scene(Option<Value>),
+    /// The events after the one with this number.
+    EventsAfter(u64),
+    /// The events of its own steps, which are a piece of a scene before or after the decision of a team.
+    Piece,
+    /// How things stand at its end.
+    Situation,
+}
+
 pub(super) struct Picture {
     /// The run at the last view.
     pub(super) cluster: Playground,
     pub(super) tables: Box<RawValue>,
-    pub(super) events: Value,
+    /// The [`story::Narration`]. None if the script has a sentence.
+    pub(super) narration: Option<Value>,
     /// How long the motion and a pause take.
     pub(super) length: Duration,
 }
 
 impl Picture {
-    /// Replays the steps after `from` up to `to` on a copy of a run. It tells the events after `told`, or else those of
-    /// these steps if `tells_all`. `last` is an earlier picture of the same run, which saves the replay from a checkpoint.
+    /// Replays the steps after `from` up to `to` on a copy of a run. `last` is an earlier picture of the same run, which saves
+    /// the replay from a checkpoint.
     pub(super) fn new(
         run: &Playground,
         last: Option<Picture>,
         from: u64,
         to: u64,
-        told: Option<u64>,
-        tells_all: bool,
+        topic: Topic,
     ) -> Result<Self, Refused> {
         let end = run.view(None);
         let is_large = |card: &NodeCard| card.node.store.as_ref().is_some_and(|store| store.len() > MAX_KEYS);
         let has_stores = end.last_slot == 0 || !end.nodes.iter().any(is_large);
-        let frames = MAX_FRAMES * MAX_MESSAGES as u64 / end.messages.len().max(MAX_MESSAGES) as u64;
+        let frames = MAX_SHOWN_STEPS * MAX_MESSAGES as u64 / end.messages.len().max(MAX_MESSAGES) as u64;
         let from = from.clamp(to.saturating_sub(frames), to);
         let last = last.map(|last| last.cluster).filter(|last| last.is_live() && last.steps() <= from);
         let mut cluster = last.map_or_else(|| run.copy_at(from), Ok)?;
         while cluster.steps() < from && follow(&mut cluster, run)? {}
-        let (mut tables, mut told) = (Tables::default(), told);
+        let (mut tables, mut shown) = (Tables::default(), Vec::new());
         loop {
             let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
-            told = told.or(tells_all.then_some(view.event_count));
+            shown.extend((!matches!(topic, Topic::Scene(_))).then(|| story::glance(&cluster)));
             tables.add(view, &cluster, has_stores);
             if cluster.steps() >= to || !follow(&mut cluster, run)? {
                 break;
             }
         }
-        let mut events = told.map_or_else(Vec::new, |told| cluster.logged_events(told));
-        // Details are told only if a step has caused nothing else.
-        if tells_all || events.iter().any(|event| event.line.event.weight != Weight::Detail) {
-            events.retain(|event| event.line.event.weight != Weight::Detail);
-        }
-        let events = without_nulls(json!(events[events.len().saturating_sub(MAX_EVENTS)..]));
+        let narration = topic.narrate(&cluster, &shown).map(without_nulls);
         let mut tables = json!(tables);
         strip(&mut tables, &UNREAD);
         let tables = to_raw_value(&tables).map_err(|error| Refused(error.to_string()))?;
         let length = Duration::from_millis((MIN_LENGTH + STEP_LENGTH * (to - from)).min(MAX_LENGTH));
-        Ok(Picture { cluster, tables, events, length })
+        Ok(Picture { cluster, tables, narration, length })
+    }
+}
+
+impl Topic {
+    /// `shown` has a view before the steps of the picture and one after each, and the cluster is at the last.
+    fn narrate(self, cluster: &Playground, shown: &[View]) -> Option<Value> {
+        let events = match self {
+            Topic::Scene(narration) => return narration,
+            Topic::EventsAfter(number) => cluster.logged_events(number),
+            Topic::Piece => {
+                let events = cluster.logged_events(shown.first()?.event_count).into_iter();
+                events.filter(|event| event.line.event.weight != Weight::Detail).collect()
+            }
+            Topic::Situation => Vec::new(),
+        };
+        story::narrate(cluster, shown, events).map(|narration| json!(narration))
     }
 }
 

@@ -4,13 +4,12 @@
 //! must not know yet is left out here, and not hidden by its page: the solution of an open poll, the presenter's notes,
 //! and the sentence of a scene in which a team still has to decide.
 
-use super::consequences::outline;
 use super::definitions::Program;
 use super::machine::{Room, SavedRoom};
 use super::picture::without_nulls;
 use super::poll::{Phase, Poll};
 use super::requests;
-use super::show::{Scene, Show, count_scenes};
+use super::show::{Scene, Show, count_scenes, outline};
 use super::teams::Teams;
 use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, You};
 use crate::playground;
@@ -30,7 +29,7 @@ impl Room {
             tables: picture.tables.clone(),
             epoch: self.epoch().unwrap_or("epoch"),
             sentence: self.sentence(),
-            events: picture.events.clone(),
+            narration: picture.narration.clone(),
             is_finished: self.saved.shown.is_finished,
             rest: self.rest().map(|rest| rest.as_millis()),
         };

@@ -1,22 +1,25 @@
-//! One run, played scene by scene: by its script, or as the consequences of a step.
+//! One run of a room, played scene by scene: by its script, or as the consequences of a step.
+//!
+//! Where no `say` starts a scene, [`crate::story`] cuts it, as it does for the page. What a room adds is that all of it must
+//! survive a restart. The run therefore always ends where its scene ends, and is stored as an ordinary saved run beside the
+//! boundaries of its scenes. Nothing is cut a second time, so a later release with other rules still opens it as it was.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::consequences::{Ending, Watcher, outline};
+use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::timeline::Moment;
-use crate::playground::view::ClientCard;
+use crate::playground::view::{ClientCard, View};
 use crate::scenario::{Ask, Condition, GoalLine, Line, Run, Scenario, ScriptAction, StepOutcome};
 use crate::sim::{Refused, Step};
+use crate::story::{self, AtGoal, BeforeAction, Ending, Extent, Memory};
 use crate::types::{Span, Time};
 
 /// The most steps of a run. This bounds the work of each command, and that of a restart.
 const MAX_STEPS: u64 = 300_000;
 /// The most steps that people add to a run.
 const MAX_INJECTED: usize = 5_000;
-/// The consequences of a step end after this many scenes.
-const MAX_CONSEQUENCES: u32 = 20;
 /// `back` takes back this many scenes of a changed run.
 const MAX_HISTORY: usize = 100;
 
@@ -33,7 +36,10 @@ pub(super) struct Scene {
     /// The time at its end.
     now: u64,
     pub(super) sentence: Option<String>,
-    /// Without a sentence, the page tells the events after the one with this number.
+    /// Without a sentence, the [`story::Narration`] as the pages get it.
+    #[serde(default)]
+    pub(super) narration: Option<Value>,
+    /// A scene that release 0.1.3 has stored has no narration. It tells the events after the one with this number.
     pub(super) told: Option<u64>,
     pub(super) notes: Vec<String>,
     ask: Option<String>,
@@ -41,8 +47,31 @@ pub(super) struct Scene {
     ending: Option<Ending>,
     /// How many scenes it is after the last step of a script or a person.
     place: u32,
-    /// What is no news any more.
+    /// What is no news any more, and the rest of the [`Memory`] after it.
     known: Vec<String>,
+    #[serde(default)]
+    committed: u64,
+}
+
+impl Scene {
+    fn memory(&self) -> Memory {
+        let consequences = if self.ending.is_some() { 0 } else { self.place };
+        Memory { told: self.known.clone(), committed: self.committed, consequences }
+    }
+}
+
+impl From<story::Scene> for Scene {
+    fn from(story::Scene { first, narration, ending, place, memory, .. }: story::Scene) -> Scene {
+        Scene {
+            from: first,
+            narration: Some(json!(narration)),
+            ending,
+            place: place.unwrap_or(0),
+            known: memory.told,
+            committed: memory.committed,
+            ..Scene::default()
+        }
+    }
 }
 
 /// A [`Show`] on disk.
@@ -70,9 +99,17 @@ struct Progress {
 pub(super) struct Show {
     run: Run,
     progress: Progress,
+    /// A copy that has played a script without sentences to its end, once a scene has needed that.
+    ahead: Option<Box<Show>>,
 }
 
-/// The sentence of the scene that a line starts.
+/// A view that is quick to make: it has no messages, entries and stores.
+pub(super) fn outline(cluster: &Playground) -> View {
+    // No log reaches this slot.
+    cluster.brief_view(Some(u64::MAX / 2), ShownKeys::None)
+}
+
+/// The sentence of the scene that a line starts. A room has no other place for the text of a task, so that starts one, too.
 fn sentence_of(line: &Line) -> Option<&String> {
     match line.action.as_ref().filter(|_| line.wait.is_none())? {
         ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => Some(text),
@@ -95,14 +132,14 @@ impl Show {
     fn new(scenario: &Scenario, progress: Progress) -> Result<Show, String> {
         let mut run = Run::new(scenario).map_err(|Refused(why)| why)?;
         run.record();
-        Ok(Show { run, progress })
+        Ok(Show { run, progress, ahead: None })
     }
 
     /// Plays a scenario up to the scene with this number, or to its last one.
     pub(super) fn open(scenario: &Scenario, number: usize) -> Result<Show, String> {
         let mut show = Show::new(scenario, Progress::default())?;
         loop {
-            show.next(Vec::new(), false);
+            show.next();
             if show.scene().number >= number || show.is_over() {
                 return Ok(show);
             }
@@ -117,7 +154,7 @@ impl Show {
             Progress { is_changed: true, ..Progress::default() },
         )?;
         show.run.cluster_mut().advance(Span::secs(1)).map_err(|Refused(why)| why)?;
-        show.next(Vec::new(), false);
+        show.next();
         show.forget_earlier();
         Ok(show)
     }
@@ -225,17 +262,40 @@ impl Show {
         }
     }
 
-    /// Plays the next scene, which starts with these writes. In a batch of writes it ends when no client waits any more.
-    pub(super) fn next(&mut self, writes: Vec<Step>, is_batch: bool) {
+    /// Plays the next scene.
+    pub(super) fn next(&mut self) {
         let mut scene = Scene { from: self.cluster().steps(), ..Scene::default() };
-        let has_writes = !writes.is_empty();
+        let lines = self.coming_lines().to_vec();
+        let result =
+            if self.next_sentence().is_some() { self.play_lines(&mut scene) } else { self.play_on(&mut scene) };
+        self.finish(scene, &lines, result);
+    }
+
+    /// Plays a scene that starts with these writes, and that ends when no client waits any more.
+    pub(super) fn next_batch(&mut self, writes: Vec<Step>) {
+        let (from, before) = (self.cluster().steps(), BeforeAction::of(&self.run));
         for write in writes {
             self.progress.injected += usize::from(self.run.cluster_mut().apply_step(write).is_ok());
         }
-        let lines = self.coming_lines().to_vec();
-        let is_told = lines.iter().any(|line| sentence_of(line).is_some());
-        let result =
-            if is_told { self.play_lines(&mut scene, lines.len()) } else { self.play_on(&mut scene, is_batch) };
+        let action = (from < self.cluster().steps()).then(|| self.cut_action(&before));
+        let has_writes = action.is_some();
+        let memory = action.as_ref().map_or_else(|| self.scene().memory(), |action| action.memory.clone());
+        let mut scene = Scene { from, ..Scene::default() };
+        let result = self.cut_future(memory, Extent::Batch).map(|mut cut| {
+            // The scene shows the whole way of the writes, so it tells the request until the answer has arrived.
+            if let Some(action) = action {
+                (cut.first, cut.narration.meanwhile) = (from, Some(action.narration.saying));
+            }
+            scene = cut.into();
+        });
+        self.finish(scene, &[], result);
+        if has_writes {
+            self.forget_earlier();
+        }
+    }
+
+    /// Adds a scene that ends now. `lines` are those that were still to come at its start.
+    fn finish(&mut self, mut scene: Scene, lines: &[Line], result: Result<(), String>) {
         for line in &lines[..lines.len() - self.coming_lines().len()] {
             match &line.action {
                 Some(ScriptAction::Note(text)) => scene.notes.push(text.clone()),
@@ -248,9 +308,6 @@ impl Show {
             self.end_script();
         }
         self.push(scene);
-        if has_writes {
-            self.forget_earlier();
-        }
     }
 
     /// Plays one event or line. Returns false if nothing will ever happen.
@@ -261,11 +318,9 @@ impl Show {
     }
 
     /// Plays a sentence of the script, and the lines up to the next. Those before the first only prepare it.
-    fn play_lines(&mut self, scene: &mut Scene, count: usize) -> Result<(), String> {
-        let end = self.lines_left() - count;
-        while self.lines_left() > end {
-            let script = &self.run.scenario().script;
-            if let Some(sentence) = sentence_of(&script[script.len() - self.lines_left()]) {
+    fn play_lines(&mut self, scene: &mut Scene) -> Result<(), String> {
+        while let Some(line) = self.coming_lines().first() {
+            if let Some(sentence) = sentence_of(line) {
                 if scene.sentence.is_some() {
                     return Ok(());
                 }
@@ -277,21 +332,57 @@ impl Show {
         Ok(())
     }
 
-    /// Lets the run go on until something matters, or until it rests.
-    fn play_on(&mut self, scene: &mut Scene, is_batch: bool) -> Result<(), String> {
-        let last = self.scene();
-        let mut watcher = Watcher::new(self.cluster(), scene.from, last.known.clone(), is_batch);
-        let is_fresh = last.ending.is_some() || scene.from < self.cluster().steps() || !self.coming_lines().is_empty();
-        scene.place = if is_fresh { 1 } else { last.place + 1 };
-        let end = self.lines_left() - self.coming_lines().len();
-        while !watcher.is_done() {
-            let has_stepped = self.step()?;
-            watcher.observe(self.cluster(), has_stepped, self.lines_left() > end);
+    /// Plays a scene for which the script has no sentence, or which comes after the script.
+    fn play_on(&mut self, scene: &mut Scene) -> Result<(), String> {
+        let from = self.cluster().steps();
+        if !self.coming_lines().is_empty() {
+            self.play_untold_lines(scene)?;
         }
-        (scene.from, scene.told) = (watcher.start(self.cluster()), watcher.told);
-        scene.ending = watcher.ending.or((scene.place >= MAX_CONSEQUENCES).then_some(Ending::Busy));
-        scene.known = watcher.known;
+        if self.cluster().steps() == from {
+            let extent = if self.scene().number == 0 { Extent::Opening } else { Extent::News };
+            *scene = self.cut_future(self.scene().memory(), extent)?.into();
+        }
         Ok(())
+    }
+
+    /// Plays a scene of a script without sentences. Where it ends depends on the steps after it, so a copy plays ahead.
+    fn play_untold_lines(&mut self, scene: &mut Scene) -> Result<(), String> {
+        let mut ahead = self.ahead.take().map_or_else(|| self.play_ahead(), Ok)?;
+        let cluster = ahead.run.cluster_mut();
+        let (from, (end, _)) = (self.cluster().steps(), cluster.end());
+        let mut to = from;
+        if from < end {
+            // The copy is here already, unless it is new or a line has taken several steps at once.
+            let arrival = if cluster.steps() == from { Ok(()) } else { cluster.seek(from) };
+            let cut = arrival.and_then(|()| story::cut_past(cluster, end, self.scene().memory()));
+            let cut = cut.map_err(|Refused(why)| why)?;
+            (to, *scene) = (cut.to, cut.into());
+        }
+        // Lines that take no step belong to the scene before them.
+        let lines_after = if to < end { ahead.coming_lines().len() } else { 0 };
+        self.ahead = (to < end).then_some(ahead);
+        while (self.cluster().steps() < to || self.coming_lines().len() > lines_after) && self.step()? {}
+        scene.ending = (to == end && self.cluster().has_violation()).then_some(Ending::Broken);
+        Ok(())
+    }
+
+    fn play_ahead(&self) -> Result<Box<Show>, String> {
+        let mut ahead = Show::restore(&self.saved())?;
+        // A line that fails stops the copy, and fails again when this run comes to it.
+        while !ahead.coming_lines().is_empty() && ahead.step() == Ok(true) {}
+        Ok(Box::new(ahead))
+    }
+
+    /// No screen of a room says that a task is solved, so the consequences do not stop there.
+    fn cut_future(&mut self, memory: Memory, extent: Extent) -> Result<story::Scene, String> {
+        self.check_limits(0)?;
+        story::cut_future(&mut self.run, memory, extent, AtGoal::GoOn).map_err(|Refused(why)| why)
+    }
+
+    /// For the same reason an action has no ending.
+    fn cut_action(&self, before: &BeforeAction) -> story::Scene {
+        let events = self.cluster().logged_events(before.event_count());
+        story::Scene { ending: None, ..story::cut_action(&self.run, before, events) }
     }
 
     fn push(&mut self, scene: Scene) {
@@ -316,12 +407,12 @@ impl Show {
             copy.end_scene_at(self.cluster().copy_at(shown).map_err(|Refused(why)| why)?.exact_moment());
             return copy.inject(text, shown).inspect(|_| *self = copy);
         }
-        let (from, told) = (self.cluster().steps(), outline(self.cluster()).event_count);
+        let (from, before) = (self.cluster().steps(), BeforeAction::of(&self.run));
         let step = self.run.perform_by_hand(text)?;
         self.end_script();
         self.progress.is_changed = true;
         self.progress.injected += usize::try_from(self.cluster().steps() - from).unwrap_or(MAX_INJECTED);
-        self.push(Scene { from, told: Some(told), ..Scene::default() });
+        self.push(self.cut_action(&before).into());
         Ok(step)
     }
 
@@ -334,7 +425,9 @@ impl Show {
 
     fn end_scene_at(&mut self, end: Moment) {
         let scene = &mut self.progress.scene;
-        (scene.to, scene.now, scene.told, scene.ending) = (end.steps.unwrap_or(scene.to), end.at.0, None, None);
+        (scene.to, scene.now) = (end.steps.unwrap_or(scene.to), end.at.0);
+        // What was said about the scene, and why it ended, does not fit its new end.
+        (scene.narration, scene.told, scene.ending) = (None, None, None);
         self.rewind();
     }
 
@@ -365,7 +458,7 @@ impl Show {
     pub(super) fn question(&self) -> Option<Value> {
         let ask: Ask = self.scene().ask.as_ref()?.parse().ok()?;
         let mut later = if ask.is_now || self.is_over() { None } else { Some(Show::restore(&self.saved()).ok()?) };
-        later.iter_mut().for_each(|later| later.next(Vec::new(), false));
+        later.iter_mut().for_each(|later| later.next());
         let mut question = json!(ask.grade_with_claims(later.as_ref().unwrap_or(self).cluster()).ok()?);
         // A translation needs only kinds and values: the English of the claims is in the reasons.
         let claims = question["claims"].as_array_mut()?.iter_mut().filter_map(Value::as_array_mut).flatten();

@@ -1,4 +1,5 @@
-// The master cuts and packs scenes in Rust, and the page in JavaScript. These tests compare the two, without a browser.
+// What a real master sends is enough for the code of the stage, without wasm and without a browser: the packed views give the
+// frames of the page's recordings, each saying has its words, and each motion fits into the time until the next scene.
 
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -46,7 +47,7 @@ for (const lecture of ['ten_minutes', 'in_practice']) {
   });
 }
 
-test('the page finds a sentence for each consequence of a step', async () => {
+test('the master says something about each consequence of a step', async () => {
   const presenter = await start();
   /** @param {string} step */
   async function tell(step) {
@@ -55,7 +56,10 @@ test('the page finds a sentence for each consequence of a step', async () => {
     for (;;) {
       const scene = unpackScene(presenter.latest.scene);
       framesOf(scene);
-      kinds.add(tellScene(scene).event?.kind);
+      const { sentence, event } = tellScene(scene);
+      expect(sentence).toMatch(/^[^{}]{8,}\.$/);
+      expect(sentence).not.toMatch(/undefined|false/);
+      kinds.add(event?.kind);
       if (scene.rest === undefined) return [...kinds];
       await presenter.send({ do: 'next' });
     }

@@ -6,7 +6,8 @@
 import { editScenario } from '../app/edit-scenario.js';
 import { Session } from '../app/session.js';
 import { cleanText } from '../record/story-file.js';
-import { freshMemory, seek, tellPast, viewOf } from '../story/consequences.js';
+import { viewAt } from '../story/scenes.js';
+import { wordSaying } from '../story/words.js';
 import { texts as words } from './texts/en/editor.js';
 
 /** What comes after so many scenes is one more. */
@@ -71,27 +72,29 @@ export async function tellRun(wasm, current) {
  * @param {number} start the first line that needs a scene
  */
 function tellLines(core, lines, start) {
-  const end = viewOf(core).steps;
+  const end = core.view(undefined).steps;
   // Finds the last step before that line.
   let [low, high] = [0, start > 0 ? end : 0];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    seek(core, middle);
+    viewAt(core, middle);
     if (core.script_position().next > start) high = middle - 1;
     else low = middle;
   }
-  seek(core, low);
-  let memory = freshMemory(viewOf(core));
+  viewAt(core, low);
+  /** @type {import('../model/types.js').Scene['memory'] | undefined} */
+  let memory;
   const told = [];
   let next = start;
   for (let count = 0; count < MAX_SCENES; count += 1) {
-    const scene = tellPast(core, end, memory);
-    const say = `say "${cleanText(scene.sentence)}"`;
+    const scene = core.cut_past(end, memory);
+    const view = core.view(undefined);
+    const say = `say "${cleanText(wordSaying(scene.narration.saying, view).sentence)}"`;
     if (scene.to >= end) return [...told, say, ...textsOf(lines.slice(next))];
     ({ memory } = scene);
     const position = Math.max(next, core.script_position().next);
     // A scene can end while a line waits, but not in the middle of one such as `settle`.
-    const wait = lines[position]?.wait ? [`at ${viewOf(core).now}us#${scene.to}`] : [];
+    const wait = lines[position]?.wait ? [`at ${view.now}us#${scene.to}`] : [];
     if (position > next || wait.length > 0) told.push(say, ...textsOf(lines.slice(next, position)), ...wait);
     next = position;
   }

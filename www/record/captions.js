@@ -3,7 +3,6 @@
 
 import { findLeader } from '../model/selectors.js';
 import { frameOf, requestText } from '../stage/frame.js';
-import { isOvertaken } from '../story/situation.js';
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
@@ -39,7 +38,7 @@ export function describeStep({ text, verb, arguments: [first = '', ...rest] = []
   const asTyped = [text, `${text}.`];
   switch (verb) {
     case 'crash':
-      return steps.crash(first, findLeader(before)?.id === first && !isOvertaken(before, first));
+      return steps.crash(first, findLeader(before)?.id === first && !before.overtaken?.includes(first));
     case 'restart':
     case 'pause':
     case 'isolate':
@@ -134,7 +133,7 @@ export function writeCaption({ step, isHeld }, before, after, words) {
   const id = findLeader(after)?.id ?? '';
   if (subject && !first && follows(after, subject, id)) return words.outcomes.follows(action, id);
   const isAlone = frameOf(after).nodes.some((node) => node.id === id && node.isDeposed);
-  const isBelief = findLeader(after)?.paused || isOvertaken(after, id);
+  const isBelief = findLeader(after)?.paused || after.overtaken?.includes(id);
   const caption = `${action} ${first ?? words.outcomes[isBelief ? 'believes' : isAlone ? 'leadsAlone' : 'stillLeads'](id)}`;
   return second && `${caption} ${second}`.length <= SHORT ? `${caption} ${second}` : caption;
 }

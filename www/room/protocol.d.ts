@@ -3,7 +3,7 @@
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
 import type { GradedQuestion, View } from '../model/types.js';
-import type { Event } from '../story/highlights.js';
+import type { Narration } from '../model/types.js';
 
 /** The result of `apply`. The counts are those of the names of the files. */
 export interface Applied {
@@ -376,9 +376,10 @@ export interface Scene {
   id: number;
   /** What the protocol calls an epoch. */
   epoch: string;
-  /** Of the script. Without it, the page tells `events`. */
+  /** Of the script. */
   sentence?: string;
-  events: Array<Event>;
+  /** What to say if the script has no sentence. */
+  narration?: Narration;
   /** Whether to show the end without a motion, as after `back`. */
   isFinished: boolean;
   /** Milliseconds until the master plays on by itself. */

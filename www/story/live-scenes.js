@@ -4,7 +4,6 @@
 import { thingFacts, thingLabel } from '../model/labels.js';
 import { stepForGroups } from '../model/partitions.js';
 import { suggestWrite } from '../model/selectors.js';
-import { MAX_QUIET, MAX_SCENES } from './consequences.js';
 import { Scenes } from './scenes.js';
 
 /** @typedef {import('../stage/stage.js').Thing} Thing */
@@ -22,9 +21,10 @@ export class LiveScenes extends Scenes {
 
   /** Why the consequences of an action have stopped, unless the sentence says so. @param {typeof import('../texts/en/stage.js').texts.time} texts */
   haltText({ held, busy, slow }) {
+    const { ending = '', bound = 0 } = this.current ?? {};
     /** @type {Record<string, string>} */
-    const reasons = { held, busy: busy(MAX_SCENES), slow: slow(MAX_QUIET) };
-    return reasons[this.current?.ending ?? ''];
+    const reasons = { held, busy: busy(bound), slow: slow(bound) };
+    return reasons[ending];
   }
 
   /** Why an action was refused may no longer be true after the next consequence. */

@@ -151,7 +151,7 @@ export class StoryPlayer {
   /** @param {LiveScenes} live */
   async #loadTask(live) {
     this.#task = undefined;
-    if (!live.app.session.scenario.lines.some((line) => line.startsWith('goal '))) return;
+    if (live.app.session.outline.task === undefined) return;
     const { Task } = await import('./task.js');
     this.#task = new Task(live.app, this.language, {
       tell: (text) => this.#tell(text),

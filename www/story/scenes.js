@@ -1,27 +1,15 @@
 // Tells a run in scenes: one idea at a time.
 //
-// A script starts scenes with `say "..."`. In every other run, and after the reader has acted, consequences.js finds the scenes
-// and their sentences. A scene remembers its frames, so that it can be shown again without the simulation.
+// A script starts scenes with `say "..."`. In every other run, and after the reader has acted, src/story/ cuts the scenes
+// and chooses their sentences. This file keeps the scenes of a run in a row. A scene remembers its frames, so that it can be shown again without the simulation.
 
 import { whenReady } from '../app/time-slice.js';
-import { sceneIds } from '../model/scene-ids.js';
 import { frameOf } from '../stage/frame.js';
-import {
-  MAX_SCENES,
-  cueOf,
-  freshMemory,
-  holdsTime,
-  leaveScript,
-  seek,
-  tellEvents,
-  tellFuture,
-  tellPast,
-  viewOf,
-} from './consequences.js';
+import { wordScene } from './words.js';
 
 /** @typedef {import('../app/session.js').Session} Session */
 /** @typedef {import('../app/session.js').ErrorText} ErrorText */
-/** @typedef {import('./consequences.js').Told} Told */
+/** @typedef {import('../model/types.js').Scene} Cut */
 /** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 
@@ -44,33 +32,24 @@ import {
  * @property {number} now the time at its end
  * @property {number} lastEvent the number of the last event that it tells
  * @property {boolean} isScripted false if the user has changed the run: from then on the script no longer fits
- * @property {import('./highlights.js').Memory} [memory]
+ * @property {Cut['memory']} [memory] what the next scene starts with
  * @property {number} [place] among the consequences of an action, which itself has 0
- * @property {import('./consequences.js').Ending} [ending] why no further consequence follows by itself
- * @property {boolean} [isSolved] whether the goal of a task is reached
+ * @property {Cut['ending']} [ending] why no further consequence follows by itself
+ * @property {number} [bound] which that ending has reached
  * @property {boolean} [isIdle] whether its frames are a later round of heartbeats
  */
 
-/** A scene shows at most this many steps: the last ones before its end. */
+/** A scene of a script shows at most this many steps: the last ones before its end. */
 const MAX_FRAMES = 160;
 /** Of steps that happened unseen, this many of the last are told. */
 const MAX_RETOLD = 400;
 
-/** Of the heartbeats before the first news of a scene, it shows this many steps. */
-const LEAD_IN = 36;
-
-/** The step from which a scene is shown. @param {Told} told @param {{ steps: number }} before */
-const startOf = ({ news, to }, before) => Math.max(before.steps, Math.min(news ?? to, to) - LEAD_IN);
-
-/** A saved run has the steps of the user in this form. */
-const SAVED_STEP = /^at \S+ (?!expect |say |note |ask )/;
-
-export const SAY = /^say (?:([\w-]+) )?"(.*)"$/;
-export const NOTE = /^note "(.*)"$/;
-const ASK = /^ask /;
-
-/** The name of each scene, or an empty text. @param {string[]} lines of a script */
-export const sceneNames = (lines) => lines.filter((line) => SAY.test(line)).map((line) => SAY.exec(line)?.[1] ?? '');
+/** Moves a simulation to a step that has happened. @param {import('../app/wasm.js').Core} core @param {number} step */
+export function viewAt(core, step) {
+  core.start_seek('steps', step);
+  while (core.continue_seek(1e6) === undefined);
+  return /** @type {import('../model/types.js').View} */ (core.view(undefined));
+}
 
 export class Scenes {
   #session;
@@ -100,7 +79,7 @@ export class Scenes {
   }
 
   get names() {
-    return sceneNames(this.#session.scenario.lines);
+    return this.#session.outline.scenes.map(({ name }) => name);
   }
 
   /** Whether the script has ended. */
@@ -114,7 +93,7 @@ export class Scenes {
 
   /** What a link calls the current scene. */
   get id() {
-    return sceneIds(this.names)[this.#current] ?? String(this.number);
+    return this.#session.outline.scenes[this.#current]?.id ?? String(this.number);
   }
 
   /** The number of the last scene up to the current one that the script tells. */
@@ -174,37 +153,35 @@ export class Scenes {
       if (error === undefined) this.#current += 1;
       return error ?? known.failure;
     }
-    const { lines } = session.scenario;
     // What prepares a task is no story.
-    const isTold = this.total !== undefined || lines.some((line) => line.startsWith('goal '));
+    const isTold = this.total !== undefined || session.outline.task !== undefined;
     if (this.#hasScript && this.isScripted && isTold) return this.#playScene();
     if (this.#hasScript && session.view.timeline.live) {
       const start = { to: session.view.steps, now: session.view.now };
       const { next } = session.scriptPosition;
       const error = (await session.travel('scene')) ?? (await this.#seek(start));
-      return error ?? this.#addPast(session.view.timeline.end_steps, session.view.timeline.end, next);
+      return error ?? this.#addPast(session.view.timeline.end_steps, session.view.timeline.end, { line: next });
     }
     const { end_steps: end, end: now } = session.view.timeline;
     if (session.view.steps < end || this.#hasScript) return this.#addPast(end, now);
-    return this.current?.ending === 'calm' ? this.idle() : this.#addFuture(false);
+    return this.current?.ending === 'calm' ? this.idle() : this.#addFuture(this.current ? 'news' : 'opening');
   }
 
   /** Lets one round of heartbeats pass under the current sentence. If something happens in it, that is a new scene. */
   idle() {
-    return this.#addFuture(true);
+    return this.#addFuture('round');
   }
 
   /** Plays the lines up to the next `say`. @returns {Promise<ErrorText>} */
   async #playScene() {
     const session = this.#session;
-    const before = session.view;
+    const { steps } = session.view;
     const { next } = session.scriptPosition;
-    const { lines } = session.scenario;
     let error = await session.travel('scene');
     if (error !== undefined) return error;
     // The lines before the first scene only prepare it.
-    if (before.steps === 0 && next === 0 && !SAY.test(lines[0]) && this.total !== undefined) return this.next();
-    error = await this.#addScripted(before.steps, lines.slice(next, session.scriptPosition.next), before);
+    if (steps === 0 && next === 0 && session.outline.scenes[0]?.line > 0) return this.next();
+    error = await this.#addScripted(steps, next);
     return error ?? (this.#scenes[this.#current].failure = session.scriptPosition.failed);
   }
 
@@ -246,10 +223,9 @@ export class Scenes {
 
   /** What the presenter says next, if the script says it. */
   get nextSentence() {
-    const { lines } = this.#session.scenario;
-    const known = this.#scenes[this.#current + 1]?.sentence;
-    const say = lines.slice(this.#session.scriptPosition.next).find((line) => SAY.test(line));
-    return this.isScripted ? (known ?? SAY.exec(say ?? '')?.[2]) : undefined;
+    const { outline, scriptPosition } = this.#session;
+    const next = this.#scenes[this.number] ?? outline.scenes.find(({ line }) => line >= scriptPosition.next);
+    return this.isScripted ? next?.sentence : undefined;
   }
 
   /** The event that the next sentence tells, if the script does not. */
@@ -260,7 +236,7 @@ export class Scenes {
   /** Adds scenes for what has happened to the run since the current one. @returns {Promise<ErrorText>} */
   async catchUp() {
     const session = this.#session;
-    const { view, scenario, scriptPosition } = session;
+    const { view, outline, scriptPosition } = session;
     const { steps, now, timeline } = view;
     const hadScene = this.current !== undefined;
     if (hadScene && timeline.branch !== this.#branch) {
@@ -275,12 +251,14 @@ export class Scenes {
     if (steps === 0 && !hadScene) return undefined;
     const isByHand = timeline.undo !== undefined;
     if (current?.now === now && isByHand && timeline.live) return this.#addAction(current);
-    const played = current ? [] : scenario.lines.slice(0, scriptPosition.next);
-    const isStory = played.some((line) => SAY.test(line)) && !SAVED_STEP.test(played.at(-1) ?? '');
-    if (isStory && !isByHand) return this.#addScripted(0, played, view);
+    const lastLine = outline.lines[scriptPosition.next - 1];
+    // A saved run has the steps of the user in this form.
+    const endsWithSavedStep = lastLine?.wait === 'at' && lastLine.kind === 'step';
+    const isStory = outline.scenes[0]?.line < scriptPosition.next && !endsWithSavedStep;
+    if (isStory && !current && !isByHand) return this.#addScripted(0, 0);
     let error = await this.#seek({ to: Math.max(current?.to ?? 0, steps - MAX_RETOLD), now: 0 });
     const isScripted = !current && !isByHand;
-    do error ??= this.#addPast(steps, now, undefined, isScripted);
+    do error ??= this.#addPast(steps, now, { isScripted });
     while (error === undefined && session.view.steps < steps);
     return error;
   }
@@ -312,50 +290,49 @@ export class Scenes {
     });
   }
 
-  /** The sentence for all events since the current scene. @param {import('../model/types.js').View} before */
-  #describe(before) {
-    const { events, view } = this.#session;
-    const fresh = events.filter(({ number }) => number > (this.current?.lastEvent ?? 0));
-    return tellEvents(/** @type {import('./highlights.js').Event[]} */ (fresh), before, view, () =>
-      this.#session.script(),
-    );
+  /** The steps after `from` as one scene. @param {number} from @returns {Cut | undefined} */
+  #cutAction(from) {
+    return this.#session.query((core) => core.cut_action(from, this.current?.lastEvent ?? 0));
   }
 
-  /** @param {number} from @param {string[]} played lines @param {import('../model/types.js').View} before @returns {Promise<ErrorText>} */
-  async #addScripted(from, played, before) {
-    const { steps: to, now } = this.#session.view;
-    const start = played.map((line) => SAY.test(line)).lastIndexOf(true);
-    const [, name = '', sentence] = SAY.exec(played[start] ?? '') ?? [];
-    const frames = await this.#session.recordViews(Math.max(from, to - MAX_FRAMES), to, frameOf);
+  /** Adds the scene that the script has played. @param {number} from a step @param {number} line its first @returns {Promise<ErrorText>} */
+  async #addScripted(from, line) {
+    const session = this.#session;
+    const { view, outline, scriptPosition } = session;
+    const { steps: to, now } = view;
+    const said = outline.scenes.filter((scene) => scene.line >= line && scene.line < scriptPosition.next).at(-1);
+    // What prepares a task has no sentence.
+    const cut = said ? undefined : this.#cutAction(from);
+    const told = cut
+      ? { ...wordScene(cut.narration, view, from), memory: cut.memory }
+      : { sentence: said?.sentence ?? '', name: said?.name ?? '' };
+    const frames = await session.recordViews(Math.max(from, to - MAX_FRAMES), to, frameOf);
     if (this.isOutdated) return '';
     // The frames end at the last step, and the scene can end later.
     if (frames.at(-1)?.time !== now) await this.#seek({ to, now });
-    const told = sentence === undefined ? this.#describe(before) : { sentence };
-    const notes = played.slice(start + 1).flatMap((line) => NOTE.exec(line)?.[1] ?? []);
-    this.#push({ ...told, ...this.#questionIn(played), name, notes, hasLines: true, frames, from, isScripted: true });
+    const notes = this.#playedSince(said?.line ?? line, 'note').map(({ sentence = '' }) => sentence);
+    this.#push({ ...told, ...this.#questionSince(line), notes, hasLines: true, frames, from, isScripted: true });
     return undefined;
   }
 
-  /** @param {string[]} played lines of the script */
-  #questionIn(played) {
-    const asked = played.find((line) => ASK.test(line));
+  /** The lines of a kind that the script has played from a line on. @param {number} line @param {'note' | 'ask'} wanted */
+  #playedSince(line, wanted) {
+    const { outline, scriptPosition } = this.#session;
+    return outline.lines.slice(line, scriptPosition.next).filter(({ kind, wait }) => kind === wanted && !wait);
+  }
+
+  /** @param {number} line of the script */
+  #questionSince(line) {
+    const asked = this.#playedSince(line, 'ask').at(0)?.text;
     const question = asked && this.#session.grade(asked);
     return question ? { question, ungraded: question.is_now ? undefined : asked } : {};
   }
 
   /** Adds what the user has just done. @param {StoryScene} last */
   #addAction(last) {
-    const session = this.#session;
-    const { steps, now } = session.view;
-    const before = session.query((core) => (seek(core, last.to), viewOf(core))) ?? session.view;
-    const frames = this.#record(last.to, steps, now)?.map(frameOf);
-    if (!frames) return '';
-    const told = this.#describe(/** @type {import('../model/types.js').View} */ (before));
-    const goal = session.goal();
-    const isHeld = goal?.missing !== undefined && !goal.shows_solution && holdsTime(session.script());
-    /** @type {StoryScene['ending']} */
-    const ending = goal && goal.missing === undefined && !last.isSolved ? 'solved' : isHeld ? 'held' : undefined;
-    this.#push({ ...told, frames, from: last.to, isScripted: false, place: 0, ending });
+    const scene = this.#film(this.#cutAction(last.to), this.#session.view.now);
+    if (!scene) return '';
+    this.#push({ ...scene, from: last.to, isScripted: false });
     this.actionCount += 1;
     return undefined;
   }
@@ -365,66 +342,54 @@ export class Scenes {
    *
    * @param {number} end the last of these steps
    * @param {number} now the time at the end
-   * @param {number} [line] of the script, at which the scene begins
+   * @param {{ line?: number, isScripted?: boolean }} [options] `line` is that of the script at which the scene begins
    * @returns {ErrorText}
    */
-  #addPast(end, now, line = this.#session.scriptPosition.next, isScripted = this.isScripted) {
+  #addPast(end, now, { line = this.#session.scriptPosition.next, isScripted = this.isScripted } = {}) {
     const session = this.#session;
     const { view, scenario } = session;
-    /** @type {Told | undefined} */
-    const told = session.query((core) => tellPast(core, end, this.current?.memory ?? freshMemory(view)));
-    const views = told && this.#record(startOf(told, view), told.to, told.to === end ? now : 0);
-    if (!views) return '';
-    const frames = views.map(frameOf);
-    const { next, failed: failure } = session.scriptPosition;
-    const question = this.#questionIn(scenario.lines.slice(line, next));
+    /** @type {Cut | undefined} */
+    const cut = session.query((core) => core.cut_past(end, this.current?.memory));
+    const scene = this.#film(cut, cut?.to === end ? now : 0);
+    if (!scene) return '';
+    const { failed: failure } = session.scriptPosition;
     const hasLines = isScripted && line < scenario.lines.length;
-    this.#push({
-      ...told,
-      ...cueOf(told, views),
-      ...question,
-      hasLines,
-      failure,
-      frames,
-      from: view.steps,
-      isScripted,
-    });
+    this.#push({ ...scene, ...this.#questionSince(line), hasLines, failure, from: view.steps, isScripted });
     return failure;
   }
 
-  /** Lets the cluster go on for a scene. @param {boolean} isRound of heartbeats @returns {ErrorText} */
-  #addFuture(isRound) {
-    const session = this.#session;
+  /** Lets the cluster go on for a scene. @param {'news' | 'opening' | 'round'} extent @returns {ErrorText} */
+  #addFuture(extent) {
     const { current, isScripted } = this;
-    const { view } = session;
-    leaveScript(session);
-    const isOpen = () => session.goal()?.missing !== undefined;
-    const options = { isRound, isOpening: !current && !isRound, isSolved: isOpen() ? () => !isOpen() : undefined };
-    /** @type {Told | undefined} */
-    const told = session.query((core) => tellFuture(core, current?.memory ?? freshMemory(view), options));
-    const views = told && this.#record(startOf(told, view), told.to, view.now);
-    if (!views) return '';
-    const frames = views.map(frameOf);
-    if (isRound && current && told.ending === 'calm') {
+    const { steps: from, now } = this.#session.view;
+    const scene = this.#film(
+      this.#session.query((core) => core.cut_future(extent, current?.memory)),
+      now,
+    );
+    if (!scene) return '';
+    const isIdle = extent === 'round' && scene.ending === 'calm';
+    if (isIdle && current) {
       this.#current -= 1;
-      this.#push({ ...current, frames, isIdle: true });
-      return undefined;
-    }
-    const place = this.isSettled ? 1 : (current?.place ?? 0) + 1;
-    const ending = told.ending ?? (place >= MAX_SCENES ? 'busy' : undefined);
-    const isIdle = isRound && ending === 'calm';
-    this.#push({ ...told, ...cueOf(told, views), frames, from: view.steps, isScripted, place, ending, isIdle });
+      this.#push({ ...current, frames: scene.frames, isIdle });
+    } else this.#push({ ...scene, from, isScripted, isIdle });
     return undefined;
   }
 
-  /** The views of these steps, at once. The session ends after them. @param {number} from @param {number} to @param {number} now */
-  #record(from, to, now) {
-    const first = Math.max(from, to - MAX_FRAMES);
-    /** @type {import('../model/types.js').View[] | undefined} */
-    const views = this.#session.query((core) =>
-      Array.from({ length: to - first + 1 }, (_, at) => (seek(core, first + at), viewOf(core))),
+  /**
+   * The frames and the words of a scene that the simulation has cut, at once. The session ends after them.
+   *
+   * @param {Cut | undefined} cut
+   * @param {number} now the time at its end, if that is after its last step
+   */
+  #film(cut, now) {
+    if (!cut) return undefined;
+    const { first, to, narration, ...rest } = cut;
+    /** @type {Frame[] | undefined} */
+    const frames = this.#session.query((core) =>
+      Array.from({ length: to - first + 1 }, (_, at) => frameOf(viewAt(core, first + at))),
     );
-    return this.#seek({ to, now }, Infinity) === undefined ? views : undefined;
+    if (!frames || this.#seek({ to, now }, Infinity) !== undefined) return undefined;
+    return { ...rest, ...wordScene(narration, this.#session.view, first), frames };
   }
 
   /**
@@ -434,11 +399,9 @@ export class Scenes {
    */
   #push(scene) {
     const { steps: to, now, event_count: lastEvent, timeline } = this.#session.view;
-    const goal = this.#session.goal();
-    const isSolved = goal && goal.missing === undefined;
     this.#branch = timeline.branch;
     this.#scenes.length = this.number;
-    this.#scenes.push({ name: '', notes: [], hasLines: false, ...scene, to, now, lastEvent, isSolved });
+    this.#scenes.push({ name: '', notes: [], hasLines: false, ...scene, to, now, lastEvent });
     this.#current += 1;
   }
 }

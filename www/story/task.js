@@ -51,8 +51,13 @@ export class Task {
   /** What a limit counts. Of the admin commands, the stage offers those that the script uses. @param {string} step */
   #nameOf(step) {
     const { steps } = this.#language.texts.task;
-    const commands = step === 'tell' ? this.#app.session.script().match(/^tell .*/gm) : null;
-    const isSnapshot = commands?.every((line) => line.endsWith(' compact'));
+    if (step !== 'tell') return steps[step] ?? step;
+    const { session } = this.#app;
+    // The saved run also has the solution. The reader's own steps are those with a time.
+    /** @type {import('../model/types.js').Outline} */
+    const { lines } = session.wasm.read_outline(session.script());
+    const commands = lines.flatMap((line) => (line.wait ? [] : (line.step?.command ?? [])));
+    const isSnapshot = commands.length > 0 && commands.every((command) => command === 'compact');
     return steps[isSnapshot ? 'compact' : step] ?? step;
   }
 

@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { playOut } from '../record/play-out.js';
-import { MAX_SCENES } from '../story/consequences.js';
 import { wordsBefore } from '../story/autoplay.js';
 import { stepButtons } from '../story/controls.js';
 import { unpackRecording } from '../story/recording.js';
@@ -109,8 +108,8 @@ test('where the cluster cannot become calm, the last scene says why', async () =
   assert.equal((await act('put c1 x 1 to n1')).at(-1), 'Only 2 of 5 servers run: no majority, so client 1 must wait.');
   assert.equal(scenes.current.ending, 'stuck');
   assert.ok((await act('restart n3')).includes('Client 1 hears that x=1 is stored.'));
-  assert.equal((await act('traffic on')).length, 1 + MAX_SCENES);
-  assert.equal(scenes.current.ending, 'busy');
+  assert.equal((await act('traffic on')).length, 1 + 20);
+  assert.deepEqual([scenes.current.ending, scenes.current.bound], ['busy', 20]);
 });
 
 test('an action in the middle of a story ends its script, also in a link, and Undo brings it back', async () => {

@@ -123,15 +123,19 @@ test('a write whose reply was lost is followed once the master tells of it', asy
 
 test('a scene without a sentence tells its event, or else how things stand', async () => {
   const session = new Session(wasm, {});
+  assert.equal(session.apply('crash n1'), undefined);
   const before = session.view;
   assert.equal(session.apply('crash n2'), undefined);
-  const scene = { views: [before, session.view], events: [...session.events] };
+  const { narration } = session.query((core) => core.cut_action(before.steps, before.event_count));
+  // A master counts the steps of the run, and the stage the frames of the scene.
+  const scene = { views: [before, session.view], narration: { ...narration, cue: session.view.steps } };
   session.close();
   const told = tellScene(scene);
   assert.deepEqual([told.sentence, told.cue], ['n2 crashes.', 1]);
   assert.match((await loadPhoneLanguage('de')).translate(told.sentence, told.event), /^n2 stürzt ab/);
-  assert.equal(tellScene({ ...scene, events: [] }).event.kind, 'nobody-leads');
-  assert.deepEqual(tellScene({ ...scene, sentence: 'Look.' }), { sentence: 'Look.' });
+  const saying = { kind: 'nobody-leads', values: {}, text: '' };
+  assert.equal(tellScene({ ...scene, narration: { saying } }).sentence, 'No server leads at this moment.');
+  assert.deepEqual(tellScene({ views: scene.views, sentence: 'Look.' }), { sentence: 'Look.' });
 });
 
 test('a phone fetches the German of this story and the next, and again after a failure', async (t) => {

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stageMenuOf } from '../app/menus.js';
-import { holdsTime } from '../story/consequences.js';
 import { suggestChanges } from '../story/suggestions.js';
 import { Task } from '../story/task.js';
 import { ENGLISH } from '../texts/languages.js';
@@ -71,21 +70,6 @@ for (const { name, text } of tasks) {
     assert.equal(session.goal().missing, undefined);
   });
 }
-
-test('a task holds time still if its solution takes two steps at the same instant', () => {
-  assert.deepEqual(
-    tasks
-      .filter(({ text }) => holdsTime(text))
-      .map(({ name }) => name)
-      .sort(),
-    ['task_figure_8', 'task_split_vote'],
-  );
-  const holds = (...lines) => holdsTime(["script = '''", 'crash n1', 'crash n2', ...lines, "'''"].join('\n'));
-  assert.equal(holds(), false);
-  assert.equal(holds('solution', 'timeout n3', 'say "Both."', 'timeout n4'), true);
-  assert.equal(holds('solution', 'when leader crash leader', 'timeout n4'), true);
-  assert.equal(holds('solution', 'timeout n3', 'settle', 'timeout n4', 'when leader crash n3'), false);
-});
 
 test('of the admin commands, the stage offers only those that the script uses', async () => {
   const commandsOf = async (last) => {

@@ -68,18 +68,26 @@ fn the_consequences_of_a_step_play_one_idea_at_a_time_until_the_cluster_is_calm(
     let mut room = Room::new("KQ7M", "", Program::default()).expect("a room");
     assert_eq!(room.rest(), None);
     inject(&mut room, "crash leader");
-    assert_eq!(scene(&room)["events"][0]["kind"], "crashed");
+    assert_eq!(scene(&room)["narration"]["saying"]["kind"], "leader-crashed");
     assert!(room.public()["steps"][0]["text"].as_str().is_some_and(|text| text.starts_with("crash n")));
     let mut told = play_on(&mut room);
     // Two nodes may ask for votes.
-    told.dedup();
-    assert_eq!(told.len(), 4, "{told:?}");
-    for (events, kind) in told.iter().zip(["election-started", "elected", "entries-committed"]) {
-        assert!(events.contains(kind), "{told:?}");
-    }
+    told.retain(|kind| kind != "asks-too");
+    assert_eq!(told, ["election-started", "won", "committed", "leads-enough"]);
     inject(&mut room, "crash leader");
     inject(&mut room, "crash follower");
-    assert_eq!(play_on(&mut room), ["election-started", ""], "without a majority, one attempt is told");
+    assert_eq!(play_on(&mut room), ["election-started", "no-majority"], "without a majority, one attempt is told");
+}
+
+#[test]
+fn multi_paxos_is_stuck_without_a_majority_of_its_acceptors() {
+    let mut room = playing("protocol = \"multi_paxos\"\nscript = '''\nsay \"A\"\nput c1 x 1\nat 2s\n'''");
+    inject(&mut room, "crash n1");
+    assert_eq!(play_on(&mut room), ["leads-some"]);
+    inject(&mut room, "crash n2");
+    assert_eq!(play_on(&mut room).last().map(String::as_str), Some("no-majority"));
+    assert_eq!(scene(&room)["narration"]["saying"]["values"]["cause"], "role");
+    assert_eq!(json!(room.saved())["lecture"]["progress"]["scene"]["ending"], "stuck");
 }
 
 #[test]
@@ -123,7 +131,11 @@ fn a_script_without_sentences_is_cut_at_its_news() {
     assert_eq!((room.public().get("total"), room.rest()), (None, None));
     steer(&mut room, json!({ "do": "set", "plays": true }));
     let told = play_on(&mut room);
-    assert_eq!(told[told.len() - 4..], ["entries-committed", "crashed", "", ""], "then it is calm, and then it ends");
+    assert_eq!(
+        told,
+        ["won", "leads-equal", "crashed", "leads-enough", ""],
+        "a quiet minute is two scenes, and then it ends"
+    );
 }
 
 #[test]
@@ -169,7 +181,7 @@ fn a_broken_guarantee_is_reported_and_ends_the_consequences() {
         inject(&mut room, step);
     }
     let told = play_on(&mut room);
-    assert!(told.last().is_some_and(|events| events.contains("violation")), "{told:?}");
+    assert!(told.last().is_some_and(|kind| kind == "broken"), "{told:?}");
     assert!(room.public()["failure"].as_str().is_some_and(|text| text.contains("is broken")));
     let public = room.public();
     assert_eq!(public["broken"].as_str(), public["failure"].as_str().and_then(|text| text.split(' ').next()));

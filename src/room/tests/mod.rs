@@ -79,15 +79,13 @@ fn scene(room: &Room) -> Value {
     serde_json::from_slice(&room.scene_json()).unwrap_or_default()
 }
 
-/// The kinds of the events of each scene that follows by itself.
+/// The kind of the sentence of each scene that follows by itself; empty if the script has one.
 fn play_on(room: &mut Room) -> Vec<String> {
     let mut told = Vec::new();
     while room.rest().is_some() {
         assert!(told.len() < 100, "the room never rests: {told:?}");
         room.tick();
-        let scene = scene(room);
-        let kinds = scene["events"].as_array().into_iter().flatten().filter_map(|event| event["kind"].as_str());
-        told.push(kinds.collect::<Vec<_>>().join(" "));
+        told.push(scene(room)["narration"]["saying"]["kind"].as_str().unwrap_or_default().to_string());
     }
     told
 }

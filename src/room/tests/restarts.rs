@@ -120,3 +120,17 @@ fn a_run_that_replays_differently_is_noticed() {
     let error = restore(&on_disk(&room).replace("crash n1", "crash n2")).err();
     assert_eq!(error.as_deref(), Some("its run does not replay as it was saved: the hashes differ"));
 }
+
+#[test]
+fn a_scene_that_was_stored_without_a_narration_keeps_its_steps_and_tells_its_events() {
+    let mut room = Room::new("KQ7M", "", Program::default()).expect("a room");
+    let told = crate::room::show::outline(room.show().expect("a run").cluster()).event_count;
+    inject(&mut room, "crash leader");
+    let mut stored = json!(room.saved());
+    let fields = stored["class"]["progress"]["scene"].as_object_mut().expect("a scene");
+    fields.retain(|name, _| name != "narration" && name != "committed");
+    fields.insert("told".into(), told.into());
+    let (restored, original) = (scene(&restore(&stored.to_string()).expect("it opens")), scene(&room));
+    assert_eq!(restored["tables"], original["tables"]);
+    assert_eq!(restored["narration"]["saying"], original["narration"]["saying"]);
+}

@@ -16,11 +16,13 @@ pub(crate) struct Scene {
     pub tables: Box<RawValue>,
     /// What the protocol calls an epoch.
     pub epoch: &'static str,
-    /// Of the script. Without it, the page tells `events`.
+    /// Of the script.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sentence: Option<String>,
-    #[cfg_attr(test, ts(type = "Array<Event>"))]
-    pub events: Value,
+    /// What to say if the script has no sentence.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(type = "Narration | null"))]
+    pub narration: Option<Value>,
     /// Whether to show the end without a motion, as after `back`.
     pub is_finished: bool,
     /// Milliseconds until the master plays on by itself.

@@ -14,7 +14,7 @@ const HEADER: &str = "\
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
 import type { GradedQuestion, View } from '../model/types.js';
-import type { Event } from '../story/highlights.js';
+import type { Narration } from '../model/types.js';
 ";
 
 /// What the pages make of the messages.

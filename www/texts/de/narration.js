@@ -25,12 +25,10 @@ function committed(values) {
 }
 
 /** @param {Values} values */
-function answered({ verb, outcome, found }) {
-  const text = `${outcome}`;
-  if (text.startsWith('key already exists'))
-    return '{who} hört: {key}={value} wurde abgelehnt, {key} hat schon einen Wert.';
-  if (text.startsWith('key not found')) return '{who} hört, dass {key} keinen Wert hat.';
-  if (found !== false) return '{who} hört, dass {key} den Wert {found} hat.';
+function answered({ verb, outcome }) {
+  if (outcome === 'exists') return '{who} hört: {key}={value} wurde abgelehnt, {key} hat schon einen Wert.';
+  if (outcome === 'missing') return '{who} hört, dass {key} keinen Wert hat.';
+  if (outcome === 'found') return '{who} hört, dass {key} den Wert {found} hat.';
   return verb === 'put' ? '{who} hört, dass {key}={value} gespeichert ist.' : '{who} hört, dass {key} gelöscht ist.';
 }
 
@@ -51,7 +49,7 @@ export const narration = {
   split: ({ sides }) =>
     sides === 2
       ? 'Das Netz trennt {few} von {rest}.'
-      : sides
+      : Number(sides) > 2
         ? 'Das Netz zerfällt in {sides} Teile.'
         : 'Alle Server erreichen einander.',
   'several-links-cut': 'Die Verbindungen {links} sind getrennt.',

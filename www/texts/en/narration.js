@@ -1,4 +1,4 @@
-// The sentences with which the stage tells a run that has none of its own; story/highlights.js chooses among them.
+// The sentences with which the stage tells a run that has none of its own; src/story/ chooses among them.
 //
 // An event whose kind is not here keeps the sentence of the simulation. A translation has it in its narration.js or kinds.js.
 
@@ -23,11 +23,10 @@ function committed(values) {
 }
 
 /** @param {Values} values */
-function answered({ verb, outcome, found }) {
-  const text = `${outcome}`;
-  if (text.startsWith('key already exists')) return '{who} hears that {key}={value} is refused: {key} has a value.';
-  if (text.startsWith('key not found')) return '{who} hears that {key} has no value.';
-  if (found !== false) return '{who} hears that {key} is {found}.';
+function answered({ verb, outcome }) {
+  if (outcome === 'exists') return '{who} hears that {key}={value} is refused: {key} has a value.';
+  if (outcome === 'missing') return '{who} hears that {key} has no value.';
+  if (outcome === 'found') return '{who} hears that {key} is {found}.';
   return verb === 'put' ? '{who} hears that {key}={value} is stored.' : '{who} hears that {key} is deleted.';
 }
 
@@ -79,7 +78,7 @@ export const narration = {
   split: ({ sides }) =>
     sides === 2
       ? 'The network splits: {few} cannot reach {rest}.'
-      : sides
+      : Number(sides) > 2
         ? 'The network splits into {sides} parts.'
         : 'All servers can reach each other.',
   isolated: '{node} is cut off from all other servers.',
