@@ -1,4 +1,8 @@
 //! Reads a user's file, or standard input for `-`, as people and their programs save it.
+//!
+//! Editors and shells on Windows write UTF-16, Windows-1252, byte order marks and CRLF. All of these become plain UTF-8
+//! with `\n` here, so that no parser has to know them. Each kind of file has a limit, because a path can name a device
+//! that never ends.
 
 use std::borrow::Cow;
 use std::fs::File;
@@ -99,7 +103,8 @@ fn decode_line(line: &[u8]) -> Cow<'_, str> {
     str::from_utf8(line).map_or_else(|_| WINDOWS_1252.decode_without_bom_handling(line).0, Cow::from)
 }
 
-/// In UTF-16, one of the two bytes of each ASCII character is 0.
+/// In UTF-16, one of the two bytes of each ASCII character is 0. A text counts as such if over a quarter of its first
+/// 512 characters look like that, which leaves room for other alphabets.
 fn unmarked_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
     let start = &bytes[..bytes.len().min(1024)];
     let zeros_from = |first: usize| start.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
