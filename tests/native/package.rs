@@ -34,7 +34,7 @@ fn included((file, text): &(String, String)) -> Vec<String> {
 fn the_package_has_all_files_that_the_crate_includes() {
     let mut needed: Vec<String> = shipped().iter().map(|(name, _)| format!("www/scenarios/{name}.toml")).collect();
     needed.extend(read_files("src", ".rs").iter().flat_map(included));
-    for file in ["README.md", "src/wasm/wasm.d.ts", "www/scenarios/election.toml"] {
+    for file in ["docs/your-own-protocol.md", "src/cli/template.toml", "www/scenarios/election.toml"] {
         assert!(needed.iter().any(|needed| needed == file), "{file} is not found");
     }
     let packed = packed();
@@ -59,9 +59,9 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
             "build.rs",
             "docs/scenarios.md",
             "docs/your-own-protocol.md",
-            "www/site/live-reload.js",
             "www/lecture/lectures/in_practice.toml",
-            "www/lecture/lectures/ten_minutes.toml"
+            "www/lecture/lectures/ten_minutes.toml",
+            "www/site/live-reload.js",
         ]
     );
 }
