@@ -10,7 +10,7 @@ use crate::kv::ShownKeys;
 use crate::metrics::Metrics;
 use crate::playground::explain::{ExplainSource, Record};
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
-use crate::playground::view::{CheckCard, MessageDetails, OptionCard, Transition, View};
+use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark};
 use crate::protocol::{NO_BUG, TimerName};
@@ -29,7 +29,7 @@ pub(super) trait AnyRun: RunState + Any {
 
     /// The names of the protocol's timers.
     fn timers(&self) -> Vec<&'static str>;
-    fn view(&self, from_slot: Option<u64>, with_messages: bool, keys: ShownKeys<'_>) -> View;
+    fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View;
     fn message(&self, id: MessageId) -> Result<MessageDetails, String>;
     fn transition(&self) -> Transition;
     fn rules(&self) -> &[u64];
@@ -70,8 +70,8 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
         timers::<P>()
     }
 
-    fn view(&self, from_slot: Option<u64>, with_messages: bool, keys: ShownKeys<'_>) -> View {
-        View::with_keys(self, from_slot, with_messages, keys)
+    fn view(&self, from_slot: Option<u64>, messages: ShownMessages, keys: ShownKeys<'_>) -> View {
+        View::with_keys(self, from_slot, messages, keys)
     }
 
     fn message(&self, id: MessageId) -> Result<MessageDetails, String> {

@@ -62,7 +62,9 @@ use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
 use crate::playground::settings::{Settings, SettingsError};
 use crate::playground::timeline::{LoggedEvent, Moment, ObservedRun, RecordedStep, RequestRow, RunState, Timeline};
-use crate::playground::view::{CheckCard, EventLine, MessageDetails, OptionCard, TimelineStatus, Transition, View};
+use crate::playground::view::{
+    CheckCard, EventLine, MessageDetails, OptionCard, ShownMessages, TimelineStatus, Transition, View,
+};
 use crate::protocol::Protocol;
 use crate::sim::{Links, Refusal, Refused, Roles, Step};
 use crate::types::{MessageId, Process, Span, Time};
@@ -221,7 +223,7 @@ impl Playground {
         View {
             timeline: TimelineStatus::of(&self.timeline),
             due: self.timeline.next_event_at(),
-            ..self.present().view(from_slot, true, ShownKeys::All)
+            ..self.present().view(from_slot, ShownMessages::InFlight, ShownKeys::All)
         }
     }
 
@@ -234,13 +236,13 @@ impl Playground {
 
     /// The same, but the stores may lack other keys than these.
     pub(crate) fn brief_view(&self, from_slot: Option<u64>, keys: ShownKeys<'_>) -> View {
-        self.present().view(from_slot, false, keys)
+        self.present().view(from_slot, ShownMessages::None, keys)
     }
 
     /// A view with messages, but without [`View::timeline`], whose stores may lack other keys than these.
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
     pub(crate) fn view_with_keys(&self, keys: ShownKeys<'_>) -> View {
-        self.present().view(None, true, keys)
+        self.present().view(None, ShownMessages::InFlight, keys)
     }
 
     /// The events with a number above `since`; only the latest ones are kept.

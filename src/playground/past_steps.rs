@@ -5,7 +5,7 @@ use super::Playground;
 use super::any_run::AnyRun;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::{LoggedEvent, RunState, Timeline};
-use crate::playground::view::{Transition, View};
+use crate::playground::view::{ShownMessages, Transition, View};
 use crate::protocol::view::Weight;
 use crate::sim::Refused;
 
@@ -36,7 +36,7 @@ impl Playground {
 impl StepReader {
     /// The cluster without stores and links. Logs begin after what the last view had committed.
     pub(crate) fn view(&mut self) -> View {
-        let mut view = self.copy.present().view(Some(self.committed + 1), true, ShownKeys::None);
+        let mut view = self.copy.present().view(Some(self.committed + 1), ShownMessages::InFlight, ShownKeys::None);
         (self.committed, self.event_count) = (view.committed, view.event_count);
         view.links.clear();
         for card in &mut view.nodes {

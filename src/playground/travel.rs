@@ -2,7 +2,7 @@
 
 use crate::kv::ShownKeys;
 use crate::playground::timeline::{BranchCard, BranchScript, Moment, PlayedLine, RunState, Strip};
-use crate::playground::view::{Difference, NodeDifference};
+use crate::playground::view::{Difference, NodeDifference, ShownMessages};
 use crate::playground::{Playground, card};
 use crate::sim::Refused;
 use crate::types::Time;
@@ -183,7 +183,11 @@ impl Playground {
         let common = self.timeline.common_steps(left, right)?;
         let next = |id| Ok::<_, Refused>(self.timeline.branch_copy_at(id, common)?.next_known_step());
         let after = |id| {
-            Ok::<_, Refused>(self.timeline.branch_copy_at(id, common + 1)?.present().view(None, true, ShownKeys::All))
+            Ok::<_, Refused>(self.timeline.branch_copy_at(id, common + 1)?.present().view(
+                None,
+                ShownMessages::InFlight,
+                ShownKeys::All,
+            ))
         };
         let vocabulary = card(&self.settings.protocol)?.words;
         let differences = NodeDifference::between(&after(left)?, &after(right)?, &vocabulary);

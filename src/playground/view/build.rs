@@ -21,17 +21,26 @@ use crate::types::{MessageId, NodeId, Process, Time};
 pub const WINDOW: u64 = 24;
 
 #[doc(hidden)]
+/// Whether a view has the cards of messages, which a busy cluster has many of.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum ShownMessages {
+    /// With those that were lost a moment ago.
+    InFlight,
+    None,
+}
+
 impl View {
     /// The view of the present moment. Shows the part of the logs that starts at `from_slot`, or else their ends. The
     /// field `timeline` is not filled.
     pub fn of<P: Protocol>(run: &ObservedRun<P>, from_slot: Option<u64>, with_messages: bool) -> View {
-        View::with_keys(run, from_slot, with_messages, ShownKeys::All)
+        let messages = if with_messages { ShownMessages::InFlight } else { ShownMessages::None };
+        View::with_keys(run, from_slot, messages, ShownKeys::All)
     }
 
     pub(crate) fn with_keys<P: Protocol>(
         run: &ObservedRun<P>,
         from_slot: Option<u64>,
-        with_messages: bool,
+        shown_messages: ShownMessages,
         keys: ShownKeys<'_>,
     ) -> View {
         let cluster = run.cluster();
@@ -50,7 +59,7 @@ impl View {
         };
         let node = |id| node_card(machine(cluster, id), observe(id), cluster.client_endpoints(), links);
         let mut messages: Vec<MessageCard> = Vec::new();
-        if with_messages {
+        if shown_messages == ShownMessages::InFlight {
             messages.extend(run.recently_lost().map(|(at, message)| message_card(message.clone(), Some(*at), false)));
             let held: usize = ids(cluster).map(|id| cluster.host(id).held.len()).sum();
             for (index, flight) in cluster.pending_messages().enumerate() {
