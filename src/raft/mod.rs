@@ -400,7 +400,7 @@ impl Raft {
         match message {
             Message::RequestVote(request) => self.handle_pre_vote_request(config, from, &request, out),
             Message::RequestVoteReply { term, granted, pre } => {
-                self.count_vote(config, election::Vote { from, term, granted, pre }, out)
+                self.count_vote(config, election::Vote { from, term, granted, pre }, out);
             }
             Message::AppendEntriesReply { round, .. } | Message::InstallSnapshotReply { round, .. }
                 if self.is_before_rejoin(from, round) => {}
@@ -441,7 +441,7 @@ impl Raft {
         match receipt {
             // A candidate's vote for itself counts from now on.
             Receipt::TermAndVote(term) => {
-                self.count_vote(config, election::Vote { from: self.id, term, granted: true, pre: false }, out)
+                self.count_vote(config, election::Vote { from: self.id, term, granted: true, pre: false }, out);
             }
             Receipt::Entries(last, term) => self.handle_entries_flushed(config, last, term, out),
             Receipt::Snapshot(index) => self.flushed = self.flushed.max(index.min(self.log.last_index())),

@@ -149,7 +149,7 @@ impl Machine {
         match (command, place) {
             (Command::Put { key, value }, Err(place)) => store.insert(place, (hash, key.clone(), value.clone())),
             (Command::Put { value, .. }, Ok(place)) if if_exists == IfExists::Overwrite => {
-                store[place].2 = value.clone()
+                store[place].2 = value.clone();
             }
             (Command::Delete { .. }, Ok(place)) => drop(store.remove(place)),
             _ => return false,

@@ -146,14 +146,14 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
             let (if_exists, value) = (IfExists::from_overwrites(flag(overwrite)?), value(request.into_body()).await?);
             let command = Command::Put { key, value };
             serve(node, RequestKind::Write, |replica, reply, now| {
-                replica.write(command, if_exists, id.as_deref(), reply, now)
+                replica.write(command, if_exists, id.as_deref(), reply, now);
             })
             .await
         }
         (Method::DELETE, "/v1/keys/") => {
             let (command, [id]) = (Command::Delete { key: key(name)? }, parameters(query, ["id"])?);
             serve(node, RequestKind::Write, |replica, reply, now| {
-                replica.write(command, IfExists::Fail, id.as_deref(), reply, now)
+                replica.write(command, IfExists::Fail, id.as_deref(), reply, now);
             })
             .await
         }
