@@ -29,3 +29,12 @@ test('each link within the built documentation has its target', () => {
   });
   assert.deepEqual(broken, []);
 });
+
+test('the first page of the documentation leads to every other page in its folder', () => {
+  const contents = readFileSync(new URL('docs/index.html', DIST), 'utf8');
+  const pages = readdirSync(new URL('docs/', DIST)).filter((name) => name.endsWith('.html') && name !== 'index.html');
+  assert.deepEqual(
+    pages.filter((name) => !contents.includes(`href="${name}"`)),
+    [],
+  );
+});
