@@ -6,7 +6,7 @@ use crate::playground::open;
 use crate::playground::settings::Settings;
 use crate::scenario::Choice;
 use crate::sim::Refused;
-use crate::types::{CompactSort, Span};
+use crate::types::Span;
 
 /// The time after each event. It is enough to elect a leader, and to answer a client.
 const PAUSE: Span = Span::secs(2);
@@ -77,12 +77,12 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
             if target < up.len() {
                 let mut servers = up.split_off(target);
                 down.extend(&servers);
-                servers.compact_sort();
+                servers.sort_unstable();
                 events.push(ExerciseEvent::Down { servers });
             } else if target > up.len() {
                 let mut servers = down.split_off(down.len() - (target - up.len()));
                 up.extend(&servers);
-                servers.compact_sort();
+                servers.sort_unstable();
                 events.push(ExerciseEvent::Up { servers });
             }
         }

@@ -5,7 +5,6 @@ use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
 use super::raft_node::RaftNode;
 use crate::quorum::reached_by_majority;
 use crate::scenario::Choice;
-use crate::types::CompactSort;
 
 /// n1 as the leader of the last term of its log, after it has heard the `matchIndex` of each other node. With its
 /// `commitIndex`.
@@ -65,7 +64,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     // At the first level, all entries are of one term.
     let older = if level == 1 { 0 } else { draw.between(1, length as u64 - 2) };
     let mut terms: Vec<u64> = (0..older).map(|_| draw.between(1, 2)).collect();
-    terms.compact_sort();
+    terms.sort_unstable();
     let log: Vec<u64> = terms.into_iter().chain(std::iter::repeat(3)).take(length).collect();
     let matches: Vec<u64> = (1..count).map(|_| draw.between(0, length as u64)).collect();
     let question = commit_index(&log, &matches);

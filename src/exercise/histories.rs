@@ -6,7 +6,6 @@ use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check
 use crate::kv::{Command, Store};
 use crate::protocol::listed;
 use crate::scenario::Choice;
-use crate::types::CompactSort;
 
 /// More than enough for a few requests.
 const MAX_STEPS: u64 = 1_000_000;
@@ -52,7 +51,7 @@ fn judge(requests: &[Request], answer: Answer) -> Choice {
             (true, format!("The requests can take effect in this order: {}.", order.join(", ")))
         }
         Verdict::NotLinearizable { mut conflict, .. } => {
-            conflict.compact_sort();
+            conflict.sort_unstable();
             let reason = match clients(&conflict).as_slice() {
                 [_] => "No request can have caused this answer.".to_string(),
                 clients => format!("No order of the requests explains the answers of {} together.", listed(clients)),
@@ -78,11 +77,11 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let spans: Vec<(u64, u64)> = times.chunks(2).map(|pair| (pair[0].min(pair[1]), pair[0].max(pair[1]))).collect();
     let mut effects: Vec<(u64, usize)> =
         (0..).zip(&spans).map(|(place, (start, end))| (draw.between(2 * start, 2 * end), place)).collect();
-    effects.compact_sort();
+    effects.sort_unstable();
     let mut store = Store::default();
     let mut answers: Vec<(usize, Answer)> =
         effects.iter().map(|(_, place)| (*place, answer(&mut store, &ops[*place]))).collect();
-    answers.compact_sort_by_key(|(place, _)| *place);
+    answers.sort_by_key(|(place, _)| *place);
     let requests: Vec<Request> = (1..)
         .zip(ops.into_iter().zip(spans).zip(answers))
         .map(|(client, ((op, (call, end)), (_, answer)))| Request {

@@ -7,7 +7,7 @@ use crate::playground::settings::Settings;
 use crate::protocol::listed;
 use crate::scenario::Choice;
 use crate::sim::Refused;
-use crate::types::{CompactSort, NodeId, NodeSet, Span};
+use crate::types::{NodeId, NodeSet, Span};
 
 /// After this time, each part of the cluster that can elect a leader has one.
 const PATIENCE: Span = Span::secs(1);
@@ -40,7 +40,7 @@ impl Fault {
         let rest = NodeSet::first(nodes).minus(crashed).minus(cut_off);
         // The first node is in the first part, so that equal faults have equal texts.
         let mut parts = [rest, cut_off];
-        parts.compact_sort_by_key(|part| part.iter().next().map_or(u8::MAX, |first| first.0));
+        parts.sort_by_key(|part| part.iter().next().map_or(u8::MAX, |first| first.0));
         Fault { crashed, parts }
     }
 

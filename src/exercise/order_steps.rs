@@ -4,7 +4,6 @@ use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion, log_text};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::CompactSort;
 
 /// One term: a node wins the election and adds an entry. Then these nodes get its whole log.
 #[derive(Clone, PartialEq, Eq)]
@@ -51,7 +50,7 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
         })
     };
     let mut all: Vec<Vec<usize>> = orders(last).into_iter().flat_map(with_last).collect();
-    all.compact_sort();
+    all.sort_unstable();
     all
 }
 

@@ -4,7 +4,6 @@ use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseEvent, ExerciseQuestion, server_names};
 use super::raft_node::RaftNode;
 use crate::scenario::Choice;
-use crate::types::CompactSort;
 
 /// How long a message takes, in milliseconds.
 const LATENCY: u64 = 10;
@@ -21,7 +20,7 @@ fn votes(servers: u8, candidates: &[u8], requests: &[(u8, u8)]) -> Vec<(u8, Vec<
             votes.iter_mut().filter(|(other, _)| other == candidate).for_each(|(_, votes)| votes.push(*voter));
         }
     }
-    votes.iter_mut().for_each(|(_, votes)| votes.compact_sort());
+    votes.iter_mut().for_each(|(_, votes)| votes.sort_unstable());
     votes
 }
 
@@ -66,7 +65,7 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     let mut all: Vec<u8> = (1..=servers).collect();
     draw.shuffle(&mut all);
     let (candidates, voters) = all.split_at_mut(2);
-    candidates.compact_sort();
+    candidates.sort_unstable();
     let (candidates, voters) = (&*candidates, &*voters);
     let mut requests: Vec<(u8, u8)> =
         candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).collect();
@@ -97,7 +96,7 @@ fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         let time = if place < candidates { draw.between(1, LATENCY - 1) } else { draw.between(5 * LATENCY, 100) };
         times.push((*server, first + time));
     }
-    times.compact_sort_by_key(|(_, time)| *time);
+    times.sort_by_key(|(_, time)| *time);
     if times.windows(2).any(|pair| pair[0].1 == pair[1].1) {
         return None;
     }

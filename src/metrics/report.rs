@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::metrics::{Distribution, Histogram, LeaderPeriod, MetricsCollector, NodeCounters, Totals};
 use crate::protocol::Protocol;
 use crate::sim::Cluster;
-use crate::types::{CompactSort, NodeId, Span, Time};
+use crate::types::{NodeId, Span, Time};
 
 /// The metrics of a cluster from the start of the run up to a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -127,7 +127,7 @@ impl MetricsCollector {
         };
         let present = self.nodes.iter().filter_map(|counters| counters.leading.as_ref());
         let mut leader_periods: Vec<LeaderPeriod> = self.leader_periods.iter().chain(present).cloned().collect();
-        leader_periods.compact_sort_by_key(|period| (period.from, period.node));
+        leader_periods.sort_by_key(|period| (period.from, period.node));
         Metrics {
             now,
             interval,

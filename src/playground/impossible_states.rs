@@ -3,7 +3,7 @@
 use super::registry::card;
 use crate::playground::settings::Settings;
 use crate::protocol::{InitialMembers, InitialState};
-use crate::types::{CompactSort, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
 
@@ -15,7 +15,7 @@ pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
     let default = || Some(u64::from(card("raft").ok()?.counts.first()?.value));
     let count = settings.chosen("num_nodes").or_else(default).and_then(|count| count.try_into().ok()).unwrap_or(0);
     let Ok(mut nodes) = settings.environment.given_states(count) else { return Vec::new() };
-    nodes.compact_sort_by_key(|(id, _)| *id);
+    nodes.sort_by_key(|(id, _)| *id);
     let pairs = || nodes.iter().enumerate().flat_map(|(at, later)| nodes[..at].iter().map(move |first| (first, later)));
     let in_pairs = |rule: fn(&Node, &Node) -> Option<String>| {
         pairs().find_map(|(first, later)| Some((later.0, rule(first, later)?)))

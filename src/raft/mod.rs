@@ -153,7 +153,7 @@ use crate::protocol::{
     Protocol, ProtocolOption, StepContext, Topic,
 };
 use crate::rng::Ratio;
-use crate::types::{ClientId, CompactSort, LogIndex, NodeId, NodeSet};
+use crate::types::{ClientId, LogIndex, NodeId, NodeSet};
 
 /// Where a node puts the effects of an input.
 type Out<'a> = &'a mut Effects<Raft>;
@@ -213,7 +213,7 @@ impl Protocol for Raft {
     fn share(nodes: &mut [Option<Self>], disks: Vec<&mut Disk>) {
         let nodes = nodes.iter_mut().flatten().map(|node| &mut node.log);
         let mut logs: Vec<&mut Log> = nodes.chain(disks.into_iter().map(|disk| &mut disk.log)).collect();
-        logs.compact_sort_by_key(|log| std::cmp::Reverse(log.last_index()));
+        logs.sort_by_key(|log| std::cmp::Reverse(log.last_index()));
         if let Some((longest, others)) = logs.split_first_mut() {
             others.iter_mut().for_each(|log| log.share(longest));
         }

@@ -11,7 +11,6 @@ use crate::playground::timeline::Moment;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
 use crate::sim::{respell_names, respell_value};
-use crate::types::CompactSort;
 use crate::types::{did_you_mean, fold_name};
 
 /// The names of a file that are no settings.
@@ -184,7 +183,7 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
         }
         names.push((folded, index));
     }
-    names.compact_sort();
+    names.sort_unstable();
     let same = names.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| (pair[1].1, &entries[pair[0].1].name));
     if let Some((index, first)) = same.filter(|(index, first)| entries[*index].name != **first).min() {
         let why = format!("`{}` and `{first}` are the same setting: expected only one of them", entries[index].name);

@@ -13,7 +13,7 @@ use crate::scenario::tidy::{plain_line_ends, tidy_toml};
 use crate::scenario::warnings::suspect;
 use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
 use crate::sim::respell_names;
-use crate::types::{CompactSort, excerpt, fold_name};
+use crate::types::{excerpt, fold_name};
 
 /// How many characters of a line an error shows.
 const SHOWN_WIDTH: usize = 200;
@@ -187,7 +187,7 @@ fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ScenarioError> {
     }
     let mut located = Vec::new();
     flatten(source, "", table.get_ref(), &mut located)?;
-    located.compact_sort_by_key(|located| located.name.start);
+    located.sort_by_key(|located| located.name.start);
     Ok(located)
 }
 

@@ -4,7 +4,7 @@
 use crate::protocol::Protocol;
 use crate::protocol::view::DescribeMessage;
 use crate::sim::{Cluster, Flight, Links, Step};
-use crate::types::{CompactSort, MessageId, NodeId, Process, Span, Time};
+use crate::types::{MessageId, NodeId, Process, Span, Time};
 
 /// The highest number of messages that one `settle` delivers. It only matters for a protocol that never stops sending.
 pub const MAX_SETTLED_MESSAGES: u64 = 10_000;
@@ -59,7 +59,7 @@ impl<P: Protocol> Cluster<P> {
                 oldest_first.push((sent, id));
             }
         }
-        oldest_first.compact_sort();
+        oldest_first.sort_unstable();
         let step = |(_, id): (Time, MessageId)| {
             let is_cut = self.network().links.get(id.from, id.to).cut;
             if is_cut { Step::Drop(id) } else { Step::Deliver(id) }

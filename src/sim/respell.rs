@@ -4,7 +4,7 @@
 //! Only what was refused is respelt, so a valid line keeps its meaning. Keys, values of the store and sentences are
 //! never changed.
 
-use crate::types::{CompactSort, fold_name};
+use crate::types::fold_name;
 
 /// What keyboards and word processors of several languages put around a text.
 pub(crate) const QUOTES: [char; 10] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»'];
@@ -56,7 +56,7 @@ pub(crate) fn read_as_typed<T>(
     let comments = (0..words.len()).filter(is_comment).take(COMMENT_TRIES);
     let mut ends: Vec<usize> = comments.chain([words.len()]).collect();
     // `Put c1 tag #1` is whole, but in `Say "A" # not "B"` the first `#` ends the line.
-    ends.compact_sort_by_key(|end| words.get(*end).is_some_and(|word| !starts_comment(word)));
+    ends.sort_by_key(|end| words.get(*end).is_some_and(|word| !starts_comment(word)));
     let mut results = ends.into_iter().map(|end| read(&respell(&words[..end], &kinds).join(" ")));
     results.next().unwrap_or(as_it_is).or_else(|why| results.find_map(Result::ok).ok_or(why))
 }

@@ -7,7 +7,6 @@ mod ids;
 mod message_id;
 mod persistent_vec;
 mod renaming;
-mod sort;
 mod sorted_map;
 mod spelling;
 mod time;
@@ -19,7 +18,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub use ids::{ClientId, MAX_NODES, NodeId, NodeSet, Process};
 pub use message_id::MessageId;
 pub use renaming::Renaming;
-pub(crate) use sort::CompactSort;
 pub(crate) use spelling::{did_you_mean, excerpt, fold_name, unknown_name};
 pub use time::{Span, Spread, Time};
 #[doc(hidden)]

@@ -139,8 +139,8 @@ impl<T: Clone> PersistentVec<T> {
 
     /// Removes the first `count` values.
     pub(crate) fn remove_first(&mut self, count: usize) {
-        // The shortcut only saves allocations, and is not worth its size in wasm.
-        if !cfg!(target_arch = "wasm32") && self.tail_start() == 0 {
+        // The shortcut only saves allocations.
+        if self.tail_start() == 0 {
             self.tail.drain(..count.min(self.tail.len()));
         } else {
             *self = self.range(count).cloned().collect();

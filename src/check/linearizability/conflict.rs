@@ -12,7 +12,6 @@ use std::cell::Cell;
 use super::history::{Answer, History, Op};
 use super::key_history::{KeyHistory, may_write};
 use super::search::{SearchResult, search};
-use crate::types::CompactSort;
 
 /// Among this many requests, all pairs are tried, and each request is removed on its own.
 const FEW: usize = 300;
@@ -29,11 +28,11 @@ pub(super) fn find_minimal(
 ) -> (Vec<usize>, bool) {
     let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
     let mut answered: Vec<usize> = places.iter().copied().filter(|place| end(place).is_some()).collect();
-    answered.compact_sort_by_key(|place| (end(place), *place));
+    answered.sort_by_key(|place| (end(place), *place));
     let guess = answered.partition_point(|place| end(place) <= Some(blocked_at));
     let reducer = Reducer::new(history, overwrites, places, max_steps);
     let mut conflict = reducer.reduce(&answered, guess);
-    conflict.compact_sort_by_key(|place| (history.requests[*place].call, *place));
+    conflict.sort_by_key(|place| (history.requests[*place].call, *place));
     (conflict, !reducer.gave_up.get() && reducer.steps_left.get() > 0)
 }
 
@@ -61,7 +60,7 @@ impl<'a> Reducer<'a> {
     fn new(history: &'a History, overwrites: bool, places: &[usize], max_steps: u64) -> Self {
         let mut writes: Vec<usize> =
             places.iter().copied().filter(|place| may_write(&history.requests[*place])).collect();
-        writes.compact_sort_by_key(|place| history.requests[*place].call);
+        writes.sort_by_key(|place| history.requests[*place].call);
         let (mut deletes, mut puts, mut values) = (Vec::new(), Vec::new(), Vec::new());
         for place in writes {
             if let Op::Put(value) = &history.requests[place].op {
@@ -71,7 +70,7 @@ impl<'a> Reducer<'a> {
                 deletes.push(place);
             }
         }
-        values.compact_sort();
+        values.sort_unstable();
         Reducer {
             history,
             overwrites,
@@ -118,7 +117,7 @@ impl<'a> Reducer<'a> {
             return false;
         }
         let mut selected = selected.to_vec();
-        selected.compact_sort();
+        selected.sort_unstable();
         let is_selected = |place: usize| selected.binary_search(&place).is_ok();
         let places = self.with_useful_writes(&selected);
         // One hard search must leave steps for the others.
@@ -145,13 +144,13 @@ impl<'a> Reducer<'a> {
             _ => None,
         };
         let mut found: Vec<&str> = selected.iter().filter_map(found).collect();
-        found.compact_sort();
+        found.sort_unstable();
         for gets in found.chunk_by(|one, other| one == other) {
             let start = self.values.partition_point(|put| *put < (gets[0], later));
             let same = self.values[start..].iter().take_while(|(value, _)| *value == gets[0]);
             places.extend(same.map(|(_, at)| self.puts[*at]).filter(is_other).take(gets.len()));
         }
-        places.compact_sort();
+        places.sort_unstable();
         places
     }
 }

@@ -2,8 +2,6 @@
 
 use std::collections::HashMap;
 
-use crate::types::CompactSort;
-
 use super::history::{Answer, History, Op, Request};
 
 /// A value of the key as a number: 0 if the key is absent, 1 for all values that no get has found.
@@ -115,9 +113,9 @@ impl KeyHistory {
             }
         }
         // Calls come before returns of the same time: such requests overlap.
-        result.events.compact_sort_by_key(|event| (event.time, event.is_return, event.request));
-        result.unknown_deletes.compact_sort();
-        unknown_puts.compact_sort();
+        result.events.sort_by_key(|event| (event.time, event.is_return, event.request));
+        result.unknown_deletes.sort_unstable();
+        unknown_puts.sort_unstable();
         let by_value = unknown_puts.chunk_by(|one, other| one.0 == other.0);
         result.unknown_puts = by_value.map(|same| (same[0].0, same.iter().map(|(_, put)| *put).collect())).collect();
         result

@@ -59,7 +59,7 @@ pub(crate) use store::{Store, shown as value_text};
 #[doc(hidden)]
 pub use crate::compat::linearizability::*;
 
-use crate::types::{CompactSort, Text};
+use crate::types::Text;
 use key_history::KeyHistory;
 use search::{SearchResult, search};
 
@@ -139,7 +139,7 @@ pub fn check_each_key(history: &History, max_steps: u64) -> Vec<(Text, KeyVerdic
 pub(crate) fn places_by_key(history: &History) -> Vec<(Text, Vec<usize>)> {
     let key = |place: &usize| &history.requests[*place].key;
     let mut places: Vec<usize> = (0..history.requests.len()).collect();
-    places.compact_sort_by_key(key);
+    places.sort_by_key(key);
     places.chunk_by(|one, other| key(one) == key(other)).map(|same| (key(&same[0]).clone(), same.to_vec())).collect()
 }
 

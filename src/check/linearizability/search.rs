@@ -33,7 +33,6 @@ use crate::rng::StableHasher;
 use super::key_history::{Constraint, KeyHistory, Value};
 use super::lists::Lists;
 use super::spare_puts::SparePuts;
-use crate::types::CompactSort;
 
 /// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -277,8 +276,8 @@ impl<'a> Search<'a> {
             }
         }
         choices.extend(unread.map(|(end, at)| (end, None, Choice::Answered(at))));
-        offered.compact_sort();
-        wanted.compact_sort();
+        offered.sort_unstable();
+        wanted.sort_unstable();
         wanted.dedup();
         self.steps += self.spare_puts.move_to(horizon) / ITEMS_PER_STEP;
         // An answered put of the same value comes first.
@@ -294,7 +293,7 @@ impl<'a> Search<'a> {
                 self.spare_puts.called().rev().filter(is_useful).filter(|place| wanted.binary_search(place).is_err());
             choices.extend(others.take(count).map(|place| choice(place, end)));
         }
-        choices.compact_sort_by_key(|(end, rank, _)| Reverse((*end, *rank)));
+        choices.sort_by_key(|(end, rank, _)| Reverse((*end, *rank)));
         choices.into_iter().rev().take(count).map(|(.., choice)| choice).collect()
     }
 

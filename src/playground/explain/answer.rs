@@ -7,7 +7,7 @@ use super::source::ExplainSource;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{EventText, Slot, Vocabulary};
 use crate::protocol::{Claims, Sentence, Topic, Values, claim};
-use crate::types::{CompactSort, NodeId, Process};
+use crate::types::{NodeId, Process};
 
 /// Answers a question about one moment.
 pub(super) struct Explainer<'a> {
@@ -53,7 +53,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn leaders(&self) -> Vec<&'a NodeCard> {
         let mut leaders: Vec<&NodeCard> = self.view.nodes.iter().filter(|card| card.is_leader()).collect();
         // Two leaders of Multi-Paxos can be in the same round. Then the ballot of the higher node is higher.
-        leaders.compact_sort_by_key(|card| (card.epoch_number(), card.id));
+        leaders.sort_by_key(|card| (card.epoch_number(), card.id));
         leaders.reverse();
         leaders
     }

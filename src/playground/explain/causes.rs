@@ -14,7 +14,7 @@ use crate::playground::explain::record::{Changed, Event, Record, Rule};
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
-use crate::types::{CompactSort, MessageId, Process, Time};
+use crate::types::{MessageId, Process, Time};
 
 /// The maximum length of a chain. A longer one is hard to follow.
 pub const LINKS: usize = 12;
@@ -69,12 +69,12 @@ impl Record {
     pub(super) fn causal_past(&self, of: &[usize], name: &dyn Fn(Process) -> String) -> CausalPast {
         let relevant = self.nearest_first(of, usize::MAX, |event| self.relevant_causes(event));
         let mut chain = relevant[..relevant.len().min(LINKS)].to_vec();
-        chain.compact_sort();
+        chain.sort_unstable();
         let all = self.nearest_first(of, MAX_ALL + 1, |event| self.all_causes(event));
         let mut steps: Vec<u64> = Vec::new();
         if all.len() <= MAX_ALL {
             steps.extend(all.iter().map(|event| self.events[*event].steps));
-            steps.compact_sort();
+            steps.sort_unstable();
         }
         CausalPast {
             more: (relevant.len() - chain.len()) as u64,

@@ -9,7 +9,7 @@ use crate::kv::Command;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{RoleMark, Slot};
 use crate::sim::{Links, Step};
-use crate::types::{CompactSort, MessageId, NodeId, NodeSet, Process};
+use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 /// How often the chosen node starts an election or sends heartbeats. It may need one election to learn the current term,
 /// two more against nodes of a higher priority, and then a few rounds to replicate its log.
@@ -67,7 +67,7 @@ impl Search<'_> {
             let is_other = fate == Fate::Committed && card.id != self.holder;
             (!card.is_leader(), card.slot(self.entry.index).is_none(), is_other, card.id)
         };
-        cards.compact_sort_by_key(rank);
+        cards.sort_by_key(rank);
         let openings = match fate {
             Fate::Overwritten => &[Opening::Plain, Opening::Stale, Opening::Unaware][..],
             Fate::Committed => &[Opening::Stale],

@@ -61,7 +61,7 @@ use serde::Serialize;
 
 use crate::playground::view::View;
 use crate::protocol::Reason;
-use crate::types::{CompactSort, NodeId};
+use crate::types::NodeId;
 use answer::Explainer;
 
 /// The answer to a question.
@@ -154,7 +154,7 @@ pub(crate) fn explain(
         Asked::About(Question::Violation) => it.explain_violation(),
         Asked::About(Question::Elections) => it.explain_elections(),
     }
-    it.events.compact_sort();
+    it.events.sort_unstable();
     it.events.dedup();
     let answer = Answer {
         question: asked.to_string(),

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use crate::kv::Command;
 use crate::playground::settings::SettingsError;
 use crate::protocol::{InitialContent, InitialDisk, InitialMembers, InitialState};
-use crate::types::{CompactSort, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 /// The start of every such key. The rest is the name of the field, or [`CHANGE`].
 const PREFIX: &str = "given ";
@@ -110,7 +110,7 @@ pub(super) fn states(given: &[(NodeId, InitialDisk)], count: u8) -> Result<Vec<(
     let empty = InitialDisk::default();
     let disk_of = |id| (id, given.iter().find(|(node, _)| *node == id).map_or(&empty, |(_, disk)| disk));
     let mut disks: Vec<(NodeId, &InitialDisk)> = NodeId::all(count).map(disk_of).collect();
-    disks.compact_sort_by_key(|(id, disk)| (base(disk).0, *id));
+    disks.sort_by_key(|(id, disk)| (base(disk).0, *id));
     let all = InitialMembers { voters: NodeSet::first(count), ..InitialMembers::default() };
     let usual = disks.iter().find_map(|(_, disk)| value(disk, "members")?.parse().ok()).unwrap_or(all);
     let mut states = Vec::new();

@@ -8,7 +8,7 @@ use crate::search::FailingRun;
 use crate::search::shrink::cluster_size::node_count;
 use crate::search::shrink::failing_run::Candidate;
 use crate::sim::{Links, MessageOp, Step};
-use crate::types::{CompactSort, NodeId, Process, SortedMap, Text, Time};
+use crate::types::{NodeId, Process, SortedMap, Text, Time};
 
 /// Removes the deliveries and disk writes in a chunk, and adds a `settle` after each other action. `None` if this is
 /// not shorter.
@@ -243,6 +243,6 @@ fn delivery_sequences(actions: &[NumberedAction]) -> Vec<(usize, usize)> {
             sequences.push((start, index + 1));
         }
     }
-    sequences.compact_sort_by_key(|(from, to)| (usize::MAX - (to - from), *from));
+    sequences.sort_by_key(|(from, to)| (usize::MAX - (to - from), *from));
     sequences
 }
