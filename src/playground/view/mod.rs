@@ -19,7 +19,8 @@ use crate::sim::{Cluster, Roles};
 use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 #[cfg(test)]
-pub(crate) use build::{MESSAGE_CARDS, ShownMessages};
+pub(crate) use build::MESSAGE_CARDS;
+pub(crate) use build::ShownMessages;
 pub use timeline::TimelineStatus;
 
 pub use crate::playground::timeline::EventLine;
