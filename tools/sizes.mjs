@@ -14,14 +14,14 @@ import { lessonSizes } from './lesson-sizes.mjs';
 
 /** All limits of the built page, in bytes with gzip. Each is the measured size plus a tenth. */
 const LIMITS = {
-  'until the front door moves': 60_000,
-  'until the invited click plays': 70_000,
-  'until the first story moves': 70_000,
-  'until any other first action': 600_000,
+  'until the front door moves': 16_400,
+  'until the invited click plays': 63_800,
+  'until the first story moves': 65_500,
+  'until any other first action': 620_000,
   'until the last scene on a phone': 100_000,
-  'the largest lesson with its figures': 80_000,
-  'the package of the page': 520_000,
-  'the package of the workers': 1_400_000,
+  'the largest lesson with its figures': 83_700,
+  'the package of the page': 526_000,
+  'the package of the workers': 1_504_000,
 };
 /** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
 const STORIES = 10;

@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::definitions::Program;
-use super::moves::Entrance;
 use super::picture::Picture;
 use super::poll::Polls;
 use super::requests;
@@ -33,6 +32,15 @@ pub(crate) enum Sender<'a> {
     /// With the token.
     Participant(&'a str),
     Screen,
+}
+
+/// How a picture comes onto the screens.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Entrance {
+    /// Its steps play.
+    Moving,
+    /// It shows its end at once, as after `back`.
+    Finished,
 }
 
 /// The steps on screen: a scene, or a piece of it before or after the decision of a team.

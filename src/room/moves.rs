@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use super::machine::{Room, SavedRoom, Shown};
+use super::machine::{Entrance, Room, SavedRoom, Shown};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
 use super::show::Show;
@@ -23,15 +23,6 @@ const READING: Duration = Duration::from_secs(8);
 const RECONNECTING: Duration = Duration::from_secs(20);
 
 const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
-
-/// How a picture comes onto the screens.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Entrance {
-    /// Its steps play.
-    Moving,
-    /// It shows its end at once, as after `back`.
-    Finished,
-}
 
 impl Room {
     /// How long after the start of the scene on screen [`Room::tick`] is due.

@@ -109,7 +109,7 @@ impl BeforeAction {
     }
 
     /// The number of the last event before the action.
-    #[cfg(feature = "room")]
+    #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
     pub(crate) fn event_count(&self) -> u64 {
         self.view.event_count
     }
@@ -380,7 +380,7 @@ impl Draft {
 
 /// The narration for steps that somebody else has cut out of a run, as a room does around the decision of a team. `shown` has
 /// a view before these steps and one after each, and the cluster is at the last. Without events, it tells how things stand.
-#[cfg(feature = "room")]
+#[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) fn narrate(cluster: &Playground, shown: &[View], events: Vec<LoggedEvent>) -> Option<Narration> {
     let (before, after) = (shown.first()?, shown.last()?);
     let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);

@@ -45,8 +45,13 @@ const EXCEPTIONS: &[(&str, &str)] = &[
 
 /// The variants of an enum, in order.
 fn variants(source: &str, name: &str) -> Vec<String> {
+    names_in_block(source, &format!("enum {name} {{"))
+}
+
+/// The first name in each line of the block that begins with `opening`.
+fn names_in_block(source: &str, opening: &str) -> Vec<String> {
     let code = without_comments_and_strings(source);
-    let (_, rest) = code.split_once(&format!("enum {name} {{")).expect("the enum is there");
+    let (_, rest) = code.split_once(opening).expect("the block is there");
     let lines = rest.lines().take_while(|line| *line != "}").filter_map(|line| line.strip_prefix("    "));
     let names = lines.filter_map(|line| line.split(|c| !is_name_char(c)).next());
     names.filter(|name| !name.is_empty()).map(String::from).collect()
@@ -57,7 +62,7 @@ fn variant(value: &impl Debug) -> String {
 }
 
 fn rules() -> Vec<String> {
-    variants(include_str!("../../src/raft/fired.rs"), "Rule")
+    names_in_block(include_str!("../../src/raft/fired.rs"), "\nrules! {")
 }
 
 /// The kinds of events that a Raft cluster can have. `kinds.rs` keeps their table complete.

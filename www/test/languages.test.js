@@ -3,13 +3,15 @@ import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { readStoryTexts } from '../../tools/story-texts.mjs';
 import { Session } from '../app/session.js';
-import { questions } from '../pkg/recordings/questions.js';
+import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../story/scenes.js';
 import { textsOf } from '../story/recorded-texts.js';
 import { reasonFor } from '../story/quiz.js';
 import { loadLanguage } from '../texts/languages.js';
 import { claims, kinds } from '../texts/de/live.js';
 import { wasm } from './packages.js';
+
+const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
 
 test('every sentence of a shipped story or lecture has a translation', async () => {
   const said = /^(?:(?:title|subtitle|end) = |say (?:[\w-]+ )?|(?:ask|note|goal|hint) )"(.*?)"(?= (?:now )?\w|$)/gm;
@@ -33,7 +35,9 @@ test('every sentence of a shipped story or lecture has a translation', async () 
 
 test('so has every answer to a question', async () => {
   const { translate } = await loadLanguage('de');
-  const reasons = Object.values(questions).flatMap((question) =>
+  const stories = await Promise.all(Object.keys(recordings).map((name) => readRecorded(`${name}.json`)));
+  const questions = stories.flatMap(({ scenes }) => scenes.flatMap(({ question }) => question ?? []));
+  const reasons = questions.flatMap((question) =>
     question.choices.map(({ reason }, at) => [reason, reasonFor(question, at, translate)]),
   );
   assert.ok(reasons.length > 20);
@@ -45,9 +49,8 @@ test('so has every answer to a question', async () => {
 
 test('the recording of a story comes with the same German as a live cluster', async () => {
   const { translate } = await loadLanguage('de');
-  const read = async (/** @type {string} */ path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
   for (const file of await readdir('www/pkg/recordings/de')) {
-    const [recording, german] = await Promise.all([read(file.replace('.de', '')), read(`de/${file}`)]);
+    const [recording, german] = await Promise.all([file.replace('.de', ''), `de/${file}`].map(readRecorded));
     const own = new Map(textsOf(recording).map(([text], at) => [text, german[at]]));
     for (const { sentence, question } of recording.scenes) {
       assert.equal(own.get(sentence), translate(sentence));
