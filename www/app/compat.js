@@ -34,8 +34,8 @@ function extend({ prototype }, renamed, others = {}) {
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(others));
 }
 
-/** `here` says whether the page's package runs it. @param {ProtocolCard[]} protocols */
-const oldCards = (protocols) => protocols.map((card) => ({ ...card, here: true }));
+/** `here` was true only for Raft, which needed no `load`, and released scripts rely on that. @param {ProtocolCard[]} protocols */
+const oldCards = (protocols) => protocols.map((card, at) => ({ ...card, here: at === 0 }));
 
 /** @param {EventLine} event */
 const oldLine = (event) => (event.weight === 'key' ? { ...event, weight: 'turn' } : event);
