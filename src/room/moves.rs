@@ -138,9 +138,9 @@ impl Room {
         let is_batch = self.saved.is_class && self.saved.writes.has_sent();
         let show = self.show_mut().ok_or(NO_CLUSTER)?;
         if is_batch {
-            show.next_batch(requests)
+            show.next_batch(requests);
         } else {
-            show.next()
+            show.next();
         }
         let from = show.scene().from;
         self.present_until_decision(from)
