@@ -47,7 +47,7 @@ pub(super) struct Picture {
     /// The run at the last view.
     pub(super) cluster: Playground,
     pub(super) tables: Box<RawValue>,
-    /// The [`story::Narration`]. None if the script has a sentence.
+    /// The `Narration` of [`crate::story`]. None if the script has a sentence.
     pub(super) narration: Option<Value>,
     /// How long the motion and a pause take.
     pub(super) length: Duration,

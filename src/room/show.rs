@@ -36,7 +36,7 @@ pub(super) struct Scene {
     /// The time at its end.
     now: u64,
     pub(super) sentence: Option<String>,
-    /// Without a sentence, the [`story::Narration`] as the pages get it.
+    /// Without a sentence, the `Narration` of [`crate::story`] as the pages get it.
     #[serde(default)]
     pub(super) narration: Option<Value>,
     /// A scene that release 0.1.3 has stored has no narration. It tells the events after the one with this number.

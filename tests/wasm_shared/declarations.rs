@@ -4,7 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use js_sys::Array;
-use raft_playground::wasm::{Explorer, Fuzzer, check_linearizability, exercise, explore_options};
+use raft_playground::wasm::{
+    Explorer, Fuzzer, check_linearizability, exercise, explore_options, prepare_lecture, read_outline,
+};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -53,6 +55,11 @@ impl Declarations {
         if let Some(fields) = self.interfaces.get(kind).cloned() {
             self.checked.insert(kind.to_string());
             let mut expected: Vec<&str> = fields.iter().map(|(name, ..)| name.as_str()).collect();
+            // A part of a lecture has only the keys that its file has.
+            if kind == "LectureFilePart" {
+                let may_lack = |name: &str| fields.iter().any(|(own, is_optional, _)| own == name && *is_optional);
+                expected.retain(|name| !(may_lack(name) && get(value, name).is_undefined()));
+            }
             expected.sort_unstable();
             assert_eq!(field_names(value), expected, "the fields of {place}, declared as {kind}");
             for (name, is_optional, kind) in &fields {
@@ -83,6 +90,10 @@ impl Declarations {
                 let is_plain = inner.is_string() || inner.as_f64().is_some() || inner.as_bool().is_some();
                 assert!(is_plain, "{place} has {inner:?}, declared as {kind}");
             }
+        } else if kind == "Record<string, string>" {
+            for name in field_names(value) {
+                self.check(&get(value, &name), "string", &format!("{place}.{name}"));
+            }
         } else if kind.contains("{ 'word': Array<string> }") && value.is_object() {
             assert_eq!(field_names(value), ["word"], "{place}, declared as {kind}");
             self.check(&get(value, "word"), "Array<string>", place);
@@ -90,6 +101,7 @@ impl Declarations {
             let has_kind = match kind {
                 "string" => value.is_string(),
                 "number" => value.as_f64().is_some_and(f64::is_finite),
+                "number | string" => value.is_string() || value.as_f64().is_some(),
                 "boolean" => value.as_bool().is_some(),
                 // 'one' | 'other'
                 words => {
@@ -143,6 +155,7 @@ fn everything_that_crosses_to_javascript_is_as_declared() {
     check_fuzzer(&mut declarations);
     check_exploration(&mut declarations);
     check_exercises(&mut declarations);
+    check_stories(&mut declarations);
     // Only parts of `Explained`, `LoggedEvent`, `ExplainedQuestion` and `ProtocolCard`.
     let never = ["Answer", "EventLine", "GradedQuestion", "Vocabulary"];
     let unchecked: Vec<&String> =
@@ -213,6 +226,19 @@ fn check_branches(declarations: &mut Declarations) {
     for branch in Array::from(&call(&cluster, "saved_branches", &[])).iter() {
         declarations.check(&branch, "[string, string]", "saved_branches()");
     }
+}
+
+fn check_stories(declarations: &mut Declarations) {
+    let story = "script = '''\nsay \"Start.\"\nnote \"Wait.\"\ntimeout n1\nwhen leader\nsay \"A cut.\"\n\
+                 at 2s cut n1->n2\npartition n1 | n2 n3\nput c1 a x\n'''";
+    let outline = read_outline(story).unwrap_or_else(|_| panic!("read_outline() failed"));
+    declarations.check(&outline.into(), "Outline", "read_outline()");
+    let text = "title = 'Talk'\n[[part]]\nscenario = 'election'\nskip = [2]\nsay = { 1 = 'Hello.' }";
+    let lecture = prepare_lecture(text, vec![story.into()]).unwrap_or_else(|_| panic!("prepare_lecture() failed"));
+    declarations.check(&lecture.into(), "PreparedLecture", "prepare_lecture()");
+    let cluster = playground("{ protocol: 'raft', seed: 1 }");
+    declarations.check_call(&cluster, "cut_future", &["opening".into()], "Scene");
+    declarations.check_call(&cluster, "cut_consequences", &[], "Array<Scene>");
 }
 
 fn check_violation(declarations: &mut Declarations) {
