@@ -70,7 +70,10 @@ export class WebKit {
 
   /** @param {string} url */
   async open(url) {
+    // The driver may answer while the old page is still there, and that one is ready already.
+    await this.run(() => void (document.documentElement.dataset.left = ''));
     await this.#send('url', { url });
+    await this.waitFor(() => !('left' in document.documentElement.dataset));
   }
 
   /** Runs a function in the page. @template T @param {() => T} run @returns {Promise<T>} */

@@ -36,7 +36,7 @@ test('the front page runs, and a click crashes its leader', async () => {
 test('a story plays, scene by scene', async () => {
   await browser.open(`${page}?view=stage`);
   await browser.waitFor(isReady);
-  assert.match((await browser.run(readSteps)) ?? '', /1 of \d+/);
+  assert.match(await browser.waitFor(readSteps), /1 of \d+/);
   assert.equal(await browser.run(() => document.querySelectorAll('.stage-figure .head').length), 5);
   // The first press ends the motion of the first scene.
   for (let i = 0; i < 2; i += 1) await browser.press(KEYS.PageDown);
