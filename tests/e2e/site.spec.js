@@ -141,7 +141,7 @@ test(
     expect(await readView(page, 'nodes')).toHaveLength(7);
 
     await stopServer();
-    // This protocol needs the full simulation, which the visits before have not used.
+    // The Lab needs files that the visits before have not used.
     await open('?protocol=multi_paxos&view=lab');
     await expect(findInRing(page, /^acceptor 1/)).toBeVisible();
   },

@@ -173,7 +173,7 @@ export class Session extends SessionQueries {
     this.events = [];
     this.runId += 1;
     this.vocabulary = this.protocols.find(({ protocol }) => protocol === this.settings.protocol) ?? this.protocols[0];
-    this.#refresh(true);
+    this.#refresh({ hasJumped: true });
   }
 
   #readScenario() {
@@ -181,7 +181,7 @@ export class Session extends SessionQueries {
     /** @type {Settings} */
     const settings = this.query((core) => core.settings()) ?? {};
     this.settings = { ...settings, traffic: String(settings.traffic) === 'true' };
-    this.#stepLog.updateScenario(() => this.script(), true);
+    this.#stepLog.keepScenario(this.script());
   }
 
   /**
@@ -204,7 +204,7 @@ export class Session extends SessionQueries {
     return whenReady(isShort ? first : this.#travelFar(core), ({ error, result: arrived }) => {
       if (error !== undefined) return error;
       const isForwards = goal === 'event' || goal === 'story';
-      this.#refresh(!isForwards);
+      this.#refresh({ hasJumped: !isForwards });
       if (isForwards) this.#returnToViolation(violation);
       return arrived === false ? errorIfNone : undefined;
     });
@@ -321,8 +321,8 @@ export class Session extends SessionQueries {
       this.#stepLog.removeLast();
       return error;
     }
-    this.#stepLog.updateScenario(() => this.script(), !live);
-    this.#refresh(!live || this.view.timeline.branch !== branch);
+    if (!live || this.#stepLog.hasScenario) this.#stepLog.keepScenario(this.script());
+    this.#refresh({ hasJumped: !live || this.view.timeline.branch !== branch });
     this.onStep?.(step);
     return undefined;
   }
@@ -345,7 +345,7 @@ export class Session extends SessionQueries {
   /** @param {number} id @returns {ErrorText} */
   switchBranch(id) {
     const error = this.#jump((core) => core.switch(id));
-    this.#stepLog.updateScenario(() => this.script(), true);
+    this.#stepLog.keepScenario(this.script());
     return error;
   }
 
@@ -362,7 +362,7 @@ export class Session extends SessionQueries {
   /** @param {(core: Core) => void} jump @returns {ErrorText} */
   #jump(jump) {
     const { error } = this.#call(jump);
-    this.#refresh(true);
+    this.#refresh({ hasJumped: true });
     return error;
   }
 
@@ -408,8 +408,8 @@ export class Session extends SessionQueries {
     return undefined;
   }
 
-  /** Reads the new view and the new events. @param {boolean} [hasJumped] whether other events led to this moment */
-  #refresh(hasJumped = false) {
+  /** Reads the new view and the new events. @param {{ hasJumped?: boolean }} [how] whether other events led to this moment */
+  #refresh({ hasJumped = false } = {}) {
     const branch = this.view.timeline?.branch;
     const { error, result: view } = this.#call((core) => /** @type {View} */ (core.view(this.#firstSlot)));
     if (error !== undefined) return this.#fail(new Error(error));

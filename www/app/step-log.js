@@ -40,14 +40,13 @@ export class StepLog {
     this.#steps.pop();
   }
 
-  /**
-   * Updates the scenario, if one is needed: after time travel or a switch of branches, steps alone do not repeat a run.
-   *
-   * @param {() => string} read
-   * @param {boolean} isNeeded
-   */
-  updateScenario(read, isNeeded) {
-    if (isNeeded || this.#scenario !== undefined) this.#scenario = read();
+  /** Keeps the whole run from now on: after time travel or a switch of branches, steps alone do not repeat it. @param {string} scenario */
+  keepScenario(scenario) {
+    this.#scenario = scenario;
+  }
+
+  get hasScenario() {
+    return this.#scenario !== undefined;
   }
 
   /** @param {unknown} error @param {View} view @param {Settings} settings @returns {Failure} */

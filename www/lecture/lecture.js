@@ -71,7 +71,7 @@ export class Lecture {
     this.#steps = new SharedSteps(
       channel,
       {
-        apply: (step, isReplay) => this.#apply(step, isReplay),
+        apply: (step, how) => this.#apply(step, how),
         startsAnew: (step) => step.do === 'open',
         hash: () => this.#hash,
         onSignal: (signal) => this.onSignal(signal),
@@ -103,7 +103,8 @@ export class Lecture {
 
   /** Returns to a place. @param {LoadedLecture} lecture @param {LectureStep[]} steps from `onPlace` */
   async resume(lecture, steps) {
-    for (const step of steps) await this.#steps.perform(step.do === 'open' ? { ...step, lecture } : step, true);
+    for (const step of steps)
+      await this.#steps.perform(step.do === 'open' ? { ...step, lecture } : step, { isReplay: true });
   }
 
   /** Takes over the lecture of another window. @param {number} patience milliseconds @returns {Promise<boolean>} whether there is one */
@@ -243,8 +244,8 @@ export class Lecture {
     await this.#steps.perform(step);
   }
 
-  /** @param {LectureStep} step @param {boolean} isReplay */
-  async #apply(step, isReplay) {
+  /** @param {LectureStep} step @param {{ isReplay: boolean }} how */
+  async #apply(step, { isReplay }) {
     this.#isApplying = true;
     if (step.do === 'change') this.#hasChanged = false;
     try {

@@ -146,15 +146,16 @@ class LectureWindow {
           ? html`<h1>${translate(lecture.title)}</h1>
               <p>${translate(lecture.subtitle)}</p>
               ${lecture.warnings?.map((warning) => html`<small role="alert">${warning}</small>`)}
-              ${this.#cardButtons(true)}`
+              ${this.#cardButtons('title')}`
           : html`<h1>${translate(lecture.end)}</h1>
-              ${this.#cardButtons(false)}`,
+              ${this.#cardButtons('end')}`,
       this.#card,
     );
   }
 
-  /** The card covers the buttons of the stage, and a phone has no keys. @param {boolean} isTitle */
-  #cardButtons(isTitle) {
+  /** The card covers the buttons of the stage, and a phone has no keys. @param {'title' | 'end'} card */
+  #cardButtons(card) {
+    const isTitle = card === 'title';
     const { tag, texts } = this.#language;
     const { start, keys } = lectureTexts(tag);
     const step = () => (isTitle ? this.#stage.next() : this.#stage.back());

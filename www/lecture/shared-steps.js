@@ -10,7 +10,7 @@
 /**
  * @template Step
  * @typedef {object} Follower
- * @property {(step: Step, isReplay: boolean) => Promise<void>} apply
+ * @property {(step: Step, how: { isReplay: boolean }) => Promise<void>} apply
  * @property {(step: Step) => boolean} startsAnew whether the step leads to the same state from anywhere
  * @property {() => string} hash of the current state
  * @property {(signal: any) => void} onSignal gets what other windows sent with `signal`
@@ -76,10 +76,10 @@ export class SharedSteps {
     });
   }
 
-  /** Applies a step here and in all other windows. @param {Step} step @param {boolean} [isReplay] @returns {Promise<void>} */
-  perform(step, isReplay = false) {
+  /** Applies a step here and in all other windows. @param {Step} step @returns {Promise<void>} */
+  perform(step, { isReplay = false } = {}) {
     return this.#enqueue(async () => {
-      await this.#follower.apply(step, isReplay);
+      await this.#follower.apply(step, { isReplay });
       this.#announce(step);
     });
   }
@@ -152,7 +152,7 @@ export class SharedSteps {
   /** @param {Extract<Message<Step>, { kind: 'step' }>} message */
   async #follow({ from, number, step, hash }) {
     if (number === this.count + 1) {
-      await this.#follower.apply(step, false);
+      await this.#follower.apply(step, { isReplay: false });
       this.#add(step);
       if (this.#follower.hash() === hash) return this.#onAnswer?.(true);
     }
@@ -165,7 +165,7 @@ export class SharedSteps {
   async #startAgain({ first, steps, hash }) {
     // With more than two windows there is more than one answer.
     const isKnown = this.count === first + steps.length - 1 && this.#follower.hash() === hash;
-    for (const step of isKnown ? [] : steps) await this.#follower.apply(step, true);
+    for (const step of isKnown ? [] : steps) await this.#follower.apply(step, { isReplay: true });
     this.#first = first;
     this.#steps = [...steps];
     this.#follower.onChange?.(this.#steps);

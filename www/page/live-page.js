@@ -64,14 +64,14 @@ export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   await app.load(async () => {
     const hasLink = await sharedRuns.openLink(resumes);
     // The front door restores nothing, so it does not wait for the autosave.
-    const opening = door && !resumes ? views.start(true) : undefined;
+    const opening = door && !resumes ? views.start({ isFresh: true }) : undefined;
     dialogs.autosave = Promise.resolve(opening).then(
       async () => new (await import('../app/autosave.js')).Autosave(app),
     );
     const autosave = await dialogs.autosave;
     const error = await autosave.restore(resumes && !hasLink);
     const isFresh = !hasLink && session.scenario.lines.length === 0;
-    await (opening ?? views.start(isFresh));
+    await (opening ?? views.start({ isFresh }));
     if (error) app.setFeedback(app.defaultPlace, error);
     if (isFresh && options.compared.length > 0) (await dialogs.comparison()).show(options.compared);
     autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));

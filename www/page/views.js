@@ -78,9 +78,9 @@ export class Views {
   /**
    * Opens the view that first-paint.js has chosen.
    *
-   * @param {boolean} isFresh whether no run is open yet
+   * @param {{ isFresh: boolean }} page whether no run is open yet
    */
-  async start(isFresh) {
+  async start({ isFresh }) {
     const isNewerLink = isNewer('link', this.#query.get('format'));
     if (isNewerLink) this.#query = new URLSearchParams();
     if (this.#query.has('questions')) this.#stage.setControls('step', true);

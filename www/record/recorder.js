@@ -347,8 +347,8 @@ class Recorder {
   }
 }
 
-/** The address says whether the recorder is open, so that a reload returns to it. @param {boolean} isOpen */
-function markAddress(isOpen) {
+/** The address says whether the recorder is open, so that a reload returns to it. @param {{ isOpen: boolean }} recorder */
+function markAddress({ isOpen }) {
   const url = new URL(location.href);
   if (isOpen) url.searchParams.set('record', '1');
   else url.searchParams.delete('record');
@@ -365,14 +365,14 @@ export async function openRecorder(host, app, stage) {
   host.append(root);
   root.showModal();
   stage.setVisible(false);
-  markAddress(true);
+  markAddress({ isOpen: true });
   const session = new Session(wasm, {});
   const controller = new AbortController();
   root.addEventListener('close', () => {
     controller.abort();
     session.close();
     root.remove();
-    markAddress(false);
+    markAddress({ isOpen: false });
     stage.setVisible(isVisible);
   });
   const addToLecture = (/** @type {string} */ text) => {

@@ -70,10 +70,10 @@ export class PhoneWrite {
    * The master knows the answer before the picture has shown it, so it waits for the end of that motion.
    *
    * @param {Language} language
-   * @param {boolean} isMoving
+   * @param {{ isMoving: boolean }} picture
    * @returns {[string, '' | 'ok' | 'failed']}
    */
-  status(language, isMoving) {
+  status(language, { isMoving }) {
     const texts = phoneTexts(language.tag).write;
     const write = this.#master.you?.write;
     // The master then tells whether the write has arrived.
@@ -105,7 +105,7 @@ export class PhoneWrite {
   /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {{ isOpen: boolean, isMoving: boolean }} state */
   template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
-    const [status, mood] = this.status(language, isMoving);
+    const [status, mood] = this.status(language, { isMoving });
     const field = (/** @type {'key' | 'value'} */ name) =>
       html`<label
         >${texts[name]}<input

@@ -28,8 +28,8 @@ export function teamTemplate(master, language) {
   const { round } = master.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
   const { log, commitIndex } = card;
-  /** The newest entry is on top, and a gap stands for those that the card leaves out. @param {boolean} isCommitted */
-  const rows = (isCommitted) => {
+  /** The newest entry is on top, and a gap stands for those that the card leaves out. @param {{ isCommitted: boolean }} part */
+  const rows = ({ isCommitted }) => {
     const isHere = (/** @type {number} */ index) => index <= commitIndex === isCommitted;
     return log
       .flatMap((entry, at) => {
@@ -62,13 +62,13 @@ export function teamTemplate(master, language) {
         }
         ${node in card.matchIndex ? card.voters.map((_, group) => matches(card, group, question, texts)) : nothing}
         <div class="team-log">
-          ${log.length > 0 ? rows(false) : html`<div class="team-quiet">${texts.emptyLog}</div>`}
+          ${log.length > 0 ? rows({ isCommitted: false }) : html`<div class="team-quiet">${texts.emptyLog}</div>`}
         </div>
       </div>
     </div>
     <div class="team-ground">
       <div>${texts.committed}<br />commitIndex ${commitIndex}</div>
-      <div class="team-log">${rows(true)}</div>
+      <div class="team-log">${rows({ isCommitted: true })}</div>
     </div>
     ${
       question &&

@@ -157,13 +157,13 @@ export class ScenePlayer {
 
   draw() {
     this.#isMoving = this.#time < this.#stage.duration;
-    this.#drawAt(this.#time, this.#reducedMotion.matches);
+    this.#drawAt(this.#time, { isStill: this.#reducedMotion.matches });
     this.#requestFrame();
   }
 
-  /** @param {number} time @param {boolean} [isStill] */
-  #drawAt(time, isStill) {
-    this.#stage.draw(Math.max(0, time), isStill);
+  /** @param {number} time @param {{ isStill?: boolean }} [how] */
+  #drawAt(time, how) {
+    this.#stage.draw(Math.max(0, time), how);
     this.#runCue();
     const { frame } = this.#stage;
     if (!frame || frame === this.#shown) return;

@@ -85,7 +85,7 @@ export class Stage {
     watchSize(host, signal, () => {
       this.#size = { width: host.clientWidth, height: host.clientHeight };
       this.#layout = undefined;
-      this.draw(this.#time, this.#isStill);
+      this.draw(this.#time, { isStill: this.#isStill });
     });
   }
 
@@ -118,8 +118,8 @@ export class Stage {
     for (const { element, mark } of this.#renderer.drawn.values()) this.#setName(element, mark);
   }
 
-  /** @param {number} time milliseconds from the start of the scene @param {boolean} [isStill] whether the paths of all messages are visible */
-  draw(time, isStill = false) {
+  /** @param {number} time milliseconds from the start of the scene @param {{ isStill?: boolean }} [how] whether the paths of all messages are visible */
+  draw(time, { isStill = false } = {}) {
     this.#time = time;
     this.#isStill = isStill;
     const { width, height } = this.#size;

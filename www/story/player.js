@@ -69,7 +69,7 @@ export class StoryPlayer {
     this.#source = new SceneSource({
       goLive: () => host.goLive().finally(() => this.#around.facts === language.texts.wait && this.#tell('')),
       onRun: (live) => this.#loadTask(live),
-      onMove: (isFinished) => this.#show(isFinished),
+      onMove: ({ isFinished }) => this.#show(isFinished),
       onError: (error) => this.setError(error),
     });
     this.#motion = new ScenePlayer(/** @type {HTMLElement} */ (root.querySelector('.stage')), handlers, signal, {

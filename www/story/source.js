@@ -11,7 +11,7 @@ import { errorMessage } from '../model/format.js';
  * @typedef {object} Listener
  * @property {() => Promise<LiveScenes | undefined>} goLive the run that continues the recording at its current scene
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
- * @property {(isFinished: boolean) => void} onMove `isFinished`: whether to show the end of the scene, without a motion
+ * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without a motion
  * @property {(error: string) => void} onError
  */
 
@@ -64,7 +64,7 @@ export class SceneSource {
       // Another run has opened meanwhile.
       while (this.live?.isOutdated && this.#canFollow) error = await this.#follow(this.live);
       if (this.#canFollow) this.live?.setClock();
-      this.#listener.onMove(isFinished);
+      this.#listener.onMove({ isFinished });
       if (error) this.#listener.onError(error);
     };
     this.#moveCount += 1;
@@ -114,7 +114,7 @@ export class SceneSource {
     if (live.app.session.view.steps === 0) return live.next();
     // A run that is shared or restored opens at its moment, without a motion.
     const error = await live.catchUp();
-    this.#listener.onMove(true);
+    this.#listener.onMove({ isFinished: true });
     return error;
   }
 

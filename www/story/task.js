@@ -87,12 +87,12 @@ export class Task {
     const { task } = this.#language.texts;
     if (!this.#goal) return nothing;
     const { steps, hints, has_solution: hasSolution, shows_solution: showsSolution } = this.#goal;
-    const restart = button(task.restart, () => this.#restart(false));
+    const restart = button(task.restart, () => this.#restart({ showsSolution: false }));
     if (showsSolution) return html`<div class="stage-task">${restart}</div>`;
     return html`<div class="stage-task">
       ${hints.length > 0 ? button(task.hint, () => this.#giveHint()) : nothing}
       <button type="button" ?disabled=${steps === 0} @click=${() => this.#app.run('undo')}>${task.undo}</button>
-      ${restart} ${hasSolution ? button(task.solution, () => this.#restart(true)) : nothing}
+      ${restart} ${hasSolution ? button(task.solution, () => this.#restart({ showsSolution: true })) : nothing}
     </div>`;
   }
 
@@ -103,8 +103,8 @@ export class Task {
     this.#hints += 1;
   }
 
-  /** @param {boolean} showsSolution */
-  async #restart(showsSolution) {
+  /** @param {{ showsSolution: boolean }} how */
+  async #restart({ showsSolution }) {
     const app = this.#app;
     const error = app.player.travel((session) => session.restartGoal(showsSolution));
     if (!app.finish('caption', error)) return;
