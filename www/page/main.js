@@ -35,9 +35,9 @@ async function openPage() {
     .then(withTexts)
     .then(async ({ load, start }) => ({ wasm: await load(), start }));
   const language = await loadLanguage(document.documentElement.lang).catch(failToLoad);
-  const stage = createStage(find('stage-page'), language, () => {
-    // Most actions begin in a menu, which can load alongside the simulation.
-    Promise.all([import('../app/thing-menu.js'), loadLateStyles()]).catch(() => {});
+  const stage = createStage(find('stage-page'), language, ({ isChange }) => {
+    // A menu can load alongside the simulation. A change needs none, and would only wait longer for its bytes.
+    if (!isChange) Promise.all([import('../app/thing-menu.js'), loadLateStyles()]).catch(() => {});
     return live;
   });
   const door = dataset.door ? new Door(stage) : undefined;

@@ -67,7 +67,8 @@ export class StoryPlayer {
       tell: (facts) => this.#tell(facts),
     });
     this.#source = new SceneSource({
-      goLive: () => host.goLive().finally(() => this.#around.facts === language.texts.wait && this.#tell('')),
+      goLive: (action) =>
+        host.goLive(action).finally(() => this.#around.facts === language.texts.wait && this.#tell('')),
       onRun: (live) => this.#loadTask(live),
       onMove: ({ isFinished }) => this.#show(isFinished),
       onError: (error) => this.setError(error),

@@ -9,7 +9,8 @@ import { errorMessage } from '../model/format.js';
 
 /**
  * @typedef {object} Listener
- * @property {() => Promise<LiveScenes | undefined>} goLive the run that continues the recording at its current scene
+ * @property {(action: { isChange: boolean }) => Promise<LiveScenes | undefined>} goLive the run that continues the recording at
+ *   its current scene
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
  * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without a motion
  * @property {(error: string) => void} onError
@@ -127,7 +128,7 @@ export class SceneSource {
   whenLive(action, isChange) {
     if (this.live && !this.#waiting) return void action(this.live);
     const done = this.#after(this.#waiting, async () => {
-      const live = await this.#listener.goLive();
+      const live = await this.#listener.goLive({ isChange });
       if (live) await action(live);
       await this.whenReady();
     }).then(() => {
