@@ -64,6 +64,24 @@ function printFiles(names) {
   return total;
 }
 
+/** The language whose words a script has, if it has nothing else. @param {string} name */
+function translationIn(name) {
+  if (!existsSync(join(folder, `${name}.map`))) return undefined;
+  /** @type {{ sources: string[] }} */
+  const { sources } = JSON.parse(readFileSync(join(folder, `${name}.map`), 'utf8'));
+  return TRANSLATIONS.find(
+    (tag) => sources.length > 0 && sources.every((path) => new RegExp(`[/-]${tag}[/.]`).test(path)),
+  );
+}
+
+/** A phone loads one translation, so a further language must not count. @param {Set<string>} files @param {string} tag */
+function inLanguage(files, tag) {
+  const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
+  const stories = readdirSync(join(folder, `room/stories-${tag}`)).map((name) => `room/stories-${tag}/${name}`);
+  const longest = stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES);
+  return [...files].filter((name) => (translationIn(name) ?? tag) === tag).concat(longest);
+}
+
 /** @param {string} message */
 function fail(message) {
   console.error(`sizes: ${message}`);
@@ -104,19 +122,12 @@ if (!existsSync(join(folder, 'index.html'))) {
   check('the package of the page', printFiles(['raft_bg.wasm']));
   check('the package of the workers', printFiles(['fast_bg.wasm']));
   console.log(`later: ${printFiles([...later])} bytes with gzip`);
-  // All that a phone can load: all languages, the teams, and the longest stories.
+  // All that a phone can load, with the teams.
   /** @type {Set<string>} */
   const phone = new Set();
   queue.splice(0, Infinity, 'room/index.html');
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) visit(name, phone);
-  const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
-  const stories = TRANSLATIONS.map((tag) => `room/stories-${tag}`).flatMap((stories) =>
-    readdirSync(join(folder, stories)).map((name) => `${stories}/${name}`),
-  );
-  check(
-    'until the last scene on a phone',
-    printFiles([...phone, ...stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES)]),
-  );
+  check('until the last scene on a phone', Math.max(...TRANSLATIONS.map((tag) => printFiles(inLanguage(phone, tag)))));
   if (![...phone].some((name) => name.startsWith('room/team-')))
     fail('no teams were found, so the count is too small.');
   const lessons = lessonSizes(folder);
