@@ -197,26 +197,33 @@ test('a figure whose code does not load says so', async ({ page, pageErrors }) =
   await expect(figure(page).getByRole('alert')).toHaveText('This figure could not be loaded. Reload the page.');
 });
 
-test('a scenario between the tags runs with all its lines, and a missing one is refused', async ({
+test('an indented scenario between the tags runs with all its lines, and a wrong or missing one is refused', async ({
   page,
   pageErrors,
 }) => {
   pageErrors.allow(/missing\.(json|toml)/);
   await openDocument(
     page,
-    `<raft-playground>num_nodes = 3
-script = """
-say "Hello from this document."
-timeout n1
+    `<raft-playground>
+      num_nodes = 3
+      script = """
+      say "Hello from this document."
+      timeout n1
 
-say "This is wrong."
-expect leader n2
-"""</raft-playground>
+      say "This is wrong."
+      expect leader n2
+      """
+    </raft-playground>
+    <raft-playground>script = "crahs n1"</raft-playground>
     <raft-playground scenario="missing"></raft-playground>`,
   );
   await expect(sentence(page)).toContainText('Hello from this document.');
   await figure(page).evaluate((element) => element.step());
   await expect(figure(page).getByRole('status')).toContainText('leader n2');
+  const wrong = page.locator('raft-playground').nth(1);
+  await wrong.scrollIntoViewIfNeeded();
+  expect(await wrong.getByRole('alert').innerText()).toMatch(/^1 \| script = "crahs n1"$/m);
+  await page.locator('raft-playground').last().scrollIntoViewIfNeeded();
   await expect(page.locator('raft-playground').last().getByRole('alert')).toContainText('could not be loaded');
 });
 

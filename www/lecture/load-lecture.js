@@ -1,6 +1,7 @@
 // Loads a lecture with all its scenarios. src/story/lecture/ reads it, and says what looks like a mistake in it.
 
 import { fetchScenario } from '../app/shipped-scenarios.js';
+import { errorMessage } from '../model/format.js';
 
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
@@ -20,8 +21,15 @@ export function isNewerLecture(text, wasm) {
  * @param {import('../model/types.js').LectureFile} file
  * @param {(name: string) => Promise<string>} [fetchStory]
  */
-export const fetchStories = ({ part }, fetchStory = fetchScenario) =>
-  Promise.all(part.map(({ scenario = '', text }) => text ?? fetchStory(scenario)));
+export function fetchStories({ part }, fetchStory = fetchScenario) {
+  const fetchPart = (/** @type {string} */ scenario, /** @type {number} */ number) =>
+    fetchStory(scenario).catch((error) => {
+      throw new Error(`Part ${number} names the shipped scenario “${scenario}”, but ${errorMessage(error)}`, {
+        cause: error,
+      });
+    });
+  return Promise.all(part.map(({ scenario = '', text }, at) => text ?? fetchPart(scenario, at + 1)));
+}
 
 /**
  * @param {string} text

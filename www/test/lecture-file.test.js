@@ -125,6 +125,12 @@ say = { 1 = "Yours." }`;
   }
 });
 
+test('a scenario that is not shipped is refused with its part', () =>
+  assert.rejects(
+    load('[[part]]\nscenario = "election"\n[[part]]\nscenario = "leader_crsh"'),
+    /Part 2 names the shipped scenario “leader_crsh”/,
+  ));
+
 test('a lecture with a misspelt key or a missing scene opens, and says so', async () => {
   const text = '[[part]]\nscenario = "election"\nnotes = { 1 = "Remember" }\nsay = { 40 = "No such scene" }';
   const { warnings } = await load(text);
