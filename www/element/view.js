@@ -254,7 +254,7 @@ export class ElementView {
   /** A scenario between the tags. Anything else there, such as a picture, is visible until the element is ready. */
   get #inlineText() {
     const text = this.#element.textContent?.trim() ?? '';
-    return /^\s*script\s*=/m.test(text) ? text : undefined;
+    return /^[^\S\r\n]*script\s*=/m.test(text) ? text : undefined;
   }
 
   /** @param {string | null} name of a shipped scenario @returns {Promise<string | undefined>} undefined if the attributes describe a cluster */
