@@ -41,6 +41,9 @@ impl Explainer<'_> {
 
     /// Says which log has the request, and how far its entry has come. Returns whether it waits for its commit there.
     pub(super) fn add_entry_of(&mut self, client: ClientId, seq: u64) -> bool {
+        if self.add_compacted_entry_of(client, seq) {
+            return false;
+        }
         let Some((node, slot)) = self.run.slot_of((client, seq)) else { return false };
         self.say(claim!("in-log"(client, seq, node, slot), "{node} has the request as {} {slot}.", self.noun()));
         let view = self.run.view(Some(slot));
@@ -57,6 +60,31 @@ impl Explainer<'_> {
             self.add_uncommitted(Some(node), slot);
         }
         waits && card.is_leader()
+    }
+
+    /// Says that the request is committed, if snapshots have replaced all its entries that count. Returns whether so.
+    fn add_compacted_entry_of(&mut self, client: ClientId, seq: u64) -> bool {
+        let origin = (client, seq);
+        let mut applied = self.record.first_applied.iter().rev();
+        let Some((&slot, &(index, _))) = applied.find(|(_, (_, it))| it.request.origin == Some(origin)) else {
+            return false;
+        };
+        let is_in_log = self.run.slot_of(origin).is_some_and(|(node, slot)| {
+            let view = self.run.view(Some(slot));
+            superseded_entry(&view, &view.nodes[node.index()], slot).is_none()
+        });
+        let is_compacted = !is_in_log && self.view.nodes.iter().any(|card| card.node.first_slot > slot);
+        let event = &self.record.events[index];
+        let Some(&(node, _)) = event.applied.first().filter(|_| is_compacted) else { return false };
+        let (at, noun) = (event.at, self.noun());
+        self.say(claim!(
+            "applied"(client, seq, node, slot, at),
+            "It is {} {slot}, which {node} applied at {at}.",
+            noun
+        ));
+        self.say(claim!("committed"(slot), "{} {slot} is committed.", noun));
+        self.events.extend(self.commit_event(slot));
+        true
     }
 
     /// Follows the request that the client sent last, and the answer to it. `is_kept`: a node still works on it.
