@@ -15,6 +15,7 @@ mod bug_recipes;
 mod bugs;
 mod change_detection;
 mod cli;
+mod compaction;
 mod conditions;
 mod docs;
 mod exercises;

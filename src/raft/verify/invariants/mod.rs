@@ -13,6 +13,7 @@ mod figure_3;
 mod fingerprint;
 mod node_rules;
 mod sessions;
+mod terms;
 #[cfg(test)]
 mod tests;
 
@@ -20,6 +21,7 @@ use crate::protocol::{Invariant, NodeChange, StepContext};
 use crate::raft::state::Role;
 use crate::raft::{Log, Raft};
 use crate::types::{LogIndex, MAX_CLIENTS, MAX_NODES, NodeId, PersistentVec, SortedMap, Term};
+use terms::TermHistory;
 
 /// The parts of a node that a step can change, as bits for [`Invariant::depends_on`].
 mod parts {
@@ -64,6 +66,8 @@ pub struct InvariantState {
     /// For each committed index from 1, the digest. 0 if it is unknown, because the same step moved the entry into a
     /// snapshot.
     committed: PersistentVec<u64>,
+    /// The terms of the committed entries whose digest is unknown.
+    terms: TermHistory,
     /// The highest index that was known to be committed in each term. Contains only terms in which more was committed
     /// than in all earlier terms, so both numbers increase.
     committed_by_term: Vec<(Term, u64)>,
@@ -86,6 +90,8 @@ pub struct InvariantState {
 struct LastSeen {
     /// The last index of the log and its digest.
     log_end: (LogIndex, u64),
+    /// The term of the last entry.
+    last_term: Term,
     /// The term that the node led, if any, and how many entries were known to be committed in earlier terms.
     led: Option<(Term, u64)>,
     /// The term and vote on disk.
@@ -226,7 +232,11 @@ impl InvariantState {
 
     /// Whether a log has the committed entry at an index.
     pub(in crate::raft) fn is_committed_in(&self, log: &Log, index: LogIndex) -> bool {
-        index <= self.last_committed() && has_prefix(log, index, self.committed_digest(index))
+        index <= self.last_committed()
+            && match (self.committed_digest(index), log.term_at(index)) {
+                (0, Some(term)) => self.terms.compacted_term(index) == Some(term),
+                (digest, _) => has_prefix(log, index, digest),
+            }
     }
 
     /// Updates the summary after a step that changed a node.
@@ -252,6 +262,7 @@ impl InvariantState {
         }
         if has_changed(parts::LOG | parts::SNAPSHOT) {
             self.nodes[changed].log_end = log_end(node);
+            self.nodes[changed].last_term = node.log.last_term();
             self.nodes[changed].snapshot = (node.log.base().index, node.snapshot_index());
         }
         if has_changed(parts::APPLIED) {
@@ -266,7 +277,11 @@ impl InvariantState {
             let (given, base) = (change.context.disk(change.node).given(), node.log.base());
             let given = given.map(|given| &given.log).filter(|log| log.digest_at(base.index) == Some(base.digest));
             for index in (self.committed.len() as u64 + 1..=node.commit.0).map(LogIndex) {
-                self.committed.push(node.log.digest_at(index).or_else(|| given?.digest_at(index)).unwrap_or(0));
+                let digest = node.log.digest_at(index).or_else(|| given?.digest_at(index));
+                if digest.is_none() {
+                    self.terms.remember_compacted(index, base.term);
+                }
+                self.committed.push(digest.unwrap_or(0));
             }
             self.remember_committed(node.term, node.commit.0);
             self.nodes[changed].commit = node.commit;
@@ -293,10 +308,15 @@ impl InvariantState {
             let is_last = self.prefixes.len() as u64 + 1 == base.index.0;
             self.prefixes.push(if is_last { (base.term, base.digest) } else { (Term::default(), 0) });
         }
+        // If the snapshot's term is new, a single voter has appended its first entries to the log that it had before.
+        let seen = *self.last_seen(node);
+        self.terms.remember_start(base.term, (seen.log_end.0, seen.last_term));
         let last = node.log.last_index();
         let first = new_entries(self, node).last().map_or(last.next(), |(index, ..)| index);
         for index in (first.0..=last.0).map(LogIndex) {
             let (Some(term), Some(digest)) = (node.log.term_at(index), node.log.digest_at(index)) else { continue };
+            let before = LogIndex(index.0 - 1);
+            self.terms.remember_start(term, (before, node.log.term_at(before).unwrap_or_default()));
             // Logs have no gaps, so `prefixes` grows by one entry at a time.
             if index.0 == self.prefixes.len() as u64 + 1 {
                 self.prefixes.push((term, digest));
