@@ -18,6 +18,7 @@ mod cli;
 mod compaction;
 mod conditions;
 mod docs;
+mod event_knowledge;
 mod exercises;
 mod explain;
 mod fault_runs;

@@ -126,7 +126,7 @@ fn the_output_says_why_something_does_not_happen_yet() {
         ("snapshot_in_parts", "[n3] has 20 of the 70 bytes of n1's snapshot  (Raft §7, Figure 13)"),
         ("snapshot_extended", "[n3] installs n1's snapshot up to entry 2 and keeps the entries after it  (Raft §7)"),
         ("torn_write", "[n2] finds an incomplete write after the crash: its log is intact up to entry 1"),
-        ("forwarding", "[n3] forwards `put a 1` to n1, the leader  (dissertation §6.2)"),
+        ("forwarding", "[n3] forwards `put a 1` to its leader n1  (dissertation §6.2)"),
         ("session_expiry", "  [c1] put a 1 -> session expired"),
     ] {
         assert_contains(&output_of(&["run", scenario]), &[sentence]);

@@ -185,8 +185,8 @@ impl DescribeNote for Note {
             ),
             Note::GivesUp { slot, request, accepted, needed } => sentence!(
                 "slot-failed"(slot, accepted, needed, command = request.command),
-                "Phase 2 for slot {slot}: only {accepted} accepted in time ({needed} needed), consensus failed for \
-                 `{command}`"
+                "Phase 2 for slot {slot}: has only {accepted} of the {needed} acceptances in time, so it answers \
+                 `{command}` with \"consensus failed\""
             ),
             Note::Asks { from, applied } => sentence!(
                 "slots-requested"(first = from, applied),

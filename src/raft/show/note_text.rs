@@ -30,8 +30,11 @@ impl DescribeNote for Note {
                 (Story, "dissertation §9.6", text)
             }
             Note::ElectionLost { term, pre } => {
-                let acts = if *pre { "stays in its term" } else { "gives up the election" };
-                (Story, "Raft §5.2", sentence!("election-lost"(term, pre), "{}: it cannot win term {term}", acts))
+                let text = match pre {
+                    true => sentence!("election-lost"(term, pre), "stays in its term: too few nodes would vote for it"),
+                    false => sentence!("election-lost"(term, pre), "gives up the election: it cannot win term {term}"),
+                };
+                (Story, "Raft §5.2", text)
             }
             Note::VoteGranted { candidate, term, again } => {
                 let (weight, votes) = if *again { (Detail, "confirms its vote") } else { (Story, "votes") };
@@ -97,9 +100,9 @@ impl DescribeNote for Note {
             // Leadership transfer.
             Note::TransferStarted { target, lacks } => {
                 let missing = match lacks {
-                    0 => "has all entries".to_string(),
-                    1 => "still lacks 1 entry".to_string(),
-                    _ => format!("still lacks {lacks} entries"),
+                    0 => "has acknowledged all entries".to_string(),
+                    1 => "has yet to acknowledge 1 entry".to_string(),
+                    _ => format!("has yet to acknowledge {lacks} entries"),
                 };
                 let text = sentence!(
                     "transfer-started"(target, lacks),
@@ -120,7 +123,7 @@ impl DescribeNote for Note {
                 };
                 let text = sentence!(
                     "transfer-aborted"(target, held),
-                    "stays leader{}: {target} has not taken over in time",
+                    "stays leader{}: it has not heard in time that {target} has taken over",
                     with
                 );
                 (Key, "dissertation §3.10", text)
@@ -128,7 +131,7 @@ impl DescribeNote for Note {
 
             // Requests and reads.
             Note::Redirected { leader: Some(leader) } => {
-                (Detail, "Raft §8", sentence!("redirect-sent"(leader), "redirects a client to {leader}, the leader"))
+                (Detail, "Raft §8", sentence!("redirect-sent"(leader), "redirects a client to its leader {leader}"))
             }
             Note::Redirected { leader: None } => {
                 (Detail, "Raft §8", sentence!("redirect-failed"(), "cannot redirect a client: it knows no leader"))
@@ -136,7 +139,7 @@ impl DescribeNote for Note {
             Note::Forwarded { leader, request } => {
                 let command = &request.command;
                 let text =
-                    sentence!("request-forwarded"(command, leader), "forwards `{command}` to {leader}, the leader");
+                    sentence!("request-forwarded"(command, leader), "forwards `{command}` to its leader {leader}");
                 (Story, "dissertation §6.2", text)
             }
             Note::Proposed { index, request } => {
@@ -145,8 +148,7 @@ impl DescribeNote for Note {
                 (Story, "Raft §5.3", text)
             }
             Note::Busy { bytes } => {
-                let text =
-                    sentence!("busy"(bytes), "refuses a request: {bytes} bytes of entries are not committed yet");
+                let text = sentence!("busy"(bytes), "refuses a request: it has yet to commit {bytes} bytes of entries");
                 (Story, "back-pressure", text)
             }
             Note::RequestHeld { request, target } => {
@@ -190,7 +192,7 @@ impl DescribeNote for Note {
                 (Story, section, sentence!("read-answered"(result, index, how), "{result} at entry {index}: {}", why))
             }
             Note::LeaseExpired => {
-                let text = sentence!("lease-expired"(), "loses its lease: no majority has renewed it");
+                let text = sentence!("lease-expired"(), "loses its lease: it has not heard from a majority in time");
                 (Story, "dissertation §6.4.1", text)
             }
 
@@ -232,7 +234,7 @@ impl DescribeNote for Note {
             Note::SnapshotSent { to, index } => {
                 let text = sentence!(
                     "snapshot-sent"(to, index),
-                    "sends {to} its snapshot up to entry {index}: the log no longer has the entries that {to} needs"
+                    "sends {to} its snapshot up to entry {index}: its log no longer has the next entries for {to}"
                 );
                 (Key, "Raft §7", text)
             }
@@ -280,7 +282,7 @@ impl DescribeNote for Note {
             Note::ConflictRemoved { first, last, leader } => {
                 let text = sentence!(
                     "entries-removed"(first, last, leader),
-                    "removes {}: the leader {leader} has other entries there",
+                    "removes {}: the log of the leader {leader} differs there",
                     entries(*first, *last)
                 );
                 (Key, "Raft §5.3", text)
@@ -299,7 +301,7 @@ impl DescribeNote for Note {
             Note::EntriesResent { peer, next } => {
                 let text = sentence!(
                     "entries-resent"(peer, next),
-                    "sends {peer} the entries from {next} on again: they were lost"
+                    "sends {peer} the entries from {next} on again: it has no acknowledgement of them"
                 );
                 (Story, "Raft §5.3", text)
             }

@@ -12,7 +12,7 @@ impl CampaignReason {
     pub(super) fn describe(self) -> (&'static str, Sentence) {
         match self {
             CampaignReason::Timeout => ("Raft §5.2", reason!("timeout"(), "its election timer has run out")),
-            CampaignReason::Retry => ("Raft §5.2", reason!("retry"(), "no candidate has won in time")),
+            CampaignReason::Retry => ("Raft §5.2", reason!("retry"(), "it has heard of no winner in time")),
             CampaignReason::Operator => ("Raft §5.2", reason!("operator"(), "an operator asks it to")),
             CampaignReason::PreVoteWon => {
                 ("dissertation §9.6", reason!("pre-vote-won"(), "a majority would vote for it"))
@@ -49,7 +49,7 @@ impl VoteRefusal {
     pub(super) fn describe(self, candidate: NodeId) -> (&'static str, Sentence) {
         match self {
             VoteRefusal::OldTerm(term) => {
-                ("Raft §5.1", reason!("old-term"(term), "{} is still in term {term}", candidate))
+                ("Raft §5.1", reason!("old-term"(term), "{} asked in term {term}, which has passed", candidate))
             }
             VoteRefusal::VotedFor(other) => {
                 ("Raft §5.2", reason!("already-voted"(other), "it has already voted for {other} in this term"))

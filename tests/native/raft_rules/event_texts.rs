@@ -17,7 +17,7 @@ fn a_refused_vote_has_a_reason_and_a_section() {
         VoteRefusal::LogBehind { theirs: at(theirs), ours: at(ours) }
     };
     for (why, sentence, section) in [
-        (VoteRefusal::OldTerm(Term(3)), "n2 is still in term 3", "Raft §5.1"),
+        (VoteRefusal::OldTerm(Term(3)), "n2 asked in term 3, which has passed", "Raft §5.1"),
         (VoteRefusal::VotedFor(NodeId(3)), "it has already voted for n3 in this term", "Raft §5.2"),
         (behind((0, 0), (1, 2)), "n2's log is empty", "Raft §5.4.1"),
         (behind((1, 1), (1, 2)), "n2's log is shorter (1 of 2 entries)", "Raft §5.4.1"),
@@ -48,9 +48,9 @@ fn sentences_distinguish_one_and_several() {
         (committed(3, 5, true, false), "commits entries 3 to 5: a majority holds them"),
         (committed(3, 3, true, true), "commits entry 3: both majorities hold it"),
         (committed(3, 3, false, false), "learns that entry 3 is committed"),
-        (transfer(0), "starts to hand over leadership to n2, which has all entries"),
-        (transfer(1), "starts to hand over leadership to n2, which still lacks 1 entry"),
-        (transfer(2), "starts to hand over leadership to n2, which still lacks 2 entries"),
+        (transfer(0), "starts to hand over leadership to n2, which has acknowledged all entries"),
+        (transfer(1), "starts to hand over leadership to n2, which has yet to acknowledge 1 entry"),
+        (transfer(2), "starts to hand over leadership to n2, which has yet to acknowledge 2 entries"),
         (read_round(1), "asks the other nodes whether it still leads, for a read (round 4)"),
         (read_round(2), "asks the other nodes whether it still leads, for 2 reads (round 4)"),
     ] {

@@ -80,7 +80,7 @@ export const narration = {
     (['', ' Eine weitere Anfrage wartet.'][Number(values.queued)] ?? ' {queued} weitere Anfragen warten.'),
   queued: (values) => `{who} sendet eine Anfrage nach der anderen, also muss ${command(values)} warten.`,
   'request-expired': '{who} hört, dass seine Sitzung abgelaufen ist.',
-  'request-failed': '{who} hört, dass der Cluster `{command}` aufgegeben hat.',
+  'request-failed': '{who} hört, dass ein Server nicht mehr auf die Entscheidung über `{command}` wartet.',
   uncommitted: ({ lacking, isJoint }) => {
     if (!lacking) return 'Eine Mehrheit hat Eintrag {last}, aber {leader} hat ihn nicht bestätigt.';
     return isJoint

@@ -46,7 +46,7 @@ const REFUSALS = {
   own: ': it has voted for itself',
   'leader-heard': ': it has just heard from a leader',
   'is-leader': ', because it is the leader',
-  'old-term': ', which is still in term {term}',
+  'old-term': ', which asked in the old term {term}',
   'lower-priority': ', whose priority is lower',
 };
 
@@ -124,7 +124,7 @@ export const narration = {
     answered(values) + (['', ' One more request waits.'][Number(values.queued)] ?? ' {queued} more requests wait.'),
   queued: (values) => `{who} sends one request at a time, so ${command(values)} must wait.`,
   'request-expired': '{who} hears that its session has expired.',
-  'request-failed': '{who} hears that the cluster has given up on `{command}`.',
+  'request-failed': '{who} hears that a server no longer waits for `{command}` to be chosen.',
   'request-timed-out': '{who} gets no answer from {node}, and tries again.',
   'request-redirected': '{node} does not lead, and refers {who} to {leader}.',
   'request-rejected': '{node} knows no leader, and turns {who} away.',
@@ -154,7 +154,7 @@ export const narration = {
         : '{who} changes the members to {voters}.',
   'member-removed': '{who} learns that its removal is committed.',
   'snapshot-taken': '{who} takes a snapshot of its store up to entry {index}.',
-  'snapshot-sent': '{who} no longer has the entries that {to} needs, and sends its snapshot.',
+  'snapshot-sent': '{who} no longer has the next entries for {to}, and sends its snapshot.',
   'snapshot-installed': '{who} installs the snapshot of {from}, up to entry {index}.',
   'snapshot-part-received': '{who} has {received} of the {total} bytes of the snapshot.',
 
@@ -168,7 +168,7 @@ export const narration = {
   proposed: (values) => `{who} proposes ${command(values)} for slot {slot}.`,
   'slot-accepted': '{who} accepts the proposal for slot {slot}.',
   'slot-chosen': 'A majority accepts the proposal of {who}: slot {slot} is chosen.',
-  'slot-failed': 'No majority accepts `{command}` in time, so {who} gives it up.',
+  'slot-failed': '{who} hears from no majority in time, and gives up on `{command}`.',
   'slot-applied': '{who} applies slot {slot} to its store.',
   'slots-requested': '{who} asks for the commands that it lacks, from slot {first} on.',
 
