@@ -10,9 +10,18 @@ use raft_playground::types::{NodeId, Time};
 use crate::common::clusters::{cluster, play, scenario};
 use crate::common::random::Random;
 
-/// The kinds of claims that say whether an entry is committed.
-const VERDICTS: [&str; 7] =
-    ["committed", "not-committed", "superseded", "differs-from-committed", "never-committed", "lost", "no-entry"];
+/// The kinds of claims that say whether an entry is committed, or can be.
+const VERDICTS: [&str; 9] = [
+    "committed",
+    "not-committed",
+    "superseded",
+    "differs-from-committed",
+    "never-committed",
+    "lost",
+    "no-entry",
+    "can-be-committed",
+    "can-be-overwritten",
+];
 
 /// Entry 2 of n4 is stale and that of n5 is not, although n4 has the later term there, as in Figure 8.
 const RIVALS: &str = "num_nodes = 5; given.n1.log = '1 1 3'; given.n2.log = '1 1 3'; given.n3.log = '1 1 3'; \
@@ -109,6 +118,15 @@ fn a_single_voter_commits_entries_that_no_other_log_has() {
 fn a_request_is_committed_while_its_answer_is_missing() {
     let script = "timeout n1; at 200ms cut n1->c1; put c1 a 1 to n1; at 390ms expect commit n3 = 2";
     assert_compaction_changes_nothing("num_nodes = 3; num_clients = 1", script, &[("client c1", "committed 2")]);
+}
+
+#[test]
+fn an_open_entry_can_be_committed_or_overwritten() {
+    let expected = [("entry n1 3", "can-be-committed 3"), ("entry n1 3", "can-be-overwritten 3")];
+    for (nodes, obstacle) in [(3, "isolate n1"), (1, "disk n1 100ms")] {
+        let script = format!("timeout n1; at 100ms put c1 a 1 to n1; at 300ms {obstacle}; put c1 b 2 to n1; at 340ms");
+        assert_compaction_changes_nothing(&format!("num_nodes = {nodes}; num_clients = 1"), &script, &expected);
+    }
 }
 
 #[test]

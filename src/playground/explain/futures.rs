@@ -111,16 +111,24 @@ impl Search<'_> {
         }
         play.settle(&|id| opening == Opening::Stale && id.to == node.into() && !is_unheard(id.from));
         let (mut lost, mut led) = (0, 0);
-        let restarted = play.trial.view(Some(index)).nodes;
+        let View { nodes: restarted, committed, .. } = play.trial.view(Some(index));
+        // From now on only this node leads. So if the slot is still open, later snapshots get what this node has there.
+        let opened = &restarted[node.index()];
+        let has_led_on = own.is_leader() && opened.is_leader() && own.node.epoch == opened.node.epoch;
+        let keeps_entry = self.copy(if has_led_on { own } else { opened }).is_some();
+        let is_open = committed < index || has_led_on && self.view.committed < index;
+        let is_compacted = |card: &NodeCard| is_open && card.node.first_slot > index;
         let lacks =
             |id: &NodeId| self.view.nodes[id.index()].unflushed > 0 && self.copy(&restarted[id.index()]).is_none();
         let crashes: NodeSet = holders.iter().filter(lacks).collect();
         for _ in 0..ROUNDS {
             let view = play.trial.view(Some(index));
             let (own, holder) = (&view.nodes[node.index()], &view.nodes[self.holder.index()]);
-            let is_committed = view.nodes.iter().any(|card| self.copy(card).is_some_and(|slot| slot.committed));
+            let is_committed = view.nodes.iter().any(|card| self.copy(card).is_some_and(|slot| slot.committed))
+                || keeps_entry && is_compacted(own);
             let is_gone = self.copy(holder).is_none() && holder.node.first_slot <= index;
-            let is_overwritten = is_gone && (!crashes.contains(self.holder) || holder.slot(index).is_some());
+            let is_overwritten = is_gone && (!crashes.contains(self.holder) || holder.slot(index).is_some())
+                || !keeps_entry && is_compacted(holder);
             if own.is_leader()
                 && if loses {
                     is_overwritten && (self.entry.committed || !is_committed) && self.copy(own).is_none()

@@ -236,7 +236,7 @@ impl<'a> Judge<'a> {
                                     && claim.schedule.contains(&format!("crash {id}"))
                             })
                     }
-                    _ if leader.node.first_slot > slot => after.nodes.iter().any(has_it),
+                    _ if leader.node.first_slot > slot => has_it(self.card("node")) || after.nodes.iter().any(has_it),
                     _ => has_it(leader) && (leader.node.applied >= slot || is_chosen()),
                 };
                 let epoch = leader.node.epoch.as_ref().map(|epoch| epoch.text.clone());
