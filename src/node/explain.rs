@@ -1,8 +1,40 @@
 //! Answers to "Why?" that hold for any [`Node`]. They state facts: only the protocol knows its rules.
 
 use super::{Member, Node};
-use crate::protocol::{ClusterState, Explanation, Protocol, Reason, listed};
-use crate::types::{NodeId, NodeSet};
+use crate::protocol::{Claims, ClusterState, Explanation, Protocol, Reason, Topic, claim, listed};
+use crate::types::{ClientId, NodeId, NodeSet};
+
+pub(super) fn claims<N: Node>(state: &ClusterState<'_, Member<N>>, topic: Topic<'_>) -> Claims {
+    match topic {
+        Topic::Uncommitted(slot, asked) => uncommitted(state, slot, asked).into(),
+        Topic::NoLeader => no_leader(state).into(),
+        Topic::HeldRequest(client, seq) => queued(state, client, seq),
+        _ => Claims::default(),
+    }
+}
+
+/// Says which server has queued a request, and why the first entry before it is not committed.
+fn queued<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64) -> Claims {
+    let Some(member) = state.nodes.iter().flatten().find(|member| member.node.has_queued(client, seq)) else {
+        return Claims::default();
+    };
+    let (node, role, last) = (member.id, N::ROLES[usize::from(!member.is_leader())], member.last_slot());
+    let (mut claims, claim) = match member.committed() < last {
+        true => (
+            uncommitted(state, member.committed() + 1, Some(node)).into(),
+            claim!(
+                "queued"(client, seq, node, last),
+                "The {} {node} has queued the request behind entry {last}.",
+                role
+            ),
+        ),
+        false => {
+            (Claims::default(), claim!("queued"(client, seq, node), "The {} {node} has queued the request.", role))
+        }
+    };
+    claims.list.insert(0, ("", claim));
+    claims
+}
 
 pub(super) fn uncommitted<N: Node>(
     state: &ClusterState<'_, Member<N>>,
@@ -12,24 +44,42 @@ pub(super) fn uncommitted<N: Node>(
     let (running, role) = (|| state.nodes.iter().filter_map(Option::as_ref), N::ROLES[0]);
     let leaders = running().filter(|member| member.is_leader());
     let Some(leader) = leaders.max_by_key(|member| (Some(member.id) == asked, member.epoch())) else {
-        return Explanation::because("", format!("No running server knows that entry {slot} is committed."));
+        return match running().any(|member| member.committed() >= slot) {
+            true => Explanation::default(),
+            false => Explanation::because("", format!("No running server counts entry {slot} as committed.")),
+        };
     };
     let id = leader.id;
     let Some(entry) = leader.entry(slot) else {
         return Explanation::because("", format!("The {role} {id} does not have entry {slot}."));
     };
+    let own = asked.and_then(|asked| state.nodes.get(asked.index())?.as_ref()?.entry(slot));
+    let command = &entry.request.command;
+    let state_of_entry = match (own.is_some_and(|own| own.request != entry.request), leader.committed() >= slot) {
+        (true, true) => format!("The {role} {id} has committed another entry {slot}, `{command}`."),
+        (true, false) => format!("The {role} {id} has another entry {slot}, `{command}`, and has not committed it."),
+        (false, true) => format!("The {role} {id} has committed entry {slot}."),
+        (false, false) => format!("The {role} {id} has not committed entry {slot}."),
+    };
+    if leader.committed() >= slot {
+        let waiting_for = asked.into_iter().collect();
+        return Explanation { waiting: Some(id), waiting_for, ..Explanation::because("", state_of_entry) };
+    }
     let holders: NodeSet =
         running().filter(|member| member.entry(slot) == Some(entry)).map(|member| member.id).collect();
     let count = Member::<N>::node_count(state.config);
     let copies = format!("It is in the log of {}: {} of {count} servers.", listed(holders.iter()), holders.len());
-    let reasons = [format!("The {role} {id} has not committed entry {slot}."), copies];
+    let reasons = [state_of_entry, copies];
     // Only the protocol can read its disk.
     let down = NodeId::all(count).filter(|id| state.nodes[id.index()].is_none());
     let unknown = down.map(|id| format!("The log of {id} is not counted while {id} is down."));
     Explanation {
         reasons: reasons.into_iter().chain(unknown).map(|text| Reason::new("", text)).collect(),
         waiting: Some(id),
-        waiting_for: NodeSet::first(count).minus(holders),
+        // A server can have the entry, and be unable to say so.
+        waiting_for: NodeId::all(count)
+            .filter(|other| !holders.contains(*other) || !(state.connected)(id, *other))
+            .collect(),
         ..Explanation::default()
     }
 }

@@ -9,7 +9,8 @@ use crate::kv::{Request, ShownKeys, Store};
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::protocol::view::{Epoch, Fact, NodeView, RoleMark, Slot, SlotKind, Vocabulary, Window};
 use crate::protocol::{
-    Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, Protocol,
+    Answer, Claims, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, Protocol,
+    Topic,
 };
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, NodeSet, SortedMap};
@@ -243,6 +244,10 @@ impl<N: Node> Protocol for Member<N> {
 
     fn explain_no_leader(state: &ClusterState<'_, Self>) -> Explanation {
         explain::no_leader(state)
+    }
+
+    fn claims(state: &ClusterState<'_, Self>, topic: Topic<'_>) -> Claims {
+        explain::claims(state, topic)
     }
 
     fn why_not_linearizable(_: &Cluster) -> Option<&'static str> {

@@ -146,6 +146,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
         0
     }
 
+    /// Whether a request waits here for its turn before it gets into the log. "Why?" says so. False by default.
+    fn has_queued(&self, client: ClientId, number: u64) -> bool {
+        let _ = (client, number);
+        false
+    }
+
     /// The values that this server would answer with, sorted by key. By default, those of the committed entries.
     fn store(&self) -> Option<Vec<(String, String)>> {
         None

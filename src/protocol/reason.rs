@@ -15,7 +15,8 @@ pub struct ClusterState<'a, P: Protocol> {
     pub nodes: &'a [Option<P>],
     /// What is on each node's disk, in order.
     pub disks: Vec<&'a P::Durable>,
-    /// Whether two nodes can exchange messages: both run, neither is paused, and no link between them is cut.
+    /// Whether two nodes can exchange messages: both run, neither is paused, and no link between them is cut or loses
+    /// every message.
     pub connected: &'a dyn Fn(NodeId, NodeId) -> bool,
 }
 
@@ -74,12 +75,16 @@ pub enum Topic<'a> {
     LostData(NodeId),
     /// Whether this leader reaches a majority.
     Quorum(NodeId),
-    /// Whether the timeouts suit the network and the disks, for this node or else for the fastest.
+    /// Which timeouts do not suit the network and the disks, for this node or else for the fastest.
     Timing(Delays<'a>, Option<NodeId>),
-    /// What helps against a node that was removed and starts elections.
+    /// No longer asked: an answer tries its advice in a copy of the cluster.
     RemovedNode,
-    /// What helps against a node that is cut off and starts elections.
+    /// No longer asked, for the same reason.
     ReturningNode,
+    /// Whether this slot is decided although no process knows it.
+    Chosen(u64),
+    /// Why a request can be carried out twice.
+    Repeated,
 }
 
 /// How long a message from one node to another takes, and how long a write of the first one takes.

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use crate::kv::Request;
 use crate::node::{Context, Entry, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::types::{NodeId, NodeSet};
+use crate::types::{ClientId, NodeId, NodeSet};
 
 const COORDINATOR: NodeId = NodeId(1);
 /// How long the coordinator waits for all promises, in milliseconds.
@@ -192,6 +192,10 @@ impl Node for TwoPhaseCommit {
 
     fn committed(&self) -> usize {
         self.disk.committed
+    }
+
+    fn has_queued(&self, client: ClientId, number: u64) -> bool {
+        self.queue.iter().any(|request| request.origin == Some((client, number)))
     }
 
     fn can_serve(server: NodeId, reached: usize, all: usize) -> bool {

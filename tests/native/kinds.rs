@@ -11,6 +11,15 @@ use serde_json::json;
 
 use crate::common::sources::{is_name_char, read_files};
 
+/// Claims that answers no longer have, with their values. They stay documented, since programs may know them.
+const RETIRED_CLAIMS: &[(&str, &[&str])] = &[
+    ("clocks-drift", &["nodes"]),
+    ("timeout-sufficient", &["timeout", "total"]),
+    ("votes-too-late", &["node"]),
+    ("option-helps", &["option", "value"]),
+    ("repair", &["leader", "node"]),
+];
+
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {
     let (kind, rest) = text.trim_start().strip_prefix('"')?.split_once("\"(")?;
@@ -44,12 +53,19 @@ fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
                 kinds.entry(origin(file)).or_default().entry(kind).or_default().extend(names);
             }
         }
+        for (kind, names) in RETIRED_CLAIMS.iter().filter(|_| call == "claim!(") {
+            if kinds.values().all(|kinds| !kinds.contains_key(kind)) {
+                kinds.entry("retired").or_default().insert(kind, names.iter().copied().collect());
+            }
+        }
         let documented = include_str!("../../docs/kinds.md").split(title).nth(1).expect("a section");
         let rows = documented.lines().take_while(|line| !line.starts_with("## ")).filter(|line| line.starts_with('|'));
         for entry in rows.filter_map(|row| row.split_once('`')).flat_map(|(_, cell)| cell.split(", `")) {
             let mut words = entry.split(|c| !is_name_char(c) && c != '-').filter(|word| !word.is_empty());
-            let names = words.next().and_then(|kind| kinds.values().find_map(|kinds| kinds.get(kind)));
-            assert!(names.is_some_and(|names| words.all(|name| names.contains(name))), "programs rely on `{entry}");
+            let kind = words.next().unwrap_or_default();
+            let names: Vec<_> = kinds.values().filter_map(|kinds| kinds.get(kind)).collect();
+            let is_kept = !names.is_empty() && words.all(|name| names.iter().any(|names| names.contains(name)));
+            assert!(is_kept, "programs rely on `{entry}");
         }
         let entry = |(kind, names): (&str, BTreeSet<&str>)| {
             format!("`{kind}` ({})", Vec::from_iter(names).join(", ")).replace(" ()", "")

@@ -5,7 +5,7 @@ use super::claim::Claim;
 use super::record::{Event, Record};
 use super::source::ExplainSource;
 use crate::playground::view::{NodeCard, View};
-use crate::protocol::view::{EventText, Slot, Vocabulary};
+use crate::protocol::view::{EventText, RoleMark, Slot, Vocabulary};
 use crate::protocol::{Claims, Sentence, Topic, Values, claim};
 use crate::types::{NodeId, Process};
 
@@ -47,6 +47,16 @@ impl<'a> Explainer<'a> {
     pub(super) fn name(&self, process: Process) -> String {
         let card = process.node().and_then(|id| self.view.nodes.get(id.index()));
         card.map_or_else(|| process.to_string(), |card| card.name.clone())
+    }
+
+    /// Whether the protocol speaks of elections and votes.
+    pub(super) fn has_votes(&self) -> bool {
+        self.words.lead_attempts == "elections"
+    }
+
+    /// What the protocol calls the node that leads: `leader`, `primary`.
+    pub(super) fn leader_role(&self) -> &'static str {
+        self.words.roles.iter().find(|role| role.mark == RoleMark::Crown).map_or("leader", |role| role.name)
     }
 
     /// All leaders, that of the latest epoch first.
@@ -133,14 +143,17 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Quotes what happens to a process in an event, and states the rules that explain it.
-    pub(super) fn add_event_with_rules(&mut self, index: usize, of: Process) {
-        let event = &self.record.events[index];
-        for line in event.main_lines(Some(of)) {
+    /// Quotes what happens to a process in an event.
+    pub(super) fn add_event_of(&mut self, index: usize, of: Process) {
+        for line in self.record.events[index].main_lines(Some(of)) {
             self.add_line(index, line.line.who, (line.kind, &line.values, &line.line.event));
         }
-        event.main_rules().for_each(|rule| self.add_rule(rule.section, rule.text));
         self.events.push(index);
+    }
+
+    /// States the rules that explain an event.
+    pub(super) fn add_rules(&mut self, index: usize) {
+        self.record.events[index].main_rules().for_each(|rule| self.add_rule(rule.section, rule.text));
     }
 
     /// Says that the cause of the last claim is not among the recorded events, if there were earlier ones.

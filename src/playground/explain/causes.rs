@@ -10,7 +10,7 @@ use std::collections::BinaryHeap;
 
 use serde::Serialize;
 
-use crate::playground::explain::record::{Changed, Event, Record, Rule};
+use crate::playground::explain::record::{Changed, Event, LinkFault, Record, Rule};
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
@@ -162,12 +162,10 @@ impl Record {
     /// The event that kept a message from arriving.
     fn cause_of_loss(&self, id: MessageId, why: LossReason, index: usize) -> Option<usize> {
         match why {
-            LossReason::Cut => {
-                let earlier = self.environment_changes.partition_point(|event| *event < index);
-                self.environment_changes[..earlier].last().copied()
-            }
+            LossReason::Cut => self.last_link_fault((id.from, id.to, LinkFault::Cut), index),
+            LossReason::Random => self.last_link_fault((id.from, id.to, LinkFault::Loss), index),
             LossReason::Down => self.last_event_of(id.to, index, |event| event.stopped(id.to)),
-            LossReason::Random | LossReason::Manual => None,
+            LossReason::Manual => None,
         }
     }
 
@@ -178,7 +176,9 @@ impl Record {
         self.events[index].change_of(node).filter(|changed| changed.election)?;
         let heard = self.last_event_of(node, index, |event| event.arrived.iter().any(|id| id.to == node))?;
         let from = self.events[heard].arrived.iter().find(|id| id.to == node)?.from;
-        let silences = |event: &Event| event.environment_changed || event.stopped(from);
+        let silences = |event: &Event| {
+            event.link_faults.iter().any(|fault| (fault.0, fault.1) == (from, node)) || event.stopped(from)
+        };
         let since = heard + 1;
         self.events[since..index].iter().position(silences).map(|found| since + found)
     }

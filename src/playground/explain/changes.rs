@@ -3,9 +3,9 @@
 use super::answer::Explainer;
 use super::record::{Attempt, Challenge};
 use crate::protocol::view::LeadAttempt;
-use crate::protocol::{Claims, Topic, claim};
+use crate::protocol::{Topic, claim};
 use crate::sim::LossReason;
-use crate::types::{MAX_NODES, NodeId, NodeSet, Span};
+use crate::types::{NodeId, NodeSet, Span};
 
 /// Elections belong to one stretch if they are no further apart than this, or than five election timeouts.
 const CALM: Span = Span::secs(2);
@@ -18,12 +18,16 @@ impl<'a> Explainer<'a> {
         let stretch = self.last_stretch();
         let leader = self.leaders().into_iter().next();
         if let Some(last) = stretch.last().filter(|_| self.is_over(stretch)) {
-            self.say(claim!("no-elections"(since = last.at), "No election has begun or ended since {since}."));
+            self.say(claim!(
+                "no-elections"(since = last.at),
+                "No {} has begun or ended since {since}.",
+                self.attempt_word(1)
+            ));
             leader.iter().for_each(|leader| self.add_leads(leader));
         }
         self.add_stretch(stretch);
         if !self.is_over(stretch) {
-            self.add_claims(self.timing(None));
+            self.add_bad_timing(None);
         }
         match leader {
             Some(leader) => {
@@ -44,19 +48,22 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    fn timing(&self, of: Option<NodeId>) -> Claims {
-        self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of))
+    /// Compares round trips and disk writes with the timeouts, if these do not suit them.
+    pub(super) fn add_bad_timing(&mut self, of: Option<NodeId>) {
+        let mut timing = self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of));
+        // A slow clock can give a candidate the time that it needs.
+        if self.view.nodes.iter().filter_map(|card| card.drift.as_ref()).any(|drift| drift.starts_with('-')) {
+            timing.list.retain(|(_, claim)| claim.kind() != "timeout-too-short");
+        }
+        self.add_claims(timing);
     }
 
-    /// Compares round trips and disk writes with the timeouts, if another timeout would help.
-    pub(super) fn add_bad_timing(&mut self, of: Option<NodeId>) {
-        let timing = self.timing(of);
-        if timing.list.iter().any(|(_, claim)| claim.kind() == "option-helps") {
-            self.add_claims(timing);
-            let nodes = self.those(NodeSet::first(MAX_NODES), &|card| card.drift.is_some());
-            if !nodes.0.is_empty() {
-                self.say(claim!("clocks-drift"(nodes), "Besides, clock drift changes the timeouts of {nodes}."));
-            }
+    /// What the protocol calls so many attempts to lead: `election`, `attempts to lead`, `view changes`.
+    fn attempt_word(&self, count: u64) -> String {
+        match self.words.lead_attempts {
+            "" => format!("{} change{}", self.words.epoch, plural(count)),
+            several if count != 1 => several.to_string(),
+            several => several.strip_suffix('s').map_or_else(|| several.replacen("s ", " ", 1), str::to_string),
         }
     }
 
@@ -80,19 +87,37 @@ impl<'a> Explainer<'a> {
     /// Counts the elections of a stretch and their causes.
     fn add_stretch(&mut self, stretch: &[Attempt]) {
         let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
-            self.say(claim!("no-elections"(), "No node has reported an election."));
+            self.say(match self.words.lead_attempts {
+                "" => claim!("no-elections"(), "No node has taken over as the {}.", self.leader_role()),
+                "elections" => claim!("no-elections"(), "No node has reported an election."),
+                attempts => claim!("no-elections"(), "No node has reported any {}.", attempts),
+            });
             return self.add_unrecorded();
         };
         let won = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Won).count() as u64;
         let started = stretch.len() as u64 - won;
+        let (attempts, role) = (format!("nodes started {started} {}", self.attempt_word(started)), self.leader_role());
         self.say(claim!(
             "elections-counted"(since = first.at, until = last.at, started, won),
-            "{}, nodes started {started} election{} and won {}.",
+            "{}, {}.",
             if first.at == last.at { format!("At {}", first.at) } else { format!("From {} to {}", first.at, last.at) },
-            plural(started),
-            if won == 0 { "none".to_string() } else { won.to_string() }
+            match (self.words.has_elections(), won) {
+                (true, 0) => format!("{attempts} and won none"),
+                (true, _) => format!("{attempts} and won {won}"),
+                (false, 0) => format!("{attempts}, and no node became the {role}"),
+                (false, _) if started == 0 => format!("a node became the {role} {won} time{}", plural(won)),
+                (false, _) => format!("{attempts}, and a node became the {role} {won} time{}", plural(won)),
+            }
         ));
         self.events.push(last.event);
+        if !self.is_over(stretch) {
+            self.add_lossy_links(&|_, _| true);
+        }
+        if let Some(last_won) = stretch.iter().rfind(|attempt| attempt.step == LeadAttempt::Won)
+            && !self.words.has_elections()
+        {
+            self.add_event(last_won.event);
+        }
         self.add_disturber(stretch, started);
         // The end of a leadership comes an election timeout before the next election.
         let since = self.record.events.partition_point(|event| event.at + self.calm() < first.at);
@@ -103,22 +128,19 @@ impl<'a> Explainer<'a> {
             self.say(claim!(
                 "leaders-gone"(since = self.record.events[*earliest].at, until = last.at, count, crashed),
                 "{} {}{} at {since}.",
-                if count == 1 { "A leader".to_string() } else { format!("{count} times a leader") },
+                if count == 1 { format!("A {role}") } else { format!("{count} times a {role}") },
                 if crashed { "crashed" } else { "stepped down for lack of a majority" },
                 if count == 1 { "" } else { ", the first time" }
             ));
             self.events.extend(ends.next_back().map(|(event, _)| *event));
         }
-        for why in Challenge::ALL {
+        for why in [Challenge::Removed, Challenge::CutOff, Challenge::LeaderPaused, Challenge::Unheard, Challenge::Told]
+        {
             for card in &self.view.nodes {
                 self.add_challenges(stretch, card.id, why);
             }
-            let count = stretch.iter().filter(|attempt| attempt.challenge == Some(why)).count();
-            match why {
-                Challenge::Removed if count > 0 => self.add_topic(Topic::RemovedNode),
-                Challenge::CutOff if count > 1 => self.add_topic(Topic::ReturningNode),
-                Challenge::Unheard if count > 0 => self.add_losses(first.event, last.event),
-                _ => {}
+            if why == Challenge::Unheard && stretch.iter().any(|attempt| attempt.challenge == Some(why)) {
+                self.add_losses(first.event, last.event);
             }
         }
     }
@@ -135,44 +157,44 @@ impl<'a> Explainer<'a> {
         }
         self.say(claim!(
             "most-elections"(node, count, since = stretch[0].at, until = stretch[stretch.len() - 1].at),
-            "{node} alone started {count} of them, and won none."
+            "{node} alone started {count} of {}.",
+            match self.words.has_elections() {
+                true => "them, and won none".to_string(),
+                false => format!("the {}, and did not become the {}", self.attempt_word(count), self.leader_role()),
+            }
         ));
         if self.is_over(stretch) || !card.up {
             return;
         }
         let voters = card.node.quorums.iter().fold(NodeSet::EMPTY, |all, voters| all.or(*voters));
-        let before = self.claims.len();
-        self.add_unreachable(node, voters);
-        self.add_bad_timing(Some(node));
-        // Pre-vote does not help if no other node could lead instead.
-        if self.claims.len() > before
-            && self.view.nodes.iter().any(|other| other.id != node && !self.timing(Some(other.id)).list.is_empty())
-        {
-            self.add_topic(Topic::ReturningNode);
+        self.add_if_no_member(node);
+        match voters {
+            NodeSet::EMPTY => self.add_cut_links(card),
+            voters => drop(self.add_unreachable(node, voters)),
         }
+        self.add_bad_timing(Some(node));
     }
 
-    /// Says how often a node started an election for this reason although another one led.
+    /// Says how often a node started an election for this reason.
     fn add_challenges(&mut self, stretch: &[Attempt], node: NodeId, why: Challenge) {
-        let mut own = stretch.iter().filter(|attempt| attempt.node == node && attempt.challenge == Some(why));
+        let has_reason = |it: &Attempt| it.challenge == Some(why) || why == Challenge::Told && it.is_told;
+        let mut own = stretch.iter().filter(|attempt| attempt.node == node && has_reason(attempt));
         let count = own.clone().count() as u64;
         let Some(last) = own.next_back() else { return };
+        let role = self.leader_role();
         let (why, circumstances) = match why {
-            Challenge::Removed => (
-                "removed",
-                "although the leader had removed it from the voters: it did not know that this was committed",
-            ),
-            Challenge::Told => ("told", "at someone's request, although another node led"),
-            Challenge::CutOff => ("cut-off", "while the link from the leader was cut"),
-            Challenge::LeaderPaused => ("leader-paused", "while the leader was paused"),
+            Challenge::Removed => ("removed", format!("although the {role} had removed it from the voters")),
+            Challenge::Told => ("told", "at someone's request".to_string()),
+            Challenge::CutOff => ("cut-off", format!("while the link from the {role} was cut")),
+            Challenge::LeaderPaused => ("leader-paused", format!("while the {role} was paused")),
             Challenge::Unheard => {
-                ("unheard", "although another node led, because it did not hear from that one in time")
+                ("unheard", "although another node led, because it did not hear from that one in time".to_string())
             }
         };
         self.say(claim!(
             "challenges"(node, count, why, since = stretch[0].at),
-            "{node} started {count} election{} {}.",
-            plural(count),
+            "{node} started {count} {} {}.",
+            self.attempt_word(count),
             circumstances
         ));
         self.events.push(last.event);

@@ -6,7 +6,8 @@ use super::answer::Explainer;
 use super::futures::{Fate, Future, Search};
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
-use crate::protocol::{Listed, Topic, claim, listed};
+use crate::protocol::{Listed, Topic, Value, claim, listed};
+use crate::sim::Step;
 use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 /// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
@@ -102,20 +103,29 @@ impl Explainer<'_> {
         if let Some(card) = of.filter(|card| card.slot(slot).is_none()) {
             self.add_lacking(card, slot);
         }
+        let chosen = self.add_chosen(slot);
         match meant {
+            // The guarantee for a chosen command leaves nothing to search for.
+            Some((holder, entry)) if self.assumptions_hold() && !self.holders(entry).0.and(chosen).is_empty() => {
+                self.add_other_entries(holder.id, entry);
+            }
             Some((holder, entry)) => {
                 let (node, command, epoch) = (holder.id, &entry.text, &entry.epoch.text);
+                // Acceptors can have chosen a command without any process knowing it.
+                let state = if noun == "slot" { "known to be chosen" } else { "committed" };
                 self.say(match &epoch[..] {
                     "" => claim!(
                         "not-committed"(slot, node, command, epoch),
-                        "{} {slot} of {node}, `{command}`, is not committed.",
-                        noun
+                        "{} {slot} of {node}, `{command}`, is not {}.",
+                        noun,
+                        state
                     ),
                     _ => claim!(
                         "not-committed"(slot, node, command, epoch),
-                        "{} {slot} of {node}, `{command}` from {} {epoch}, is not committed.",
+                        "{} {slot} of {node}, `{command}` from {} {epoch}, is not {}.",
                         noun,
-                        self.words.epoch
+                        self.words.epoch,
+                        state
                     ),
                 });
                 if self.words.main_timer.is_some() && !self.add_future(node, entry, Fate::Overwritten) {
@@ -136,6 +146,19 @@ impl Explainer<'_> {
                 slot,
             );
         }
+    }
+
+    /// Says if a slot is decided although no process knows it. Returns the nodes that have decided it.
+    pub(super) fn add_chosen(&mut self, slot: u64) -> NodeSet {
+        let before = self.claims.len();
+        self.add_topic(Topic::Chosen(slot));
+        let Some(&Value::Nodes(nodes)) = self.claims.get(before).and_then(|claim| claim.values.get("nodes")) else {
+            return NodeSet::EMPTY;
+        };
+        if self.assumptions_hold() {
+            self.add_topic(Topic::Committed(slot));
+        }
+        nodes
     }
 
     /// The nodes that have this entry.
@@ -172,13 +195,36 @@ impl Explainer<'_> {
                 listed(nodes.iter().map(|id| self.name(id.into())))
             ),
         };
+        let card = &self.view.nodes[node.index()];
+        let restarts = !card.up || steps.contains(&Step::Crash(node));
+        let leads_now = card.is_leader() && !restarts && card.epoch_text() == epoch && !epoch.is_empty();
+        let support = if self.has_votes() { votes.verb("vote", "votes") } else { "support" };
+        // For a node that needs no election, or whose protocol reports none.
+        let when = if restarts { "after a restart, " } else { "" };
+        let role = match &epoch[..] {
+            "" => self.leader_role().to_string(),
+            _ => format!("{} of {word} {epoch}", self.leader_role()),
+        };
         let claim = match fate {
+            Fate::Overwritten if !is_elected && !leads_now => claim!(
+                "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarts),
+                "It can still be discarded{}: {}{node} can go on without it as the {}.",
+                condition,
+                when,
+                role
+            ),
+            Fate::Committed if !is_elected && !leads_now => claim!(
+                "can-be-committed"(slot, holder, node, epoch, votes, restarts),
+                "It can still be committed: {}{node} can do that as the {}.",
+                when,
+                role
+            ),
             Fate::Overwritten if is_elected => claim!(
                 "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
                 "It can still be overwritten{}: {node} can win {} {epoch} without it, with the {} of {votes}.",
                 condition,
                 word,
-                votes.verb("vote", "votes")
+                support
             ),
             Fate::Overwritten => claim!(
                 "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
@@ -190,7 +236,7 @@ impl Explainer<'_> {
                 "can-be-committed"(slot, holder, node, epoch, votes),
                 "It can still be committed: {node} can win {} {epoch} with the {} of {votes}.",
                 word,
-                votes.verb("vote", "votes")
+                support
             ),
             Fate::Committed => claim!(
                 "can-be-committed"(slot, holder, node, epoch, votes),
@@ -263,7 +309,7 @@ impl Explainer<'_> {
             self.say(claim!(
                 "commit-index"(node, slot, index, knows),
                 "The {} of {node} is {index}, so it {} that {} {slot} is committed.",
-                self.words.committed,
+                if self.words.committed.ends_with("ed") { "last committed position" } else { self.words.committed },
                 if knows { "knows" } else { "does not know" },
                 self.noun()
             ));

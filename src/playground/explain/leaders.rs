@@ -1,6 +1,7 @@
 //! Explains why a node leads, or why none does.
 
 use super::answer::Explainer;
+use super::links::TOTAL_LOSS;
 use super::record::Event;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::{Landmark, RoleMark};
@@ -17,8 +18,9 @@ impl Explainer<'_> {
         let (node, epoch) = (first.id, first.epoch_text());
         self.add_leads(first);
         let won = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.line.who == Some(node.into()));
-        match self.last_event_of(node.into(), won) {
-            Some(event) => self.add_event_with_rules(event, node.into()),
+        let election = self.last_event_of(node.into(), won);
+        match election {
+            Some(event) => self.add_event_of(event, node.into()),
             None => self.add_unrecorded(),
         }
         self.add_latest_epoch(first);
@@ -26,15 +28,19 @@ impl Explainer<'_> {
         self.add_stuck_commit(first);
         self.add_cut_links(first);
         for other in stale {
+            let (word, own) = (self.words.epoch, other.epoch_text());
             self.say(claim!(
-                "other-leader"(node = other.id, epoch = other.epoch_text(), leader = node, latest = epoch),
-                "{node} also believes that it leads, in {} {epoch}, while {leader} leads {} {latest}.",
-                self.words.epoch,
-                self.words.epoch
+                "other-leader"(node = other.id, epoch = own, leader = node, latest = epoch),
+                "{node} also believes that it leads{}.",
+                match own.is_empty() {
+                    true => String::new(),
+                    false => format!(", in {word} {own}, while {} leads {word} {epoch}", first.name),
+                }
             ));
             self.add_cut_links(other);
         }
         self.add_recent_changes();
+        election.iter().for_each(|event| self.add_rules(*event));
     }
 
     pub(super) fn add_leads(&mut self, leader: &NodeCard) {
@@ -54,6 +60,9 @@ impl Explainer<'_> {
     }
 
     pub(super) fn add_later_epoch(&mut self, card: &NodeCard, leader: &NodeCard) {
+        if leader.node.epoch.is_none() {
+            return;
+        }
         self.say(claim!(
             "later-epoch"(node = card.id, epoch = card.epoch_text(), leader = leader.id, led = leader.epoch_text()),
             "{node} is already in {} {epoch}, so it does not follow {leader}, which leads {} {led}.",
@@ -86,8 +95,16 @@ impl Explainer<'_> {
 
     /// Says why no node leads, whose timer runs out next, and how the last leadership ended.
     pub(super) fn add_no_leader(&mut self) {
+        let mut claims = self.run.claims(Topic::NoLeader);
+        if self.highest_loss() == TOTAL_LOSS {
+            self.add_lossy_links(&|_, _| true);
+            // It blames cuts, crashes and pauses.
+            claims.list.retain(|(_, claim)| claim.kind() != "no-majority-reachable");
+        }
+        if !self.assumptions_hold() {
+            claims.list.retain(|(_, claim)| claim.kind() != "change-not-committed");
+        }
         self.add_bad_timing(None);
-        let claims = self.run.claims(Topic::NoLeader);
         let candidates = self.view.nodes.iter().filter(|card| !card.paused && claims.electable.contains(card.id));
         let timers = candidates.flat_map(|card| card.timers.iter().map(|timer| (timer.due, card.id, timer.name)));
         let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).min();
@@ -97,6 +114,7 @@ impl Explainer<'_> {
         if is_vague {
             self.view.nodes.iter().for_each(|card| self.add_stopped(card));
         }
+        self.add_lossy_links(&|_, _| true);
         if let Some((due, node, timer)) = first {
             self.say(claim!(
                 "next-timeout"(node, timer, due),
@@ -107,7 +125,9 @@ impl Explainer<'_> {
             && let Some(node) = self.record.events[election].marks(Landmark::Leader).and_then(|line| line.line.who)
             && let Some(end) = self.record.events[election + 1..].iter().position(|event| changes_election(event, node))
         {
-            self.say(claim!("last-elected"(node), "The last node to be elected was {node}."));
+            let what =
+                if self.has_votes() { "be elected".into() } else { format!("become the {}", self.leader_role()) };
+            self.say(claim!("last-elected"(node), "The last node to {} was {node}.", what));
             self.add_event(election + 1 + end);
         }
         for card in self.view.nodes.iter().filter(|card| card.up && card.node.mark == RoleMark::Seeking) {

@@ -37,6 +37,7 @@ mod elections;
 mod entries;
 mod futures;
 mod leaders;
+mod links;
 mod nodes;
 mod obstacles;
 mod question;

@@ -31,11 +31,14 @@ impl Explainer<'_> {
             let (granted, refused) = (Listed(tally.granted.and(tally.voters)), Listed(tally.refused.and(tally.voters)));
             self.say(claim!(
                 "tally"(node, voters = Listed(tally.voters), granted, refused),
-                "Its voters are {voters}. In favour so far: {granted}. Against: {refused}."
+                "{} {voters}. In favour so far: {granted}. Against: {refused}.",
+                if self.has_votes() { "Its voters are" } else { "It asks" }
             ));
+            self.add_cut_links(card);
         }
-        match self.last_election_event(process) {
-            Some(event) => self.add_event_with_rules(event, process),
+        let change = self.last_election_event(process);
+        match change {
+            Some(event) => self.add_event_of(event, process),
             None => self.add_unrecorded(),
         }
         if card.is_leader() {
@@ -45,6 +48,7 @@ impl Explainer<'_> {
         }
         self.add_cut_links(card);
         self.add_lost_data(node);
+        change.iter().for_each(|event| self.add_rules(*event));
     }
 
     /// `n2 is a follower in term 2. Its leader is n3.`
@@ -74,7 +78,8 @@ impl Explainer<'_> {
             Some(index) => {
                 let event = &self.record.events[index];
                 let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
-                self.add_event_with_rules(index, id.from);
+                self.add_event_of(index, id.from);
+                self.add_rules(index);
                 let (from, to, at) = (id.from, id.to, event.at);
                 self.say(match message {
                     Some(message) => {
@@ -93,7 +98,7 @@ impl Explainer<'_> {
                 ));
             }
         }
-        if let Some(content) = self.run.message_content(id) {
+        if let Some(content) = self.run.message_content(id).filter(|content| !content.is_empty()) {
             self.say(claim!(
                 "message-content"(id, content),
                 "It contains what {} knew when it sent this: {content}.",
@@ -130,7 +135,10 @@ impl Explainer<'_> {
         self.push(self.write(broken.section, &claim));
         let is_violation = |event: &Event| event.steps == broken.steps && event.marks(Landmark::Violation).is_some();
         match self.last_event(is_violation) {
-            Some(event) => self.events.push(event),
+            Some(event) => {
+                self.add_lease(event);
+                self.events.push(event);
+            }
             None => self.add_unrecorded(),
         }
         self.add_breaches();

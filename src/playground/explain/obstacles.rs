@@ -4,17 +4,13 @@ use super::answer::Explainer;
 use super::causes::stops;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::protocol::{Listed, claim};
-use crate::types::{MAX_NODES, MessageId, NodeId, NodeSet, Process};
+use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 impl<'a> Explainer<'a> {
-    fn is_cut(&self, from: Process, to: Process) -> bool {
-        self.view.links.iter().any(|link| link.cut && link.from == from && link.to == to)
-    }
-
-    /// Whether a node cannot get answers from another one: that one is down or paused, or a link between them is cut.
+    /// Whether a node cannot get answers from another one: that one is down or paused, or a link between them is blocked.
     pub(super) fn is_unreachable(&self, from: NodeId, to: NodeId) -> bool {
         let responds = self.view.nodes.get(to.index()).is_some_and(|card| card.up && !card.paused);
-        !responds || self.is_cut(from.into(), to.into()) || self.is_cut(to.into(), from.into())
+        !responds || self.is_blocked(from, to) || self.is_blocked(to, from)
     }
 
     /// If a node is down or paused, the event that stopped it.
@@ -39,19 +35,14 @@ impl<'a> Explainer<'a> {
 
     /// Says which of these nodes cannot answer, and why. Returns them.
     pub(super) fn add_unreachable(&mut self, node: NodeId, waiting_for: NodeSet) -> NodeSet {
-        let (me, others) = (Process::Node(node), waiting_for.without(node));
-        let stopped = self.add_stopped_nodes(others);
-        let is_cut = |card: &NodeCard| card.up && (self.is_cut(me, card.id.into()) || self.is_cut(card.id.into(), me));
-        let nodes = self.those(others, &is_cut);
-        if !nodes.0.is_empty() {
-            self.say(claim!("cut-off"(nodes, node), "{nodes} {} cut off from {node}.", nodes.verb("is", "are")));
-            self.events.extend(self.record.environment_changes.last());
-        }
+        let others = waiting_for.without(node);
+        self.add_stopped_nodes(others);
+        self.add_links_between(node, others);
         let absent = Listed(others.minus(self.those(others, &|_| true).0));
         if !absent.0.is_empty() {
             self.say(claim!("not-started"(nodes = absent), "{nodes} {} not been started.", absent.verb("has", "have")));
         }
-        stopped.or(nodes.0).or(absent.0)
+        others.iter().filter(|other| self.is_unreachable(node, *other)).collect()
     }
 
     pub(super) fn those(&self, nodes: NodeSet, matches: &dyn Fn(&NodeCard) -> bool) -> Listed {
@@ -65,8 +56,8 @@ impl<'a> Explainer<'a> {
         )
     }
 
-    /// Says which of these nodes are down or paused, and returns them.
-    fn add_stopped_nodes(&mut self, nodes: NodeSet) -> NodeSet {
+    /// Says which of these nodes are down or paused.
+    fn add_stopped_nodes(&mut self, nodes: NodeSet) {
         let (down, paused) = (self.those(nodes, &|card| !card.up), self.those(nodes, &|card| card.paused));
         if !down.0.is_empty() {
             self.say(claim!("down"(nodes = down), "{nodes} {} down.", down.verb("is", "are")));
@@ -74,9 +65,7 @@ impl<'a> Explainer<'a> {
         if !paused.0.is_empty() {
             self.say(claim!("paused"(nodes = paused), "{nodes} {} paused.", paused.verb("is", "are")));
         }
-        let stopped = down.0.or(paused.0);
-        stopped.iter().for_each(|id| self.events.extend(self.stop_event(id)));
-        stopped
+        down.0.or(paused.0).iter().for_each(|id| self.events.extend(self.stop_event(id)));
     }
 
     /// Says if a node is down or paused.
@@ -110,27 +99,9 @@ impl<'a> Explainer<'a> {
         self.add_blocked(id);
     }
 
-    /// Says if the link of a message is cut, or its receiver is down or paused.
+    /// Says if the link of a message is cut or lossy, or its receiver is down or paused.
     pub(super) fn add_blocked(&mut self, MessageId { from, to, .. }: MessageId) {
-        if self.is_cut(from, to) {
-            self.say(claim!("link-cut"(from, to), "The link from {from} to {to} is cut."));
-            self.events.extend(self.record.environment_changes.last());
-        }
+        self.add_link(from, to);
         self.add_stopped_nodes(to.node().into_iter().collect());
-    }
-
-    /// Says which nodes a node cannot send messages to.
-    pub(super) fn add_cut_links(&mut self, card: &NodeCard) {
-        let nodes = self.those(NodeSet::first(MAX_NODES), &|other| self.is_cut(card.id.into(), other.id.into()));
-        if !nodes.0.is_empty() {
-            self.say(claim!(
-                "links-cut"(node = card.id, nodes),
-                "The {} from {node} to {nodes} {} cut.",
-                nodes.verb("link", "links"),
-                nodes.verb("is", "are")
-            ));
-            self.events.extend(self.record.environment_changes.last());
-        }
-        self.add_stopped(card);
     }
 }

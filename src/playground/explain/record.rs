@@ -7,8 +7,8 @@ use crate::protocol::view::{
     Weight,
 };
 use crate::protocol::{Answer, Protocol, Value};
-use crate::sim::{LossReason, SimEvent, StepEvent};
-use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, SortedMap, Time};
+use crate::sim::{Client, LinkRules, LinkTable, LossReason, SimEvent, StepEvent};
+use crate::types::{ClientId, MAX_NODES, MessageId, NodeId, NodeSet, Process, SortedMap, Time};
 
 /// One step with its effects.
 #[derive(Clone, Debug, Default)]
@@ -34,6 +34,8 @@ pub(super) struct Event {
     pub copied: Vec<(MessageId, MessageId)>,
     /// Whether the network, the disks or the clocks were changed.
     pub environment_changed: bool,
+    /// The links that got worse, each with its sender and receiver.
+    pub link_faults: Vec<(Process, Process, LinkFault)>,
     /// The node whose timer fired.
     pub timer_fired: Option<NodeId>,
     /// Whether a person made that timer fire early.
@@ -48,6 +50,26 @@ pub(super) struct Event {
     pub applied: Vec<(NodeId, AppliedRequest)>,
     /// Requests that got their final answer.
     pub answered: Vec<(ClientId, u64)>,
+}
+
+/// How a link got worse.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum LinkFault {
+    Cut,
+    Loss,
+    Latency,
+}
+
+/// The sender and the receiver of a link, whether it is cut, and its rules.
+type LinkSummary = (Process, Process, bool, LinkRules);
+
+fn summarize_links(links: &LinkTable, nodes: u8, clients: &[Client]) -> Vec<LinkSummary> {
+    let all = || NodeId::all(nodes).map(Process::from).chain(clients.iter().map(|client| client.id.into()));
+    let summary = |from, to| {
+        let link = links.get(from, to);
+        (from, to, link.cut, link.rules.unwrap_or(links.ordinary))
+    };
+    all().flat_map(|from| all().map(move |to| summary(from, to))).collect()
 }
 
 /// A rule that a node followed.
@@ -111,12 +133,14 @@ pub(super) struct Attempt {
     pub step: LeadAttempt,
     /// None unless it started while another node led.
     pub challenge: Option<Challenge>,
+    /// Whether a person or the leader asked for it.
+    pub is_told: bool,
 }
 
 /// How a node came to start an election while another one led.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Challenge {
-    /// It was no voter in the leader's log.
+    /// It had been a voter in the leader's log, and was none any more.
     Removed,
     /// A person or the leader asked for it.
     Told,
@@ -125,11 +149,6 @@ pub(super) enum Challenge {
     LeaderPaused,
     /// None of these: heartbeats were late or lost.
     Unheard,
-}
-
-impl Challenge {
-    pub(super) const ALL: [Challenge; 5] =
-        [Challenge::Removed, Challenge::Told, Challenge::CutOff, Challenge::LeaderPaused, Challenge::Unheard];
 }
 
 /// A change of a node's commit index or last slot.
@@ -154,6 +173,12 @@ pub struct Record {
     pub(super) events: Vec<Event>,
     /// The nodes after the last event.
     nodes: Vec<NodeSummary>,
+    /// The links after the last event.
+    links: Vec<LinkSummary>,
+    /// For each node, all that it has known as voters.
+    known_voters: [NodeSet; MAX_NODES as usize],
+    /// The latest epoch that has had a leader.
+    latest_led: u64,
     /// How many events the log had had after the last event.
     event_count: u64,
     /// The events in which each process took part, in order.
@@ -179,8 +204,10 @@ pub struct Record {
 impl Record {
     /// An empty record that starts at the present moment of a run.
     pub fn start<P: Protocol>(run: &ObservedRun<P>) -> Record {
+        let cluster = run.cluster();
         Record {
-            nodes: NodeId::all(run.cluster().count()).map(|id| NodeSummary::of(run, id)).collect(),
+            nodes: NodeId::all(cluster.count()).map(|id| NodeSummary::of(run, id)).collect(),
+            links: summarize_links(&cluster.network().links, cluster.count(), cluster.clients()),
             event_count: run.event_count(),
             committed_before: run.view(None).committed,
             is_complete: run.steps() == 0,
@@ -213,6 +240,10 @@ impl Record {
                 StepEvent::Persisted(..) | StepEvent::Outgoing { .. } => {}
             }
         }
+        if event.environment_changed || usize::from(cluster.count()) > self.nodes.len() {
+            let links = summarize_links(&cluster.network().links, cluster.count(), cluster.clients());
+            event.link_faults = self.compare_links(links);
+        }
         let silence = |leader: NodeId, node: NodeId| match cluster.network().links.get(leader.into(), node.into()).cut {
             true => Challenge::CutOff,
             false if cluster.host(leader).paused => Challenge::LeaderPaused,
@@ -231,25 +262,61 @@ impl Record {
         silence: &dyn Fn(NodeId, NodeId) -> Challenge,
     ) {
         let leaders = NodeId::all(count).zip(&self.nodes).filter(|(_, node)| node.leads);
-        let leader = leaders.max_by_key(|(_, node)| node.election.2).map(|(id, node)| (id, node.voters));
+        let leader = leaders.max_by_key(|(_, node)| node.election.2);
+        self.latest_led = self.latest_led.max(leader.map_or(0, |(_, node)| node.election.2));
+        // Nobody challenges a leader that has been replaced.
+        let leader = leader.filter(|(_, node)| node.election.2 == self.latest_led).map(|(id, node)| (id, node.voters));
         let known = self.nodes.len();
         for id in NodeId::all(count).filter(|id| changed.contains(*id) || id.index() >= known) {
-            self.compare(&mut event, id, NodeSummary::of(run, id));
+            let node = NodeSummary::of(run, id);
+            if let Some(before) = self.nodes.get(id.index()).filter(|_| !run.words().has_elections()) {
+                event.infer_attempts(id, before, &node);
+            }
+            self.compare(&mut event, id, node);
         }
         let is_asked = |why: &Value| ["transfer", "operator"].contains(&&why.to_string()[..]);
         for &(node, step) in &event.attempts {
-            let challenge = leader.filter(|_| step == LeadAttempt::Started).map(|(leader, voters)| match () {
-                () if !voters.is_empty() && !voters.contains(node) => Challenge::Removed,
-                () if event.is_forced || event.lines.iter().filter_map(|line| line.values.get("why")).any(is_asked) => {
-                    Challenge::Told
-                }
+            let is_start = step == LeadAttempt::Started;
+            let mut reasons = event.lines.iter().filter_map(|line| line.values.get("why"));
+            let is_told = is_start && (event.is_forced || reasons.any(is_asked));
+            let challenge = leader.filter(|(leader, _)| is_start && *leader != node).map(|(leader, voters)| match () {
+                () if is_told => Challenge::Told,
+                () if self.known_voters[leader.index()].minus(voters).contains(node) => Challenge::Removed,
                 () => silence(leader, node),
             });
             let epoch = self.nodes[node.index()].election.2;
-            self.attempts.push(Attempt { event: self.events.len(), at: event.at, node, epoch, step, challenge });
+            self.attempts.push(Attempt {
+                event: self.events.len(),
+                at: event.at,
+                node,
+                epoch,
+                step,
+                challenge,
+                is_told,
+            });
         }
         event.add_other_changes();
         self.push(event);
+    }
+
+    /// The links that are worse than before. A step that adds a node makes none worse.
+    fn compare_links(&mut self, links: Vec<LinkSummary>) -> Vec<(Process, Process, LinkFault)> {
+        let before = std::mem::replace(&mut self.links, links);
+        let mut faults = Vec::new();
+        if before.len() == self.links.len() {
+            for (&(.., was_cut, old), &(from, to, cut, new)) in before.iter().zip(&self.links) {
+                faults.extend((cut && !was_cut).then_some((from, to, LinkFault::Cut)));
+                faults.extend((new.loss > old.loss).then_some((from, to, LinkFault::Loss)));
+                faults.extend((new.latency.max > old.latency.max).then_some((from, to, LinkFault::Latency)));
+            }
+        }
+        faults
+    }
+
+    /// The last event before the event `before` that gave a link this fault.
+    pub(super) fn last_link_fault(&self, fault: (Process, Process, LinkFault), before: usize) -> Option<usize> {
+        let mut changes = self.environment_changes.iter().rev().copied();
+        changes.find(|event| *event < before && self.events[*event].link_faults.contains(&fault))
     }
 
     /// Adds the changes of a node to the event.
@@ -274,6 +341,7 @@ impl Record {
                 if before.leads && (crashed || event.has("quorum-lost") || event.has("ballot-abandoned")) {
                     self.leaders_gone.push((self.events.len(), crashed));
                 }
+                self.known_voters[id.index()] = self.known_voters[id.index()].or(before.voters);
                 *before = node;
                 changed
             }
@@ -324,6 +392,21 @@ impl Event {
     /// The line that marks the timeline in this way.
     pub(super) fn marks(&self, landmark: Landmark) -> Option<&LoggedEvent> {
         self.lines.iter().find(|line| line.line.event.landmark == Some(landmark))
+    }
+
+    /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and
+    /// wins if it becomes the leader other than by a restart.
+    fn infer_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
+        let (was_up, is_later) = (before.election.0, after.election.2 > before.election.2);
+        if self.attempts.iter().any(|(node, _)| *node == id) || !was_up {
+            return;
+        }
+        if is_later && self.timer_fired == Some(id) {
+            self.attempts.push((id, LeadAttempt::Started));
+        }
+        if after.leads && (is_later || !before.leads) {
+            self.attempts.push((id, LeadAttempt::Won));
+        }
     }
 
     fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {

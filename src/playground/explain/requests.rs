@@ -2,8 +2,8 @@
 
 use super::answer::Explainer;
 use crate::kv::{Command, KvError, outcome_text};
-use crate::protocol::claim;
 use crate::protocol::view::AppliedRequest;
+use crate::protocol::{Topic, claim};
 use crate::types::{ClientId, NodeId};
 
 impl<'a> Explainer<'a> {
@@ -51,11 +51,63 @@ impl<'a> Explainer<'a> {
                 noun
             ),
         });
+        if !applied.in_log {
+            self.add_lease(applied_in);
+        }
+        self.add_broken_guarantee((client, seq), [applied_in, index]);
+        self.add_first_run((client, seq), applied);
         self.events.push(applied_in);
         self.events.extend(self.commit_event(slot));
         if self.assumptions_hold() {
             self.add_earlier_command(applied);
         }
+    }
+
+    /// Says if a node answered a read by its lease in this event.
+    pub(super) fn add_lease(&mut self, index: usize) {
+        let event = &self.record.events[index];
+        let mut reads = event.lines.iter().filter(|line| line.kind == "read-answered").peekable();
+        if let Some(node) = reads.peek().and_then(|line| line.line.who)
+            && reads.all(|line| line.values.get("how").is_some_and(|how| how.to_string() == "lease"))
+        {
+            let claim = claim!(
+                "read-by-lease"(node, at = event.at),
+                "{node} answered by its lease, without asking the other nodes whether it still leads."
+            );
+            self.push(self.write("dissertation §6.4.1", &claim));
+        }
+    }
+
+    /// Says if a guarantee was broken, for this client, when the answer was given or when it arrived.
+    fn add_broken_guarantee(&mut self, (client, seq): (ClientId, u64), events: [usize; 2]) {
+        let Some(broken) = &self.view.violation else { return };
+        let names_client = broken.text.split(|c: char| !c.is_alphanumeric()).any(|word| word == client.to_string());
+        if names_client && events.iter().any(|event| self.record.events[*event].steps == broken.steps) {
+            let claim = claim!(
+                "answer-broke-guarantee"(client, seq, invariant = broken.invariant),
+                "This answer broke the guarantee {invariant}: {}.",
+                broken.text
+            );
+            self.push(self.write(broken.section, &claim));
+        }
+    }
+
+    /// Says if the same request had been carried out in an earlier slot, and what became of that answer.
+    fn add_first_run(&mut self, (client, seq): (ClientId, u64), applied: &AppliedRequest) {
+        let mut earlier = self.record.first_applied.iter().take_while(|(slot, _)| **slot < applied.slot);
+        let Some((slot, (index, first))) = earlier.find(|(_, (_, it))| it.request.origin == Some((client, seq))) else {
+            return;
+        };
+        let Some(outcome) = first.outcome.as_ref().map(outcome_text) else { return };
+        self.say(claim!(
+            "applied-twice"(client, seq, slot, outcome),
+            "This very request had already been applied as {} {slot}, with the outcome {outcome}, and so it ran again.",
+            self.noun()
+        ));
+        self.events.push(*index);
+        let answer = self.record.events[*index].sent.iter().map(|(id, _)| *id).find(|id| id.to == client.into());
+        answer.iter().for_each(|answer| self.add_loss(*answer));
+        self.add_topic(Topic::Repeated);
     }
 
     /// The event in which the answering node got the outcome that reached the client in the event `arrival`. A request
@@ -93,9 +145,11 @@ impl<'a> Explainer<'a> {
         let key = key.to_string();
         match earlier.find(|(_, (_, earlier))| changes_key(earlier)) {
             Some((slot, (index, earlier))) => {
+                let is_own = earlier.request.origin == applied.request.origin;
                 self.say(claim!(
-                    "last-change"(key, before, slot, command = earlier.request.command),
-                    "The last change of `{key}` before that was `{command}`, {} {slot}. {}",
+                    "last-change"(key, before, slot, command = earlier.request.command, own = is_own),
+                    "The last change of `{key}` before that was {}`{command}`, {} {slot}. {}",
+                    if is_own { "this same request, " } else { "" },
                     self.noun(),
                     rule
                 ));

@@ -1,5 +1,6 @@
 //! What explanations read of a run. Only this file and the record depend on the protocol, so the rest is compiled once.
 
+use super::links::TOTAL_LOSS;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::{ObservedRun, RunState};
 use crate::playground::view::View;
@@ -76,8 +77,8 @@ pub struct TriedElection {
     pub(super) silent: NodeSet,
     /// A node that became leader in the meantime, in an election that had begun before.
     pub(super) rival: Option<NodeId>,
-    /// What each other node answered last to refuse.
-    pub(super) refusals: Vec<(NodeId, Description)>,
+    /// What each other node answered last to refuse its support, and its state then.
+    pub(super) refusals: Vec<(NodeId, Description, NodeView)>,
 }
 
 /// The highest number of steps without a timeout. It only matters for a protocol that never stops sending.
@@ -110,17 +111,20 @@ impl TriedElection {
             _ => (None, Some(candidate)),
         };
         if from == Some(candidate) {
-            let latest = trial.refusals();
-            self.refusals.retain(|(node, _)| Some(*node) != to || latest.is_empty());
-            self.refusals.extend(latest);
+            // Requests and entries that were still on their way can be refused, too.
+            let is_about_it = |kind| ["vote-refused", "ballot-rejected", "note"].contains(&kind);
+            for (node, refusal) in trial.refusals().into_iter().filter(|(_, it)| is_about_it(it.sentence.kind())) {
+                self.refusals.retain(|(other, ..)| *other != node);
+                self.refusals.extend(trial.node(node).map(|state| (node, refusal, state)));
+            }
         }
         let Some(node) = to.filter(|to| *to == candidate).and_then(|id| trial.node(id)) else { return };
         self.wins = node.mark == RoleMark::Crown;
         if let Some(tally) = node.tally {
             self.supporters = tally.granted.and(tally.voters);
             self.silent = tally.voters.minus(tally.granted).minus(tally.refused);
-        } else if self.wins || !trial.words().has_elections() {
-            // After the deciding vote, which can be its own, the candidate has no tally. Some protocols never have one.
+        } else if self.wins && trial.words().has_elections() {
+            // After the deciding vote, which can be its own, the candidate has no tally.
             self.supporters.insert(from.unwrap_or(candidate));
         }
     }
@@ -174,7 +178,11 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         let cluster = self.cluster();
         let responds =
             |id: NodeId| cluster.states().get(id.index()).is_some_and(Option::is_some) && !cluster.host(id).paused;
-        let open = |from: NodeId, to: NodeId| from == to || !cluster.network().links.get(from.into(), to.into()).cut;
+        let links = &cluster.network().links;
+        let open = |from: NodeId, to: NodeId| {
+            let link = links.get(from.into(), to.into());
+            from == to || !link.cut && link.rules.unwrap_or(links.ordinary).loss != TOTAL_LOSS
+        };
         let state = ClusterState {
             config: match topic {
                 Topic::Uncommitted(_, of) => config_of_leader(cluster, of),

@@ -21,13 +21,7 @@ impl Explainer<'_> {
         let is_kept = self.add_entry_of(client, seq) || is_held;
         match (running.to, card.leader.filter(|_| running.busy)) {
             (Some(_), _) => self.add_last_attempt(client, is_kept),
-            (None, Some(node)) => {
-                self.say(claim!(
-                    "throttled"(client, node),
-                    "{node} refused the last attempt, because it was too busy."
-                ));
-                self.add_topic(Topic::Busy(node));
-            }
+            (None, Some(node)) => self.add_throttled(client, node),
             (None, None) => {
                 self.say(claim!("turned-away"(client), "The node that it asked last did not lead."));
                 self.leaders().first().iter().for_each(|leader| self.add_leads(leader));
@@ -37,6 +31,11 @@ impl Explainer<'_> {
             self.add_no_leader();
         }
         self.say(claim!("retry"(client, due = retry), "The next attempt is due at {due}."));
+    }
+
+    fn add_throttled(&mut self, client: ClientId, node: NodeId) {
+        self.say(claim!("throttled"(client, node), "{node} refused the last attempt, because it was too busy."));
+        self.add_topic(Topic::Busy(node));
     }
 
     /// Says which log has the request, and how far its entry has come. Returns whether it waits for its commit there.
@@ -53,6 +52,8 @@ impl Explainer<'_> {
         } else if card.slot(slot).is_some_and(|entry| entry.committed) {
             self.say(claim!("committed"(slot), "{} {slot} is committed.", self.noun()));
             self.events.extend(self.commit_event(slot));
+        } else if slot > view.committed {
+            self.add_chosen(slot);
         }
         let waits = card.node.applied < slot;
         // A stale leader still tries to commit an entry that has lost its place.
@@ -96,19 +97,39 @@ impl Explainer<'_> {
         };
         self.events.push(sent);
         let mut arrival = sent_by(&self.record.events[sent], me).and_then(|id| self.follow(id));
-        if let Some((index, node)) = arrival.filter(|(index, _)| self.record.events[*index].has("request-forwarded")) {
+        let asked = arrival.map(|(_, node)| node);
+        let mut is_forwarded = false;
+        while let Some((index, node)) = arrival.filter(|(index, _)| self.record.events[*index].has("request-forwarded"))
+        {
             self.add_event(index);
             arrival = sent_by(&self.record.events[index], node.into()).and_then(|id| self.follow(id));
+            is_forwarded = true;
         }
         let Some((arrived, node)) = arrival.filter(|_| !is_kept) else { return };
         let later = || self.record.events.iter().enumerate().skip(arrived);
-        let mut answers = later().flat_map(|(_, event)| &event.sent).map(|(id, _)| *id).filter(|id| id.to == me);
-        if let Some(answer) = answers.next_back() {
-            if self.follow(answer).is_none() && self.last_event(|event| event.arrived.contains(&answer)).is_some() {
-                self.say(claim!(
-                    "answer-ignored"(client, id = answer, node = answer.from),
-                    "{client} ignored an answer of {node}, which was not the answer to its last attempt."
-                ));
+        let answers = || later().flat_map(|(_, event)| &event.sent).map(|(id, _)| *id).filter(|id| id.to == me);
+        let has = |kind| self.record.events[arrived].has(kind);
+        let (is_busy, is_redirected) = (has("busy"), has("redirect-sent") || has("redirect-failed"));
+        let refusal = answers().find(|id| id.from == node.into()).filter(|_| is_busy || is_redirected);
+        if let Some(answer) = refusal.or(answers().next_back()) {
+            if is_forwarded && refusal.is_some() {
+                self.add_event(arrived);
+            }
+            self.follow(answer);
+            if self.last_event(|event| event.arrived.contains(&answer)).is_some() {
+                self.say(match asked.filter(|asked| answer.from != (*asked).into() && answer.from == node.into()) {
+                    Some(asked) => claim!(
+                        "refusal-ignored"(client, id = answer, node, asked),
+                        "{client} ignored the refusal of {node}, because it had asked {asked} and waits for that node."
+                    ),
+                    None => claim!(
+                        "answer-ignored"(client, id = answer, node = answer.from),
+                        "{client} ignored an answer of {node}, which was not the answer to its last attempt."
+                    ),
+                });
+            }
+            if is_busy {
+                self.add_topic(Topic::Busy(node));
             }
             return;
         }
@@ -135,6 +156,9 @@ impl Explainer<'_> {
                 {
                     self.add_uncommitted(Some(node), *slot);
                 }
+                if !self.words.has_elections() {
+                    self.add_unanswered(client, node, arrived);
+                }
                 self.add_writing(NodeSet::EMPTY.with(node));
                 // A protocol that has gone wrong can drop a request without a trace.
                 self.add_breaches();
@@ -142,20 +166,39 @@ impl Explainer<'_> {
         }
     }
 
+    /// Says what is known of a request if its protocol says nothing about it. It reached the node in the event `arrived`.
+    fn add_unanswered(&mut self, client: ClientId, node: NodeId, arrived: usize) {
+        let card = &self.view.nodes[node.index()];
+        let seq = self.view.clients[client.index()].running.as_ref().map_or(0, |running| running.seq);
+        let is_logged = self.run.slot_of((client, seq)).is_some();
+        self.say(claim!(
+            "unanswered"(client, node, at = self.record.events[arrived].at, logged = is_logged),
+            "{node} received the request at {at} and has not answered{}.",
+            if is_logged { "" } else { ", and no running node has it in a log" }
+        ));
+        self.add_stopped(card);
+        self.add_unreachable(node, self.view.nodes.iter().map(|card| card.id).collect());
+    }
+
     /// Says if a message is in flight or was lost. If it has arrived at a node, returns that event and the node.
     fn follow(&mut self, id: MessageId) -> Option<(usize, NodeId)> {
         if let Some(index) = self.last_event(|event| event.arrived.contains(&id)) {
             return Some((index, id.to.node()?));
         }
-        if let Some(message) = self.in_flight(|other| other == id) {
-            self.add_in_flight(message);
-        } else if let Some(index) = self.last_event(|event| event.lost.iter().any(|(lost, _)| *lost == id)) {
-            let (from, to, at) = (id.from, id.to, self.record.events[index].at);
-            let what = if matches!(to, Process::Client(_)) { "answer" } else { "request" };
-            self.say(claim!("message-lost"(id, from, to, at), "The {} from {from} to {to} was lost at {at}.", what));
-            self.events.push(index);
-            self.add_blocked(id);
+        match self.in_flight(|other| other == id) {
+            Some(message) => self.add_in_flight(message),
+            None => self.add_loss(id),
         }
         None
+    }
+
+    /// Says if a request or an answer was lost, and what is wrong with its link.
+    pub(super) fn add_loss(&mut self, id: MessageId) {
+        let Some(index) = self.last_event(|event| event.lost.iter().any(|(lost, _)| *lost == id)) else { return };
+        let (from, to, at) = (id.from, id.to, self.record.events[index].at);
+        let what = if matches!(to, Process::Client(_)) { "answer" } else { "request" };
+        self.say(claim!("message-lost"(id, from, to, at), "The {} from {from} to {to} was lost at {at}.", what));
+        self.events.push(index);
+        self.add_blocked(id);
     }
 }

@@ -46,6 +46,7 @@ pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> 
     let mut claims = Claims::default();
     match topic {
         Topic::Uncommitted(slot, of) => uncommitted(state, SlotId(slot), of, &mut claims),
+        Topic::Chosen(slot) => chosen(state, SlotId(slot), &mut claims),
         Topic::NoLeader => no_leader(state, &mut claims),
         Topic::Committed(slot) => claims.add(
             SYNOD,
@@ -58,6 +59,31 @@ pub(super) fn claims(state: &ClusterState<'_, MultiPaxos>, topic: Topic<'_>) -> 
         _ => {}
     }
     claims
+}
+
+/// Says if a majority of the acceptors has the same proposal on disk, and no process has learned its command.
+fn chosen(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, out: &mut Claims) {
+    let has_learned = |process: &MultiPaxos| match process {
+        MultiPaxos::Acceptor(_) => false,
+        MultiPaxos::Leader(leader) => leader.learned.chosen.get(slot).is_some(),
+        MultiPaxos::Replica(replica) => replica.learned.chosen.get(slot).is_some(),
+    };
+    if state.nodes.iter().flatten().any(has_learned) {
+        return;
+    }
+    let all: NodeSet = state.config.all(Kind::Acceptor).collect();
+    let accepted = |id: NodeId| state.disks[id.index()].accepted.get(slot);
+    for proposal @ (ballot, request) in all.iter().filter_map(accepted) {
+        let nodes: NodeSet = all.iter().filter(|id| accepted(*id) == Some(proposal)).collect();
+        if nodes.len() >= majority(all.len()) {
+            let claim = claim!(
+                "chosen-unlearned"(slot = slot.0, command = request.command, ballot, nodes = Listed(nodes)),
+                "`{command}` is chosen for slot {slot}, because a majority has accepted it in ballot {ballot}: {nodes}. \
+                 But no running process has learned that."
+            );
+            return out.add(SYNOD, claim);
+        }
+    }
 }
 
 /// Explains why a leader knows no chosen command for a slot, or has not applied it. `of` is the leader to explain it

@@ -177,12 +177,7 @@ fn the_repair_for_an_emptied_follower_works() {
     apply_all(&mut run, &["wipe n1", "restart n1"]);
     run.advance(Span::secs(2)).expect("time advances");
     for question in ["entry n1 2", "node n1", "refusal n1", "violation"] {
-        let expected = [
-            "At 400ms the disk of n1 was wiped",
-            "this leader will not fill the log of n1 again",
-            "`tell n2 remove n1`",
-            "`tell n2 add n1`",
-        ];
+        let expected = ["At 400ms the disk of n1 was wiped", "n2 still believes that n1 has the log up to entry 2"];
         assert_says(&ask(&run, question), &expected);
     }
     for step in ["tell n2 remove n1", "tell n2 add n1"] {

@@ -182,7 +182,7 @@ fn a_node_wins_an_election_if_a_majority_has_no_newer_log() {
         &[
             "n1 would not win an election now. ()\nn1 is down.",
             "n2 would win an election now, unless a timer runs out first. ()\nn3 would support n2, so it has a majority.",
-            "n3 would not win an election now. ()\nn2 refuses to vote for n3: n3's log is shorter (",
+            "n3 would not win an election now. ()\nn2 would refuse to vote for n3: n3's log is shorter (",
         ],
     );
 }

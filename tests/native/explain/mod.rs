@@ -4,7 +4,10 @@ mod causes;
 mod changes;
 mod entries;
 mod leaders;
+mod links;
+mod members;
 mod oracle;
+mod protocols;
 mod requests;
 
 use raft_playground::playground::Playground;
@@ -63,6 +66,14 @@ fn assert_says(answer: &Answer, expected: &[&str]) {
     let all = sentences(answer);
     for sentence in expected {
         assert!(all.contains(sentence), "{}: `{sentence}` is missing in:\n{all}", answer.question);
+    }
+}
+
+/// Fails if a sentence has one of these texts.
+fn assert_omits(answer: &Answer, unwanted: &[&str]) {
+    let all = sentences(answer);
+    for text in unwanted {
+        assert!(!all.contains(text), "{}: `{text}` is in:\n{all}", answer.question);
     }
 }
 

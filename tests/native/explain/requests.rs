@@ -1,7 +1,7 @@
 //! Why a client got its answer or still waits, why a node refused something, and what a message did.
 
-use super::{ask, assert_led_here, assert_says, events, fixed_run, run_script, shipped_run};
-use crate::common::clusters::{advance, apply_all, cluster};
+use super::{ask, assert_led_here, assert_omits, assert_says, events, fixed_run, run_script, shipped_run};
+use crate::common::clusters::{advance, apply_all, cluster, play_script};
 
 #[test]
 fn a_refusal_names_the_rule_behind_it() {
@@ -130,7 +130,7 @@ fn a_request_that_waits_has_a_cause() {
         (
             "reads=follower",
             "cut n2->n1\nget c1 k to n2",
-            &["n2 has asked a leader for the read index", "n1 is cut off from n2."],
+            &["n2 has asked a leader for the read index", "n1 can send to n2 but hears nothing from it"],
         ),
         ("forwarding=true", "cut n2->n1\nput c1 k v to n2", &["The request from n2 to n1 was lost"]),
         ("", "disk all 1s\nput c1 k v to n1", &["n1 has not written entry 2 to its own disk yet"]),
@@ -163,4 +163,38 @@ fn back_pressure_is_a_cause() {
         "n2 and n3 are cut off from n1.",
     ];
     assert_says(&ask(&run, &format!("client {busy}")), &expected);
+}
+
+#[test]
+fn a_forwarded_request_can_be_refused() {
+    let script = "timeout n3\nat 100ms cut n1->n3\ncut n2--n3\nheal n2->n3\nput c1 k v to n3\nat 130ms put c2 j w to n2\n\
+                  heal n3->n2\ndisk n2 2s\nat 220ms";
+    let run = play_script("num_nodes=3 num_clients=2 forwarding=true uncommitted_bytes=1", script);
+    let answer = ask(&run, "client c2");
+    let expected =
+        ["n3 refuses a request", "c2 ignored the refusal of n3, because it had asked n2", "`uncommitted_bytes`"];
+    assert_says(&answer, &expected);
+    assert_omits(&answer, &["not the answer to its last attempt"]);
+}
+
+#[test]
+fn a_request_that_ran_twice_is_told_so() {
+    let script = "at 900ms put c1 k v\nwhen answered c1 1 cut leader->c1\ndelete c1 k\nat 1400ms heal\n\
+                  when answered c1 2 expect answered c1 2";
+    for settings in ["num_nodes=3 sessions=false", "protocol=multi_paxos", "protocol=single_server"] {
+        let answer = ask(&run_script(settings, script), "client c1");
+        let expected = ["This very request had already been applied as ", " to c1 was lost at ", "this same request"];
+        assert_says(&answer, &expected);
+    }
+}
+
+#[test]
+fn a_stale_read_names_the_lease_and_the_guarantee() {
+    let script = "latency all 2ms\ndrift n2 -50%\ntimeout n2\nat 50ms put c1 k v to n2\nat 300ms isolate n2\n\
+                  when two leaders delete c1 k to leader\nwhen answered c1 2 get c2 k to n2\n\
+                  when answered c2 1 expect violation fresh-reads";
+    let run = play_script("num_nodes=3 num_clients=2 reads=lease withhold_votes=true election=300ms..320ms", script);
+    assert_says(&ask(&run, "client c2"), &["n2 answered by its lease", "This answer broke the guarantee fresh-reads"]);
+    assert_says(&ask(&run, "violation"), &["n2 answered by its lease"]);
+    assert_omits(&ask(&run, "client c1"), &["broke"]);
 }

@@ -1,10 +1,11 @@
-//! Why a leader has not committed an entry, and why it does not send lost entries again.
+//! Why a leader has not committed an entry, and which lost entries it counts on.
 
-use super::{State, add_joint, relevant_leader, voter_groups};
+use super::members::add_joint;
+use super::{State, relevant_leader, voter_groups};
 use crate::protocol::{Claims, Listed, claim};
+use crate::raft::Raft;
 use crate::raft::bugs::RaftBug;
 use crate::raft::state::Leader;
-use crate::raft::{Config, Raft};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 /// Explains why the leader's `commitIndex` has not reached `slot`. `asked` is the node whose entry is meant.
@@ -34,7 +35,7 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
             ),
         ),
         Some(entry_term) => {
-            let majority = has_majority(state.config, raft, leader, index, out);
+            let majority = has_majority(state, raft, leader, index, out);
             if entry_term < term && state.config.own_term_only && !state.config.has_bug(RaftBug::CommitOldTerm) {
                 let claim = claim!(
                     "entry-of-earlier-term"(node, term, slot, entry_term, majority),
@@ -46,7 +47,7 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
                 out.add("Raft §5.4.2", claim);
                 let own = raft.log.find_conflict_by_term(raft.log.last_index(), Term(term.0 - 1)).next();
                 if majority && own <= raft.log.last_index() {
-                    has_majority(state.config, raft, leader, own, out);
+                    has_majority(state, raft, leader, own, out);
                 }
             }
             if raft.flushed < index {
@@ -61,17 +62,18 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
 }
 
 /// Whether the leader knows that a majority has an entry. Adds a claim for each group of voters in which it does not.
-fn has_majority(config: &Config, raft: &Raft, leader: &Leader, slot: LogIndex, out: &mut Claims) -> bool {
+fn has_majority(state: &State<'_>, raft: &Raft, leader: &Leader, slot: LogIndex, out: &mut Claims) -> bool {
     let (node, term) = (raft.id, raft.term);
     let has_entry = |voter: &NodeId| slot <= if *voter == node { raft.flushed } else { leader.matched(*voter) };
     let mut is_enough = true;
     for (group, voters) in voter_groups(raft.members()) {
-        let (have, needed): (NodeSet, _) = (voters.iter().filter(has_entry).collect(), config.quorum_size(voters));
+        let (have, needed): (NodeSet, _) =
+            (voters.iter().filter(has_entry).collect(), state.config.quorum_size(voters));
         if have.len() >= needed {
             continue;
         }
         if std::mem::take(&mut is_enough) {
-            add_joint(raft.members(), out);
+            add_joint(state, raft, out);
         }
         out.waiting_for = out.waiting_for.or(voters.minus(have));
         // Learners and the other group of voters may have it, too.
@@ -101,15 +103,7 @@ pub(super) fn lost_data(state: &State<'_>, node: NodeId, out: &mut Claims) {
     }
     let claim = claim!(
         "not-refilled"(node, last, leader, matched),
-        "{leader} still believes that {node} has the log up to entry {matched}, because matchIndex only grows. So this \
-         leader will not fill the log of {node} again, unless it happens to send a snapshot."
+        "{leader} still believes that {node} has the log up to entry {matched}, because matchIndex only grows."
     );
     out.add("Raft §5.3", claim);
-    let claim = claim!(
-        "repair"(node, leader),
-        "To repair it, remove {node} and then add it: `tell {leader} remove {node}`, and once that is committed, \
-         `tell {leader} add {node}`. This needs a majority of the other voters; without one, only a new election \
-         resets matchIndex."
-    );
-    out.add("dissertation §3.8", claim);
 }

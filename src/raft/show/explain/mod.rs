@@ -1,12 +1,12 @@
 //! The claims that "Why?" makes about the rules of Raft. `playground::explain` adds crashes, cut links and delays.
 
 mod entries;
+mod members;
 mod no_leader;
 mod requests;
 mod timing;
 
-use crate::protocol::{Claims, ClusterState, Listed, Topic, claim};
-use crate::quorum::VoteResult;
+use crate::protocol::{Claims, ClusterState, Listed, Topic, claim, listed};
 use crate::raft::state::{Leader, Role};
 use crate::raft::{Members, Raft};
 use crate::types::{NodeId, NodeSet};
@@ -32,22 +32,14 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::LostData(node) => entries::lost_data(state, node, out),
         Topic::Quorum(node) => quorum(state, node, out),
         Topic::Timing(delays, node) => timing::compare(state, delays, node, out),
-        Topic::RemovedNode if !config.withhold_votes => {
-            let (option, effect) = ("withhold_votes", "a node that hears its leader ignores candidates");
-            out.add(
-                "dissertation §4.2.3",
-                claim!("option-helps"(option), "The option `{option}` helps: with it, {}.", effect),
-            );
-        }
-        Topic::ReturningNode if !config.pre_vote => {
-            let option = "pre_vote";
-            let effect = "a node that gets no answers from a majority keeps its term, and so disturbs no other node";
-            out.add(
-                "dissertation §9.6",
-                claim!("option-helps"(option), "The option `{option}` helps: with it, {}.", effect),
-            );
-        }
-        Topic::RemovedNode | Topic::ReturningNode => {}
+        Topic::Repeated if !config.sessions => out.add(
+            "dissertation §6.3",
+            claim!(
+                "no-sessions"(),
+                "With `sessions = false`, a node does not recognise a request that it has applied."
+            ),
+        ),
+        Topic::Repeated | Topic::Chosen(_) | Topic::RemovedNode | Topic::ReturningNode => {}
     }
     claims
 }
@@ -55,24 +47,27 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
 /// Says if a leader cannot exchange messages with a majority.
 fn quorum(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let Some(raft) = &state.nodes[node.index()] else { return };
-    let reached: NodeSet = raft.members().electorate().iter().filter(|other| (state.connected)(node, *other)).collect();
     // A paused leader is connected to no node, not even to itself.
-    if !(state.connected)(node, node) || raft.members().vote_result(reached, NodeSet::EMPTY) == VoteResult::Won {
+    if !(state.connected)(node, node) {
         return;
     }
-    let claim = claim!(
-        "leader-without-majority"(node, reached = Listed(reached)),
-        "{node} reaches no majority: of the voters, it exchanges messages with {}{reached}.",
-        if reached.is_empty() { "" } else { "only " }
-    );
-    out.add("Raft §5.3", claim);
-    if !state.config.check_quorum {
-        let (option, effect) =
-            ("check_quorum", "such a leader steps down, so that clients and followers look for another one");
-        out.add(
-            "dissertation §6.2",
-            claim!("option-helps"(option), "The option `{option}` helps: with it, {}.", effect),
+    for (group, voters) in voter_groups(raft.members()) {
+        let reached: NodeSet = voters.iter().filter(|other| (state.connected)(node, *other)).collect();
+        if reached.len() >= state.config.quorum_size(voters) {
+            continue;
+        }
+        let (joint, only) = (raft.members().is_joint(), if reached.is_empty() { "" } else { "only " });
+        let claim = claim!(
+            "leader-without-majority"(node, reached = Listed(reached), voters = Listed(voters), joint),
+            "{node} reaches no majority{}, it exchanges messages with {}{reached}.",
+            match joint {
+                true => format!(" of {group}{}, which its joint configuration needs: of these", listed(voters.iter())),
+                false => ": of the voters".to_string(),
+            },
+            only
         );
+        out.add(if joint { "Raft §6" } else { "Raft §5.3" }, claim);
+        (out.waiting, out.waiting_for) = (Some(node), out.waiting_for.or(voters.minus(reached)));
     }
 }
 
@@ -95,16 +90,4 @@ fn voter_groups(members: &Members) -> impl Iterator<Item = (&'static str, NodeSe
     let new = if members.is_joint() { "the new members " } else { "" };
     let old = members.is_joint().then_some(("the old members ", members.outgoing));
     old.into_iter().chain([(new, members.voters)])
-}
-
-/// Says that a joint configuration needs two majorities.
-fn add_joint(members: &Members, out: &mut Claims) {
-    if members.is_joint() {
-        let claim = claim!(
-            "members-changing"(old = Listed(members.outgoing), new = Listed(members.voters)),
-            "The members are changing from {old} to {new}. Until that is done, each election and each commit needs a \
-             majority of the old members and a majority of the new members."
-        );
-        out.add("Raft §6", claim);
-    }
 }

@@ -1,14 +1,15 @@
 //! Explains why there is no leader: too few voters run, no node can reach a majority, the logs of those that can are
 //! behind, or an election is still going on.
 
-use std::borrow::Cow;
+use std::cmp::Reverse;
 
-use super::{State, add_joint, voter_groups};
-use crate::protocol::{Claims, Effects, Listed, Protocol, claim, listed};
+use super::members::{add_disagreement, add_joint, add_non_voters, all_nodes, eligible, is_agreed, log_end};
+use super::{State, voter_groups};
+use crate::protocol::{Claims, Listed, claim, listed};
 use crate::quorum::VoteResult;
 use crate::raft::state::{Candidate, Role};
 use crate::raft::{Config, Members, Raft};
-use crate::types::{NodeId, NodeSet};
+use crate::types::NodeSet;
 
 const ELECTION: &str = "Raft §5.2";
 
@@ -16,42 +17,29 @@ const ELECTION: &str = "Raft §5.2";
 pub(super) fn explain(state: &State<'_>, out: &mut Claims) {
     let running = || state.nodes.iter().filter_map(Option::as_ref);
     out.electable = running().filter(|node| node.may_campaign()).map(|node| node.id).collect();
-    let members = current_members(state);
-    add_joint(&members, out);
+    let all = all_nodes(state);
+    let newest = all.iter().map(|node| &**node).max_by_key(|node| log_end(node));
+    let best = eligible(&all).max_by_key(|node| prospects(state, node));
+    let members = best.or(newest).map(|node| *node.members()).unwrap_or_default();
+    if let Some(node) = best.or(newest).filter(|_| is_agreed(&all, &members)) {
+        add_joint(state, node, out);
+    }
     let can_win = can_win(state, &members, out);
-    if out.electable.is_empty() {
-        if running().next().is_some() {
-            out.add("Raft §6", claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."));
-        }
-        return;
+    if !out.electable.is_empty() {
+        add_non_voters(&all, out);
+        describe_candidates(state, can_win, out);
+    } else if running().next().is_some() {
+        out.add("Raft §6", claim!("no-voter-runs"(), "No running node is a voter, so none asks for votes."));
     }
-    let nodes = Listed(out.electable.minus(members.electorate()));
-    if !nodes.0.is_empty() {
-        let claim = claim!(
-            "removed-but-campaigning"(nodes),
-            "According to the most up-to-date log, {nodes} {} removed from the voters, but {} not know that this is \
-             committed and still {} elections.",
-            nodes.verb("is", "are"),
-            nodes.verb("does", "do"),
-            nodes.verb("starts", "start")
-        );
-        out.add("dissertation §4.2.3", claim);
-    }
-    describe_candidates(state, can_win, out);
+    best.iter().for_each(|node| add_disagreement(&all, node, out));
 }
 
-/// The members according to the most up-to-date log, even if its node is down. A removed or a new node may know other
-/// members, or none.
-fn current_members(state: &State<'_>) -> Members {
-    let count = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
-    let all = NodeId::all(count).zip(state.nodes.iter().zip(&state.disks));
-    let nodes = all.map(|(id, (node, disk))| match node {
-        Some(node) => Cow::Borrowed(node),
-        None => Cow::Owned(Raft::from_disk(id, state.config, disk, &mut Effects::default())),
-    });
-    let known = nodes.filter(|node| !node.members().electorate().is_empty());
-    let newest = known.max_by_key(|node| (node.log.last_term(), node.log.last_index()));
-    newest.map(|node| *node.members()).unwrap_or_default()
+/// Orders nodes by how little they lack to be elected. The answer counts the members of the best one.
+fn prospects(state: &State<'_>, node: &Raft) -> impl Ord + use<> {
+    let is_majority = |votes: NodeSet| node.members().vote_result(votes, NodeSet::EMPTY) == VoteResult::Won;
+    let up: NodeSet = state.nodes.iter().flatten().map(|other| other.id).collect();
+    let reached: NodeSet = up.iter().filter(|other| (state.connected)(node.id, *other)).collect();
+    (is_majority(reached), is_majority(up), up.contains(node.id), Reverse(log_end(node)), Reverse(node.id))
 }
 
 /// Whether a running node wins an election if it tries often enough. If not, adds why: nodes that are down, cut links,
@@ -149,15 +137,41 @@ fn describe_candidates(state: &State<'_>, can_win: bool, out: &mut Claims) {
     for (node, candidate) in candidates().filter(|(node, _)| can_win || node.id == closest.id) {
         add_tally(state.config, node, candidate, out);
     }
-    let rivals = candidates().filter(|(node, candidate)| node.term == closest.term && !candidate.pre);
-    let nodes = Listed(rivals.map(|(node, _)| node.id).collect());
-    if can_win && nodes.0.len() > 1 {
+    add_unheard_votes(state, closest, out);
+    let rivals = || candidates().filter(|(node, candidate)| node.term == closest.term && !candidate.pre);
+    let nodes = Listed(rivals().map(|(node, _)| node.id).collect());
+    // Candidates that hear nothing do not take votes from each other.
+    let is_split = rivals().any(|(node, votes)| !votes.granted.or(votes.refused).without(node.id).is_empty());
+    if can_win && nodes.0.len() > 1 && is_split {
         let claim = claim!(
             "rival-candidates"(nodes, term = closest.term),
             "{nodes} compete for the votes of term {term}, and a node votes only once in a term."
         );
         out.add(ELECTION, claim);
     }
+}
+
+/// Names the nodes whose last vote went to a candidate that they have no connection with.
+fn add_unheard_votes(state: &State<'_>, candidate: &Raft, out: &mut Claims) {
+    let node = candidate.id;
+    let is_unheard = |voter: &&Raft| {
+        voter.vote == Some(node)
+            && voter.leader().is_none()
+            && out.waiting_for.contains(voter.id)
+            && !(state.connected)(node, voter.id)
+    };
+    let voters = || state.nodes.iter().flatten().filter(is_unheard);
+    // While the latest request is on its way, the votes are those of the term before.
+    let Some(term) = voters().map(|voter| voter.term).max().filter(|term| term.next() >= candidate.term) else {
+        return;
+    };
+    let nodes = Listed(voters().filter(|voter| voter.term == term).map(|voter| voter.id).collect());
+    let claim = claim!(
+        "votes-unheard"(node, nodes, term),
+        "{nodes} {} voted for {node} in term {term}, and each vote restarts the election timer of the voter.",
+        nodes.verb("has", "have")
+    );
+    out.add(ELECTION, claim);
 }
 
 /// Adds how many votes a candidate has, and which nodes have answered.

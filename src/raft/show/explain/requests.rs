@@ -1,6 +1,7 @@
 //! Why a node holds back a request that is in no log, or refuses it.
 
-use super::{State, add_joint, entries, leaders, voter_groups};
+use super::members::add_joint;
+use super::{State, entries, leaders, voter_groups};
 use crate::protocol::{Claims, Listed, claim};
 use crate::raft::Raft;
 use crate::raft::state::{Leader, LeaderRead, Reader};
@@ -60,7 +61,7 @@ fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &Lead
     let has_answered =
         |id: &NodeId| *id == node || leader.progress.get(id.index()).is_some_and(|peer| peer.round >= round);
     out.waiting = Some(node);
-    add_joint(raft.members(), out);
+    add_joint(state, raft, out);
     for (group, voters) in voter_groups(raft.members()) {
         let (have, needed): (NodeSet, _) =
             (voters.iter().filter(has_answered).collect(), state.config.quorum_size(voters));

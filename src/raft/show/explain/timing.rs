@@ -31,7 +31,7 @@ fn last_voter(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<Node
     raft.members().electorate().without(node).iter().find(|voter| reached > 0 && speed(*voter) == reached)
 }
 
-/// Adds how long an election takes, each timeout that does not suit it, and what helps.
+/// Adds how long an election takes, and each timeout that does not suit it. Adds nothing if all do.
 pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>, out: &mut Claims) {
     let config = state.config;
     let (timeout, heartbeat) = (config.election, config.heartbeat);
@@ -45,6 +45,12 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
     let Some((node, voter)) = fastest else { return };
     let ((there, own_write), (back, voter_write)) = (delays(node, voter), delays(voter, node));
     let (total, round_trip) = (time_of_vote(node, voter, delays), sum(there, back));
+    let is_slow = total.max >= timeout.min;
+    let is_rare = heartbeat.0 + there.max.0 - there.min.0 >= timeout.min.0;
+    let is_narrow = timeout.max.0 - timeout.min.0 < own_write.min.0 + there.min.0;
+    if !(is_slow || is_rare || is_narrow) {
+        return;
+    }
     let which = if of.is_some() { "" } else { "the fastest node, " };
     let claim = if own_write.max == Span::ZERO && voter_write.max == Span::ZERO {
         claim!(
@@ -61,7 +67,6 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
         )
     };
     out.add(TIMING, claim);
-    let is_slow = total.max >= timeout.min;
     if total.min > timeout.max && !config.growing_timeouts {
         let claim = claim!(
             "timeout-too-short"(total, timeout),
@@ -75,11 +80,7 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
             "That is not safely below the election timeout ({timeout}), which Raft needs to keep a steady leader."
         );
         out.add(TIMING, claim);
-    } else {
-        let claim = claim!("timeout-sufficient"(total, timeout), "That is less than the election timeout ({timeout}).");
-        out.add(TIMING, claim);
     }
-    let is_rare = heartbeat.0 + there.max.0 - there.min.0 >= timeout.min.0;
     if is_rare {
         let claim = claim!(
             "heartbeat-too-rare"(heartbeat, timeout),
@@ -87,21 +88,11 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
         );
         out.add(TIMING, claim);
     }
-    let is_narrow = timeout.max.0 - timeout.min.0 < own_write.min.0 + there.min.0;
     if is_narrow && !is_slow {
         let claim = claim!(
             "timeouts-too-similar"(timeout),
-            "The election timeouts ({timeout}) differ by less than a request for a vote takes, so nodes become \
-             candidates together and split the votes."
+            "The election timeouts ({timeout}) differ by less than a request for a vote takes."
         );
         out.add("Raft §5.2", claim);
-    }
-    if is_slow || is_rare || is_narrow {
-        // Whole tenths of a second, so that it is easy to type.
-        let min = (total.max.0.max(heartbeat.0) * 3).max(timeout.min.0).next_multiple_of(100_000);
-        let (option, value) = ("election", Spread { min: Span(min), max: Span(2 * min) });
-        let claim =
-            claim!("option-helps"(option, value), "An election timeout with more room helps: `set {option} {value}`.");
-        out.add(TIMING, claim);
     }
 }
