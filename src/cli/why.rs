@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
-use crate::playground::explain::{Answer, Asked};
+use crate::playground::explain::{Asked, Explained};
 use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure};
 use crate::sim::Refused;
@@ -72,17 +72,20 @@ impl Why {
         if self.json {
             println!("{}", with_former_fields(serde_json::json!(explained)));
         } else {
-            print!("{}", output::shortened(&text(&explained.answer)));
+            print!("{}", output::shortened(&text(&explained)));
         }
         Ok(ExitCode::SUCCESS)
     }
 }
 
 /// The answer for people.
-fn text(answer: &Answer) -> String {
+fn text(Explained { answer, details_from, .. }: &Explained) -> String {
     let section = |section: &str| if section.is_empty() { String::new() } else { format!("  ({section})") };
     let mut text = format!("{}, at {}:\n\n", answer.question, answer.moment);
-    for reason in &answer.reasons {
+    for (index, reason) in answer.reasons.iter().enumerate() {
+        if index == *details_from {
+            text += "\nDetails:\n\n";
+        }
         text += &format!("  {}{}\n", reason.text, section(reason.section));
     }
     let chain = &answer.past.chain;

@@ -8,7 +8,7 @@ use crate::check::Gap;
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::ShownKeys;
 use crate::metrics::Metrics;
-use crate::playground::explain::{ExplainSource, Record};
+use crate::playground::explain::{ExplainSource, Record, Specimen};
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
 use crate::protocol::explore::Explorable;
@@ -54,6 +54,8 @@ pub(super) trait AnyRun: RunState + Any {
     fn add_to_trace(&self, trace: &mut super::request_trace::RequestTrace);
     fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused>;
     fn explain_source(&self) -> &dyn ExplainSource;
+    /// A copy for experiments.
+    fn specimen(&self) -> Box<dyn Specimen>;
     /// An empty record that starts here.
     fn start_record(&self) -> Record;
     /// Adds the last step to a record.
@@ -164,6 +166,10 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn explain_source(&self) -> &dyn ExplainSource {
         self
+    }
+
+    fn specimen(&self) -> Box<dyn Specimen> {
+        self.specimen()
     }
 
     fn start_record(&self) -> Record {

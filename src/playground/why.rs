@@ -1,8 +1,10 @@
 //! Answers questions about a run: replays its last steps, records them, and explains.
 
 use super::Playground;
-use super::explain::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, Question, Record};
+use super::explain::{self, Answer, Asked, Breach, Candidacy, Claim, Explained, Question, Record, Subject};
+use crate::playground::settings::Settings;
 use crate::playground::timeline::RunState;
+use crate::playground::view::OptionCard;
 use crate::sim::Refused;
 use crate::types::NodeId;
 
@@ -27,8 +29,38 @@ impl Explanations<'_> {
         self.answer(question.parse()?)
     }
 
+    /// Like [`Explanations::explain`], but without experiments.
+    ///
+    /// # Errors
+    ///
+    /// The same.
+    pub fn facts(&self, question: &str) -> Result<Explained, Refused> {
+        self.facts_about(question.parse()?)
+    }
+
+    pub(crate) fn facts_about(&self, asked: Asked) -> Result<Explained, Refused> {
+        self.answer_with(asked, None)
+    }
+
     pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
-        Ok(explain::explain(self.cluster.present().explain_source(), &self.record, Some(&self.breaches), asked)?)
+        let Playground { settings, timeline } = self.cluster;
+        let after_steps = |steps| {
+            let past = timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
+            Some(past.present().specimen())
+        };
+        let subject = Subject {
+            present: &*timeline.present().specimen(),
+            after_steps: &after_steps,
+            script: timeline.script(),
+            seed: settings.seed,
+            normal_options: &normal_options(settings)?,
+        };
+        self.answer_with(asked, Some(&subject))
+    }
+
+    fn answer_with(&self, asked: Asked, subject: Option<&Subject<'_>>) -> Result<Explained, Refused> {
+        let run = self.cluster.present().explain_source();
+        Ok(explain::explain((run, &self.record), Some(&self.breaches), subject, asked)?)
     }
 
     /// Why a node, which must exist, would win an election now, or not.
@@ -38,9 +70,14 @@ impl Explanations<'_> {
     }
 }
 
+/// The options of a cluster in which nobody has set any. Only a protocol with presets declares its defaults.
+fn normal_options(Settings { protocol, sizes, .. }: &Settings) -> Result<Vec<OptionCard>, Refused> {
+    Ok(super::open(&Settings { protocol: protocol.clone(), sizes: sizes.clone(), ..Settings::default() })?.options())
+}
+
 impl Playground {
     /// Answers a question about this moment, such as `leader`, `changes` or `entry n2 5`; see [`explain`]. The answer
-    /// considers the last 20,000 steps.
+    /// considers the last 20,000 steps, and its experiments take up to 500,000 more.
     ///
     /// # Errors
     ///

@@ -181,8 +181,9 @@ fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) 
     let (is_right, seen) = condition.observe(cluster)?;
     let condition = &condition.subject(cluster);
     let holds = condition.observe(cluster)?.0;
-    let ask =
-        |question: Question| why.answer(Asked::About(question)).map(|it| it.claims).map_err(|error| error.to_string());
+    let ask = |question: Question| {
+        why.facts_about(Asked::About(question)).map(|it| it.claims).map_err(|error| error.to_string())
+    };
     let say = |claim: Sentence| vec![Claim::new("", &claim, &node_id)];
     let mut claims = match condition {
         Condition::Leader(_) | Condition::NoLeader | Condition::TwoLeaders => ask(Question::Leader)?,

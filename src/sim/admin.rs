@@ -6,7 +6,7 @@ use crate::protocol::{AdminCommand, FullBuild, Input, Protocol, Refusal, TimerNa
 use crate::sim::clients::ClientContext;
 use crate::sim::cluster::{Cluster, Host};
 use crate::sim::execute::no_pending_write;
-use crate::sim::{DiskOp, LossReason, QueuedRequest, SimEvent, Step, StepEvent};
+use crate::sim::{DiskOp, LossReason, QueuedRequest, SEED, SimEvent, Step, StepEvent};
 use crate::types::{ClientId, MAX_NODES, MessageId, NodeId, Span, Time};
 
 impl<P: Protocol> Cluster<P> {
@@ -16,6 +16,7 @@ impl<P: Protocol> Cluster<P> {
             Step::Tear(node) => self.crash_during_write(*node),
             Step::Start(node) => self.add_node(*node),
             Step::AdminCommand(node, command) => self.send_admin_command(*node, *command),
+            Step::Set(name, seed) if &**name == SEED => self.set_seed(step, seed),
             Step::Set(name, value) => self.set_option(step, None, name, value),
             Step::SetOn(node, name, value, _) => self.set_option(step, Some(*node), name, value),
             Step::ChangeDisk(node, op, _) => self.change_disk(*node, *op),
@@ -153,11 +154,15 @@ impl<P: Protocol> Cluster<P> {
         self.states.push(None);
         let mut context = ClientContext::clone(&self.client_context);
         context.endpoints.push(node);
-        self.client_context = Arc::new(context);
-        self.clients.iter_mut().for_each(|client| client.set_context(self.client_context.clone()));
+        self.set_client_context(context);
         self.emit(SimEvent::Started(node));
         self.start_node(node);
         Ok(())
+    }
+
+    pub(super) fn set_client_context(&mut self, context: ClientContext) {
+        self.client_context = Arc::new(context);
+        self.clients.iter_mut().for_each(|client| client.set_context(self.client_context.clone()));
     }
 
     fn send_admin_command(&mut self, node: NodeId, command: AdminCommand) -> Result<(), Refusal> {

@@ -30,6 +30,20 @@ impl Drift {
         self.ppm != 0
     }
 
+    /// Whether the clock is off by more than this share.
+    pub(crate) fn exceeds(self, bound: crate::rng::Ratio) -> bool {
+        self.ppm.unsigned_abs() > bound.ppm()
+    }
+
+    /// What a clock with this drift does: `runs 5% fast`.
+    pub(crate) fn told(self) -> String {
+        match self.to_string().split_at(1) {
+            ("+", percent) => format!("runs {percent} fast"),
+            ("-", percent) => format!("runs {percent} slow"),
+            _ => "is accurate again".to_string(),
+        }
+    }
+
     /// The virtual time that passes while this clock measures `span`.
     pub fn stretch(self, span: Span) -> Span {
         let rate = u64::try_from(1_000_000 + i64::from(self.ppm)).unwrap_or(1_000_000);

@@ -3,8 +3,13 @@
 use std::sync::Arc;
 
 use crate::protocol::{Input, Protocol, Refusal, refusal};
+use crate::rng::Rng;
+use crate::sim::clients::ClientContext;
 use crate::sim::{Cluster, SimEvent, Step};
 use crate::types::{NodeId, NodeSet, did_you_mean};
+
+/// `set seed 7` gives the rest of a run another schedule. No protocol has such an option, since it is a setting of all.
+pub(crate) const SEED: &str = "seed";
 
 impl<P: Protocol> Cluster<P> {
     /// The configuration that a node uses.
@@ -27,6 +32,15 @@ impl<P: Protocol> Cluster<P> {
     /// [`Protocol::why_not_linearizable`].
     pub fn why_not_linearizable(&self) -> Option<&'static str> {
         self.configs().find_map(P::why_not_linearizable)
+    }
+
+    /// Takes all further random numbers from another seed. Running timers and messages in flight keep their times.
+    pub(super) fn set_seed(&mut self, step: &Step, seed: &str) -> Result<(), Refusal> {
+        let wrong = |_| invalid_value(SEED, format!("`{seed}` is not a seed: expected a whole number"));
+        self.rng = Rng::new(seed.parse().map_err(wrong)?);
+        self.set_client_context(ClientContext { rng: self.rng, ..ClientContext::clone(&self.client_context) });
+        self.emit(SimEvent::EnvironmentChanged(step.clone()));
+        Ok(())
     }
 
     /// Changes an option, for all nodes or for `only` one. The nodes that run get to know it at once.

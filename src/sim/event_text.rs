@@ -8,7 +8,7 @@ use crate::kv::{Command, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark};
 use crate::protocol::{Answer, NodeName, Protocol, Sentence, impl_part, node_id, reason, sentence};
-use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SimEvent, Step, StepEvent};
+use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SEED, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 /// The process that an event is about, if any, and the event.
@@ -173,7 +173,7 @@ fn describe_message(id: MessageId, message: &'static str, loss: Option<LossReaso
 }
 
 /// Describes a change of links, clocks, disk speed, client traffic or options.
-fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
+pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
     match step {
         Step::Partition(groups) => {
             let sides = |name: NodeName<'_>| {
@@ -198,13 +198,7 @@ fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
             sentence!("link-rule-set"(links, rule, value), "{} {rule} {} is set to {value}", what, place)
         }
         Step::Drift(node, drift) => {
-            let drift = drift.to_string();
-            let runs = match drift.split_at(1) {
-                ("+", percent) => format!("runs {percent} fast"),
-                ("-", percent) => format!("runs {percent} slow"),
-                _ => "is accurate again".to_string(),
-            };
-            sentence!("drift-set"(node, drift), "The clock of {node} {}", runs)
+            sentence!("drift-set"(node, drift = drift.to_string()), "The clock of {node} {}", drift.told())
         }
         Step::Disk(node, value) => {
             let (nodes, whose) = node.map_or(("all".into(), "all nodes".into()), |id| (id.to_string(), name(id)));
@@ -213,6 +207,9 @@ fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
         }
         Step::Traffic(on) => {
             sentence!("traffic-set"(on), "Random client requests are turned {}", if *on { "on" } else { "off" })
+        }
+        Step::Set(name, seed) if &**name == SEED => {
+            sentence!("seed-set"(seed = seed.to_string()), "From now on, random numbers come from the seed {seed}")
         }
         Step::Set(option, value) | Step::SetOn(_, option, value, _) => {
             let (nodes, on) = match step {

@@ -35,6 +35,8 @@ mod snapshot;
 mod step;
 mod step_text;
 
+pub(crate) use config::SEED;
+pub(crate) use event_text::describe_change;
 pub use refused::Refused;
 pub(crate) use respell::{
     INVISIBLE, QUOTES, read_as_typed, respell_names, respell_value, starts_comment, unquote, without_comment,

@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, compat, plain, refuse};
-use crate::scenario::Ask;
+use crate::scenario::{Ask, Line, Scenario, Wait};
 
 #[wasm_bindgen]
 extern "C" {
@@ -30,6 +30,22 @@ impl Playground {
     /// If the text is not a question, or names something that does not exist.
     pub fn why(&self, question: &str) -> Result<JsAnswer, JsError> {
         plain(&self.run.cluster().explain(question).map_err(refuse)?).map(compat::with(compat::ANSWER))
+    }
+
+    /// A scenario with the settings of this run and the `script` of an experiment. It opens at its end.
+    ///
+    /// # Errors
+    ///
+    /// If a line is not one of a script.
+    #[allow(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot lend a list of strings")]
+    pub fn experiment_text(&self, script: Vec<String>) -> Result<String, JsError> {
+        let settings = self.run.cluster().settings().clone();
+        let card = crate::playground::card(&settings.protocol).map_err(refuse)?;
+        let lines = script.iter().filter_map(|line| Line::parse(line, &card).transpose());
+        let script: Vec<Line> = lines.collect::<Result<_, _>>().map_err(refuse)?;
+        let opens_at =
+            script.last().and_then(|line| if let Some(Wait::At(end)) = line.wait { Some(end) } else { None });
+        Ok(Scenario { settings, script, opens_at, ..Scenario::default() }.to_string())
     }
 
     /// Says for each choice of a question whether it is right at the current moment, and why. `line` is a line of the

@@ -38,12 +38,16 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Adds the stretch if it is long and still goes on.
-    pub(super) fn add_recent_changes(&mut self) {
+    /// Whether the stretch is long and still goes on.
+    pub(super) fn has_recent_changes(&self) -> bool {
         let stretch = self.last_stretch();
         let epochs = || stretch.iter().map(|attempt| attempt.epoch);
-        if !self.is_over(stretch) && epochs().max().unwrap_or(0) + 1 >= epochs().min().unwrap_or(0) + MANY_EPOCHS {
-            self.add_stretch(stretch);
+        !self.is_over(stretch) && epochs().max().unwrap_or(0) + 1 >= epochs().min().unwrap_or(0) + MANY_EPOCHS
+    }
+
+    pub(super) fn add_recent_changes(&mut self) {
+        if self.has_recent_changes() {
+            self.add_stretch(self.last_stretch());
             self.add_bad_timing(None);
         }
     }
@@ -67,7 +71,7 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    fn calm(&self) -> Span {
+    pub(super) fn calm(&self) -> Span {
         let timers = self.view.nodes.iter().flat_map(|card| &card.timers);
         let main = timers.filter(|timer| Some(timer.name) == self.words.main_timer);
         main.map(|timer| Span(timer.due.since(timer.started).0 * 5)).fold(CALM, Span::max)
@@ -78,7 +82,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// The last elections that followed each other closely.
-    fn last_stretch(&self) -> &'a [Attempt] {
+    pub(super) fn last_stretch(&self) -> &'a [Attempt] {
         let (attempts, calm) = (&self.record.attempts, self.calm());
         let gap = attempts.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > calm);
         &attempts[gap.map_or(0, |before| before + 1)..]

@@ -20,6 +20,23 @@ pub struct Claim {
     pub section: &'static str,
     /// If it says that something can happen: the steps that make it happen, from the moment of the question.
     pub schedule: Vec<String>,
+    /// If it reports an experiment: one of its runs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub experiment: Option<Experiment>,
+}
+
+/// One schedule of an experiment that a claim reports, as a whole run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AnswerExperiment"))]
+#[non_exhaustive]
+pub struct Experiment {
+    /// The script from the start, for a scenario with the settings of the run. Its last line is the moment of its end.
+    pub script: Vec<String>,
+    /// It is the same as the run for so many steps.
+    pub shared_steps: u64,
+    /// The faults and unusual settings that it undoes. One that is a step of the run has its time as the value `at`.
+    pub faults: Vec<Claim>,
 }
 
 impl Claim {
@@ -34,7 +51,7 @@ impl Claim {
         {
             first.make_ascii_uppercase();
         }
-        Claim { kind, values, text, section, schedule: Vec::new() }
+        Claim { kind, values, text, section, schedule: Vec::new(), experiment: None }
     }
 
     pub(super) fn reason(&self) -> Reason {

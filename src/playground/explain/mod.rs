@@ -2,7 +2,7 @@
 //!
 //! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. The answer consists of [`Claim`]s,
 //! each with a kind and values, and its sentences are made from them. They come from the protocol, from the recorded
-//! events, and from the state of machines and links. The `CausalPast` lists the events that led to this.
+//! events, and from the state of machines and links. If the outcome is bad, `experiments` find its cause. The `CausalPast` lists the events that led to this.
 //!
 //! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
 //! a schedule that shows it. `tests/native/explain/oracle/` checks every kind of claim in runs with random faults.
@@ -35,6 +35,7 @@ mod changes;
 mod claim;
 mod elections;
 mod entries;
+mod experiments;
 mod futures;
 mod leaders;
 mod links;
@@ -48,7 +49,8 @@ mod waiting;
 
 pub(crate) use breach::Breach;
 pub use causes::ChainLink;
-pub use claim::Claim;
+pub use claim::{Claim, Experiment};
+pub(crate) use experiments::{Specimen, Subject};
 pub(crate) use question::Asked;
 pub use question::Question;
 #[doc(hidden)]
@@ -87,6 +89,8 @@ pub struct Answer {
 pub struct Explained {
     /// One for each reason, in the same order.
     pub claims: Vec<Claim>,
+    /// The index of the first claim that is a detail. Those before it have at most five sentences.
+    pub details_from: usize,
     /// The sentences, and the events that led to this moment.
     #[serde(flatten)]
     pub answer: Answer,
@@ -133,13 +137,14 @@ pub(crate) fn candidacy(run: &dyn ExplainSource, record: &Record, view: &View, n
 /// If the question names a node, client, request or message that does not exist.
 #[doc(hidden)]
 pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> Result<Answer, String> {
-    Ok(explain(run, record, None, Asked::About(*question))?.answer)
+    Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
 }
 
+/// Runs experiments if it gets their `subject`.
 pub(crate) fn explain(
-    run: &dyn ExplainSource,
-    record: &Record,
+    (run, record): (&dyn ExplainSource, &Record),
     breaches: Option<&[Breach]>,
+    subject: Option<&Subject<'_>>,
     asked: Asked,
 ) -> Result<Explained, String> {
     let view = run.view(if let Asked::About(Question::Entry { slot, .. }) = asked { Some(slot) } else { None });
@@ -155,6 +160,7 @@ pub(crate) fn explain(
         Asked::About(Question::Violation) => it.explain_violation(),
         Asked::About(Question::Elections) => it.explain_elections(),
     }
+    subject.iter().for_each(|subject| it.add_experiments(asked, subject));
     it.events.sort_unstable();
     it.events.dedup();
     let answer = Answer {
@@ -163,5 +169,17 @@ pub(crate) fn explain(
         reasons: it.claims.iter().map(Claim::reason).collect(),
         past: record.causal_past(&it.events, &|process| it.name(process)),
     };
-    Ok(Explained { claims: it.claims, answer })
+    Ok(Explained { details_from: details_from(&it.claims), claims: it.claims, answer })
+}
+
+/// So many sentences come before the details of an answer.
+const MAIN_SENTENCES: usize = 5;
+
+fn details_from(claims: &[Claim]) -> usize {
+    let mut sentences = 0;
+    let is_main = |claim: &&Claim| {
+        sentences += 1 + claim.text.matches(". ").count();
+        sentences <= MAIN_SENTENCES
+    };
+    claims.iter().take_while(is_main).count().max(claims.len().min(1))
 }

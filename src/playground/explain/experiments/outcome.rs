@@ -1,0 +1,151 @@
+//! Which bad outcome a question may be about. The control of the experiments then shows whether it is bad.
+
+use super::goal::{CALM, Goal};
+use super::specimen::Specimen;
+use crate::kv::Command;
+use crate::playground::explain::answer::Explainer;
+use crate::playground::explain::question::{Asked, Question};
+use crate::sim::{Client, Step};
+use crate::types::{ClientId, NodeId, Span, Time};
+
+/// A replay goes on for at least so long after the moment of a violation, so that one that only comes later is not missed.
+const AFTER_VIOLATION: Span = Span::secs(1);
+
+/// Something that may have gone wrong.
+pub(super) struct Outcome {
+    /// The goal of copies that run on from the present. None if it is all over.
+    pub ahead: Option<Goal>,
+    /// A request that these copies get first.
+    pub probe: Option<Step>,
+    /// The replay for an outcome that is over, or passes by itself. None if there is nothing wrong with such a one.
+    pub past: Option<Replay>,
+    /// The replay for an outcome that lasts, whatever is undone now.
+    pub lasting: Option<Replay>,
+    /// Whether the protocol is known to have this goal.
+    pub is_expected: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Replay {
+    pub goal: Goal,
+    pub deadline: Time,
+    /// Only the first so many steps of the run can have led to the outcome.
+    pub decided: u64,
+}
+
+impl Outcome {
+    fn over(replay: Replay) -> Outcome {
+        Outcome { ahead: None, probe: None, past: Some(replay), lasting: None, is_expected: true }
+    }
+}
+
+impl Explainer<'_> {
+    /// What to examine. The first outcome that is bad counts.
+    pub(super) fn outcomes(&self, asked: Asked, present: &dyn Specimen) -> Vec<Outcome> {
+        let has_leader = !self.leaders().is_empty();
+        let outcomes = match asked {
+            // The answer about a request has this claim if the request broke the guarantee.
+            _ if self.has_claim("violation") => [self.violation(), None],
+            Asked::Changes => [self.leadership(true), self.service(present)],
+            Asked::About(Question::Leader) => [self.leadership(self.has_recent_changes()), self.service(present)],
+            Asked::About(Question::Elections) => [self.leadership(false).map(only_if_lasting), None],
+            Asked::About(Question::Node(_)) if !has_leader => [self.leadership(false).map(only_if_lasting), None],
+            Asked::About(Question::Node(node)) => [self.lag(present, node, self.view.committed), None],
+            Asked::About(Question::Entry { of: Some(node), slot }) if self.has_claim("committed") => {
+                [self.lag(present, node, slot), None]
+            }
+            Asked::About(Question::Request { client, seq }) => [self.request(present, client, seq), None],
+            Asked::About(_) => [None, None],
+        };
+        outcomes.into_iter().flatten().collect()
+    }
+
+    fn has_claim(&self, kind: &str) -> bool {
+        self.claims.iter().any(|claim| claim.kind == kind)
+    }
+
+    /// How long copies get to reach a goal: 5 s, or more with long timeouts.
+    pub(super) fn patience(&self) -> Span {
+        Span((self.calm().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
+    }
+
+    fn replay(&self, goal: Goal, deadline: Time) -> Replay {
+        Replay { goal, deadline, decided: self.view.steps }
+    }
+
+    /// A goal that has not been reached yet.
+    fn open(&self, goal: Goal) -> Outcome {
+        let lasting = Some(self.replay(goal, self.view.now + self.patience()));
+        Outcome { ahead: Some(goal), probe: None, past: None, lasting, is_expected: true }
+    }
+
+    fn violation(&self) -> Option<Outcome> {
+        let broken = self.view.violation.as_ref()?;
+        let deadline = Time((broken.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
+        Some(Outcome::over(Replay { goal: Goal::Safe, deadline, decided: broken.steps }))
+    }
+
+    /// There is no leader, or, if the question is about the latest `changes`, none that stays.
+    fn leadership(&self, changes: bool) -> Option<Outcome> {
+        let (now, stretch) = (self.view.now, self.last_stretch());
+        // A leader ends a timeout before the next one is sought.
+        let start = stretch.first().filter(|_| changes).map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
+        let since = start.or(self.leaders().is_empty().then_some(now))?;
+        let knows_leaders = self.view.nodes.iter().any(|card| card.node.epoch.is_some() || card.node.leader.is_some());
+        Some(Outcome {
+            past: Some(self.replay(Goal::Steady { since }, now)),
+            lasting: Some(self.replay(Goal::Steady { since: now }, now + CALM)),
+            is_expected: self.words.has_elections() || knows_leaders,
+            ..self.open(Goal::Settles)
+        })
+    }
+
+    /// A node leads, but gets nothing done. Only a request can show that.
+    fn service(&self, present: &dyn Specimen) -> Option<Outcome> {
+        let links = present.links();
+        let is_connected = |client: &&Client| {
+            let me = client.id.into();
+            NodeId::all(present.count()).all(|id| !links.get(me, id.into()).cut && !links.get(id.into(), me).cut)
+        };
+        let clients = present.clients().iter().filter(is_connected);
+        let client = clients.min_by_key(|client| client.pending.is_some()).filter(|_| !self.leaders().is_empty())?;
+        // A read can do without the other nodes.
+        let command = Command::Put { key: "why".into(), value: "1".into() };
+        let goal = Goal::Serves { client: client.id, seq: client.latest + client.queue.len() as u64 + 1 };
+        let probe = Step::Request { client: client.id, command, to: None, read: None };
+        Some(Outcome {
+            probe: Some(probe),
+            lasting: None,
+            ..self.open(goal)
+        })
+    }
+
+    fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {
+        let machine = present.machine(node);
+        let outcome = Outcome { is_expected: machine.takes_requests, ..self.open(Goal::CatchesUp { node, slot }) };
+        (machine.committed < slot).then_some(outcome)
+    }
+
+    fn request(&self, present: &dyn Specimen, client: ClientId, seq: Option<u64>) -> Option<Outcome> {
+        let state = &present.clients()[client.index()];
+        let seq = seq.or(Some(state.latest).filter(|latest| *latest > 0))?;
+        if let Some(pending) = state.pending.as_ref().filter(|pending| pending.seq == seq) {
+            let goal = Goal::Answered { client, seq, must_succeed: false };
+            // The first attempt of any request takes some time.
+            let past = (pending.attempts > 1).then(|| self.replay(goal, self.view.now));
+            return Some(Outcome { past, ..self.open(goal) });
+        }
+        let answer = &self.record.events[self.last_event(|event| event.answered.contains(&(client, seq)))?];
+        // An error of the store is a result like any other, unless the request has caused it by running twice.
+        let mut runs = self.record.first_applied.iter().map(|(_, (_, applied))| applied);
+        let first = runs.find(|applied| applied.request.origin == Some((client, seq)));
+        let must_succeed = first.is_some_and(|applied| matches!(applied.outcome, Some(Ok(_))));
+        let goal = Goal::Answered { client, seq, must_succeed };
+        Some(Outcome::over(Replay { goal, deadline: answer.at + self.patience(), decided: answer.steps }))
+    }
+}
+
+/// An election that is under way is no reason to experiment, unless the question is why nobody leads.
+fn only_if_lasting(outcome: Outcome) -> Outcome {
+    Outcome { past: None, ..outcome }
+}
