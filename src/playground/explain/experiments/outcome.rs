@@ -113,11 +113,7 @@ impl Explainer<'_> {
         let command = Command::Put { key: "why".into(), value: "1".into() };
         let goal = Goal::Serves { client: client.id, seq: client.latest + client.queue.len() as u64 + 1 };
         let probe = Step::Request { client: client.id, command, to: None, read: None };
-        Some(Outcome {
-            probe: Some(probe),
-            lasting: None,
-            ..self.open(goal)
-        })
+        Some(Outcome { probe: Some(probe), lasting: None, ..self.open(goal) })
     }
 
     fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {

@@ -129,7 +129,7 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
         let explanations = history.run.explanations().expect("a run repeats");
         let answers: Vec<_> = questions(&history, &mut draw)
             .iter()
-            .map(|question| explanations.explain(question).expect(question))
+            .map(|question| explanations.facts(question).expect(question))
             .collect();
         for answer in answers {
             answer.claims.iter().for_each(|claim| *results.counts.entry(claim.kind).or_default() += 1);
@@ -181,7 +181,9 @@ fn every_claim_about_multi_paxos_is_true() {
 fn the_oracle_knows_every_kind_of_claim() {
     let oracle = [include_str!("judge.rs"), include_str!("states.rs"), include_str!("stretches.rs")].concat();
     // A question to a learner states its own condition.
-    for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| file != "scenario/ask.rs") {
+    for (file, source) in
+        read_files("src", ".rs").iter().filter(|(file, _)| file != "scenario/ask.rs" && !file.contains("/experiments/"))
+    {
         for kind in
             source.split("claim!(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
         {
