@@ -47,6 +47,18 @@ export interface AnswerClaim {
   section: string;
   /** If it says that something can happen: the steps that make it happen, from the moment of the question. */
   schedule: Array<string>;
+  /** If it reports an experiment: one of its runs. */
+  experiment?: AnswerExperiment;
+}
+
+/** One schedule of an experiment that a claim reports, as a whole run. */
+export interface AnswerExperiment {
+  /** The script from the start, for a scenario with the settings of the run. Its last line is the moment of its end. */
+  script: Array<string>;
+  /** It is the same as the run for so many steps. */
+  shared_steps: number;
+  /** The faults and unusual settings that it undoes. One that is a step of the run has its time as the value `at`. */
+  faults: Array<AnswerClaim>;
 }
 
 /** How to answer a question. */
@@ -386,6 +398,8 @@ export interface ExerciseRequest {
 export interface Explained {
   /** One for each reason, in the same order. */
   claims: Array<AnswerClaim>;
+  /** The index of the first claim that is a detail. Those before it have at most five sentences. */
+  details_from: number;
   /** The question as a text. */
   question: string;
   /** The moment of the question as a text: `250ms#312`. */

@@ -12,13 +12,8 @@ use serde_json::json;
 use crate::common::sources::{is_name_char, read_files};
 
 /// Claims that answers no longer have, with their values. They stay documented, since programs may know them.
-const RETIRED_CLAIMS: &[(&str, &[&str])] = &[
-    ("clocks-drift", &["nodes"]),
-    ("timeout-sufficient", &["timeout", "total"]),
-    ("votes-too-late", &["node"]),
-    ("option-helps", &["option", "value"]),
-    ("repair", &["leader", "node"]),
-];
+const RETIRED_CLAIMS: &[(&str, &[&str])] =
+    &[("clocks-drift", &["nodes"]), ("timeout-sufficient", &["timeout", "total"]), ("votes-too-late", &["node"])];
 
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {

@@ -3,6 +3,7 @@
 mod causes;
 mod changes;
 mod entries;
+mod experiments;
 mod leaders;
 mod links;
 mod members;

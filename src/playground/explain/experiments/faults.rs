@@ -176,8 +176,8 @@ impl Normal<'_> {
         claim
     }
 
-    /// The options that may help, each with its values to try: switches that are off, and longer times. Options that
-    /// someone has set are faults already.
+    /// The options that may help, each with its values to try: switches that are off, and longer timeouts. A switch
+    /// that someone has turned off is a fault already.
     pub(super) fn remedies(&self, cluster: &dyn Specimen) -> Vec<(&OptionCard, Vec<String>)> {
         let longer = |text: &str, factor: u64| {
             let Spread { min, max } = text.parse().ok()?;
@@ -189,7 +189,7 @@ impl Normal<'_> {
                 Kind::Switch if option.value == "false" && normal.value == "false" => {
                     switches.push((normal, vec!["true".to_string()]));
                 }
-                Kind::Span | Kind::Spread => {
+                Kind::Spread => {
                     times.push((normal, [3, 10].iter().filter_map(|factor| longer(&option.value, *factor)).collect()));
                 }
                 _ => {}

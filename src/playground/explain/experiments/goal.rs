@@ -21,8 +21,8 @@ pub(super) enum Goal {
     Answered { client: ClientId, seq: u64, must_succeed: bool },
     /// The same for a write that only the copies get.
     Serves { client: ClientId, seq: u64 },
-    /// The node learns that all slots up to this one are committed.
-    CatchesUp { node: NodeId, slot: u64 },
+    /// The node knows that all slots up to this one are committed. What it knew before `since` it may have lost.
+    CatchesUp { node: NodeId, slot: u64, since: Time },
     /// No guarantee is broken up to the deadline.
     Safe,
 }
@@ -61,12 +61,15 @@ impl Watch {
             Goal::Settles | Goal::Steady { .. } => self.follow_leader(copy),
             Goal::Answered { client, seq, must_succeed } => self.follow_request(copy, (client, seq), must_succeed),
             Goal::Serves { client, seq } => self.follow_request(copy, (client, seq), false),
-            Goal::CatchesUp { node, slot } if node.0 <= copy.count() && copy.machine(node).committed >= slot => {
-                self.decide(true, now);
-            }
+            Goal::CatchesUp { .. } if self.has_caught_up(copy) => self.decide(true, now),
             Goal::Safe if copy.is_broken() => self.decide(false, now),
             Goal::CatchesUp { .. } | Goal::Safe => {}
         }
+    }
+
+    fn has_caught_up(&self, copy: &dyn Specimen) -> bool {
+        let Goal::CatchesUp { node, slot, since } = self.goal else { return false };
+        copy.now() >= since && node.0 <= copy.count() && copy.machine(node).committed >= slot
     }
 
     fn follow_request(&mut self, copy: &dyn Specimen, (client, seq): (ClientId, u64), must_succeed: bool) {
@@ -106,7 +109,7 @@ impl Watch {
                 self.limit = since + Span(TIMEOUTS * timeout);
             }
             (Goal::Settles | Goal::Steady { .. }, leader) => self.decide(leader.is_some(), self.limit),
-            (goal, _) => self.decide(matches!(goal, Goal::Safe), self.limit),
+            (goal, _) => self.decide(matches!(goal, Goal::Safe) || self.has_caught_up(copy), self.limit),
         }
     }
 
@@ -132,7 +135,7 @@ impl Goal {
             (Goal::Serves { client, seq }, _) => {
                 reason!("write-answered"(client, seq, after), "a new write of {client} is answered {after} later")
             }
-            (Goal::CatchesUp { node, slot }, _) => reason!(
+            (Goal::CatchesUp { node, slot, .. }, _) => reason!(
                 "catches-up-later"(node, slot, after),
                 "{node} knows {after} later that everything up to entry {slot} is committed"
             ),
@@ -153,7 +156,7 @@ impl Goal {
                 "{client} gets {} at {at}",
                 if must_succeed { "an answer without an error" } else { "its answer" }
             ),
-            (Goal::CatchesUp { node, slot }, _) => reason!(
+            (Goal::CatchesUp { node, slot, .. }, _) => reason!(
                 "catches-up-at"(node, slot, at),
                 "{node} knows at {at} that everything up to entry {slot} is committed"
             ),
@@ -175,7 +178,7 @@ impl Goal {
                 "write-unanswered"(client, seq, within),
                 "a new write of {client} gets no result within {within}"
             ),
-            Goal::CatchesUp { node, slot } => {
+            Goal::CatchesUp { node, slot, .. } => {
                 reason!("stays-behind"(node, slot, within), "{node} does not catch up within {within}")
             }
             _ => reason!("unsettled"(within), "no node becomes a lasting leader within {within}"),

@@ -81,7 +81,11 @@ impl Explainer<'_> {
         self.events.extend(events);
         // Without a cause, the answer first says what is the case.
         let place = if has_cause { 0 } else { self.claims.len().min(1) };
+        // A cause means little to a reader who does not know yet which guarantee is broken.
+        let broken = self.claims.iter().position(|claim| claim.kind == "violation").filter(|_| has_cause);
+        let broken = broken.map(|index| self.claims.remove(index));
         self.claims.splice(place..place, claims);
+        broken.into_iter().for_each(|broken| self.claims.insert(1, broken));
     }
 }
 
@@ -194,10 +198,7 @@ impl Inquiry<'_> {
         let mut given = 0;
         for (option, values) in self.normal.remedies(self.subject.present) {
             for value in values.iter().take_while(|_| given < MOST_ADVICE) {
-                let step = Step::Set(option.name.into(), value[..].into());
-                if let Some(finding) = test(&Change::taking(from, step.clone()))?
-                    && !self.unsettles(step)?
-                {
+                if let Some(finding) = test(&Change::taking(from, Step::Set(option.name.into(), value[..].into())))? {
                     report.add_option(option, value, &finding, aim);
                     given += 1;
                     break;
@@ -205,19 +206,6 @@ impl Inquiry<'_> {
             }
         }
         Ok(())
-    }
-
-    /// Whether a step takes away the lasting leader that the cluster would have. Rare heartbeats, for one, rid it of a
-    /// useless leader, but also of all later ones.
-    fn unsettles(&self, step: Step) -> Result<bool, OutOfSteps> {
-        let Subject { present, seed, .. } = *self.subject;
-        let watch = Watch::new(Goal::Settles, present.now() + self.patience);
-        let settles = |step: Option<Step>| {
-            let mut bench = Bench::new((present, &[]), watch, seed, self.budget);
-            step.iter().for_each(|step| bench.begin_with(step));
-            bench.ends_well()
-        };
-        Ok(!settles(Some(step))? && settles(None)?)
     }
 }
 

@@ -118,7 +118,8 @@ impl Explainer<'_> {
 
     fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {
         let machine = present.machine(node);
-        let outcome = Outcome { is_expected: machine.takes_requests, ..self.open(Goal::CatchesUp { node, slot }) };
+        let goal = Goal::CatchesUp { node, slot, since: self.view.now };
+        let outcome = Outcome { is_expected: machine.takes_requests, ..self.open(goal) };
         (machine.committed < slot).then_some(outcome)
     }
 
