@@ -1,12 +1,13 @@
 //! Runs copies with and without a change, in several schedules, and compares them.
 
 use std::cell::Cell;
+use std::ops::Range;
 
 use super::goal::{Success, Watch};
 use super::specimen::Specimen;
 use crate::playground::timeline::{Moment, RecordedStep};
 use crate::sim::{SEED, Step};
-use crate::types::{Span, Time};
+use crate::types::{MessageId, Span, Time};
 
 /// How many schedules an experiment has. The first is that of the run, and the others go on with another seed.
 pub(super) const SCHEDULES: u64 = 5;
@@ -21,20 +22,20 @@ pub(super) struct Change {
     pub from: Option<usize>,
     /// The steps that it takes there, each after a wait. Only a run without a plan can wait.
     pub steps: Vec<(Span, Step)>,
-    /// The steps of the plan that it leaves out.
-    pub skipped: Vec<usize>,
+    /// The steps of the plan that it leaves out, or replaces.
+    pub edits: Vec<(usize, Option<Step>)>,
 }
 
 impl Change {
     pub(super) fn taking(from: Option<usize>, step: Step) -> Change {
-        Change { from, steps: vec![(Span::ZERO, step)], skipped: Vec::new() }
+        Change { from, steps: vec![(Span::ZERO, step)], edits: Vec::new() }
     }
 
     /// Both changes together.
     pub(super) fn and(mut self, other: &Change) -> Change {
         self.from = self.from.min(other.from);
         self.steps.extend_from_slice(&other.steps);
-        self.skipped.extend_from_slice(&other.skipped);
+        self.edits.extend_from_slice(&other.edits);
         self
     }
 }
@@ -50,11 +51,13 @@ pub(super) struct Trial {
     pub script: Vec<(Moment, Step)>,
     /// How many steps the schedule has had since the last step of the plan.
     scheduled: u64,
+    /// The steps of the plan in which it has dropped a message on a cut link.
+    cut_drops: Vec<usize>,
 }
 
 impl Trial {
     fn fork(&self) -> Trial {
-        Trial { copy: self.copy.fork(), script: self.script.clone(), ..*self }
+        Trial { copy: self.copy.fork(), script: self.script.clone(), cut_drops: self.cut_drops.clone(), ..*self }
     }
 
     pub(super) fn moment(&self) -> Moment {
@@ -63,6 +66,12 @@ impl Trial {
 
     pub(super) fn success(&self) -> Option<Success> {
         self.watch.outcome.flatten()
+    }
+
+    fn is_cut(&self, MessageId { from, to, .. }: MessageId) -> bool {
+        let links = self.copy.links();
+        // A node that a skipped step would have started has no links.
+        [from, to].iter().all(|end| links.processes().any(|it| it == *end)) && links.get(from, to).cut
     }
 
     /// Takes a step, or skips it if it no longer applies.
@@ -114,6 +123,9 @@ pub(super) struct Bench<'a> {
     budget: &'a Cell<u64>,
     /// The unchanged copy at the start, and at each place where a change has begun; in order.
     places: Vec<Place>,
+    /// See [`Trial::cut_drops`], for the run itself. A script that moves messages by hand drops these only because of
+    /// the cut, so a replay without the cut delivers them.
+    pub cut_drops: Vec<usize>,
 }
 
 struct Place {
@@ -133,8 +145,15 @@ impl<'a> Bench<'a> {
     ) -> Self {
         watch.observe(start);
         let (copy, start) = (start.fork(), start.steps());
-        let trial = Trial { copy, watch, start, shared_steps: start, script: Vec::new(), scheduled: 0 };
-        Bench { plan, seed, budget, places: vec![Place { from: None, trial, controls: Vec::new() }] }
+        let trial =
+            Trial { copy, watch, start, shared_steps: start, script: Vec::new(), scheduled: 0, cut_drops: Vec::new() };
+        Bench {
+            plan,
+            seed,
+            budget,
+            places: vec![Place { from: None, trial, controls: Vec::new() }],
+            cut_drops: Vec::new(),
+        }
     }
 
     /// Lets all copies begin with a step.
@@ -154,12 +173,18 @@ impl<'a> Bench<'a> {
     }
 
     /// Plays these steps of the plan, each at its time.
-    fn play(&self, trial: &mut Trial, steps: std::ops::Range<usize>, skipped: &[usize]) -> Result<(), OutOfSteps> {
+    fn play(&self, trial: &mut Trial, steps: Range<usize>, change: &Change) -> Result<(), OutOfSteps> {
         for index in steps {
             self.wait_for(trial, index)?;
             trial.scheduled = 0;
-            if !skipped.contains(&index) {
-                trial.take(&self.plan[index].step);
+            match (change.edits.iter().find(|(edited, _)| *edited == index), &self.plan[index].step) {
+                (Some((_, instead)), _) => instead.iter().for_each(|step| trial.take(step)),
+                (None, step @ Step::Drop(id)) if trial.is_cut(*id) => {
+                    trial.cut_drops.push(index);
+                    trial.take(step);
+                }
+                (None, Step::Drop(id)) if self.cut_drops.contains(&index) => trial.take(&Step::Deliver(*id)),
+                (None, step) => trial.take(step),
             }
         }
         Ok(())
@@ -170,7 +195,7 @@ impl<'a> Bench<'a> {
         let earlier = self.places.partition_point(|place| place.from <= from) - 1;
         let Some(index) = from.filter(|_| self.places[earlier].from != from) else { return Ok(earlier) };
         let mut trial = self.places[earlier].trial.fork();
-        self.play(&mut trial, self.places[earlier].from.unwrap_or(0)..index, &[])?;
+        self.play(&mut trial, self.places[earlier].from.unwrap_or(0)..index, &Change::default())?;
         self.wait_for(&mut trial, index)?;
         trial.shared_steps = trial.copy.steps();
         self.places.insert(earlier + 1, Place { from, trial, controls: Vec::new() });
@@ -190,7 +215,7 @@ impl<'a> Bench<'a> {
             }
             trial.take(step);
         }
-        self.play(&mut trial, from.unwrap_or(0)..self.plan.len(), &change.skipped)?;
+        self.play(&mut trial, from.unwrap_or(0)..self.plan.len(), change)?;
         trial.run_to(Time::END, u64::MAX, self.budget)?;
         Ok(trial)
     }
@@ -204,9 +229,12 @@ impl<'a> Bench<'a> {
         Ok(self.places[place].controls[usize::try_from(schedule).unwrap_or(0)])
     }
 
-    /// Whether the run's own schedule ends well.
+    /// Whether the run's own schedule ends well. Call it before any other replay.
     pub(super) fn ends_well(&mut self) -> Result<bool, OutOfSteps> {
-        self.control(0, 0)
+        let trial = self.run(0, 0, &Change::default())?;
+        let is_good = trial.success().is_some();
+        (self.places[0].controls, self.cut_drops) = (vec![is_good], trial.cut_drops);
+        Ok(is_good)
     }
 
     /// In how many schedules the outcome is bad without a change.

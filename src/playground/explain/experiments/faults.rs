@@ -31,7 +31,7 @@ pub(super) enum Suspicion {
     Breach,
     /// A node, a link, a disk or a clock does not work as it should.
     Failure,
-    /// An option that chooses how the protocol does something, such as reads.
+    /// A choice of how the protocol does something, such as reads.
     Mode,
     Setting,
     /// Someone has dropped, copied or delayed one message.
@@ -61,7 +61,7 @@ impl Normal<'_> {
         self.options.iter().find(|option| option.name == name)
     }
 
-    /// None if the step is no fault: a request, a repair, or a return to normal.
+    /// None if the step is no fault: an ordinary request, a repair, or a return to normal.
     fn suspicion(&self, step: &Step) -> Option<Suspicion> {
         let usual = LinkRules::default();
         Some(match step {
@@ -84,6 +84,7 @@ impl Normal<'_> {
             Step::Crash(_) | Step::Tear(_) | Step::Pause(_) | Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) => {
                 Suspicion::Failure
             }
+            Step::Request { read: Some(_), .. } => Suspicion::Mode,
             Step::Drop(_) | Step::Duplicate(_) | Step::Delay(..) => Suspicion::Message,
             Step::AdminCommand(..) | Step::Timeout(..) | Step::Align => Suspicion::Timing,
             _ => return None,
@@ -102,7 +103,11 @@ impl Normal<'_> {
     /// The faults among the steps of a plan, the latest first.
     pub(super) fn planned(&self, plan: &[RecordedStep]) -> Vec<Fault> {
         let fault = |(index, RecordedStep { when, before, step }): (usize, &RecordedStep)| {
-            let undo = Change { from: Some(index), steps: Vec::new(), skipped: vec![index] };
+            let instead = match step.clone() {
+                Step::Request { client, command, to, .. } => Some(Step::Request { client, command, to, read: None }),
+                _ => None,
+            };
+            let undo = Change { from: Some(index), steps: Vec::new(), edits: vec![(index, instead)] };
             // Many scripts begin with a timeout, only to choose their first leader.
             let suspicion = self.suspicion(step).filter(|_| *before > 0 || !matches!(step, Step::Timeout(..)))?;
             Some(Fault { step: step.clone(), when: Some((when.at, before + 1)), undo, suspicion })
@@ -134,6 +139,9 @@ impl Normal<'_> {
             (Step::Crash(node) | Step::Tear(node), _) => claim!("crashes"(node), "{node} crashes."),
             (Step::Timeout(node, timer), _) => {
                 claim!("timeout-forced"(node, timer), "The {timer} timer of {node} is made to run out.")
+            }
+            (Step::Request { client, read: Some(read), .. }, _) => {
+                claim!("read-chosen"(client, read), "{client} reads `by {read}`.")
             }
             (Step::Pause(node), _) => claim!("paused"(nodes = only(node)), "{nodes} is paused."),
             (Step::Set(option, bug), _) if &**option == BUG => {

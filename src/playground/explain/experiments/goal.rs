@@ -7,7 +7,7 @@ use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A leader has settled if it leads for this long, and for [`TIMEOUTS`] times the longest timeout of any node. So a
 /// longer timeout, which only puts off the next disturbance, does not pass for a cure.
-pub(super) const CALM: Span = Span::secs(2);
+const CALM: Span = Span::secs(2);
 const TIMEOUTS: u64 = 5;
 
 /// The good outcome. Each has a deadline beside it.
@@ -15,7 +15,9 @@ const TIMEOUTS: u64 = 5;
 pub(super) enum Goal {
     /// A node takes the lead by the deadline, and then keeps it for a calm time.
     Settles,
-    /// A node leads at the deadline, and no leader has lost the lead since this time.
+    /// A node leads at the deadline.
+    Leads,
+    /// No leader loses the lead from this time on, until a calm time after the deadline. Then a node leads.
     Steady { since: Time },
     /// The request is carried out, and its client learns the result. `must_succeed`: an error of the store does not count.
     Answered { client: ClientId, seq: u64, must_succeed: bool },
@@ -51,14 +53,15 @@ pub(super) struct Watch {
 
 impl Watch {
     pub(super) fn new(goal: Goal, deadline: Time) -> Watch {
-        Watch { goal, limit: deadline, deadline, leader: None, outcome: None }
+        let limit = if matches!(goal, Goal::Steady { .. }) { deadline + CALM } else { deadline };
+        Watch { goal, limit, deadline, leader: None, outcome: None }
     }
 
     /// Call it at the start, and after every step.
     pub(super) fn observe(&mut self, copy: &dyn Specimen) {
         let now = copy.now();
         match self.goal {
-            Goal::Settles | Goal::Steady { .. } => self.follow_leader(copy),
+            Goal::Settles | Goal::Leads | Goal::Steady { .. } => self.follow_leader(copy),
             Goal::Answered { client, seq, must_succeed } => self.follow_request(copy, (client, seq), must_succeed),
             Goal::Serves { client, seq } => self.follow_request(copy, (client, seq), false),
             Goal::CatchesUp { .. } if self.has_caught_up(copy) => self.decide(true, now),
@@ -104,12 +107,15 @@ impl Watch {
     /// Call it when the copy has come to [`Watch::limit`].
     pub(super) fn reach_limit(&mut self, copy: &dyn Specimen) {
         let timeout = NodeId::all(copy.count()).map(|id| copy.machine(id).timeout.0).max().unwrap_or(0);
-        match (self.goal, self.leader) {
-            (Goal::Settles, Some((_, since))) if self.limit < since + Span(TIMEOUTS * timeout) => {
-                self.limit = since + Span(TIMEOUTS * timeout);
-            }
-            (Goal::Settles | Goal::Steady { .. }, leader) => self.decide(leader.is_some(), self.limit),
-            (goal, _) => self.decide(matches!(goal, Goal::Safe) || self.has_caught_up(copy), self.limit),
+        let calm_since = match self.goal {
+            Goal::Settles => self.leader.map(|(_, since)| since),
+            Goal::Steady { .. } => Some(self.deadline),
+            _ => None,
+        };
+        match (calm_since.map(|since| since + Span(TIMEOUTS * timeout)), self.goal) {
+            (Some(end), _) if end > self.limit => self.limit = end,
+            (_, Goal::Settles | Goal::Leads | Goal::Steady { .. }) => self.decide(self.leader.is_some(), self.limit),
+            (_, goal) => self.decide(matches!(goal, Goal::Safe) || self.has_caught_up(copy), self.limit),
         }
     }
 
@@ -160,7 +166,7 @@ impl Goal {
                 "catches-up-at"(node, slot, at),
                 "{node} knows at {at} that everything up to entry {slot} is committed"
             ),
-            (Goal::Steady { since }, Some((node, elected))) if since < at => {
+            (Goal::Steady { since }, Some((node, elected))) => {
                 reason!("leads-throughout"(node, since = since.max(elected), at), "{node} leads from {since} to {at}")
             }
             (_, Some((node, _))) => reason!("leads-at"(node, at), "{node} leads at {at}"),

@@ -151,6 +151,7 @@ impl Inquiry<'_> {
             return Ok(None);
         }
         let mut faults = self.normal.planned(&plan[..plan.partition_point(|recorded| recorded.before < decided)]);
+        faults.retain(|fault| fault.undo.from.is_none_or(|index| !bench.cut_drops.contains(&index)));
         faults.append(&mut self.normal.in_force(&*start));
         let faults = most_suspect(faults);
         let from = self.search(&mut bench, &faults, (goal, None), report)?;

@@ -1,6 +1,6 @@
 //! Which bad outcome a question may be about. The control of the experiments then shows whether it is bad.
 
-use super::goal::{CALM, Goal};
+use super::goal::Goal;
 use super::specimen::Specimen;
 use crate::kv::Command;
 use crate::playground::explain::answer::Explainer;
@@ -90,11 +90,11 @@ impl Explainer<'_> {
         let (now, stretch) = (self.view.now, self.last_stretch());
         // A leader ends a timeout before the next one is sought.
         let start = stretch.first().filter(|_| changes).map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
-        let since = start.or(self.leaders().is_empty().then_some(now))?;
+        let past = start.map(|since| Goal::Steady { since }).or(self.leaders().is_empty().then_some(Goal::Leads))?;
         let knows_leaders = self.view.nodes.iter().any(|card| card.node.epoch.is_some() || card.node.leader.is_some());
         Some(Outcome {
-            past: Some(self.replay(Goal::Steady { since }, now)),
-            lasting: Some(self.replay(Goal::Steady { since: now }, now + CALM)),
+            past: Some(self.replay(past, now)),
+            lasting: Some(self.replay(Goal::Steady { since: now }, now)),
             is_expected: self.words.has_elections() || knows_leaders,
             ..self.open(Goal::Settles)
         })

@@ -72,13 +72,17 @@ impl<'a> Report<'a> {
         let script = lines.chain([format!("at {}", trial.moment())]).collect();
         let mut claim = Claim::new(section, &sentence.because(result), self.name);
         claim.experiment = Some(Experiment { script, shared_steps: trial.shared_steps, faults });
-        self.claims.push(claim);
+        // A script can take the same step twice at one time.
+        if self.claims.iter().all(|earlier| earlier.text != claim.text) {
+            self.claims.push(claim);
+        }
     }
 
     pub(super) fn add_cause(&mut self, faults: &[&Fault], finding: &Finding, aim: Aim<'_>) {
         let mut faults = faults.to_vec();
         faults.sort_by_key(|fault| fault.when);
-        let told: Vec<Claim> = faults.iter().map(|fault| self.normal.tell(fault, self.name)).collect();
+        let mut told: Vec<Claim> = faults.iter().map(|fault| self.normal.tell(fault, self.name)).collect();
+        told.dedup();
         let (Finding { agreed, failing, .. }, schedules) = (finding, SCHEDULES);
         let (causes, agreement) = (clauses(&told), agreement(finding));
         let sentence = if aim.1.is_some() {

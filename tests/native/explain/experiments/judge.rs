@@ -150,11 +150,11 @@ fn check_experiment(run: &Playground, claim: &Claim, Experiment { script, shared
     assert_eq!(faults.is_empty(), !claim.kind.starts_with("cause-"));
     let steps = |lines: &[String]| Vec::from_iter(lines.iter().map(|line| parts(line).1.to_string()));
     if is_replay {
-        // It adds nothing to the run but what undoes a setting, or sets the option.
-        let added = steps(script).into_iter().filter(|step| !step.is_empty() && !steps(&own).contains(step)).count();
-        assert!(
-            added <= faults.iter().filter(|fault| fault.values.get("at").is_none()).count() + told_steps(claim).len()
-        );
+        // It adds nothing to the run but what undoes a setting, sets the option, or passes a link that is no longer cut.
+        let is_added = |step: &String| !step.is_empty() && !step.starts_with("deliver ") && !steps(&own).contains(step);
+        let is_replaced = |fault: &&Claim| fault.values.get("at").is_none() || fault.kind == "read-chosen";
+        let allowed = faults.iter().filter(is_replaced).count() + told_steps(claim).len();
+        assert!(steps(script).into_iter().filter(is_added).count() <= allowed, "it takes steps that it does not name");
         return assert_ne!(steps(script).split_last().expect("an end").1, steps(&own), "nothing is changed");
     }
     let (earlier, later) = script[..script.len() - 1].split_at(own.len());

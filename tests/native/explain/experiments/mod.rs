@@ -157,6 +157,20 @@ const LAGS: &[Case] = &[
 ];
 
 const VIOLATIONS: &[Case] = &[
+    // The cut is no cause: a follower that is not cut off lags, too.
+    (
+        "",
+        "timeout n1; settle; isolate n1; timeout n2; settle; put c1 a 1 to n2; settle; get c2 a to n1 by local; settle",
+        "violation",
+        &["At 0ms c2 reads `by local`; in a replay", "The guarantee", "At 0ms the election timer of n2"],
+    ),
+    // `settle` has dropped the messages on cut links, and a replay without the cut must deliver them.
+    (
+        "num_nodes=4 bug=half_quorum",
+        "partition n1 n2 | n3 n4; timeout n1; settle; timeout n3; settle",
+        "violation",
+        &["The bug", "The guarantee", "At 0ms the network splits"],
+    ),
     (
         "reads=lease withhold_votes=true overwrite=true network.latency=1ms election=150ms..200ms",
         "timeout n1; at 100ms put c1 a old to n1; at 250ms drift n1 -50%; at 410ms isolate n1; \
@@ -261,6 +275,31 @@ fn experiments_are_true_in_runs_with_random_faults_of_every_protocol() {
         let has_cause = protocol == "eventual" || seen.iter().any(|kind| kind.starts_with("cause-"));
         assert!(has_cause, "{protocol}: no cause in {seen:?}");
     }
+}
+
+#[test]
+fn the_judge_notices_an_experiment_that_does_not_show_what_its_claim_says() {
+    let run = end_of("", "at 1s crash n1; crash n2; at 2s");
+    let is_accepted = |forge: &dyn Fn(&mut Vec<String>)| {
+        let mut answer = run.explain("leader").expect("an answer");
+        forge(&mut answer.claims[0].experiment.as_mut().expect("an experiment").script);
+        catch_unwind(AssertUnwindSafe(|| judge::judge(&run, &answer, &mut BTreeSet::new()))).is_ok()
+    };
+    assert!(is_accepted(&|_| ()));
+    let replace = |old: &'static str, new: &'static str| {
+        move |script: &mut Vec<String>| script.iter_mut().for_each(|line| *line = line.replace(old, new))
+    };
+    assert!(!is_accepted(&replace("restart n1", "heal")));
+    assert!(!is_accepted(&replace("restart n1", "restart n2")));
+    assert!(!is_accepted(&|script| *script.last_mut().unwrap() = "at 20s".to_string()));
+}
+
+#[test]
+fn an_option_that_only_puts_off_a_needed_election_is_no_advice() {
+    let run = end_of("", "timeout n1; at 3s isolate n1; when two leaders");
+    let answer = judged(&run, "changes", &mut BTreeSet::new());
+    assert!(answer.claims[0].text.starts_with("At 3s n1 is cut off"), "{}", sentences(&answer.answer));
+    assert!(answer.claims.iter().all(|claim| claim.kind != "option-helps"), "{}", sentences(&answer.answer));
 }
 
 #[test]
