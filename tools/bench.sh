@@ -40,6 +40,7 @@ run_benchmarks() {
   # lecture.mjs prints nothing for the four minutes in which its figures move.
   for name in load frame lecture embed seek cores; do guard 600 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
+  guard 900 node benches/why.mjs dist
   guard 300 node benches/diagram.mjs
   say "a room with 500 participants"
   guard 300 node benches/room.mjs "$program"

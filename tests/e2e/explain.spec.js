@@ -1,7 +1,7 @@
 // "Why?": an answer with the events that led to it.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { button, findInRing, openPaused, openScenarioText, openTab, readView } from './page.js';
+import { button, findInRing, openPage, openPaused, openScenarioText, openTab, readView } from './page.js';
 
 const FIRST_REASON = '.explanation .reasons li >> nth=0';
 
@@ -79,4 +79,30 @@ test('"Show me" plays a future on a new branch, Escape stops it, and a button le
     hash,
     { branch: 1, branches: 2 },
   ]);
+});
+
+test('"Show me" plays an experiment of the stage in the Lab, and the causes lead back to the run', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '?story=any_log_wins&scene=99');
+  await button(page, 'Why?').click();
+  const cause = page.locator('.stage-causes .reasons li').first();
+  await expect(cause.locator('code')).toHaveText('skip_up_to_date');
+  await expectAccessible(page, { include: '.stage-side' });
+  const hash = await readView(page, 'hash');
+  await button(cause, 'Show me in the Lab').press('Enter');
+
+  const panel = page.locator('.explanation');
+  await expect(panel.locator('.future')).toContainText(/Replay without: The bug .*step ([1-9]\d*) of \1\./);
+  await expect(button(panel, 'Show me').first()).toBeFocused();
+  expect(await readView(page, 'violation')).toBeUndefined();
+  await expect(panel).not.toContainText('`');
+  await expectAccessible(page, { include: '.explanation' });
+  await button(panel, 'Back to my branch').click();
+  await expect.poll(() => readView(page, 'hash')).toBe(hash);
+
+  // The moment of the answer is not on the branch of the experiment.
+  await button(panel, 'Show me').first().click();
+  await expect(panel.locator('.future')).toContainText(/step ([1-9]\d*) of \1\./);
+  await button(panel, 'Go there').click();
+  await expect.poll(() => readView(page, 'hash')).toBe(hash);
 });

@@ -55,8 +55,8 @@ impl Declarations {
         if let Some(fields) = self.interfaces.get(kind).cloned() {
             self.checked.insert(kind.to_string());
             let mut expected: Vec<&str> = fields.iter().map(|(name, ..)| name.as_str()).collect();
-            // A part of a lecture has only the keys that its file has.
-            if kind == "LectureFilePart" {
+            // A part of a lecture has only the keys that its file has, and a claim only an experiment that it reports.
+            if ["LectureFilePart", "AnswerClaim"].contains(&kind) {
                 let may_lack = |name: &str| fields.iter().any(|(own, is_optional, _)| own == name && *is_optional);
                 expected.retain(|name| !(may_lack(name) && get(value, name).is_undefined()));
             }
@@ -258,6 +258,10 @@ fn check_violation(declarations: &mut Declarations) {
     let view = declarations.check_call(&cluster, "view", &[], "View");
     assert!(!get(&view, "violation").is_undefined(), "two nodes lead without a majority");
     declarations.check_call(&cluster, "checks", &[], "Array<CheckCard>");
+    let answer = declarations.check_call(&cluster, "why", &["violation".into()], "Explained");
+    let script = get_path(&answer, "claims.0.experiment.script");
+    let text = declarations.check_call(&cluster, "experiment_text", &[script], "string");
+    assert!(text.as_string().is_some_and(|text| text.contains("set bug none")), "{text:?}");
 }
 
 fn check_goal(declarations: &mut Declarations) {

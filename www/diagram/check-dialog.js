@@ -10,6 +10,7 @@ import { titleAsName } from '../dialogs/files.js';
 import { capitalize, errorMessage } from '../model/format.js';
 import { WINDOW_SIZE, cutMiddle, describeWindow, layoutWindow } from './history-window.js';
 import { toPng } from '../stage/export.js';
+import { withCode } from '../ui/code.js';
 import { openDialog } from '../ui/dialog.js';
 import { saveFile } from '../ui/save-file.js';
 import { EXAMPLE } from './example-history.js';
@@ -136,12 +137,12 @@ class CheckDialog {
           ${input ? this.#inputTemplate(input) : button('Try an example', () => this.open())}
         </div>
         <div role="status">
-          ${report ? html`<p class="judgement ${verdict}">${MARKS[report.verdict]} ${capitalize(report.sentence)}</p>` : nothing}
+          ${report ? html`<p class="judgement ${verdict}">${MARKS[report.verdict]} ${withCode(capitalize(report.sentence))}</p>` : nothing}
           <p class="muted">${this.#work}</p>
         </div>
         <p class="error" role="alert">${this.#job.error.replace(/use --model (\w+)$/, 'choose the model $1')}</p>
         ${report && !this.#work && !this.#isCancelled && !this.#job.error ? this.#windowTemplate(report) : nothing}
-        ${report?.notes.map((note) => html`<p>${note}</p>`)}
+        ${report?.notes.map((note) => html`<p>${withCode(note)}</p>`)}
         <p class="muted" role="status">${this.#message}</p>
         <p class="muted" ?hidden=${Boolean(report)}>
           Drop a history here to see whether it is linearizable: Jepsen’s EDN, JSON or log, Porcupine’s EDN, or our JSON
@@ -222,9 +223,9 @@ class CheckDialog {
       <p class="muted window" role="status">${describeWindow(report)}</p>
       ${
         isConflict
-          ? html`<p>${heading}</p>
+          ? html`<p>${withCode(heading ?? '')}</p>
               ${lines}
-              <p><b>${why}</b></p>`
+              <p><b>${withCode(why ?? '')}</b></p>`
           : html`<details>
               <summary>These requests as text</summary>
               ${lines}

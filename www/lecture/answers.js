@@ -15,7 +15,7 @@ const VERDICTS = [
 /** These claims would take the room of the reason. */
 const ASIDES = ['can-be-committed', 'other-entry'];
 /** In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or wins. @type {Record<string, boolean>} */
-const OUTCOMES = { leads: true, 'would-win': true, 'would-lose': false, 'votes-too-late': false };
+const OUTCOMES = { leads: true, 'would-win': true, 'would-lose': false };
 
 /**
  * The verdict on an entry, and as many of its reasons as fit.

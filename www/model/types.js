@@ -68,7 +68,7 @@
 // Explanations, metrics and the history of the clients.
 /** @typedef {import('../../src/wasm/wasm.js').Explained} Answer */
 /** @typedef {import('../../src/wasm/wasm.js').AnswerClaim} AnswerClaim */
-/** What a translation needs of a claim. @typedef {Pick<AnswerClaim, 'kind' | 'values'>} BareClaim */
+/** What a translation needs of a claim. @typedef {Pick<AnswerClaim, 'kind' | 'values' | 'experiment'>} BareClaim */
 /** `claims` has those of the reason of each choice. @typedef {import('../../src/wasm/wasm.js').GradedQuestion & { claims?: BareClaim[][] }} GradedQuestion */
 /** @typedef {import('../../src/wasm/wasm.js').GoalCard} GoalCard */
 /** @typedef {import('../../src/wasm/wasm.js').ChainLink} ChainLink */

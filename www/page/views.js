@@ -61,6 +61,7 @@ export class Views {
     app.addPanel('compare', () =>
       app.load(() => this.#show('lab').then(() => app.show('header', { field: 'beside' }))),
     );
+    app.addPanel('future', (request) => app.load(() => this.#show('lab').then(() => app.show('causes', request))));
     app.addPanel('switch-view', () => app.show(this.#current === 'lab' ? 'stage' : 'lab'));
     app.addPanel('scenarios', () =>
       /** @type {HTMLElement} */ (findHeader().querySelector('[data-place="stories"]')).click(),

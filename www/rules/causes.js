@@ -2,7 +2,7 @@
 
 import { eventSentence } from '../model/captions.js';
 import { displayName, findLeader } from '../model/selectors.js';
-import { pageNames } from '../texts/names.js';
+import { pageNamesWithCode } from '../texts/names.js';
 
 /** @import { Answer, View } from '../model/types.js' */
 /** @import { Language } from '../texts/languages.js' */
@@ -49,14 +49,14 @@ const sourceOf = (claim) => (claim.values.event === 'violation' ? { ...claim, ki
 export function wordAnswer({ claims, chain }, { view, events }, language) {
   /** @param {string} text @param {import('../model/types.js').BareClaim} claim */
   const say = (text, claim) =>
-    pageNames(language.translate(text, sourceOf(claim)), language).replace(/^[a-z](?!\d|\S*=)/, (first) =>
+    pageNamesWithCode(language.translate(text, sourceOf(claim)), language).replace(/^[a-z](?!\d|\S*=)/, (first) =>
       first.toUpperCase(),
     );
   /** @param {Answer['chain'][number]} link */
   const tell = ({ steps, event_numbers: [first, last], text, section }) => {
     const all = events.filter(({ number }) => number >= first && number <= last);
     // The session has forgotten the oldest events.
-    if (all.length === 0) return { steps, section, text: pageNames(text, language) };
+    if (all.length === 0) return { steps, section, text: pageNamesWithCode(text, language) };
     // The reasons name a violation already, so its step is told by what the server did.
     const told = all.filter(({ kind }) => kind !== 'violation');
     const event = told.find(({ weight }) => weight === 'key') ?? told.find(({ weight }) => weight === 'story');

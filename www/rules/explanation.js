@@ -11,6 +11,8 @@ import { thingKey } from '../model/labels.js';
 import { reword } from '../model/names.js';
 import { findLeader } from '../model/selectors.js';
 import { citation } from './citation.js';
+import { hasFuture, reasonsTemplate } from './reasons.js';
+import { withCode } from '../ui/code.js';
 import { prefersStillness } from '../ui/motion.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -21,6 +23,7 @@ import { prefersStillness } from '../ui/motion.js';
 /** @typedef {import('../model/types.js').Answer} Answer */
 /** @typedef {import('../model/types.js').AnswerClaim} AnswerClaim */
 /** @typedef {import('../model/types.js').ChainLink} ChainLink */
+/** @typedef {{ answer: Answer & { origin: Origin }, claim: AnswerClaim }} WantedFuture */
 
 /**
  * The questions about a thing, or about the whole cluster.
@@ -57,7 +60,13 @@ export function findCauses(chain) {
 }
 
 /** The same question at the same moment has the same futures. @param {Origin} origin @param {AnswerClaim} claim */
-const futureKey = ({ script }, { schedule }) => `${script}${schedule}`;
+const futureKey = ({ script }, { schedule, experiment }) => `${script}${experiment?.script ?? schedule}`;
+
+/** The time of each cause, or its step if the one before it shows the same time. @param {ChainLink[]} chain */
+export const momentLabels = (chain) =>
+  chain.map(({ at, steps }, index) =>
+    index > 0 && formatMoment(chain[index - 1].at) === formatMoment(at) ? `step ${steps}` : formatMoment(at),
+  );
 
 export class ExplanationView {
   #app;
@@ -73,6 +82,8 @@ export class ExplanationView {
   /** What "Show me" has opened since the view did, by `futureKey`. @type {Map<string, Future>} */
   #futures = new Map();
   #error = '';
+  /** What `#sharedSteps` was when the causes were highlighted. */
+  #highlightedSteps = Infinity;
 
   /** @param {App} app */
   constructor(app) {
@@ -84,8 +95,12 @@ export class ExplanationView {
     return `${thing ? thingKey(thing) : ''} ${this.#app.session.runId}`;
   }
 
-  /** @param {string} question see `explain` @param {string} [slot] which it names */
-  ask(question, slot) {
+  /**
+   * @param {string} question see `explain`
+   * @param {string} [slot] which it names
+   * @param {Answer & { origin: Origin }} [answer] if it is known
+   */
+  ask(question, slot, answer) {
     this.#subject = this.#subjectOf(this.#app.selection);
     this.#branch = this.#app.session.view.timeline.branch;
     this.#question = question;
@@ -94,8 +109,8 @@ export class ExplanationView {
     this.#answer = undefined;
     this.#highlight(undefined);
     try {
-      this.#answer = explain(this.#app.session, question);
-      this.#highlight(findCauses(this.#answer.chain));
+      this.#answer = answer ?? explain(this.#app.session, question);
+      this.#highlightCauses();
     } catch (error) {
       this.#error = errorMessage(error);
       this.#app.update();
@@ -106,6 +121,12 @@ export class ExplanationView {
   #highlight(causes) {
     this.#app.causes = causes;
     this.#app.update();
+  }
+
+  /** Only those that the visible branch has, too. */
+  #highlightCauses() {
+    const last = (this.#highlightedSteps = this.#sharedSteps);
+    if (this.#answer) this.#highlight(findCauses(this.#answer.chain.filter(({ steps }) => steps <= last)));
   }
 
   #close = () => {
@@ -119,6 +140,22 @@ export class ExplanationView {
   /** The future whose branch is visible. */
   get #shownFuture() {
     return [...this.#futures.values()].find(({ branch }) => branch === this.#app.session.view.timeline.branch);
+  }
+
+  /** For how many steps the visible branch is the run of the answer. An experiment can leave it in the past. */
+  get #sharedSteps() {
+    const future = this.#shownFuture;
+    return future && this.#belongsToAnswer(future) ? future.start : Infinity;
+  }
+
+  /** Whether this moment of the answer's run is on screen. @param {number} steps */
+  #isAt(steps) {
+    return this.#app.session.view.steps === steps && steps <= this.#sharedSteps;
+  }
+
+  /** @param {number} steps of the answer's run */
+  #goTo(steps) {
+    return steps <= this.#sharedSteps ? this.#app.seekStep(steps) : this.#shownFuture?.leave(steps);
   }
 
   /** @param {Future | undefined} future */
@@ -159,6 +196,7 @@ export class ExplanationView {
       this.#close();
       return nothing;
     }
+    if (this.#highlightedSteps !== this.#sharedSteps) this.#highlightCauses();
     const questions = questionsAbout(thing, this.#app.session.view);
     const canAskAboutSlot = thing?.kind !== 'message' && thing?.kind !== 'client';
     return html`<section class="explanation" aria-label="Why?">
@@ -222,42 +260,45 @@ export class ExplanationView {
   }
 
   #answerTemplate() {
-    if (this.#error) return html`<p class="error">${this.#error}</p>`;
+    if (this.#error) return html`<p class="error">${withCode(this.#error)}</p>`;
     if (!this.#answer) return nothing;
-    const { reasons, claims, origin } = this.#answer;
+    const { claims, details_from: detailsFrom, origin } = this.#answer;
     const { steps, at } = origin;
     const moment = `${formatMoment(at)}, after ${formatCount(steps, 'event')}`;
-    const hasMoved = this.#app.session.view.steps !== steps;
-    const goBack = () => this.#app.seekStep(steps);
+    const hasMoved = !this.#isAt(steps);
+    const goBack = () => this.#goTo(steps);
     const showMe = (/** @type {AnswerClaim} */ claim) =>
       html`<button
         type="button"
         class="show-me"
+        value=${claims.indexOf(claim)}
         aria-description=${claim.text}
         @click=${(/** @type {Event} */ event) => this.#showFuture(claim, origin, /** @type {HTMLElement} */ (event.currentTarget))}
       >
         ${this.#futures.get(futureKey(origin, claim))?.isPlaying ? 'Stop' : 'Show me'}
       </button>`;
+    const reasons = claims.map(
+      (claim) =>
+        html`${withCode(reword(claim.text))} ${citation(claim.section)} ${hasFuture(claim) ? showMe(claim) : nothing}`,
+    );
     return html`<p class="muted">
         ${hasMoved ? html`True at ${moment}. <button type="button" @click=${goBack}>Go there</button>` : html`At ${moment}:`}
       </p>
-      <ul class="reasons">
-        ${reasons.map(({ text, section }, index) => html`<li>${reword(text)} ${citation(section)} ${claims[index].schedule.length > 0 ? showMe(claims[index]) : nothing}</li>`)}
-      </ul>`;
+      ${reasonsTemplate(reasons, detailsFrom, 'Details')}`;
   }
 
   /** @param {Answer} explanation */
   #causesTemplate({ chain, more }) {
-    const { view } = this.#app.session;
+    const labels = momentLabels(chain);
     return html`<h3>What led to this</h3>
       <ol class="causes">
         ${chain.map(
-          ({ steps, at, text, section }) =>
-            html`<li aria-current=${view.steps === steps ? 'true' : 'false'}>
-              <button type="button" title="Go to this moment" @click=${() => this.#app.seekStep(steps)}>
-                ${formatMoment(at)}
+          ({ steps, text, section }, index) =>
+            html`<li aria-current=${this.#isAt(steps) ? 'true' : 'false'}>
+              <button type="button" title="Go to this moment" @click=${() => this.#goTo(steps)}>
+                ${labels[index]}
               </button>
-              <span>${reword(text)} ${citation(section)}</span>
+              <span>${withCode(reword(text))} ${citation(section)}</span>
             </li>`,
         )}
       </ol>

@@ -1,11 +1,13 @@
-// "Show me": plays the schedule of a claim as a branch of its own.
+// "Show me": plays the schedule or the experiment of a claim as a branch of its own.
 //
 // A copy of the run takes the steps and is then added as a branch. So the user's branch stays as it is, even at its live end,
 // and the new one is complete if the playing stops early.
 
-import { errorMessage } from '../model/format.js';
+import { errorMessage, truncate } from '../model/format.js';
+import { reword } from '../model/names.js';
 import { displayName } from '../model/selectors.js';
 import { runToGoal } from '../app/long-run.js';
+import { BUSY } from '../app/session.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/explain.js').Origin} Origin */
@@ -16,11 +18,66 @@ const PAUSES = { key: 1200, story: 600, detail: 200 };
 /** The same for the steps that only clear the way. */
 const SHORT_PAUSE = 40;
 const MINOR_VERBS = ['drop', 'flush'];
+/** A long experiment shows so many moments of its beginning, which has the change, and as many of its end. */
+const MOMENTS_SHOWN = 12;
+const MAX_NAME = 80;
+
+/** @param {AnswerClaim} claim @param {import('../app/session.js').Session} session */
+function branchName({ kind, values, experiment }, { view, vocabulary }) {
+  const faults = (experiment?.faults ?? []).map(({ text, values: { at } }) =>
+    reword(text).replace(/\.$/, at ? ` at ${at}` : ''),
+  );
+  switch (kind) {
+    case 'cause-undone':
+      return `After ${values.steps}`;
+    case 'cause-replayed':
+      return `Replay without: ${faults.join('; ').replace(/\B`|`\B/g, '')}`;
+    case 'option-helps':
+      return `With ${values.option} = ${values.value}`;
+    case 'repair':
+      return `${values.node} removed and added`;
+    case 'passes':
+      return 'Running on unchanged';
+    default: {
+      const verb = kind === 'can-be-committed' ? 'commits' : 'overwrites';
+      const noun = vocabulary.slots === 'slots' ? 'slot' : 'entry';
+      return `${displayName(view, `${values.node}`)} ${verb} ${noun} ${values.slot}`;
+    }
+  }
+}
+
+/**
+ * The steps of a run at which more than a detail happens, and its last one.
+ *
+ * @param {import('../app/wasm.js').Core} copy at its end
+ * @param {number} start
+ */
+async function findMoments(copy, start) {
+  const readSteps = () => copy.view(undefined).steps;
+  const end = readSteps();
+  const moments = [];
+  copy.start_seek('steps', start);
+  await runToGoal(copy);
+  for (let before = start; before < end;) {
+    copy.start_seek('story', 0);
+    await runToGoal(copy);
+    const steps = readSteps();
+    // A run that has come to rest does not move.
+    before = steps > before ? Math.min(steps, end) : end;
+    moments.push(before);
+  }
+  return moments.filter((_, index) => index < MOMENTS_SHOWN || index >= moments.length - MOMENTS_SHOWN);
+}
 
 export class Future {
   #app;
   origin;
   #schedule;
+  #experiment;
+  /** After how many steps it leaves the run of the question. */
+  start;
+  /** The steps at which the playing halts for a moment. Known once the branch is there. @type {number[]} */
+  #moments = [];
   /** Counts the calls of `play`: only the last one goes on. */
   #playCount = 0;
   isPlaying = false;
@@ -28,47 +85,49 @@ export class Future {
   branch;
 
   /** @param {App} app @param {Origin} origin @param {AnswerClaim} claim */
-  constructor(app, origin, { kind, values, schedule }) {
+  constructor(app, origin, claim) {
     this.#app = app;
     this.origin = origin;
-    this.#schedule = schedule;
-    const verb = kind === 'can-be-committed' ? 'commits' : 'overwrites';
-    const noun = app.session.vocabulary.slots === 'slots' ? 'slot' : 'entry';
-    this.name = `${displayName(app.session.view, `${values.node}`)} ${verb} ${noun} ${values.slot}`;
+    this.#schedule = claim.schedule;
+    this.#experiment = claim.experiment;
+    this.start = claim.experiment?.shared_steps ?? origin.steps;
+    this.name = truncate(branchName(claim, app.session), MAX_NAME);
   }
 
   get length() {
-    return this.#schedule.length;
+    return (this.#moments.at(-1) ?? this.start) - this.start;
   }
 
   /** How many of its steps are before the moment on screen. */
   get position() {
-    return Math.min(this.length, Math.max(0, this.#app.session.view.steps - this.origin.steps));
+    return Math.min(this.length, Math.max(0, this.#app.session.view.steps - this.start));
   }
 
   /**
-   * Plays from the moment of the question, and ends paused. It stops as soon as anything else moves the session.
+   * Plays from where it leaves the run, and ends paused. It stops as soon as anything else moves the session.
    *
    * @param {(milliseconds: number) => Promise<unknown>} [wait] without it, only the end is shown
    */
   async play(wait) {
     const { session, player } = this.#app;
     const count = (this.#playCount += 1);
-    const { steps } = this.origin;
     this.isPlaying = true;
     this.#app.update();
     let goesOn =
       (await this.#add()) &&
       count === this.#playCount &&
-      (await this.#goTo(this.branch, wait ? steps : steps + this.length));
+      (await this.#goTo(this.branch, wait ? this.start : this.start + this.length));
     let pause = PAUSES.story;
     while (goesOn && wait && this.position < this.length) {
       const { view, jumpId } = session;
       await wait(pause);
       const hasMoved = session.jumpId !== jumpId || session.view.steps !== view.steps || player.isPlaying;
       if (hasMoved || count !== this.#playCount || this.#app.signal.aborted) break;
-      const { verb = '' } = session.wasm.read_step(this.#schedule[this.position], session.vocabulary.protocol) ?? {};
-      goesOn = await this.#travel(() => session.travel('event'));
+      const step = this.#schedule[this.position];
+      const { verb = '' } = (step && session.wasm.read_step(step, session.vocabulary.protocol)) || {};
+      const next = this.#moments.find((steps) => steps > view.steps) ?? view.steps;
+      // The picture can follow a single event, but not a jump.
+      goesOn = await this.#travel(() => (step ? session.travel('event') : session.seekStep(next)));
       const events = session.events.filter(({ number }) => number > view.event_count);
       pause = Math.max(SHORT_PAUSE, ...(MINOR_VERBS.includes(verb) ? [] : events.map(({ weight }) => PAUSES[weight])));
     }
@@ -81,10 +140,10 @@ export class Future {
     this.#app.update();
   }
 
-  /** Returns to the moment of the question, on the branch where it was asked. */
-  leave() {
+  /** Returns to the branch of the question. @param {number} [steps] another moment than that of the question */
+  leave(steps = this.origin.steps) {
     this.stop();
-    return this.#goTo(this.origin.branch, this.origin.steps);
+    return this.#goTo(this.origin.branch, steps);
   }
 
   /** Adds the branch, unless it is there already. @returns {Promise<boolean>} whether it is there */
@@ -93,7 +152,7 @@ export class Future {
     player.pause();
     if (session.branches().some(({ id }) => id === this.branch)) return true;
     const { runId } = session;
-    const error = await this.#write().then(
+    const error = await (this.#experiment ? this.#writeExperiment(this.#experiment) : this.#write()).then(
       (text) => (runId === session.runId ? session.importBranches([{ name: this.name, text }]) : ''),
       errorMessage,
     );
@@ -107,9 +166,23 @@ export class Future {
     const copy = this.#app.session.wasm.Playground.open_text(this.origin.script, () => {});
     await runToGoal(copy);
     for (const step of this.#schedule) copy.apply(step);
+    this.#moments = [this.start + this.#schedule.length];
     // The lines that a story has not played yet tell another future, and would fail in this one.
     copy.end_script();
     const text = copy.script();
+    copy.free();
+    return text;
+  }
+
+  /** @param {NonNullable<AnswerClaim['experiment']>} experiment */
+  async #writeExperiment({ script }) {
+    const { session } = this.#app;
+    /** @type {string | undefined} */
+    const text = session.query((core) => core.experiment_text(script));
+    if (text === undefined) throw new Error(session.isTravelling ? BUSY : errorMessage(session.lastError));
+    const copy = session.wasm.Playground.open_text(text, () => {});
+    await runToGoal(copy);
+    this.#moments = await findMoments(copy, this.start);
     copy.free();
     return text;
   }

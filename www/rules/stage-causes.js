@@ -3,8 +3,10 @@
 import { html, nothing, render } from 'lit-html';
 import { explain } from '../app/explain.js';
 import { errorMessage } from '../model/format.js';
+import { withCode } from '../ui/code.js';
 import { questionsAt, wordAnswer } from './causes.js';
 import { citation } from './citation.js';
+import { hasFuture, reasonsTemplate } from './reasons.js';
 
 export class StageCauses {
   #host;
@@ -58,9 +60,10 @@ export class StageCauses {
 
   async #answer() {
     await this.#player.whenReady();
-    const { scenes, language, entry } = this.#player;
+    const { scenes, entry } = this.#player;
     if (!('app' in scenes) || this.#signal.aborted) return;
-    const { session } = scenes.app;
+    const { app } = scenes;
+    const { session } = app;
     this.#answered = this.#scene;
     const questions = questionsAt(session.view, this.#words, entry);
     const asked = questions.find(({ name }) => name === this.#chosen) ?? questions[0];
@@ -70,9 +73,9 @@ export class StageCauses {
     };
     let answer;
     try {
-      answer = this.#answerTemplate(wordAnswer(explain(session, asked.question), session, language));
+      answer = this.#answerTemplate(app, asked.question, explain(session, asked.question));
     } catch (error) {
-      answer = html`<p class="error">${errorMessage(error)}</p>`;
+      answer = html`<p class="error">${withCode(errorMessage(error))}</p>`;
     }
     render(
       html`<select aria-label=${this.#words.question} @change=${choose}>
@@ -84,20 +87,27 @@ export class StageCauses {
     /** @type {HTMLSelectElement} */ (this.#host.querySelector('select')).value = asked.name;
   }
 
-  /** @param {ReturnType<typeof wordAnswer>} answer */
-  #answerTemplate({ reasons, events }) {
+  /** @param {import('../app/app.js').App} app @param {string} question @param {ReturnType<typeof explain>} answer */
+  #answerTemplate(app, question, answer) {
+    const { reasons, events } = wordAnswer(answer, app.session, this.#player.language);
+    const reason = (/** @type {(typeof reasons)[number]} */ { text, section }, /** @type {number} */ index) => {
+      const claim = answer.claims[index];
+      const show = () => app.show('future', { question, future: { answer, claim } });
+      const button = html`<button type="button" class="show-me" aria-description=${text} @click=${show}>
+        ${this.#words.showMe}
+      </button>`;
+      return html`${withCode(text)} ${citation(section)} ${hasFuture(claim) && app.canShow('future') ? button : nothing}`;
+    };
     const event = (/** @type {(typeof events)[number]} */ { steps, text }) =>
       html`<li>
-        <button type="button" title=${this.#words.show} @click=${() => this.#visit(steps)}>${text}</button>
+        <button type="button" title=${this.#words.show} @click=${() => this.#visit(steps)}>${withCode(text)}</button>
       </li>`;
     const list = html`<h2>${this.#words.events}</h2>
       <ol>
         ${events.map(event)}
       </ol>`;
-    return html`<ul class="reasons">
-        ${reasons.map(({ text, section }) => html`<li>${text} ${citation(section)}</li>`)}
-      </ul>
-      ${events.length > 0 ? list : nothing}`;
+    return html`${reasonsTemplate(reasons.map(reason), answer.details_from, this.#words.details)}
+    ${events.length > 0 ? list : nothing}`;
   }
 
   /** @param {number} step */

@@ -40,7 +40,7 @@ test('each question has an answer with the names of the page, in English and in 
       const answer = explain(session, question);
       const [english, translated] = [ENGLISH, german].map((language) => linesOf(wordAnswer(answer, session, language)));
       assert.ok(english.length > 0);
-      assert.doesNotMatch([...english, ...translated].join('\n'), /\bnodes?\b|\bc\d|\bput\b|`|undefined/i);
+      assert.doesNotMatch([...english, ...translated].join('\n'), /\bnodes?\b|\bc\d|\bput\b|undefined/i);
       assert.deepEqual(
         translated.filter((line) => english.includes(line)),
         [],

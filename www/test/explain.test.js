@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { explain } from '../app/explain.js';
 import { Session } from '../app/session.js';
-import { findCauses, questionsAbout } from '../rules/explanation.js';
+import { findCauses, momentLabels, questionsAbout } from '../rules/explanation.js';
+import { withCode } from '../ui/code.js';
 import { wasm } from './packages.js';
 import { view } from './sample-views.js';
 
@@ -59,4 +60,14 @@ test('the causes are the events of the chain, with their times', () => {
   const { numbers, times } = findCauses([cause([3, 5], 10), cause([0, 0], 10), cause([9, 9], 20)]);
   assert.deepEqual([...numbers], [3, 4, 5, 9]);
   assert.deepEqual(times, [10, 20]);
+});
+
+test('causes that would show the same time are told apart by their steps', () => {
+  const chain = [0, 0, 300, 15_000].map((at, index) => ({ at, steps: index + 1 }));
+  assert.deepEqual(momentLabels(chain), ['0.000 s', 'step 2', 'step 3', '0.015 s']);
+});
+
+test('text in backticks becomes code, but a backtick within a key stays', () => {
+  const parts = withCode('After `set <b> 1`, a`b=c`d is stored.').map((part) => part.values ?? part);
+  assert.deepEqual(parts, ['After ', ['set <b> 1'], ', a`b=c`d is stored.']);
 });

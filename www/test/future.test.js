@@ -88,6 +88,45 @@ for (const [name, prepare, travel, wait] of [
   });
 }
 
+/** n1 leads, until it and n2 crash at 500 ms. */
+async function lostMajority() {
+  const session = new Session(wasm, { seed: 1, num_nodes: 3 });
+  session.apply('timeout n1');
+  await session.seekTime(500_000);
+  for (const step of ['crash n1', 'crash n2']) session.apply(step);
+  await session.seekTime(1_000_000);
+  return [session, 'leader'];
+}
+
+async function brokenGuarantee() {
+  const session = new Session(wasm, {});
+  await session.open(String(read('../scenarios/any_log_wins.toml')));
+  while (!session.view.violation) await session.travel('event');
+  return [session, 'violation'];
+}
+
+for (const [prepare, name, isPast, isGood] of [
+  [lostMajority, /^After restart n\d$/, false, ({ nodes }) => nodes.some(({ node }) => node.role === 'leader')],
+  [brokenGuarantee, /^Replay without: The bug \w+ is injected$/, true, ({ violation }) => !violation],
+]) {
+  test(`an experiment plays from where it leaves the run, without its heartbeats: ${prepare.name}`, async () => {
+    const [session, question] = await prepare();
+    const app = new App(session, new Player(session));
+    const { claims, origin } = explain(session, question);
+    const [asked, [own]] = [session.view, session.branches()];
+    const future = new Future(app, origin, claims[0]);
+    const shown = [];
+    await future.play(async () => shown.push(session.view.steps));
+    assert.match(future.name, name);
+    assert.deepEqual([shown[0], shown[0] < asked.steps], [claims[0].experiment.shared_steps, isPast]);
+    assert.ok(shown.length <= 24 && shown.length < future.length / 3, `${shown}`);
+    assert.deepEqual([isGood(asked), isGood(session.view)], [false, true]);
+    assert.equal(session.view.steps, session.view.timeline.end_steps);
+    await future.leave();
+    assert.deepEqual([session.view.hash, session.branches()[0]], [asked.hash, own]);
+  });
+}
+
 test('whatever the user does stops a future, whose branch is complete all the same', async () => {
   const { app, session, futureOf } = await ask(figure8);
   const future = futureOf('can-be-overwritten');

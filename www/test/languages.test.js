@@ -66,12 +66,12 @@ test('the recording of a story comes with the same German as a live cluster', as
 
 test('a reason is translated by its claims, whatever its English is', async () => {
   const { translate } = await loadLanguage('de');
-  const refusal = { event: 'vote-refused', who: 'n2', candidate: 'n3', why: 'log-empty' };
+  const refusal = { event: 'vote-refused', node: 'n3', who: 'n2', candidate: 'n3', why: 'log-empty' };
   for (const [kind, values, german] of [
     ['cut-off', { nodes: ['n1', 'n3', 'n4'], node: 'n2' }, 'n1, n3 und n4 sind von n2 abgeschnitten.'],
     ['paused', { nodes: ['n1'] }, 'n1 ist angehalten.'],
     ['event', { event: 'paused', who: 'n4' }, 'n4 ist angehalten.'],
-    ['would-refuse', refusal, 'n2 stimmt nicht für n3: Das Log von n3 ist leer.'],
+    ['would-refuse', refusal, 'n2 würde nicht für n3 stimmen: Das Log von n3 ist leer.'],
     ['role', { node: 'n1', role: 'backup', epoch: '2' }, 'English.'],
     ['crashed', {}, 'English.'],
   ]) {
@@ -80,13 +80,38 @@ test('a reason is translated by its claims, whatever its English is', async () =
   assert.equal(reasonFor({ choices: [{ reason: 'Stored without claims.' }] }, 0, translate), 'Stored without claims.');
 });
 
-test('the translation of a claim uses only values that its kind has', async () => {
-  const rows = (await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8')).split('## Claims')[1];
+test('the cause that an experiment has found is worded from its faults', async () => {
+  const { translate } = await loadLanguage('de');
+  const faults = [
+    { kind: 'crashes', values: { node: 'n1', at: '1s' } },
+    { kind: 'event', values: { event: 'isolated', node: 'n2' } },
+  ];
+  const values = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
+  assert.equal(
+    translate('English.', [{ kind: 'cause-replayed', values, experiment: { faults } }]),
+    'Bei 1s: n1 stürzt ab. n2 ist von allen anderen Servern abgeschnitten. ' +
+      'In einer Wiederholung ohne das ist n3 bei 2s Leader (4 von 5 Abläufen; 1 endet auch so gut).',
+  );
+});
+
+/** Claims that quote an event or a text of the protocol, and those of questions that only the Lab asks or a lecture rewords. */
+const CLAIMS_NOT_TRANSLATED = `event note rule
+  follows no-refusal no-elections no-violation message-arrived message-content message-sent would-win would-lose
+  outcome-unknown read-from-store last-change no-change`.split(/\s+/);
+
+test('every claim that the stage can show has a translation, which uses only values that its kind has', async () => {
+  const rows = (await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8'))
+    .split('## Claims')[1]
+    .match(/^\| (?!retired).*/gm)
+    .join('\n');
   const documented = new Map(
     [...rows.matchAll(/`([\w-]+)`(?: \((.*?)\))?/g)].map(([, kind, values = '']) => [kind, values]),
   );
+  const needed = [...documented.keys()].filter((kind) => !CLAIMS_NOT_TRANSLATED.includes(kind));
+  assert.deepEqual(Object.keys(claims).sort(), needed.sort());
+  // The value `why` of a refusal comes with the event that the claim quotes.
+  documented.set('would-refuse', `${documented.get('would-refuse')}, why`);
   for (const [kind, text] of Object.entries(claims)) {
-    assert.ok(documented.has(kind), kind);
     for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
       assert.ok(documented.get(kind).split(', ').includes(name), `${kind}: ${name}`);
   }

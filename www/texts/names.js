@@ -9,6 +9,7 @@ import { plainText } from './languages.js';
  * @param {string} text
  * @param {Pick<import('./languages.js').Language, 'translate' | 'texts'>} language of the text
  */
-export function pageNames(text, { translate, texts }) {
-  return plainText(reword(text).replace(/\bclient(?= \d)/g, translate('client')), texts.quotes);
-}
+export const pageNames = (text, language) => plainText(pageNamesWithCode(text, language), language.texts.quotes);
+
+/** The same with backticks, for `withCode`. @param {string} text @param {Pick<import('./languages.js').Language, 'translate'>} language */
+export const pageNamesWithCode = (text, { translate }) => reword(text).replace(/\bclient(?= \d)/g, translate('client'));

@@ -14,9 +14,15 @@ const STORED = ['key', 'value', 'found'];
  * @param {Source} source
  * @param {Kinds} kinds
  * @param {string} [and] stands before the last node of a set
+ * @param {Kinds} [reasons] for `{why}`
  * @returns {string | undefined} undefined if the kind has no translation
  */
-export function translateKind({ kind, values: own, who = '', nameOf = (id) => id }, kinds, and = ', ') {
+export function translateKind(
+  { kind, values: own, who = '', nameOf = (id) => id },
+  kinds,
+  and = ', ',
+  reasons = kinds,
+) {
   /** @type {Values} */
   const values = { ...own, who };
   for (const [name, value] of Object.entries(values))
@@ -27,26 +33,31 @@ export function translateKind({ kind, values: own, who = '', nameOf = (id) => id
   /** @type {(text: Kinds[string] | undefined) => string | undefined} */
   const fill = (text) =>
     (typeof text === 'function' ? text(values) : text)?.replace(/\{(\w+)\}/g, (_, name) =>
-      name === 'why' ? (fill(kinds[`${values.why}`]) ?? '') : write(values[name]),
+      name === 'why' ? (fill(reasons[`${values.why}`]) ?? '') : write(values[name]),
     );
   // A sentence can begin with a name such as `acceptor 1`. An ID keeps its small letter.
   return fill(kinds[kind])?.replace(/^[a-z](?=[a-z]+[ :])(?=.*\.$)/, (letter) => letter.toUpperCase());
 }
 
-/** These claims quote the event whose kind is their value `event`. */
-const QUOTES = ['event', 'would-refuse'];
-
 /**
+ * A claim that reports an experiment gets the sentences of its faults as the value `faults`, and their `times`.
+ *
  * @param {import('../model/types.js').BareClaim[]} list
  * @param {{ claims: Kinds, kinds: Kinds, phrases: Phrases }} translation
  * @returns {string | undefined} undefined if one of them has no translation
  */
 export function translateClaims(list, { claims, kinds, phrases }) {
-  const sentences = list.map(({ kind, values }) =>
-    QUOTES.includes(kind)
-      ? translateKind({ kind: `${values.event}`, values, who: `${values.who ?? ''}` }, kinds)
-      : translateKind({ kind, values }, claims, phrases['# and #'].replaceAll('#', '')),
-  );
+  const and = phrases['# and #'].replaceAll('#', '');
+  /** @param {(typeof list)[number]} claim @returns {string | undefined} */
+  const translate = ({ kind, values, experiment }) => {
+    const who = `${values.who ?? ''}`;
+    if (kind === 'event') return translateKind({ kind: `${values.event}`, values, who }, kinds);
+    const undone = experiment?.faults ?? [];
+    const faults = undone.map((fault) => translate(fault) ?? fault.text);
+    const times = undone.map((fault) => `${fault.values.at ?? ''}`);
+    return translateKind({ kind, values: { ...values, faults, times }, who }, claims, and, kinds);
+  };
+  const sentences = list.map(translate);
   return sentences.includes(undefined) ? undefined : sentences.join(' ');
 }
 

@@ -8,6 +8,7 @@ import { readableName } from '../../model/format.js';
 import { reword } from '../../model/names.js';
 import { displayName, lacksMajority } from '../../model/selectors.js';
 import { citation } from '../../rules/citation.js';
+import { withCode } from '../../ui/code.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').EventLine} EventLine */
@@ -89,6 +90,6 @@ export class Caption {
 /** @param {import('../../model/types.js').ViolationCard} violation */
 const violationTemplate = ({ invariant, sentence, text, section }) =>
   html`<p class="caption violation" role="alert">
-    <span><strong>Violation: ${readableName(invariant)}.</strong> ${reword(`${text}. ${sentence}`)}</span>
+    <span><strong>Violation: ${readableName(invariant)}.</strong> ${withCode(reword(`${text}. ${sentence}`))}</span>
     ${citation(section)}
   </p>`;

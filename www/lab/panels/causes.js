@@ -21,9 +21,22 @@ export class CausesPanel {
     if (!app.session.isTravelling) this.#explanation.ask(first);
   }
 
-  /** @param {{ question: string }} [request] */
+  /** @param {{ question: string, future?: import('../../rules/explanation.js').WantedFuture }} [request] */
   focus(request) {
-    if (request) this.#ask(request.question);
+    if (request?.future) this.#play(request.question, request.future);
+    else if (request) this.#ask(request.question);
+  }
+
+  /** Takes over an answer of the stage. @param {string} question @param {import('../../rules/explanation.js').WantedFuture} future */
+  #play(question, { answer, claim }) {
+    this.#explanation.ask(question, undefined, answer);
+    this.render();
+    const button = /** @type {HTMLElement} */ (
+      this.#host.querySelector(`.show-me[value="${answer.claims.indexOf(claim)}"]`)
+    );
+    button.closest('.more-reasons')?.setAttribute('open', '');
+    button.focus();
+    button.click();
   }
 
   /** @param {string} question */

@@ -7,6 +7,7 @@ import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
 import { reword } from '../../model/names.js';
 import { displayName } from '../../model/selectors.js';
 import { citation } from '../../rules/citation.js';
+import { withCode } from '../../ui/code.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../model/guarantees.js').GuaranteeRow} GuaranteeRow */
@@ -57,8 +58,8 @@ export class GuaranteesPanel {
             : nothing
         }
       </p>
-      ${check ? html`<p class="note">${reword(check.sentence)} ${citation(check.section)}</p>` : nothing}
-      ${gaps.map((text) => html`<p>${reword(text)}</p>`)}
+      ${check ? html`<p class="note">${withCode(reword(check.sentence))} ${citation(check.section)}</p>` : nothing}
+      ${gaps.map((text) => html`<p>${withCode(reword(text))}</p>`)}
       ${check?.violation ? this.#violation(check.violation) : nothing}
     </li>`;
   }
@@ -68,7 +69,7 @@ export class GuaranteesPanel {
     const { view, vocabulary } = this.#app.session;
     const goThere = () => this.#app.seekStep(steps);
     return html`<p>
-        ${reword(text)}.
+        ${withCode(reword(text))}.
         ${
           view.steps === steps
             ? html`<span class="muted">This is the moment.</span>`
@@ -92,7 +93,7 @@ export class GuaranteesPanel {
               html`<tr>
                 <th scope="row">${node ? displayName(view, node) : '–'}</th>
                 <td>${slot ?? '–'}</td>
-                <td>${reword(value)}</td>
+                <td>${withCode(reword(value))}</td>
               </tr>`,
           )}
         </tbody>

@@ -8,6 +8,7 @@ import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars
 import { formatMoment } from '../../model/format.js';
 import { clientName, commandText, reword } from '../../model/names.js';
 import { PAGE_SIZE, describeVerdict, firstOnPage, layoutRequests, nowPosition } from '../../model/request-chart.js';
+import { withCode } from '../../ui/code.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/request-chart.js').Bar} Bar */
@@ -150,7 +151,7 @@ export class HistoryPanel {
         ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
       </div>
       <p class="verdict ${shown.verdict}" role="status">
-        <strong>${describeVerdict(shown)}</strong>
+        <strong>${withCode(describeVerdict(shown))}</strong>
         ${isRefused && report.not_guaranteed_because ? html`<span class="muted">The current options allow this: ${report.not_guaranteed_because}.</span>` : nothing}
       </p>
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;

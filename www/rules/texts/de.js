@@ -35,6 +35,8 @@ export const texts = {
     notCommitted: (index) => `Warum ist Eintrag ${index} nicht bestätigt?`,
     entry: (node, index) => `Ist Eintrag ${index} von ${node} sicher?`,
     waits: (client) => `Warum wartet Client ${client}?`,
+    details: 'Einzelheiten',
+    showMe: 'Im Labor vorführen',
     events: 'Was dazu geführt hat',
     show: 'Diesen Moment zeigen',
   },

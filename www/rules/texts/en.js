@@ -37,6 +37,8 @@ export const texts = {
     notCommitted: (/** @type {number} */ index) => `Why is entry ${index} not committed?`,
     entry: (/** @type {string} */ node, /** @type {number} */ index) => `Is entry ${index} of ${node} safe?`,
     waits: (/** @type {string} */ client) => `Why does client ${client} wait?`,
+    details: 'Details',
+    showMe: 'Show me in the Lab',
     events: 'What led to this',
     show: 'Show this moment',
   },

@@ -56,6 +56,7 @@ export const kinds = {
         ? '; ein Timer, der schon läuft, behält seine Zeit'
         : ''
     }.`,
+  'seed-set': 'Zufallszahlen kommen ab jetzt aus dem Seed {seed}.',
   'timer-fired': (values) => `Der ${timer(values)} von {who} läuft ab.`,
   'timer-triggered': (values) =>
     values.timer === 'heartbeat' ? '{who} schickt allen einen Heartbeat.' : `Der ${timer(values)} von {who} läuft ab.`,
@@ -83,6 +84,23 @@ export const kinds = {
   cut: ', denn die Verbindung ist getrennt',
   down: ', denn {to} ist abgestürzt',
   'invalid-message': '{who} ignoriert eine ungültige Nachricht von {from}.',
+
+  // The results of experiments. Each follows words such as „Nach `heal`“, so its verb comes first.
+  'answered-later': 'bekommt {client} {after} später seine Antwort',
+  'answered-at': ({ succeeds }) =>
+    `bekommt {client} bei {at} ${succeeds ? 'eine Antwort ohne Fehler' : 'seine Antwort'}`,
+  'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
+  'catches-up-later': 'weiß {node} {after} später, dass alles bis Eintrag {slot} bestätigt ist',
+  'catches-up-at': 'weiß {node} bei {at}, dass alles bis Eintrag {slot} bestätigt ist',
+  'takes-lead': 'übernimmt {node} {after} später die Führung und hat sie {held} danach noch',
+  'keeps-lead': 'ist {node} {after} später noch Leader',
+  'leads-throughout': 'ist {node} von {since} bis {at} Leader',
+  'leads-at': 'ist {node} bei {at} Leader',
+  'nothing-broken': 'wird bis {at} keine Garantie verletzt',
+  unanswered: 'bekommt {client} innerhalb von {within} kein Ergebnis',
+  'write-unanswered': 'bekommt eine neue Schreibanfrage von {client} innerhalb von {within} kein Ergebnis',
+  'stays-behind': 'holt {node} innerhalb von {within} nicht auf',
+  unsettled: 'wird innerhalb von {within} kein Server dauerhaft Leader',
 
   // Elections.
   'election-started': '{who} bittet in Amtszeit {term} um Stimmen{why}.',
