@@ -82,13 +82,16 @@ test('"Show me" plays a future on a new branch, Escape stops it, and a button le
 });
 
 test('"Show me" plays an experiment of the stage in the Lab, and the causes lead back to the run', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '?story=any_log_wins&scene=99');
   await button(page, 'Why?').click();
   const cause = page.locator('.stage-causes .reasons li').first();
   await expect(cause.locator('code')).toHaveText('skip_up_to_date');
   await expectAccessible(page, { include: '.stage-side' });
   const hash = await readView(page, 'hash');
+  await page.evaluate(() => {
+    const { setTimeout } = window;
+    window.setTimeout = (run, pause) => setTimeout(run, Math.min(pause, 50));
+  });
   await button(cause, 'Show me in the Lab').press('Enter');
 
   const panel = page.locator('.explanation');
@@ -103,6 +106,7 @@ test('"Show me" plays an experiment of the stage in the Lab, and the causes lead
   // The moment of the answer is not on the branch of the experiment.
   await button(panel, 'Show me').first().click();
   await expect(panel.locator('.future')).toContainText(/step ([1-9]\d*) of \1\./);
+  await expect(button(panel, 'Stop')).toHaveCount(0);
   await button(panel, 'Go there').click();
   await expect.poll(() => readView(page, 'hash')).toBe(hash);
 });

@@ -117,6 +117,8 @@ export class LabView {
     };
     return [
       ...this.#sections.map((section) => app.addPanel(section.info.id, open(section))),
+      // The columns tell whole scenes, and move the run to cut them.
+      app.addPanel('single-steps', () => this.picture === 'columns' && this.choosePicture('ring')),
       app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
       ...(app.canShow('header') ? [app.addPanel('compare', () => app.show('header', { field: 'beside' }))] : []),
     ];

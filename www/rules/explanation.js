@@ -168,6 +168,7 @@ export class ExplanationView {
     const future = this.#futures.get(futureKey(origin, claim)) ?? new Future(this.#app, origin, claim);
     this.#futures.set(futureKey(origin, claim), future);
     if (future.isPlaying) return future.stop();
+    this.#app.show('single-steps');
     // On a phone the picture, in which it all happens, is above the screen by now.
     button.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
     const listening = new AbortController();
@@ -254,7 +255,9 @@ export class ExplanationView {
       if ((await future.leave()) && !isAnswered) this.ask(this.#question, this.#slot);
     };
     return html`<p class="future">
-      <span>New branch “${future.name}”, step ${future.position} of ${future.length}.</span>
+      <span
+        >New branch “${future.name}”${future.length > 0 ? `, step ${future.position} of ${future.length}` : ''}.</span
+      >
       <button type="button" @click=${leave}>Back to my branch</button>
     </p>`;
   }

@@ -126,7 +126,6 @@ export class Future {
       const step = this.#schedule[this.position];
       const { verb = '' } = (step && session.wasm.read_step(step, session.vocabulary.protocol)) || {};
       const next = this.#moments.find((steps) => steps > view.steps) ?? view.steps;
-      // The picture can follow a single event, but not a jump.
       goesOn = await this.#travel(() => (step ? session.travel('event') : session.seekStep(next)));
       const events = session.events.filter(({ number }) => number > view.event_count);
       pause = Math.max(SHORT_PAUSE, ...(MINOR_VERBS.includes(verb) ? [] : events.map(({ weight }) => PAUSES[weight])));

@@ -28,6 +28,17 @@ export const phrases = {
   'A leader commits an entry of its own term once a majority has it on disk, and with it all earlier entries.':
     'Ein Leader bestätigt einen Eintrag seiner Amtszeit, sobald eine Mehrheit ihn auf der Platte hat, und mit ihm alle früheren.',
   'No running server is the leader.': 'Kein laufender Server ist Leader.',
+  'No running server is the coordinator.': 'Kein laufender Server ist Koordinator.',
+  'No running server is the primary.': 'Kein laufender Server ist Primary.',
+  'No running server counts entry # as committed.': 'Für keinen laufenden Server ist Eintrag # bestätigt.',
+  'The coordinator # has not committed entry #.': 'Der Koordinator # hat Eintrag # nicht bestätigt.',
+  'The primary # has not committed entry #.': 'Der Primary # hat Eintrag # nicht bestätigt.',
+  'It is in the log of #: # of # servers.': 'Er steht im Log von #: # von # Servern.',
+  '# still follows #.': '# folgt noch #.',
+  '# still follows #, which is down.': '# folgt noch #, der abgestürzt ist.',
+  '# commits up to entry #.': '# bestätigt die Einträge bis #.',
+  '# is coordinator now.': '# ist jetzt Koordinator.',
+  '# is primary of view #.': '# ist Primary in View #.',
 
   // Menus.
   Crash: 'Abstürzen lassen',
