@@ -62,10 +62,10 @@ export function findCauses(chain) {
 /** The same question at the same moment has the same futures. @param {Origin} origin @param {AnswerClaim} claim */
 const futureKey = ({ script }, { schedule, experiment }) => `${script}${experiment?.script ?? schedule}`;
 
-/** The time of each cause, or its step if the one before it shows the same time. @param {ChainLink[]} chain */
+/** The time of each cause, or its number, as the bar counts, if the one before it shows the same time. @param {ChainLink[]} chain */
 export const momentLabels = (chain) =>
   chain.map(({ at, steps }, index) =>
-    index > 0 && formatMoment(chain[index - 1].at) === formatMoment(at) ? `step ${steps}` : formatMoment(at),
+    index > 0 && formatMoment(chain[index - 1].at) === formatMoment(at) ? `event ${steps}` : formatMoment(at),
   );
 
 export class ExplanationView {

@@ -62,9 +62,9 @@ test('the causes are the events of the chain, with their times', () => {
   assert.deepEqual(times, [10, 20]);
 });
 
-test('causes that would show the same time are told apart by their steps', () => {
+test('causes that would show the same time are told apart by their numbers', () => {
   const chain = [0, 0, 300, 15_000].map((at, index) => ({ at, steps: index + 1 }));
-  assert.deepEqual(momentLabels(chain), ['0.000 s', 'step 2', 'step 3', '0.015 s']);
+  assert.deepEqual(momentLabels(chain), ['0.000 s', 'event 2', 'event 3', '0.015 s']);
 });
 
 test('text in backticks becomes code, but a backtick within a key stays', () => {
