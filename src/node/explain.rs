@@ -8,30 +8,38 @@ pub(super) fn claims<N: Node>(state: &ClusterState<'_, Member<N>>, topic: Topic<
     match topic {
         Topic::Uncommitted(slot, asked) => uncommitted(state, slot, asked).into(),
         Topic::NoLeader => no_leader(state).into(),
-        Topic::HeldRequest(client, seq) => queued(state, client, seq),
+        Topic::HeldRequest(client, seq) => held(state, client, seq),
         _ => Claims::default(),
     }
 }
 
-/// Says which server has queued a request, and why the first entry before it is not committed.
-fn queued<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64) -> Claims {
-    let Some(member) = state.nodes.iter().flatten().find(|member| member.node.has_queued(client, seq)) else {
+/// Says which server has queued or dropped a request, and why that server does not commit its next entry.
+fn held<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64) -> Claims {
+    let running = || state.nodes.iter().flatten();
+    let has_dropped = |member: &&Member<N>| {
+        member.is_leader() && member.waiting.get(&client) == Some(&seq) && member.slot_of((client, seq)).is_none()
+    };
+    let queued = running().find(|member| member.node.has_queued(client, seq));
+    let Some(member) = queued.or(N::WHY_DROPPED.and_then(|_| running().find(has_dropped))) else {
         return Claims::default();
     };
     let (node, role, last) = (member.id, N::ROLES[usize::from(!member.is_leader())], member.last_slot());
-    let (mut claims, claim) = match member.committed() < last {
-        true => (
-            uncommitted(state, member.committed() + 1, Some(node)).into(),
-            claim!(
-                "queued"(client, seq, node, last),
-                "The {} {node} has queued the request behind entry {last}.",
-                role
-            ),
-        ),
-        false => {
-            (Claims::default(), claim!("queued"(client, seq, node), "The {} {node} has queued the request.", role))
+    let is_busy = member.committed() < last;
+    let claim = match N::WHY_DROPPED.filter(|_| queued.is_none()) {
+        Some(what) => claim!("dropped"(client, seq, node), "The {} {node} received the request and {}.", role, what),
+        None if is_busy => {
+            claim!("queued"(client, seq, node, last), "The {} {node} has queued the request behind entry {last}.", role)
         }
+        None => claim!("queued"(client, seq, node), "The {} {node} has queued the request.", role),
     };
+    let mut claims = Claims::from(match is_busy {
+        true => uncommitted(state, member.committed() + 1, Some(node)),
+        false => {
+            let all = NodeId::all(Member::<N>::node_count(state.config));
+            let waiting_for = all.filter(|other| !(state.connected)(node, *other)).collect();
+            Explanation { waiting: Some(node), waiting_for, ..Explanation::default() }
+        }
+    });
     claims.list.insert(0, ("", claim));
     claims
 }

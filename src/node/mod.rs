@@ -203,6 +203,9 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// Why clients may get answers that are not linearizable, as part of a sentence: `a server answers from its own copy`.
     /// None (the default) if the protocol guarantees it: then every answer is checked.
     const WHY_NOT_LINEARIZABLE: Option<&'static str> = None;
+    /// What the leader has done if a request that it received is neither in its log nor [queued](Node::has_queued), as part
+    /// of a sentence: `has aborted it`. None by default: then "Why?" does not guess.
+    const WHY_DROPPED: Option<&'static str> = None;
 }
 
 /// A request in a log.

@@ -106,6 +106,7 @@ impl Node for TwoPhaseCommit {
             sentence: "Commit this write, or forget it.",
         },
     ];
+    const WHY_DROPPED: Option<&'static str> = Some("has aborted it, because not all servers promised in time");
 
     type Message = Message;
     type Disk = Disk;

@@ -94,7 +94,7 @@ fn a_condition_and_its_negation_disagree_and_the_one_that_fails_says_what_is_tru
         ("match n2 n3 >= 0", false, "n2 does not replicate to n3"),
         ("role n1 != down", false, "role n1 is down"),
         ("log n3 != 1 1", true, "the log of n3 is 1"),
-        ("no electable n3", true, "n2 refuses to vote for n3"),
+        ("no electable n3", true, "n2 would refuse to vote for n3"),
         ("electable n2", true, "n"),
         ("no leader n2", true, "no node leads"),
         ("no kv n3 a", true, "n3 has no key a"),

@@ -12,8 +12,12 @@ use serde_json::json;
 use crate::common::sources::{is_name_char, read_files};
 
 /// Claims that answers no longer have, with their values. They stay documented, since programs may know them.
-const RETIRED_CLAIMS: &[(&str, &[&str])] =
-    &[("clocks-drift", &["nodes"]), ("timeout-sufficient", &["timeout", "total"]), ("votes-too-late", &["node"])];
+const RETIRED_CLAIMS: &[(&str, &[&str])] = &[
+    ("clocks-drift", &["nodes"]),
+    ("not-started", &["nodes"]),
+    ("timeout-sufficient", &["timeout", "total"]),
+    ("votes-too-late", &["node"]),
+];
 
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {

@@ -101,6 +101,7 @@ impl<'a> Explainer<'a> {
         let won = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Won).count() as u64;
         let started = stretch.len() as u64 - won;
         let (attempts, role) = (format!("nodes started {started} {}", self.attempt_word(started)), self.leader_role());
+        let times = if won == 1 { "once".to_string() } else { format!("{won} times") };
         self.say(claim!(
             "elections-counted"(since = first.at, until = last.at, started, won),
             "{}, {}.",
@@ -109,8 +110,8 @@ impl<'a> Explainer<'a> {
                 (true, 0) => format!("{attempts} and won none"),
                 (true, _) => format!("{attempts} and won {won}"),
                 (false, 0) => format!("{attempts}, and no node became the {role}"),
-                (false, _) if started == 0 => format!("a node became the {role} {won} time{}", plural(won)),
-                (false, _) => format!("{attempts}, and a node became the {role} {won} time{}", plural(won)),
+                (false, _) if started == 0 => format!("a node became the {role} {times}"),
+                (false, _) => format!("{attempts}, and a node became the {role} {times}"),
             }
         ));
         self.events.push(last.event);

@@ -146,6 +146,7 @@ impl Explainer<'_> {
                 slot,
             );
         }
+        self.add_breaches();
     }
 
     /// Says if a slot is decided although no process knows it. Returns the nodes that have decided it.
@@ -202,20 +203,21 @@ impl Explainer<'_> {
         // For a node that needs no election, or whose protocol reports none.
         let when = if restarts { "after a restart, " } else { "" };
         let role = match &epoch[..] {
-            "" => self.leader_role().to_string(),
-            _ => format!("{} of {word} {epoch}", self.leader_role()),
+            _ if card.name == self.leader_role() => String::new(),
+            "" => format!(" as the {}", self.leader_role()),
+            _ => format!(" as the {} of {word} {epoch}", self.leader_role()),
         };
         let claim = match fate {
             Fate::Overwritten if !is_elected && !leads_now => claim!(
                 "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarts),
-                "It can still be discarded{}: {}{node} can go on without it as the {}.",
+                "It can still be discarded{}: {}{node} can go on without it{}.",
                 condition,
                 when,
                 role
             ),
             Fate::Committed if !is_elected && !leads_now => claim!(
                 "can-be-committed"(slot, holder, node, epoch, votes, restarts),
-                "It can still be committed: {}{node} can do that as the {}.",
+                "It can still be committed: {}{node} can do that{}.",
                 when,
                 role
             ),

@@ -1,8 +1,8 @@
 //! Explains why a node leads, or why none does.
 
 use super::answer::Explainer;
-use super::links::TOTAL_LOSS;
 use super::record::Event;
+use super::source::TOTAL_LOSS;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::{Landmark, RoleMark};
 use crate::protocol::{Topic, claim};

@@ -2,13 +2,11 @@
 
 use super::answer::Explainer;
 use super::record::LinkFault;
+use super::source::TOTAL_LOSS;
 use crate::playground::view::NodeCard;
 use crate::protocol::{Listed, claim};
 use crate::rng::Ratio;
 use crate::types::{MAX_NODES, NodeId, NodeSet, Process};
-
-/// A link with this loss is no connection.
-pub(super) const TOTAL_LOSS: Ratio = Ratio::percent(100);
 
 /// `every message`, `30% of the messages`.
 fn share(loss: Ratio) -> String {

@@ -74,6 +74,8 @@ impl Explainer<'_> {
 
     pub(super) fn explain_message(&mut self, id: MessageId) -> Result<(), String> {
         let in_flight = self.in_flight(|message| message == id);
+        let end =
+            self.last_event(|event| event.arrived.contains(&id) || event.lost.iter().any(|(lost, _)| *lost == id));
         match self.record.sent_in(id, usize::MAX) {
             Some(index) => {
                 let event = &self.record.events[index];
@@ -91,7 +93,8 @@ impl Explainer<'_> {
                     ),
                 });
             }
-            None if in_flight.is_some() => self.add_unrecorded(),
+            // A node can send a message as it starts, before the first step.
+            None if in_flight.is_some() || end.is_some() => self.add_unrecorded(),
             None => {
                 return Err(format!(
                     "there is no recent message {id}: expected one that is on its way or just arrived"
@@ -108,9 +111,7 @@ impl Explainer<'_> {
         match in_flight {
             Some(message) => self.add_in_flight(message),
             None => {
-                let ends =
-                    |event: &Event| event.arrived.contains(&id) || event.lost.iter().any(|(lost, _)| *lost == id);
-                let Some(index) = self.last_event(ends) else { return Ok(()) };
+                let Some(index) = end else { return Ok(()) };
                 let event = &self.record.events[index];
                 if event.arrived.contains(&id) {
                     self.say(claim!("message-arrived"(id, at = event.at), "It arrived at {at}."));

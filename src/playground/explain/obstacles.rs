@@ -38,10 +38,6 @@ impl<'a> Explainer<'a> {
         let others = waiting_for.without(node);
         self.add_stopped_nodes(others);
         self.add_links_between(node, others);
-        let absent = Listed(others.minus(self.those(others, &|_| true).0));
-        if !absent.0.is_empty() {
-            self.say(claim!("not-started"(nodes = absent), "{nodes} {} not been started.", absent.verb("has", "have")));
-        }
         others.iter().filter(|other| self.is_unreachable(node, *other)).collect()
     }
 

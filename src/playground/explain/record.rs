@@ -376,7 +376,13 @@ impl Record {
         }
         for (_, applied) in &event.applied {
             if applied.in_log && applied.outcome.is_some() {
-                self.first_applied.add(applied.slot, (index, applied.clone()));
+                // A single server applies a request before it is on disk, so after a crash a slot can get another one.
+                let is_same = |(_, first): &(usize, AppliedRequest)| {
+                    (&first.request, &first.outcome) == (&applied.request, &applied.outcome)
+                };
+                if !self.first_applied.get(&applied.slot).is_some_and(is_same) {
+                    self.first_applied.insert(applied.slot, (index, applied.clone()));
+                }
             }
         }
         self.events.push(event);

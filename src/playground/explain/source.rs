@@ -1,13 +1,16 @@
 //! What explanations read of a run. Only this file and the record depend on the protocol, so the rest is compiled once.
 
-use super::links::TOTAL_LOSS;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::{ObservedRun, RunState};
 use crate::playground::view::View;
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, NodeView, RoleMark, Vocabulary, Window};
 use crate::protocol::{Claims, ClusterState, Explanation, Protocol, Topic};
+use crate::rng::Ratio;
 use crate::sim::{Cluster, Links, Payload, Step, StepEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Spread};
+
+/// A link with this loss is no connection.
+pub(super) const TOTAL_LOSS: Ratio = Ratio::percent(100);
 
 /// A run at the moment of the question, for any protocol.
 pub trait ExplainSource {

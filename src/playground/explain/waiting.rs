@@ -110,27 +110,18 @@ impl Explainer<'_> {
         let answers = || later().flat_map(|(_, event)| &event.sent).map(|(id, _)| *id).filter(|id| id.to == me);
         let has = |kind| self.record.events[arrived].has(kind);
         let (is_busy, is_redirected) = (has("busy"), has("redirect-sent") || has("redirect-failed"));
-        let refusal = answers().find(|id| id.from == node.into()).filter(|_| is_busy || is_redirected);
-        if let Some(answer) = refusal.or(answers().next_back()) {
-            if is_forwarded && refusal.is_some() {
-                self.add_event(arrived);
-            }
-            self.follow(answer);
-            if self.last_event(|event| event.arrived.contains(&answer)).is_some() {
-                self.say(match asked.filter(|asked| answer.from != (*asked).into() && answer.from == node.into()) {
-                    Some(asked) => claim!(
-                        "refusal-ignored"(client, id = answer, node, asked),
-                        "{client} ignored the refusal of {node}, because it had asked {asked} and waits for that node."
-                    ),
-                    None => claim!(
-                        "answer-ignored"(client, id = answer, node = answer.from),
-                        "{client} ignored an answer of {node}, which was not the answer to its last attempt."
-                    ),
-                });
-            }
-            if is_busy {
-                self.add_topic(Topic::Busy(node));
-            }
+        let mut own = answers().filter(|id| id.from == node.into());
+        let own = if is_busy || is_redirected { own.next() } else { own.next_back() };
+        if is_forwarded && (is_busy || is_redirected) {
+            self.add_event(arrived);
+        }
+        if let Some(answer) = own.or(answers().next_back()) {
+            self.add_answer_in_vain(client, answer, asked.filter(|asked| own.is_some() && *asked != node));
+        }
+        if is_busy {
+            self.add_topic(Topic::Busy(node));
+        }
+        if own.is_some() {
             return;
         }
         self.add_event(arrived);
@@ -164,6 +155,24 @@ impl Explainer<'_> {
                 self.add_breaches();
             }
         }
+    }
+
+    /// Says why an answer has not ended the wait. `asked` is the node that forwarded the request to its sender.
+    fn add_answer_in_vain(&mut self, client: ClientId, id: MessageId, asked: Option<NodeId>) {
+        self.follow(id);
+        if self.last_event(|event| event.arrived.contains(&id)).is_none() {
+            return;
+        }
+        self.say(match asked {
+            Some(asked) => claim!(
+                "refusal-ignored"(client, id, node = id.from, asked),
+                "{client} ignored the refusal of {node}, because it had asked {asked} and waits for that node."
+            ),
+            None => claim!(
+                "answer-ignored"(client, id, node = id.from),
+                "{client} ignored an answer of {node}, which was not the answer to its last attempt."
+            ),
+        });
     }
 
     /// Says what is known of a request if its protocol says nothing about it. It reached the node in the event `arrived`.

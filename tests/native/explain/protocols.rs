@@ -37,6 +37,15 @@ fn a_queued_request_waits_for_the_transaction_before_it() {
 }
 
 #[test]
+fn an_aborted_request_is_told_so() {
+    let run = run_script("protocol=two_phase_commit num_nodes=3", "crash n3\nput c1 k v to n1\nat 280ms");
+    assert_says(
+        &ask(&run, "client c1"),
+        &["The coordinator n1 received the request and has aborted it", "n3 is down."],
+    );
+}
+
+#[test]
 fn a_view_change_is_named_and_a_stale_entry_is_not_the_new_one() {
     let script = "at 100ms partition n1 n5 | n2 n3 n4\ncut c1--n2\ncut c1--n3\ncut c1--n4\nput c1 k old to n1\n\
                   when leader n2 put c2 j new to n2\nwhen answered c2 1 expect waits c1";
@@ -45,6 +54,12 @@ fn a_view_change_is_named_and_a_stale_entry_is_not_the_new_one() {
     assert_says(&answer, &["is not committed: another one is committed in its place."]);
     assert_omits(&answer, &["n2 has not committed"]);
     let answer = ask(&run, "changes");
-    assert_says(&answer, &[" view change", "a node became the primary 1 time.", "n2 is primary of view 2."]);
+    assert_says(&answer, &[" view change", "a node became the primary once.", "n2 is primary of view 2."]);
     assert_omits(&answer, &["election"]);
+}
+
+#[test]
+fn a_message_that_was_sent_before_the_first_step_can_be_explained() {
+    let run = run_script("protocol=two_phase_commit num_nodes=3", "at 50ms");
+    assert_says(&ask(&run, "message n1->n2#1"), &["It arrived at "]);
 }

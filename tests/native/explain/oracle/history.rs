@@ -7,8 +7,8 @@ use raft_playground::playground::explain::Claim;
 use raft_playground::playground::timeline::{LoggedEvent, Moment};
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Protocol;
-use raft_playground::protocol::view::Slot;
-use raft_playground::types::{MessageId, NodeId, Process, Spread, Time};
+use raft_playground::protocol::view::{Landmark, Slot};
+use raft_playground::types::{MessageId, NodeId, NodeSet, Process, Spread, Time};
 
 /// A claim about the rest of the run.
 #[derive(Debug, PartialEq)]
@@ -17,24 +17,69 @@ pub(super) enum Promise {
     Stays(u64),
     /// The entry with this digest is not committed in a slot.
     NeverCommitted(u64, String),
-    /// While this leader leads, a node does not get back the entries up to a slot. The events before the index are older.
-    NotRefilled { node: NodeId, leader: NodeId, matched: u64, since: usize },
+    /// If a process learns a command for this slot, it is the one with this digest.
+    Chosen(u64, String),
+}
+
+/// What is compared after each step. The default stands for a node that is down.
+#[derive(Clone, Copy, Default)]
+struct NodeState {
+    committed: u64,
+    last_slot: u64,
+    epoch: u64,
+    leads: bool,
+    voters: NodeSet,
+}
+
+/// A node has started or won an attempt to lead.
+pub(super) struct Attempt {
+    pub steps: u64,
+    pub at: Time,
+    pub node: NodeId,
+    pub is_won: bool,
+}
+
+/// A node has carried out the command of a slot.
+pub(super) struct Application {
+    pub at: Time,
+    pub node: NodeId,
+    pub slot: u64,
+    /// `put`, `get` or `delete`.
+    pub verb: String,
+    pub key: String,
+    pub is_ok: bool,
+}
+
+/// The cluster just after the start of an attempt to lead.
+pub(super) struct Start {
+    pub steps: u64,
+    pub node: NodeId,
+    pub view: View,
+    /// The latest epoch that has had a leader.
+    pub latest_led: u64,
+    /// For each node, all that it has known as voters.
+    pub known_voters: Vec<NodeSet>,
 }
 
 pub(super) struct History {
     pub run: Playground,
     /// Every event, with the number of its step.
     pub events: Vec<(u64, LoggedEvent)>,
-    /// The steps that were applied, with their times.
-    pub steps: Vec<(Time, String)>,
+    /// Whether something has happened that the guarantees assume not to happen.
+    pub is_breached: bool,
     /// Each slot that a node has known to be committed, with the digest of its entry unless that was compacted at once.
     pub committed: BTreeMap<u64, Option<String>>,
     /// The same for each time that a node learned it. After a violation, a slot can have several.
     pub commits: BTreeSet<(u64, Option<String>)>,
-    /// The commit indexes after the last step.
-    known: Vec<u64>,
-    /// The cluster after each start of an election.
-    pub elections: Vec<(u64, NodeId, View)>,
+    /// The nodes after the last step.
+    nodes: Vec<NodeState>,
+    latest_led: u64,
+    pub known_voters: Vec<NodeSet>,
+    pub starts: Vec<Start>,
+    pub attempts: Vec<Attempt>,
+    /// The steps in which a leader went down, with their times.
+    pub leader_crashes: Vec<(u64, Time)>,
+    pub applications: Vec<Application>,
     pub sent: BTreeMap<MessageId, Time>,
     pub arrived: BTreeMap<MessageId, Time>,
     pub lost: BTreeMap<MessageId, Time>,
@@ -42,7 +87,7 @@ pub(super) struct History {
     pub promises: Vec<Promise>,
     /// The claims that were checked at this moment.
     pub judged: Vec<Claim>,
-    commit_indexes: fn(&Playground) -> Vec<u64>,
+    read_nodes: fn(&Playground) -> Vec<NodeState>,
 }
 
 pub(super) fn slot_of(card: &NodeCard, index: u64) -> Option<&Slot> {
@@ -54,50 +99,66 @@ pub(super) fn text_of(event: &LoggedEvent, name: &str) -> String {
     event.values.get(name).map_or(String::new(), ToString::to_string)
 }
 
+fn read_nodes<P: Protocol>(run: &Playground) -> Vec<NodeState> {
+    let state = |node: &P| NodeState {
+        committed: node.committed(),
+        last_slot: node.last_slot(),
+        epoch: node.epoch(),
+        leads: node.is_leader(),
+        voters: node.voters(),
+    };
+    run.states::<P>().expect("this protocol").iter().map(|node| node.as_ref().map(state).unwrap_or_default()).collect()
+}
+
 impl History {
+    /// `run` is at its start.
     pub(super) fn new<P: Protocol>(run: Playground) -> History {
-        History {
+        let has_unsafe_option = run.options().iter().any(|option| option.safety && option.initial != option.default);
+        let mut history = History {
+            is_breached: has_unsafe_option || run.settings().bug.is_some(),
             run,
             events: Vec::new(),
-            steps: Vec::new(),
             committed: BTreeMap::new(),
             commits: BTreeSet::new(),
-            known: Vec::new(),
-            elections: Vec::new(),
+            nodes: Vec::new(),
+            latest_led: 0,
+            known_voters: Vec::new(),
+            starts: Vec::new(),
+            attempts: Vec::new(),
+            leader_crashes: Vec::new(),
+            applications: Vec::new(),
             sent: BTreeMap::new(),
             arrived: BTreeMap::new(),
             lost: BTreeMap::new(),
             last_arrival: None,
             promises: Vec::new(),
             judged: Vec::new(),
-            commit_indexes: |run| {
-                run.states::<P>()
-                    .expect("this protocol")
-                    .iter()
-                    .map(|node| node.as_ref().map_or(0, P::committed))
-                    .collect()
-            },
-        }
+            read_nodes: read_nodes::<P>,
+        };
+        history.observe();
+        history
     }
 
     pub(super) fn commit_indexes(&self) -> Vec<u64> {
-        (self.commit_indexes)(&self.run)
+        self.nodes.iter().map(|node| node.committed).collect()
+    }
+
+    /// Takes the steps that the run knows already, or else those that are due, until it has had so many.
+    pub(super) fn step_to(&mut self, steps: u64, until: Time) {
+        while self.run.steps() < steps && self.run.step_until(until).expect("a step of the schedule") {
+            self.observe();
+        }
     }
 
     pub(super) fn advance_to(&mut self, at: Time) {
-        while self.run.step_until(at).expect("a step of the schedule") {
-            self.observe();
-        }
+        self.step_to(u64::MAX, at);
         self.run.advance_to(Moment { at, steps: None }).expect("a later time");
     }
 
     /// Applies a step if it is possible.
     pub(super) fn apply(&mut self, step: &str) {
         match self.run.try_apply(step) {
-            Ok(()) => {
-                self.steps.push((self.run.moment().at, step.to_string()));
-                self.observe();
-            }
+            Ok(()) => self.observe(),
             Err(why) => assert!(!["invalid-step", "invalid-value", "unknown-option"].contains(&why.kind()), "{why}"),
         }
     }
@@ -109,21 +170,52 @@ impl History {
         self.lost.extend(transition.lost.iter().map(|lost| (lost.id, now)));
         self.last_arrival = transition.delivered.iter().map(|message| message.id).next().or(self.last_arrival);
         let mut new: Vec<(usize, u64)> = Vec::new();
-        let (indexes, is_broken) = (self.commit_indexes(), !self.assumptions_hold());
-        for (node, index) in indexes.iter().enumerate() {
-            let slots = self.known.get(node).unwrap_or(&0) + 1..=*index;
-            new.extend(slots.filter(|slot| is_broken || !self.committed.contains_key(slot)).map(|slot| (node, slot)));
+        let before = std::mem::replace(&mut self.nodes, (self.read_nodes)(&self.run));
+        let before = |node: usize| before.get(node).copied().unwrap_or_default();
+        self.known_voters.resize(self.nodes.len(), NodeSet::EMPTY);
+        for (node, state) in self.nodes.iter().enumerate() {
+            // After a wipe, a node can count entries as committed that it does not have.
+            let known = |state: NodeState| state.committed.min(state.last_slot);
+            let slots = known(before(node)) + 1..=known(*state);
+            let is_new = |slot: &u64| !self.assumptions_hold() || !self.committed.contains_key(slot);
+            new.extend(slots.filter(is_new).map(|slot| (node, slot)));
+            self.known_voters[node] = self.known_voters[node].or(state.voters);
         }
-        self.known = indexes;
-        for event in self.run.logged_events(self.events.last().map_or(0, |(_, event)| event.line.number)) {
-            match (event.kind, event.line.who) {
-                ("slot-chosen", Some(Process::Node(id))) => {
-                    new.push((id.index(), text_of(&event, "slot").parse().expect("a slot")));
+        let events = self.run.logged_events(self.events.last().map_or(0, |(_, event)| event.line.number));
+        let is_boot = steps == 0 || events.iter().any(|event| event.kind == "restarted");
+        let protocol = self.run.settings().protocol.clone();
+        let infers_attempts = !["raft", "multi_paxos"].contains(&&protocol[..]);
+        for event in events {
+            // With its disk, a single server has lost all that was ever known about its log.
+            if event.kind == "disk-wiped" && protocol == "single_server" {
+                self.committed.clear();
+            }
+            self.is_breached |= self.is_breach(&event);
+            if let Some(Process::Node(node)) = event.line.who {
+                let (was, is) = (before(node.index()), self.nodes[node.index()]);
+                let starts = match event.kind {
+                    "timer-fired" | "timer-triggered" => infers_attempts && is.epoch > was.epoch,
+                    kind => ["election-started", "prepare-sent"].contains(&kind),
+                };
+                let is_won = event.line.event.landmark == Some(Landmark::Leader) && (event.kind != "note" || !is_boot);
+                if event.line.event.landmark == Some(Landmark::Leader) {
+                    let epoch = self.run.view_without_messages(None).nodes.swap_remove(node.index()).node.epoch;
+                    self.latest_led = self.latest_led.max(epoch.map_or(0, |epoch| epoch.number));
                 }
-                ("election-started" | "prepare-sent", Some(Process::Node(id))) => {
-                    self.elections.push((steps, id, self.run.view_without_messages(None)));
+                if starts || is_won {
+                    self.attempts.push(Attempt { steps, at: now, node, is_won });
                 }
-                _ => {}
+                if starts {
+                    let (view, known_voters) = (self.run.view_without_messages(None), self.known_voters.clone());
+                    self.starts.push(Start { steps, node, view, latest_led: self.latest_led, known_voters });
+                }
+                if was.leads && ["crashed", "write-torn"].contains(&event.kind) {
+                    self.leader_crashes.push((steps, now));
+                }
+                if event.kind == "slot-chosen" {
+                    new.push((node.index(), text_of(&event, "slot").parse().expect("a slot")));
+                }
+                self.applications.extend(application(&event, node, is.last_slot));
             }
             self.events.push((steps, event));
         }
@@ -137,19 +229,27 @@ impl History {
 
     /// Whether the disks are intact, no cluster was forced, and the protocol is as it should be.
     pub(super) fn assumptions_hold(&self) -> bool {
-        let breaks = |step: &str| {
-            ["wipe", "force-new-cluster", "set bug", "own_term_only"].iter().any(|word| step.contains(word))
-        };
-        !self.steps.iter().any(|(_, step)| breaks(step)) && !self.run.has_violation()
+        !self.is_breached && !self.run.has_violation()
     }
 
-    /// How long a write of a node takes.
-    pub(super) fn write_time(&self, node: NodeId) -> Spread {
+    fn is_breach(&self, event: &LoggedEvent) -> bool {
+        let (name, value) = (text_of(event, "option"), text_of(event, "value"));
+        match event.kind {
+            "disk-wiped" | "disk-restored" => true,
+            "admin-command-received" => text_of(event, "command").starts_with("force-new-cluster"),
+            "option-set" if name == "bug" => value != "none",
+            "option-set" => self.run.options().iter().any(|it| it.name == name && it.safety && it.default != value),
+            _ => false,
+        }
+    }
+
+    /// How long a write of a node takes, if a step has set that.
+    pub(super) fn write_time(&self, node: NodeId) -> Option<Spread> {
         let is_about = |event: &&LoggedEvent| {
             event.kind == "disk-latency-set" && ["all".to_string(), node.to_string()].contains(&text_of(event, "nodes"))
         };
         let last = self.events.iter().rev().map(|(_, event)| event).find(is_about);
-        last.map_or(Spread::millis(0, 0), |event| text_of(event, "value").parse().expect("a time"))
+        last.map(|event| text_of(event, "value").parse().expect("a time"))
     }
 
     /// Tries something on a branch, and returns to this moment.
@@ -169,7 +269,7 @@ impl History {
     pub(super) fn check_promises(&mut self) {
         self.judged.clear();
         let holds = self.assumptions_hold();
-        self.promises.retain(|promise| holds || matches!(promise, Promise::NotRefilled { .. }));
+        self.promises.retain(|_| holds);
         for promise in &self.promises {
             let is_kept = match promise {
                 Promise::Stays(slot) => self.committed[slot].as_ref().is_none_or(|digest| {
@@ -186,22 +286,30 @@ impl History {
                         card.node.applied < *slot || slot_of(card, *slot).is_none_or(|own| own.digest != *digest)
                     })
                 }
-                Promise::NotRefilled { node, leader, matched, since } => {
-                    let ends = ["elected", "snapshot-installed", "members-changed", "joint-change-started"];
-                    let mut later = self.events[*since..]
-                        .iter()
-                        .map(|(_, event)| event)
-                        .take_while(|event| !ends.contains(&event.kind));
-                    !later.any(|event| {
-                        let is_from_leader =
-                            event.kind == "entries-stored" && text_of(event, "leader") == leader.to_string();
-                        is_from_leader
-                            && event.line.who == Some((*node).into())
-                            && text_of(event, "last").parse() == Ok(*matched)
-                    })
+                Promise::Chosen(slot, digest) => {
+                    self.committed.get(slot).is_none_or(|own| own.as_ref() == Some(digest))
                 }
             };
             assert!(is_kept, "seed {}: {promise:?} did not last until {}", self.run.settings().seed, self.run.moment());
         }
     }
+}
+
+/// The command that an event says was carried out. A single server names no slot, and applies its last one.
+fn application(event: &LoggedEvent, node: NodeId, last_slot: u64) -> Option<Application> {
+    let text = &event.line.event.text;
+    let (slot, result) = match (event.kind, text.strip_prefix("applies entry ")) {
+        ("entry-applied" | "slot-applied", _) => {
+            ((text_of(event, "index") + &text_of(event, "slot")).parse().ok()?, text_of(event, "result"))
+        }
+        ("note", Some(rest)) => {
+            rest.split_once(", ").and_then(|(slot, rest)| Some((slot.parse().ok()?, rest.into())))?
+        }
+        ("note", None) => (last_slot, text.clone()),
+        _ => return None,
+    };
+    let words: Vec<&str> = result.split([' ', '"', ':']).filter(|word| !word.is_empty()).collect();
+    let verb = Some(words.first()?.to_lowercase()).filter(|verb| ["put", "get", "delete"].contains(&&verb[..]))?;
+    let (key, is_ok) = (words.get(1)?.to_string(), words.last() == Some(&"OK"));
+    Some(Application { at: event.line.at, node, slot, verb, key, is_ok })
 }

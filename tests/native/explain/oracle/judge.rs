@@ -1,4 +1,4 @@
-//! Judges one answer: its words, and its claims about entries and about what can happen.
+//! Judges one answer: its claims about entries and about what can happen.
 
 use std::fmt::Debug;
 use std::str::FromStr;
@@ -13,6 +13,7 @@ use raft_playground::sim::Links;
 use raft_playground::types::{NodeId, NodeSet};
 
 use super::history::{History, Promise, slot_of, text_of};
+use super::states::epoch_text;
 
 /// One of these must be in the answer about a request that waits.
 const CAUSES: &[&str] = &[
@@ -20,6 +21,11 @@ const CAUSES: &[&str] = &[
     "message-held",
     "message-lost",
     "answer-ignored",
+    "refusal-ignored",
+    "queued",
+    "dropped",
+    "unanswered",
+    "note",
     "abandoned",
     "writing",
     "throttled",
@@ -78,24 +84,17 @@ impl<'a> Judge<'a> {
             let verdict = self.judge_entry().or_else(|| self.judge_future()).or_else(|| self.judge_state());
             let verdict =
                 verdict.or_else(|| self.judge_rule()).or_else(|| self.judge_past()).or_else(|| self.judge_stretch());
-            if verdict != Some(true) || !self.has_honest_words() {
+            let verdict = verdict.or_else(|| self.judge_link()).or_else(|| self.judge_note());
+            if verdict != Some(true) {
                 faults.push((claim.kind, format!("this is false ({verdict:?}): {claim:?}")));
             }
+            faults.extend(self.wording_fault().map(|why| (claim.kind, format!("{why}: {claim:?}"))));
         }
         let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
         if has(&["waiting"]) && !has(CAUSES) {
             faults.push(("waiting", "the request waits without a cause".to_string()));
         }
         faults
-    }
-
-    /// "Will" promises no progress, "never" needs the assumptions, and "can" a schedule.
-    fn has_honest_words(&self) -> bool {
-        let says = |word: &str| self.claim.text.split([' ', '.', ',']).any(|own| own == word);
-        let is_quote = ["event", "rule", "violation"].contains(&self.claim.kind);
-        (!says("will") || self.claim.kind == "not-refilled" || is_quote)
-            && (!says("never") && !says("ever") || self.history.assumptions_hold() || is_quote)
-            && (!says("can") || is_quote || !self.claim.schedule.is_empty())
     }
 
     pub(super) fn get<T: FromStr<Err: Debug>>(&self, name: &str) -> T {
@@ -130,17 +129,6 @@ impl<'a> Judge<'a> {
     }
 
     fn judge_entry(&mut self) -> Option<bool> {
-        if self.claim.kind == "not-refilled" {
-            let (node, leader, matched) = (self.get("node"), self.get("leader"), self.get("matched"));
-            let is_counted =
-                self.card("leader").node.peers.iter().any(|peer| (peer.node, peer.matched) == (node, matched));
-            let since = self.history.events.len();
-            return Some(
-                is_counted
-                    && self.card("node").node.last_slot < matched
-                    && self.promise(Promise::NotRefilled { node, leader, matched, since }),
-            );
-        }
         let slot: u64 = self.claim.values.get("slot")?.to_string().parse().ok()?;
         let committed = self.history.committed.get(&slot).cloned();
         let own = || slot_of(self.card("node"), slot);
@@ -180,6 +168,22 @@ impl<'a> Judge<'a> {
                 })
             }),
             "never-committed" => differs() && self.promise(Promise::NeverCommitted(slot, own()?.digest.clone())),
+            "chosen-unlearned" => {
+                let acceptors = self.view.nodes.iter().filter(|card| card.node.role == "acceptor").count();
+                let accepted = |id: NodeId| {
+                    let own = |event: &&LoggedEvent| event.kind == "slot-accepted" && event.line.who == Some(id.into());
+                    let mut events = self.history.events.iter().map(|(_, event)| event).filter(own);
+                    events.any(|event| ["slot", "ballot"].iter().all(|name| text_of(event, name) == self.text(name)))
+                };
+                let knows = |card: &NodeCard| card.up && card.node.role != "acceptor" && has(card);
+                let entry = slot_of(&self.view.nodes[self.nodes("nodes").iter().next()?.index()], slot)?.clone();
+                2 * self.nodes("nodes").len() as usize > acceptors
+                    && self.nodes("nodes").iter().all(accepted)
+                    && !self.view.nodes.iter().any(knows)
+                    && (entry.text == self.text("command") || !self.history.assumptions_hold())
+                    && self.promise(Promise::Chosen(slot, entry.digest))
+            }
+            "never-overwritten" if self.answer.claims.iter().any(|claim| claim.kind == "chosen-unlearned") => true,
             "never-overwritten" => committed.is_some() && self.promise(Promise::Stays(slot)),
             "lost" => committed.is_some_and(|digest| {
                 self.view.nodes.iter().all(|card| {
@@ -239,10 +243,12 @@ impl<'a> Judge<'a> {
                     _ if leader.node.first_slot > slot => has_it(self.card("node")) || after.nodes.iter().any(has_it),
                     _ => has_it(leader) && (leader.node.applied >= slot || is_chosen()),
                 };
-                let epoch = leader.node.epoch.as_ref().map(|epoch| epoch.text.clone());
+                let (now, says) = (self.card("node"), |part: &str| claim.text.contains(part));
                 happened
                     && leader.is_leader()
-                    && epoch == Some(self.text("epoch"))
+                    && epoch_text(leader) == self.text("epoch")
+                    && (!says("which leads") || now.is_leader() && epoch_text(now) == self.text("epoch"))
+                    && (!says("after a restart") || !now.up || claim.schedule.contains(&format!("crash {node}")))
                     && is_elected != votes.is_empty()
                     && votes.iter().all(supports)
             }
@@ -254,14 +260,16 @@ impl<'a> Judge<'a> {
                 let (node, since) = (self.get("node"), self.view.event_count);
                 if self.election.as_ref().is_none_or(|(of, _)| *of != node) {
                     let hold = |run: &mut Playground| {
-                        hold_election(run, node).map(|wins| (wins, run.logged_events(since), run.view(None)))
+                        hold_election(run, node, since).map(|(wins, events)| (wins, events, run.view(None)))
                     };
                     self.election = Some((node, self.history.on_branch(hold)));
                 }
                 let outcome = self.election.clone()?.1;
                 match (claim.kind, outcome) {
                     ("would-lose" | "starts-no-election", None) => true,
-                    ("would-win", Some((wins, ..))) => wins,
+                    ("would-win", Some((wins, ..))) => {
+                        wins && claim.text.starts_with("If no message were lost") == self.has_lossy_links()
+                    }
                     ("would-lose", Some((wins, ..))) => !wins,
                     ("would-support", Some((wins, events, _))) => {
                         let supports = |id: NodeId| {
@@ -278,7 +286,12 @@ impl<'a> Judge<'a> {
                             && after.nodes[self.card("rival").id.index()].is_leader()
                             && !self.card("rival").is_leader()
                     }
-                    ("would-refuse", Some((_, events, _))) => events.iter().any(|event| self.quotes(event)),
+                    ("would-refuse", Some((_, events, _))) => {
+                        let has_voted = || self.card("who").node.vote == Some(self.get("other"));
+                        events.iter().any(|event| self.quotes(event))
+                            && claim.text.contains(" would ")
+                            && (!claim.text.contains("has already voted") || has_voted())
+                    }
                     _ => false,
                 }
             }
@@ -287,13 +300,15 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Whether a node wins if its timer runs out and no other does. None if it has no such timer.
-fn hold_election(run: &mut Playground, node: NodeId) -> Option<bool> {
+/// Whether a node wins if its timer runs out and no other does, and the events after `since`. None if it has no such timer.
+fn hold_election(run: &mut Playground, node: NodeId, since: u64) -> Option<(bool, Vec<LoggedEvent>)> {
     run.apply(&format!("timeout {node}")).ok()?;
+    let mut events: Vec<LoggedEvent> = Vec::new();
     loop {
+        events.extend(run.logged_events(events.last().map_or(since, |event| event.line.number)));
         let view = run.view_without_messages(Some(u64::from(u32::MAX)));
         if view.nodes[node.index()].is_leader() {
-            return Some(true);
+            return Some((true, events));
         }
         match (
             view.nodes.iter().find(|card| card.unflushed > 0 && !card.paused),
@@ -301,7 +316,7 @@ fn hold_election(run: &mut Playground, node: NodeId) -> Option<bool> {
         ) {
             (Some(card), _) => run.apply(&format!("flush {}", card.id)).expect("a write"),
             (None, Some(step)) => run.apply_step(step).expect("a message"),
-            (None, None) => return Some(false),
+            (None, None) => return Some((false, events)),
         }
     }
 }

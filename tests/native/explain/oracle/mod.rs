@@ -1,31 +1,43 @@
 //! Checks what "Why?" says as the invariants check the core: asks every question at random moments of runs with random
 //! faults, and compares each claim with the state of the cluster, with its past, and with the rest of the run.
 //!
-//! `CLAIMS=500000 cargo test --test native oracle -- --nocapture` checks so many claims for each protocol, and
-//! `FIRST_SEED=7` begins with that seed.
+//! `CLAIMS=500000 cargo test --test native oracle -- --nocapture` checks so many claims for Raft and a quarter as many
+//! for each other protocol, and `FIRST_SEED=7` begins with that seed.
 
+mod directed;
 mod history;
 mod judge;
+mod links;
+mod notes;
 mod states;
 mod stretches;
+mod words;
 
 use std::collections::BTreeMap;
 
+use raft_playground::node::Member;
 use raft_playground::playground::explain::Answer;
+use raft_playground::playground::{Playground, open};
 use raft_playground::protocol::Protocol;
 use raft_playground::protocols::multi_paxos::MultiPaxos;
+use raft_playground::protocols::single_server::SingleServer;
+use raft_playground::protocols::{Eventual, TwoPhaseCommit, Viewstamped};
 use raft_playground::raft::Raft;
 use raft_playground::rng::{Purpose, Rng};
+use raft_playground::search::SwarmConfig;
 use raft_playground::sim::faults::{self, FaultConfig};
 use raft_playground::types::{Span, Time};
 
-use crate::common::clusters::cluster;
+use crate::common::clusters::{cluster, play, play_script, scenario};
+use crate::common::settings::settings;
 use crate::common::sources::read_files;
 use history::History;
 use judge::Judge;
 
 const LENGTH: Span = Span::secs(3);
 const MOMENTS: u64 = 8;
+/// An answer examines no more steps, so its counts would differ from those of the whole run.
+const RECORDED_STEPS: u64 = 20_000;
 
 /// Settings under which requests wait for other reasons, entries stay uncommitted for long, or no leader lasts.
 const RAFT: &[&str] = &[
@@ -53,6 +65,7 @@ const RAFT_BREACHES: &[&[&str]] = &[
 ];
 const PAXOS_BREACHES: &[&[&str]] =
     &[&["crash n1", "crash n2", "wipe n1", "wipe n2", "resume"], &["set bug ignore_phase_1"]];
+const OTHER_BREACHES: &[&[&str]] = &[&["crash n1", "wipe n1", "resume"]];
 
 fn number(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
@@ -81,19 +94,102 @@ fn questions(history: &History, draw: &mut dyn FnMut(u64) -> u64) -> Vec<String>
     all
 }
 
-/// By the kind of claim: how many were checked, and the first false one.
+/// By the protocol and the kind of claim: how many were checked, and the first false one.
 #[derive(Default)]
 struct Results {
-    counts: BTreeMap<&'static str, u64>,
-    faults: BTreeMap<&'static str, String>,
+    counts: BTreeMap<(String, &'static str), u64>,
+    faults: BTreeMap<(String, &'static str), String>,
 }
 
-fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], results: &mut Results) {
+impl Results {
+    fn total(&self) -> u64 {
+        self.counts.values().sum()
+    }
+
+    /// Asks every question at this moment of a run, which `name` identifies.
+    fn ask_all(&mut self, name: &str, history: &mut History, draw: &mut dyn FnMut(u64) -> u64) {
+        history.check_promises();
+        let protocol = history.run.settings().protocol.clone();
+        let explanations = history.run.explanations().expect("a run repeats");
+        let answers: Vec<_> = questions(history, draw).iter().map(|question| explanations.facts(question)).collect();
+        for answer in answers {
+            let answer = match answer {
+                Ok(answer) => answer,
+                Err(why) => {
+                    self.faults.insert((protocol.clone(), ""), format!("{name}: a question was refused: {why}"));
+                    continue;
+                }
+            };
+            for claim in &answer.claims {
+                *self.counts.entry((protocol.clone(), claim.kind)).or_default() += 1;
+            }
+            for (kind, why) in Judge::new(history, &answer).faults() {
+                let (Answer { question, moment, .. }, all) = (&answer.answer, super::sentences(&answer.answer));
+                let fault = || format!("{name}, `{question}` at {moment}: {why}\n{all}");
+                self.faults.entry((protocol.clone(), kind)).or_insert_with(fault);
+            }
+        }
+    }
+}
+
+/// Random numbers below a bound.
+fn draws(seed: u64) -> impl FnMut(u64) -> u64 {
     let mut drawn = 0;
-    let mut draw = |bound: u64| {
+    move |bound| {
         drawn += 1;
         Rng::new(seed).below(Purpose::Fault, [u64::MAX, drawn], bound)
+    }
+}
+
+/// A run of the swarm, with its random settings and the faults that look at the cluster.
+fn check_swarm_run<P: Protocol>(seed: u64, results: &mut Results) {
+    let protocol = P::VOCABULARY.protocol;
+    let config = SwarmConfig {
+        settings: settings(&format!("protocol={protocol}")),
+        span: LENGTH,
+        invariant: None,
+        randomize: true,
     };
+    let mut swarm = config.start_aimed(seed).expect("valid settings");
+    swarm.advance(RECORDED_STEPS);
+    let ((settings, taken), mut draw) = (swarm.taken(), draws(seed));
+    let mut history = History::new::<P>(open(settings).expect("valid settings"));
+    for step in taken {
+        match step.before {
+            Some(before) => history.step_to(before, step.at),
+            None => history.advance_to(step.at),
+        }
+        if history.run.moment().at < step.at {
+            history.advance_to(step.at);
+        }
+        // Just before a fault, the one before has had its time. Just after it, messages are still on their way.
+        let moment = draw(2 * taken.len() as u64 / MOMENTS + 1);
+        for turn in 0..2 {
+            if moment == turn && history.run.steps() < RECORDED_STEPS {
+                results.ask_all(&format!("{protocol}, seed {seed} of the swarm"), &mut history, &mut draw);
+            }
+            if turn == 0 {
+                history.apply(&step.step.to_string());
+            }
+        }
+    }
+}
+
+/// Goes through a finished run again, and asks at its end.
+fn check_end<P: Protocol>(name: &str, mut run: Playground, results: &mut Results) {
+    let (steps, end) = (run.steps(), run.exact_moment());
+    run.seek(0).expect("the start");
+    let is_given = !run.settings().environment.given.is_empty();
+    let mut history = History::new::<P>(run);
+    history.is_breached |= is_given;
+    history.step_to(steps, end.at);
+    history.run.seek_moment(end).expect("the end");
+    results.ask_all(name, &mut history, &mut draws(0));
+}
+
+/// A run with faults that were planned ahead.
+fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], results: &mut Results) {
+    let mut draw = draws(seed);
     let pick = |from: usize, number: u64| usize::try_from(number).expect("a small number") % from;
     let settings = format!("{} seed={seed} num_clients=3", settings[pick(settings.len(), seed)]);
     let mut history = History::new::<P>(cluster(&settings));
@@ -104,7 +200,7 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
     let mut plan: Vec<(Time, Option<String>)> =
         plan.into_iter().map(|(at, step)| (at, Some(step.to_string()))).collect();
     // Random faults seldom last long enough for a stale leader to fall far behind.
-    if seed % 4 == 2 {
+    if seed % 4 == 2 && P::VOCABULARY.protocol != "eventual" {
         let steps = ["isolate leader", "crash leader", "resume", "heal", "crash leader", "isolate leader"];
         plan = (1..)
             .zip(steps)
@@ -121,73 +217,60 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], breaches: &[&[&str]], re
     plan.sort_by_key(|(at, _)| *at);
     for (at, step) in plan {
         history.advance_to(at);
-        if let Some(step) = step {
-            history.apply(&step);
-            continue;
-        }
-        history.check_promises();
-        let explanations = history.run.explanations().expect("a run repeats");
-        let answers: Vec<_> = questions(&history, &mut draw)
-            .iter()
-            .map(|question| explanations.facts(question).expect(question))
-            .collect();
-        for answer in answers {
-            answer.claims.iter().for_each(|claim| *results.counts.entry(claim.kind).or_default() += 1);
-            for (kind, why) in Judge::new(&mut history, &answer).faults() {
-                let (Answer { question, moment, .. }, all) = (&answer.answer, super::sentences(&answer.answer));
-                results
-                    .faults
-                    .entry(kind)
-                    .or_insert_with(|| format!("{settings}, `{question}` at {moment}: {why}\n{all}"));
-            }
+        match step {
+            Some(step) => history.apply(&step),
+            None => results.ask_all(&settings, &mut history, &mut draw),
         }
     }
 }
 
-fn check<P: Protocol>(settings: &[&str], breaches: &[&[&str]], claims: u64, expected: &[&str]) {
-    let (mut results, wanted, mut runs) = (Results::default(), number("CLAIMS", claims), 0);
-    while results.counts.values().sum::<u64>() < wanted {
-        check_run::<P>(number("FIRST_SEED", 0) + runs, settings, breaches, &mut results);
-        runs += 1;
+/// Checks at least so many claims about a protocol in random runs, and those in its directed situations.
+fn check<P: Protocol>(settings: &[&str], breaches: &[&[&str]], claims: u64, results: &mut Results) {
+    let (protocol, before, first) = (P::VOCABULARY.protocol, results.total(), number("FIRST_SEED", 0));
+    let mut seed = first;
+    while results.total() < before + claims {
+        check_run::<P>(seed, settings, breaches, results);
+        check_swarm_run::<P>(seed, results);
+        seed += 1;
     }
+    for (text, script) in directed::SITUATIONS.iter().filter(|(text, _)| self::settings(text).protocol == protocol) {
+        let run = play_script(&format!("num_clients=2 {text}"), &script.replace("; ", "\n"));
+        check_end::<P>(&format!("{text}: {script}"), run, results);
+    }
+    println!("{protocol}: {} claims, {} random runs", results.total() - before, 2 * (seed - first));
+}
+
+/// The kinds of claims in the source, each with the protocol that must reach it, if it belongs to one.
+fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
+    // A question to a learner states its own condition, and the experiments have their own judge.
+    let is_judged = |file: &str| file != "scenario/ask.rs" && !file.starts_with("playground/explain/experiments");
+    let mut kinds = Vec::new();
+    for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_judged(file)) {
+        let protocol = ["raft", "multi_paxos"].into_iter().find(|name| file.split('/').any(|part| part == *name));
+        let calls = source.split("claim!(").skip(1);
+        let names = calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next());
+        kinds.extend(names.map(|kind| (protocol, kind.to_string())));
+    }
+    kinds
+}
+
+#[test]
+fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
+    let (mut results, claims) = (Results::default(), number("CLAIMS", 24_000));
+    let out = &mut results;
+    check::<Raft>(RAFT, RAFT_BREACHES, claims, out);
+    check::<MultiPaxos>(PAXOS, PAXOS_BREACHES, claims / 4, out);
+    let viewstamped = ["protocol=viewstamped num_nodes=3", "protocol=viewstamped num_nodes=5"];
+    check::<Member<Viewstamped>>(&viewstamped, OTHER_BREACHES, claims / 4, out);
+    check::<Member<TwoPhaseCommit>>(&["protocol=two_phase_commit num_nodes=3"], OTHER_BREACHES, claims / 4, out);
+    check::<Member<Eventual>>(&["protocol=eventual num_nodes=3"], OTHER_BREACHES, claims / 4, out);
+    check::<SingleServer>(&["protocol=single_server"], OTHER_BREACHES, claims / 4, out);
+    check_end::<Raft>("a given state", play(&scenario(directed::IMPOSSIBLE_START)).into_cluster(), out);
+
     let Results { counts, faults } = results;
-    println!("{runs} runs, {} claims: {counts:?}", counts.values().sum::<u64>());
-    assert!(faults.is_empty(), "{}", Vec::from_iter(faults.into_values()).join("\n"));
-    let missing: Vec<_> = expected.iter().filter(|kind| !counts.contains_key(*kind)).collect();
-    assert!(missing.is_empty() || wanted < claims, "no answer had {missing:?}");
-}
-
-#[test]
-fn every_claim_about_raft_is_true() {
-    let expected = [
-        "never-overwritten",
-        "can-be-overwritten",
-        "superseded",
-        "commit-unknown",
-        "data-lost",
-        "challenges",
-        "read-unconfirmed",
-    ];
-    check::<Raft>(RAFT, RAFT_BREACHES, 12_000, &expected);
-}
-
-#[test]
-fn every_claim_about_multi_paxos_is_true() {
-    let expected = ["never-overwritten", "can-be-overwritten", "accepts-missing", "data-lost"];
-    check::<MultiPaxos>(PAXOS, PAXOS_BREACHES, 3_000, &expected);
-}
-
-#[test]
-fn the_oracle_knows_every_kind_of_claim() {
-    let oracle = [include_str!("judge.rs"), include_str!("states.rs"), include_str!("stretches.rs")].concat();
-    // A question to a learner states its own condition.
-    for (file, source) in
-        read_files("src", ".rs").iter().filter(|(file, _)| file != "scenario/ask.rs" && !file.contains("/experiments/"))
-    {
-        for kind in
-            source.split("claim!(").skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
-        {
-            assert!(oracle.contains(&format!("\"{kind}\"")), "{file}: nothing checks the claim `{kind}`");
-        }
-    }
+    let mut missing = declared_kinds();
+    missing
+        .retain(|(of, kind)| !counts.keys().any(|(protocol, own)| own == kind && of.is_none_or(|of| of == protocol)));
+    let faults = Vec::from_iter(faults.into_values()).join("\n");
+    assert!(faults.is_empty() && missing.is_empty(), "{faults}\nThe kinds that no answer had: {missing:?}");
 }

@@ -1,14 +1,14 @@
-//! Judges the claims about the present state of nodes, links and clients.
+//! Judges the claims about the present state of nodes and clients.
 
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{MessageCard, NodeCard, RunningRequest};
-use raft_playground::protocol::view::{RoleMark, Tally};
-use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
+use raft_playground::protocol::view::{Peer, RoleMark, Slot, SlotKind, Tally};
+use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Time};
 
 use super::history::{slot_of, text_of};
 use super::judge::Judge;
 
-fn epoch_text(card: &NodeCard) -> String {
+pub(super) fn epoch_text(card: &NodeCard) -> String {
     card.node.epoch.as_ref().map_or(String::new(), |epoch| epoch.text.clone())
 }
 
@@ -36,19 +36,14 @@ impl Judge<'_> {
     }
 
     /// Whether the value `nodes` has some nodes, and all of them match.
-    fn all(&self, matches: impl Fn(&NodeCard) -> bool) -> bool {
+    pub(super) fn all(&self, matches: impl Fn(&NodeCard) -> bool) -> bool {
         !self.nodes("nodes").is_empty() && self.nodes("nodes").minus(self.those(matches)).is_empty()
-    }
-
-    pub(super) fn is_cut(&self, from: impl Into<Process>, to: impl Into<Process>) -> bool {
-        let ends = (from.into(), to.into());
-        self.view.links.iter().any(|link| link.cut && (link.from, link.to) == ends)
     }
 
     pub(super) fn reached_by(&self, node: &NodeCard) -> NodeSet {
         let responds = |card: &NodeCard| card.up && !card.paused;
         self.those(|card| {
-            responds(node) && responds(card) && !self.is_cut(node.id, card.id) && !self.is_cut(card.id, node.id)
+            responds(node) && responds(card) && !self.is_dead(node.id, card.id) && !self.is_dead(card.id, node.id)
         })
     }
 
@@ -99,12 +94,7 @@ impl Judge<'_> {
         Some(match self.claim.kind {
             "down" => self.all(|card| !card.up),
             "paused" => self.all(|card| card.paused),
-            "clocks-drift" => self.all(|card| card.drift.is_some()),
             "writing" => self.all(|card| card.unflushed > 0),
-            "not-started" => self.nodes("nodes").and(self.those(|_| true)).is_empty(),
-            "cut-off" => self.all(|card| self.is_cut(card.id, node().id) || self.is_cut(node().id, card.id)),
-            "links-cut" => self.all(|card| self.is_cut(node().id, card.id)),
-            "link-cut" => self.is_cut(self.get::<Process>("from"), self.get::<Process>("to")),
             "in-flight" => self
                 .message()
                 .is_some_and(|it| !it.held && it.arrives == self.get::<Time>("due") && it.kind == self.text("message")),
@@ -153,6 +143,20 @@ impl Judge<'_> {
                 (it.seq, it.since, it.attempts) == (self.number("seq"), self.get("since"), self.number("attempts"))
             }),
             "retry" => self.running().is_some_and(|it| it.retry == self.get::<Time>("due")),
+            "queued" | "dropped" => {
+                let has_arrived = |since: Time| {
+                    let ends = (self.get::<ClientId>("client").into(), node().id.into());
+                    self.history.arrived.iter().any(|(id, at)| (id.from, id.to) == ends && *at >= since)
+                };
+                let last = self.claim.values.get("last").map(|_| self.number("last"));
+                let is_in_log =
+                    self.answer.claims.iter().any(|claim| {
+                        claim.kind == "in-log" && claim.values.get("node") == self.claim.values.get("node")
+                    });
+                self.running().is_some_and(|it| has_arrived(it.since))
+                    && !is_in_log
+                    && last.is_none_or(|last| last == node().node.last_slot && last > node().node.committed)
+            }
             "in-log" => {
                 let is_proposed = node().is_leader() && node().node.quorums.is_empty();
                 let running = self.running().filter(|it| it.seq == self.number("seq"));
@@ -180,10 +184,30 @@ impl Judge<'_> {
         };
         Some(match self.claim.kind {
             "rule" => self.history.assumptions_hold(),
-            "note" => false,
-            "members-changing" => self.view.nodes.iter().any(|card| {
-                card.node.quorums.len() == 2
-                    && card.node.quorums.iter().all(|group| [self.nodes("old"), self.nodes("new")].contains(group))
+            "no-sessions" => self.has_option("sessions", "false"),
+            "not-refilled" => {
+                let is_counted = |peer: &Peer| (peer.node, peer.matched) == (node().id, self.number("matched"));
+                self.card("leader").node.peers.iter().any(is_counted) && node().node.last_slot < self.number("matched")
+            }
+            "members-changing" => {
+                let is_joint = |card: &NodeCard| {
+                    card.node.quorums.len() == 2
+                        && card.node.quorums.iter().all(|group| [self.nodes("old"), self.nodes("new")].contains(group))
+                };
+                // A leader of the past counts as a winner, too.
+                let winners = self.history.run.candidacies().into_iter().filter(|it| it.wins);
+                let mut winners = winners.map(|it| &self.view.nodes[it.node.index()]).filter(|card| !card.is_leader());
+                is_joint(node()) && (!self.claim.text.contains("each election") || winners.all(is_joint))
+            }
+            "change-not-committed" => {
+                self.history.assumptions_hold()
+                    && self.all(|card| voters(card) == self.nodes("voters") && card.node.quorums != node().node.quorums)
+                    && voters(node()) == self.nodes("own")
+                    && node().node.last_slot >= self.view.committed
+            }
+            "votes-unheard" => self.all(|card| {
+                (card.node.vote, term(card)) == (Some(node().id), self.number("term"))
+                    && self.tally().is_some_and(|tally| !tally.granted.contains(card.id))
             }),
             "leader-lacks-entry" => {
                 self.leads("node", "term")
@@ -204,10 +228,12 @@ impl Judge<'_> {
                     && majority == self.get::<bool>("majority")
             }
             "leader-without-majority" => {
-                let reached = self.reached_by(node()).and(voters(node()));
+                let (group, reached) = (self.nodes("voters"), self.nodes("reached"));
                 node().is_leader()
-                    && reached == self.nodes("reached")
-                    && node().node.quorums.iter().any(|voters| voters.and(reached).len() <= voters.len() / 2)
+                    && node().node.quorums.contains(&group)
+                    && reached == self.reached_by(node()).and(group)
+                    && reached.len() <= group.len() / 2
+                    && self.claim.text.contains("joint") == (node().node.quorums.len() == 2)
             }
             "leader-not-flushed" => node().is_leader() && node().node.durable < Some(self.number("slot")),
             "later-epoch" => {
@@ -215,10 +241,6 @@ impl Judge<'_> {
                     && node().up
                     && epoch_text(node()) == self.text("epoch")
                     && term(node()) > term(self.card("leader"))
-            }
-            "repair" => {
-                self.card("leader").is_leader()
-                    && voters(self.card("leader")).or(self.card("leader").node.learners).contains(node().id)
             }
             "voters-down" => {
                 let (voters, running) = (self.nodes("voters"), self.nodes("running"));
@@ -239,7 +261,21 @@ impl Judge<'_> {
             }
             "no-voter-runs" => self.has_no_leader() && self.those(Judge::has_main_timer).is_empty(),
             "removed-but-campaigning" => self.all(|card| {
-                Judge::has_main_timer(card) && newest().is_some_and(|newest| !voters(newest).contains(card.id))
+                let was_voter = self.history.known_voters.iter().any(|voters| voters.contains(card.id));
+                let has_change = || {
+                    let view = |slot| self.history.run.view_without_messages(Some(slot));
+                    let is_committed = |slot| {
+                        let is_it = |it: &Slot| it.committed && it.kind == SlotKind::Members;
+                        view(slot)
+                            .nodes
+                            .iter()
+                            .any(|card| card.node.first_slot > slot || slot_of(card, slot).is_some_and(is_it))
+                    };
+                    (1..=self.view.committed).rev().any(is_committed) || !self.history.assumptions_hold()
+                };
+                (!self.claim.text.contains("removed") || was_voter && has_change())
+                    && Judge::has_main_timer(card)
+                    && newest().is_some_and(|newest| !voters(newest).contains(card.id))
             }),
             "no-candidate" => self.those(|card| card.up && card.node.mark == RoleMark::Seeking).is_empty(),
             "campaigning" => self.tally().is_some_and(|it| {
@@ -250,7 +286,11 @@ impl Judge<'_> {
                     && self.number("term") == term(node()) + u64::from(pre)
             }),
             "rival-candidates" => {
+                let has_answer = |card: &NodeCard| {
+                    card.node.tally.as_ref().is_some_and(|it| !it.granted.or(it.refused).without(card.id).is_empty())
+                };
                 self.nodes("nodes").len() > 1
+                    && !self.those(has_answer).and(self.nodes("nodes")).is_empty()
                     && self.all(|card| card.node.role == "candidate" && term(card) == self.number("term"))
             }
             "held-for-transfer" => {
@@ -277,7 +317,7 @@ impl Judge<'_> {
             "back-pressure" => {
                 node().is_leader()
                     && node().node.committed < node().node.last_slot
-                    && self.option("uncommitted_bytes") == self.text("limit")
+                    && self.has_option("uncommitted_bytes", &self.text("limit"))
                     && self.number("bytes") > 0
             }
             "preparing" => {
@@ -320,6 +360,12 @@ impl Judge<'_> {
             }
             _ => return None,
         })
+    }
+
+    /// Whether the cluster or one of its nodes has this value.
+    fn has_option(&self, name: &str, value: &str) -> bool {
+        let option = self.history.run.options().into_iter().find(|option| option.name == name).expect("an option");
+        option.value == value || option.node_values.split(", ").any(|own| own.ends_with(&format!(" {value}")))
     }
 
     pub(super) fn option(&self, name: &str) -> String {

@@ -1,17 +1,24 @@
 //! Judges the claims about earlier events and about stretches of time.
 
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::playground::view::View;
-use raft_playground::types::{MessageId, NodeId, Process, Span, Spread, Time};
+use raft_playground::protocol::view::Landmark;
+use raft_playground::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};
 
-use super::history::text_of;
+use super::history::{Application, Attempt, Start, text_of};
 use super::judge::Judge;
 use super::states::voters;
 
-const STARTS: &[&str] = &["election-started", "prepare-sent"];
-const WINS: &[&str] = &["elected", "ballot-won"];
-const REFUSALS: &[&str] =
-    &["vote-refused", "stale-append", "log-mismatch", "busy", "request-held", "ballot-rejected", "slot-failed"];
+const REFUSALS: &[&str] = &[
+    "vote-refused",
+    "stale-append",
+    "log-mismatch",
+    "busy",
+    "request-held",
+    "ballot-rejected",
+    "slot-failed",
+    "admin-command-refused",
+    "invalid-message",
+];
 
 fn sum(a: Spread, b: Spread) -> Spread {
     Spread { min: Span(a.min.0 + b.min.0), max: Span(a.max.0 + b.max.0) }
@@ -45,14 +52,23 @@ impl Judge<'_> {
         self.events(kinds).filter(|event| span.contains(&event.line.at) && matches(event)).count() as u64
     }
 
+    /// How many attempts to lead that match were started and won between `since` and `until`.
+    fn count_attempts(&self, matches: impl Fn(&Attempt) -> bool) -> (u64, u64) {
+        let span = self.get::<Time>("since")..=self.get("until");
+        let all = || self.history.attempts.iter().filter(|it| span.contains(&it.at) && matches(it));
+        (all().filter(|it| !it.is_won).count() as u64, all().filter(|it| it.is_won).count() as u64)
+    }
+
+    /// What was last carried out in a slot.
+    fn application(&self, slot: u64) -> Option<&Application> {
+        self.history.applications.iter().rfind(|it| it.slot == slot)
+    }
+
     pub(super) fn judge_past(&self) -> Option<bool> {
         let at = || self.get::<Time>("at");
         let id = || self.get::<MessageId>("id");
-        let was_applied = |step: &str| {
-            self.history
-                .steps
-                .iter()
-                .any(|(when, own)| own == step && self.claim.values.get("at").is_none_or(|_| *when == at()))
+        let happened = |kinds: &[&str], matches: &dyn Fn(&LoggedEvent) -> bool| {
+            self.events_of("node", kinds).any(|event| event.line.at == at() && matches(event))
         };
         let last_answer = || {
             self.events_of("client", &["request-sent", "request-throttled", "request-redirected", "request-rejected"])
@@ -60,14 +76,8 @@ impl Judge<'_> {
         };
         // The commands that changed the key, by their slots.
         let changes = || {
-            let applied = self.events(&["entry-applied", "slot-applied"]).filter(|event| {
-                let result = text_of(event, "result");
-                let words: Vec<&str> = result.split([' ', '"']).filter(|word| !word.is_empty()).collect();
-                matches!(words[..], ["PUT" | "DELETE", key, .., "OK"] if key == self.text("key"))
-            });
-            let slots = applied
-                .map(|event| (text_of(event, "index") + &text_of(event, "slot")).parse::<u64>().expect("a slot"));
-            slots.filter(|slot| *slot < self.number("before")).max()
+            let changes = |it: &Application| it.verb != "get" && it.is_ok && it.key == self.text("key");
+            (1..self.number("before")).rev().find(|slot| self.application(*slot).is_some_and(changes))
         };
         Some(match self.claim.kind {
             "event" => self
@@ -78,14 +88,30 @@ impl Judge<'_> {
             "unexamined" => self.view.steps > 20_000,
             "no-refusal" => self.events_of("node", REFUSALS).next().is_none() || self.view.steps > 20_000,
             "last-elected" => {
-                self.events(WINS).next_back().is_some_and(|event| event.line.who == Some(self.get("node")))
+                let last = self.history.events.iter().rfind(|(_, it)| it.line.event.landmark == Some(Landmark::Leader));
+                last.is_some_and(|(_, event)| event.line.who == Some(self.get("node")))
             }
             "message-sent" => id().copy > 0 || self.history.sent.get(&id()) == Some(&at()),
             "message-arrived" => self.history.arrived.get(&id()) == Some(&at()),
             "message-lost" => self.history.lost.get(&id()) == Some(&at()),
-            "answer-ignored" => self.history.arrived.get(&id()).is_some_and(|arrived| {
-                self.events_of("client", &["request-sent"]).next_back().is_some_and(|last| last.line.at <= *arrived)
-            }),
+            "answer-ignored" | "refusal-ignored" => {
+                let (last, arrived) =
+                    (self.events_of("client", &["request-sent"]).next_back()?, self.history.arrived.get(&id())?);
+                let asked = text_of(last, "to");
+                let is_true = match self.claim.kind {
+                    "answer-ignored" => {
+                        text_of(last, "attempt") != "1"
+                            || self.view.clients[self.get::<ClientId>("client").index()].answered > 0
+                    }
+                    _ => asked == self.text("asked") && asked != id().from.to_string(),
+                };
+                last.line.at <= *arrived && is_true
+            }
+            "unanswered" => {
+                let (node, client): (Process, Process) = (self.get("node"), self.get("client"));
+                self.history.arrived.iter().any(|(id, when)| (id.from, id.to, *when) == (client, node, at()))
+                    && self.history.sent.iter().all(|(id, when)| (id.from, id.to) != (node, client) || *when <= at())
+            }
             "abandoned" => {
                 let (from, to): (Process, Process) = (self.get("node"), self.get("client"));
                 let asked = self.events_of("client", &["request-sent"]).next_back()?.line.at;
@@ -100,42 +126,65 @@ impl Judge<'_> {
             "turned-away" => {
                 last_answer().is_some_and(|event| ["request-redirected", "request-rejected"].contains(&event.kind))
             }
-            "applied" | "read-from-store" => {
-                let kinds: &[&str] =
-                    if self.claim.kind == "applied" { &["entry-applied", "slot-applied"] } else { &["read-answered"] };
-                self.events_of("node", kinds).any(|event| {
-                    event.line.at == at() && text_of(event, "index") + &text_of(event, "slot") == self.text("slot")
-                })
+            "applied" => {
+                let own = (at(), self.get("node"), self.number("slot"));
+                self.history.applications.iter().any(|it| (it.at, it.node, it.slot) == own)
             }
+            "applied-twice" => {
+                let again =
+                    self.answer.claims.iter().find(|claim| ["applied", "read-from-store"].contains(&claim.kind))?;
+                let again: u64 = again.values.get("slot")?.to_string().parse().ok()?;
+                let ran = |slot| self.history.applications.iter().filter(move |it| it.slot == slot);
+                let is_repeated =
+                    |first: &Application| ran(again).any(|it| (&it.verb, &it.key) == (&first.verb, &first.key));
+                self.number("slot") < again && ran(self.number("slot")).any(is_repeated)
+            }
+            "read-from-store" => happened(&["read-answered"], &|event| text_of(event, "index") == self.text("slot")),
+            "read-by-lease" => happened(&["read-answered"], &|event| text_of(event, "how") == "lease"),
+            "answer-broke-guarantee" => self.view.violation.as_ref().is_some_and(|broken| {
+                let mut answers = self.events_of("client", &["request-answered"]);
+                broken.invariant == self.text("invariant")
+                    && broken.text.contains(&self.text("client"))
+                    && answers.any(|event| event.line.at >= broken.at)
+            }),
             "last-change" => changes() == Some(self.number("slot")),
             "no-change" => changes().is_none(),
-            "data-lost" => self.get::<bool>("wiped") && was_applied(&format!("wipe {}", self.text("node"))),
-            "cluster-forced" => was_applied(&format!("tell {} force-new-cluster", self.text("node"))),
-            "unsafe-option" => was_applied(&format!("set {} {}", self.text("option"), self.text("value"))),
-            // These runs start with empty disks.
-            "impossible-start" => false,
+            "data-lost" => happened(&[if self.get("wiped") { "disk-wiped" } else { "disk-restored" }], &|_| true),
+            "cluster-forced" => {
+                happened(&["admin-command-received"], &|event| text_of(event, "command") == "force-new-cluster")
+            }
+            "unsafe-option" => {
+                let (name, value) = (self.text("option"), self.text("value"));
+                self.events(&["option-set"]).any(|it| text_of(it, "option") == name && text_of(it, "value") == value)
+                    || self.history.run.options().iter().any(|it| it.name == name && it.initial == value)
+            }
+            "impossible-start" => self.history.is_breached && !self.history.run.settings().environment.given.is_empty(),
             "no-guarantee" => !self.history.assumptions_hold(),
             _ => return None,
         })
     }
 
-    /// How a node came to start an election in this step while another one led.
-    fn challenge(&self, steps: u64, node: NodeId, view: &View) -> Option<&'static str> {
+    /// How a node came to start an election, if it was told to or the latest leader still led.
+    fn challenge(&self, Start { steps, node, view, latest_led, known_voters }: &Start) -> Option<&'static str> {
+        let mut events = self.history.events.iter().filter(|(own, _)| own == steps);
+        if events.any(|(_, event)| {
+            event.kind == "timer-triggered" || ["transfer", "operator"].contains(&&text_of(event, "why")[..])
+        }) {
+            return Some("told");
+        }
         // The only voter of a cluster has won its election already.
-        let leaders = view.nodes.iter().filter(|card| card.is_leader() && card.id != node);
+        let leaders = view.nodes.iter().filter(|card| card.is_leader() && card.id != *node);
         let leader = leaders.max_by_key(|card| card.node.epoch.as_ref().map(|epoch| epoch.number))?;
-        let mut events = self.history.events.iter().filter(|(own, _)| *own == steps);
+        let is_cut =
+            view.links.iter().any(|link| link.cut && (link.from, link.to) == (leader.id.into(), (*node).into()));
         Some(match () {
-            () if !voters(leader).is_empty() && !voters(leader).contains(node) => "removed",
-            () if events.any(|(_, event)| {
-                event.kind == "timer-triggered" || ["transfer", "operator"].contains(&&text_of(event, "why")[..])
-            }) =>
+            () if leader.node.epoch.as_ref()?.number < *latest_led => return None,
+            () if !voters(leader).is_empty()
+                && known_voters[leader.id.index()].minus(voters(leader)).contains(*node) =>
             {
-                "told"
+                "removed"
             }
-            () if view.links.iter().any(|link| link.cut && (link.from, link.to) == (leader.id.into(), node.into())) => {
-                "cut-off"
-            }
+            () if is_cut => "cut-off",
             () if leader.paused => "leader-paused",
             () => "unheard",
         })
@@ -151,37 +200,15 @@ impl Judge<'_> {
         let timeout = || Some(spread("timeout")).filter(|timeout| timeout.to_string() == self.option("election"));
         Some(match self.claim.kind {
             "no-elections" => {
-                let last = self.events(&[STARTS, WINS].concat()).next_back().map(|event| event.line.at);
+                let last = self.history.attempts.last().map(|attempt| attempt.at);
                 last == self.claim.values.get("since").map(|_| self.get("since")) || self.view.steps > 20_000
             }
-            "elections-counted" => {
-                (self.count(STARTS, |_| true), self.count(WINS, |_| true))
-                    == (self.number("started"), self.number("won"))
-            }
-            "most-elections" => {
-                let is_own = |event: &LoggedEvent| event.line.who == Some(self.get("node"));
-                (self.count(STARTS, is_own), self.count(WINS, is_own)) == (self.number("count"), 0)
-            }
+            "elections-counted" => self.count_attempts(|_| true) == (self.number("started"), self.number("won")),
+            "most-elections" => self.count_attempts(|it| it.node == self.get("node")) == (self.number("count"), 0),
             "leaders-gone" if self.get("crashed") => {
-                // A leader is a node whose last change of role was an election that it won.
-                let roles = [
-                    "elected",
-                    "ballot-won",
-                    "stepped-down",
-                    "quorum-lost",
-                    "leader-retired",
-                    "ballot-abandoned",
-                    "ballot-preempted",
-                    "crashed",
-                    "write-torn",
-                ];
-                let led = |crash: &LoggedEvent| {
-                    let mut before = self
-                        .events(&roles)
-                        .filter(|event| event.line.who == crash.line.who && event.line.number < crash.line.number);
-                    before.next_back().is_some_and(|event| WINS.contains(&event.kind))
-                };
-                self.count(&["crashed", "write-torn"], led) == self.number("count")
+                let (since, last) = (self.get::<Time>("since"), self.history.attempts.last()?.steps);
+                let crashes = self.history.leader_crashes.iter().filter(|(steps, at)| *at >= since && *steps < last);
+                crashes.count() as u64 == self.number("count")
             }
             "leaders-gone" => self.count(&["quorum-lost", "ballot-abandoned"], |_| true) == self.number("count"),
             "messages-lost" => {
@@ -190,16 +217,14 @@ impl Judge<'_> {
             "challenges" => {
                 let own = self
                     .history
-                    .elections
+                    .starts
                     .iter()
-                    .filter(|(_, node, view)| *node == self.get("node") && view.now >= self.get("since"));
-                own.filter(|(steps, node, view)| self.challenge(*steps, *node, view) == Some(&self.text("why"))).count()
-                    as u64
+                    .filter(|it| it.node == self.get("node") && it.view.now >= self.get("since"));
+                own.filter(|start| self.challenge(start) == Some(&self.text("why"))).count() as u64
                     == self.number("count")
             }
             "timeout-too-short" => spread("total").min > timeout()?.max,
             "timeout-tight" => spread("total").max >= timeout()?.min,
-            "timeout-sufficient" => spread("total").max < timeout()?.min,
             "timeouts-too-similar" => {
                 let totals = self
                     .answer
@@ -222,24 +247,12 @@ impl Judge<'_> {
                     self.get::<Span>("heartbeat").0 + longest.0 >= timeout()?.min.0
                 }
             }
-            "option-helps" => match self.claim.values.get("value") {
-                Some(_) => spread("value").max > self.option("election").parse::<Spread>().ok()?.min,
-                None => self.option(&self.text("option")) == "false",
-            },
-            "votes-too-late" => {
-                let (node, timeout): (NodeId, Spread) = (self.get("node"), self.option("election").parse().ok()?);
-                self.history.on_branch(|run| {
-                    run.apply(&format!("timeout {node}")).is_ok()
-                        && run.advance(timeout.max).is_ok()
-                        && !run.view(None).nodes[node.index()].is_leader()
-                })
-            }
             "election-duration" => {
                 let (node, total): (NodeId, Spread) = (self.get("node"), spread("total"));
                 let parts = (
-                    self.history.write_time(node),
+                    self.history.write_time(node).unwrap_or(spread("own_write")),
                     sum(self.latency("node", "voter"), self.latency("voter", "node")),
-                    self.history.write_time(self.get("voter")),
+                    self.history.write_time(self.get("voter")).unwrap_or(spread("voter_write")),
                 );
                 let adds_up = parts == (spread("own_write"), spread("round_trip"), spread("voter_write"))
                     && total == sum(parts.0, sum(parts.1, parts.2));

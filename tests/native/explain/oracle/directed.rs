@@ -1,0 +1,82 @@
+//! Situations that random faults seldom bring about. The questions are asked at the end of each script.
+
+/// The settings and the script. In a script, `;` separates the lines.
+pub(super) const SITUATIONS: &[(&str, &str)] = &[
+    ("num_nodes=3", "timeout n2; at 100ms cut n2->n1; cut n3->n1; at 2s"),
+    ("num_nodes=3", "loss all 100%; put c1 k v; at 1s"),
+    ("num_nodes=3", "timeout n2; at 100ms loss n1->n2 100%; loss n3--n2 30%; put c1 k v to n2; at 200ms"),
+    ("num_nodes=3", "disk all 250ms; at 2s"),
+    ("num_nodes=3 election=150ms", "at 1s"),
+    ("num_nodes=6", "crash n5; crash n6; timeout n1; timeout n3"),
+    ("num_nodes=4", "timeout n1; timeout n2; deliver n1->n3; deliver n3->n1"),
+    ("num_nodes=3", "timeout n2; deliver n2->n1; deliver n2->n3; crash n3; restart n3; pause n3"),
+    ("num_nodes=3", "timeout n2; at 100ms pause n2; at 500ms"),
+    ("num_nodes=4", "timeout n1; at 100ms isolate n4; tell n1 remove n4; at 300ms crash n1"),
+    ("num_nodes=3", "timeout n2; at 100ms isolate n2; tell n2 remove n1; crash n2"),
+    ("num_nodes=3", "timeout n2; at 100ms start n4; start n5; isolate n2; tell n2 members n2 n4 n5; crash n2"),
+    ("num_nodes=3", "timeout n2; at 100ms start n4; start n5; isolate n2; tell n2 members n2 n4 n5; at 150ms"),
+    ("num_nodes=3", "start n4; crash n1; crash n2; crash n3"),
+    (
+        "num_nodes=4",
+        "timeout n2; at 100ms cut n2->n1; put c1 k v to n2; when answered c1 1 cut n2--n3; cut n2--n4; cut n3--n4; \
+         crash n2; heal n2->n1; restart n2",
+    ),
+    ("num_nodes=3", "timeout n2; at 100ms crash n1; tell n2 transfer n1; put c1 k v to n2; at 160ms"),
+    ("num_nodes=3 reads=follower", "timeout n2; at 100ms cut n1->n2; get c1 k to n1; at 160ms"),
+    (
+        "num_nodes=3 reads=follower",
+        "timeout n2; at 100ms cut n2->n1; put c2 k v to n2; at 200ms heal; get c1 k to n1; at 275ms",
+    ),
+    ("num_nodes=3 reads=index", "timeout n2; when leader n2 isolate n2; get c1 k to n2; at 150ms"),
+    ("num_nodes=3 reads=index", "timeout n2; at 100ms isolate n2; get c1 k to n2; at 150ms"),
+    (
+        "num_nodes=3 forwarding=true uncommitted_bytes=1",
+        "timeout n3; at 100ms cut n1--n3; disk n2 2s; put c1 k v to n3; at 130ms put c2 j w to n2; at 220ms",
+    ),
+    (
+        "num_nodes=3 sessions=false",
+        "timeout n2; at 100ms cut n2->c1; put c1 k v to n2; at 300ms heal; when answered c1 1 expect answered c1 1",
+    ),
+    (
+        "num_nodes=3 reads=lease withhold_votes=true election=300ms..320ms",
+        "latency all 2ms; drift n2 -50%; timeout n2; at 50ms put c1 k v to n2; at 300ms isolate n2; \
+         when two leaders delete c1 k to leader; when answered c1 2 get c2 k to n2; when answered c2 1 expect violation fresh-reads",
+    ),
+    (
+        "num_nodes=3",
+        "timeout n2; at 100ms put c1 k v to n2; at 300ms crash n1; wipe n1; restart n1; at 400ms expect violation progress",
+    ),
+    ("num_nodes=3", "timeout n2; at 100ms crash n1; crash n2; crash n3; wipe n1; wipe n2; wipe n3"),
+    ("num_nodes=3", "timeout n2; at 100ms tell n1 force-new-cluster"),
+    ("num_nodes=3", "set own_term_only false"),
+    (
+        "num_nodes=3 uncommitted_bytes=1",
+        "latency all 10ms; timeout n2; at 100ms isolate n2; put c1 k v to n2; at 120ms put c2 j w to n2; at 145ms",
+    ),
+    ("num_nodes=2", "timeout n2; at 100ms pause n1; put c1 k v to n1; at 450ms crash n2; resume n1; at 500ms"),
+    // More steps than an answer examines.
+    ("num_nodes=3 heartbeat=1ms", "timeout n2; at 100ms put c1 k v to n2; at 5s"),
+    ("protocol=multi_paxos", "at 800ms cut n2->n4; cut n3->n4; cut n4->n1; put c1 k v to n4; at 900ms"),
+    ("protocol=multi_paxos", "at 800ms crash n1; crash n2; put c1 k v to n4; when answered c1 1 crash n4"),
+    (
+        "protocol=multi_paxos",
+        "latency all 5ms; at 800ms isolate n4; put c1 k v to n4; at 815ms heal; put c2 j w to n4; at 835ms",
+    ),
+    (
+        "protocol=multi_paxos num_leaders=2",
+        "latency all 5ms; at 800ms isolate n4; put c1 k v to n4; timeout n5; at 820ms put c2 j w to n5; \
+         when committed 1 heal n5->n4; deliver n5->n4 Commit",
+    ),
+    ("protocol=multi_paxos", "isolate n4; at 1s"),
+    ("protocol=two_phase_commit num_nodes=3", "put c1 k v to n1; when last n2 = 1 crash n1; at 1s"),
+    ("protocol=two_phase_commit num_nodes=3", "cut n3->n1; put c1 k v to n1; at 50ms put c2 j w to n1; at 150ms"),
+    ("protocol=two_phase_commit num_nodes=3", "crash n3; put c1 k v to n1; at 280ms"),
+    (
+        "protocol=viewstamped num_nodes=3",
+        "at 100ms isolate n1; cut c1--n2; cut c1--n3; put c1 k old to n1; when leader n2 put c2 j new to n2; at 3s",
+    ),
+];
+
+/// Two logs with different entries of the same term.
+pub(super) const IMPOSSIBLE_START: &str = "num_nodes = 3\nscript = 'expect violation log-matching'\n\
+    [given.n1]\nterm = 1\nlog = '1 put k v'\n[given.n2]\nterm = 1\nlog = '1 put k w'\n";
