@@ -83,6 +83,7 @@ export const claims = {
   setting: ({ node }) => `${node ? '{node}' : 'Der Cluster'} hat die Einstellung \`{option} = {value}\`.`,
   'drift-beyond-bound': 'Die Uhr von {node} weicht um {drift} ab, mehr als `drift_bound` mit {bound} erlaubt.',
   'step-taken': 'Der Schritt `{step}` wird ausgeführt.',
+  'read-chosen': '{client} liest mit `by {read}`.',
 
   // Nodes and links.
   down: (values) => `${are(values)} abgestürzt.`,
