@@ -39,7 +39,7 @@ test('the causes follow the scene and lead to their events, and the last rule st
   await expectAccessible(page, { include: '.stage-side' });
   // A crash fires no rule.
   await page.locator('.action-bar').getByRole('button', { name: 'Next' }).click();
-  await expect(verdict).toContainText('No server');
+  await expect(verdict).toContainText('n1 crashes; in a replay without that, n1 leads');
   await expect(lit(page)).toContainText('Append the entries that I lack');
   await page.locator('[data-key^="entry n3 1"]').click();
   await expect(verdict).toContainText('Entry 1 is committed');

@@ -88,7 +88,6 @@ export const claims = {
   // Nodes and links.
   down: (values) => `${are(values)} abgestürzt.`,
   paused: (values) => `${are(values)} angehalten.`,
-  'not-started': (values) => `${are(values)} noch nicht gestartet.`,
   'cut-off': (values) => `${are(values)} von {node} abgeschnitten.`,
   'links-cut': '{node} erreicht {nodes} nicht.',
   'incoming-links-cut': (values) =>
@@ -227,6 +226,7 @@ export const claims = {
   'in-log': '{node} hat die Anfrage als Eintrag {slot}.',
   applied: 'Sie ist Eintrag {slot}, den {node} bei {at} ausgeführt hat.',
   queued: ({ last }) => `{node} hat die Anfrage${last === undefined ? '' : ' hinter Eintrag {last}'} eingereiht.`,
+  dropped: '{node} hat die Anfrage bekommen und verworfen.',
   unanswered: ({ logged }) =>
     `{node} hat die Anfrage bei {at} bekommen und nicht geantwortet${logged ? '' : ', und kein laufender Server hat sie im Log'}.`,
   'refusal-ignored':
