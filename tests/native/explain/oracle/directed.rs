@@ -54,6 +54,12 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
         "latency all 10ms; timeout n2; at 100ms isolate n2; put c1 k v to n2; at 120ms put c2 j w to n2; at 145ms",
     ),
     ("num_nodes=2", "timeout n2; at 100ms pause n1; put c1 k v to n1; at 450ms crash n2; resume n1; at 500ms"),
+    ("num_nodes=3", "set heartbeat 400ms; at 1900ms"),
+    ("num_nodes=3", "loss all 60%; at 4s"),
+    ("num_nodes=3", "timeout n2; at 100ms disk n2 1s; put c1 k v to n2; at 130ms"),
+    ("num_nodes=3", "timeout n2; at 100ms isolate n2; put c1 k v to n2; timeout n1; at 250ms"),
+    ("num_nodes=3", "timeout n2; at 100ms isolate n2; put c1 k v to n2; timeout n1; when leader n1 isolate n1"),
+    ("num_nodes=3 noop=false", "timeout n2; at 100ms isolate n2; put c1 k v to n2; timeout n1; at 200ms"),
     // More steps than an answer examines.
     ("num_nodes=3 heartbeat=1ms", "timeout n2; at 100ms put c1 k v to n2; at 5s"),
     ("protocol=multi_paxos", "at 800ms cut n2->n4; cut n3->n4; cut n4->n1; put c1 k v to n4; at 900ms"),
@@ -67,6 +73,7 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
         "latency all 5ms; at 800ms isolate n4; put c1 k v to n4; timeout n5; at 820ms put c2 j w to n5; \
          when committed 1 heal n5->n4; deliver n5->n4 Commit",
     ),
+    ("protocol=multi_paxos num_leaders=2", "at 800ms crash n4"),
     ("protocol=multi_paxos", "isolate n4; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "put c1 k v to n1; when last n2 = 1 crash n1; at 1s"),
     ("protocol=two_phase_commit num_nodes=3", "cut n3->n1; put c1 k v to n1; at 50ms put c2 j w to n1; at 150ms"),
