@@ -307,12 +307,13 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
             _ => true,
         };
         if !is_durable {
-            let (kind, label) = (message.kind(), message.view().label);
-            let why = Contradiction::new(format_args!(
-                "{me} sends {to} a message that does not match its disk: {kind} {label}"
-            ));
+            // Not every message has a label.
+            let told = format!("{} {}", message.kind(), message.view().label);
+            let told = told.trim_end();
+            let why =
+                Contradiction::new(format_args!("{me} sends {to} a message that does not match its disk: {told}"));
             let why = why.has(me, slot_of(message), format_args!("on disk: promised {}", disk.promised));
-            found = Err(why.has(to, 0, format_args!("is sent {kind} {label}")));
+            found = Err(why.has(to, 0, format_args!("is sent {told}")));
         }
     });
     found

@@ -248,14 +248,15 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> Che
             _ => true,
         };
         if !is_durable {
-            let (kind, label) = (message.kind(), message.view().label);
-            let why = Contradiction::new(format_args!(
-                "{me} sends {to} a message that does not match its disk: {kind} {label}"
-            ));
+            // Not every message has a label.
+            let told = format!("{} {}", message.kind(), message.view().label);
+            let told = told.trim_end();
+            let why =
+                Contradiction::new(format_args!("{me} sends {to} a message that does not match its disk: {told}"));
             let (term, last) = (disk.term, disk.log.last_index());
             let vote = disk.vote.map_or("no vote".to_string(), |id| format!("voted for {id}"));
             let why = why.has(me, 0, format_args!("on disk: term {term}, {vote}, last entry {last}"));
-            found = Err(why.has(to, 0, format_args!("is sent {kind} {label}")));
+            found = Err(why.has(to, 0, format_args!("is sent {told}")));
         }
     });
     found
