@@ -47,9 +47,11 @@ export function electionLines(claims, { tag, translate }) {
   const say = (/** @type {AnswerClaim} */ claim) => translate(claim.text, [claim]);
   const lines = claims.flatMap((claim, at) => {
     if (!(claim.kind in OUTCOMES)) return [];
-    const reason = claim.kind.startsWith('would-') ? claims[at + 1] : claim;
+    const { slow, lossy } = claim.values;
+    // A win that depends on a condition is told with that condition.
+    const reason = claim.kind.startsWith('would-') && !slow && !lossy ? claims[at + 1] : claim;
     const hasReason = reason === claim || (reason && !(reason.kind in OUTCOMES));
-    const verdict = lectureTexts(tag).questions[OUTCOMES[claim.kind] ? 'yes' : 'no'];
+    const verdict = lectureTexts(tag).questions[OUTCOMES[claim.kind] && !slow ? 'yes' : 'no'];
     const others = claims
       .filter((each) => each !== reason && each.kind === 'would-refuse' && each.values.node === claim.values.node)
       .map(({ values }) => String(values.who));

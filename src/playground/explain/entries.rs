@@ -131,7 +131,7 @@ impl Explainer<'_> {
                 if self.words.main_timer.is_some() && !self.add_future(node, entry, Fate::Overwritten) {
                     self.say(claim!(
                         "no-overwrite-found"(slot, node),
-                        "No schedule that overwrites it was found. The search is not complete, so that is no guarantee."
+                        "No schedule that overwrites it was found, which is no guarantee: the search is not complete."
                     ));
                 }
                 self.add_future(node, entry, Fate::Committed);

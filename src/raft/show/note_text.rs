@@ -123,7 +123,7 @@ impl DescribeNote for Note {
                 };
                 let text = sentence!(
                     "transfer-aborted"(target, held),
-                    "stays leader{}: it has not heard in time that {target} has taken over",
+                    "stays leader{}: it has not heard that {target} has taken over",
                     with
                 );
                 (Key, "dissertation §3.10", text)

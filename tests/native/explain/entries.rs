@@ -158,7 +158,7 @@ fn without_a_schedule_the_answer_promises_nothing() {
         "num_nodes=3",
         "timeout n1\nsettle\nput c1 k v to n1\ndeliver c1->n1\ndeliver n1->n2\ndeliver n1->n3",
     );
-    assert_says(&ask(&run, "entry 2"), &["is not committed.", "No schedule that overwrites it was found."]);
+    assert_says(&ask(&run, "entry 2"), &["is not committed.", "No schedule that overwrites it was found, which is no"]);
 }
 
 #[test]

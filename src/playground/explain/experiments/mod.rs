@@ -79,8 +79,9 @@ impl Explainer<'_> {
         let recorded = |steps: &u64| self.record.events.binary_search_by_key(steps, |event| event.steps).ok();
         let events: Vec<usize> = fault_steps.iter().filter_map(recorded).collect();
         self.events.extend(events);
-        // Without a cause, the answer first says what is the case.
-        let place = if has_cause { 0 } else { self.claims.len().min(1) };
+        // Unless something lasts or has a cause, the answer first says what is the case.
+        let leads = has_cause || claims.iter().any(|claim| claim.kind == "persists");
+        let place = if leads { 0 } else { self.claims.len().min(1) };
         // A cause means little to a reader who does not know yet which guarantee is broken.
         let broken = self.claims.iter().position(|claim| claim.kind == "violation").filter(|_| has_cause);
         let broken = broken.map(|index| self.claims.remove(index));

@@ -87,13 +87,9 @@ impl<'a> Report<'a> {
         let (causes, agreement) = (clauses(&told), agreement(finding));
         let sentence = if aim.1.is_some() {
             let steps = || faults.iter().flat_map(|fault| &fault.undo.steps).map(|(_, step)| step);
+            let script = Vec::from_iter(steps().map(ToString::to_string)).join(", ");
             claim!(
-                "cause-undone"(
-                    steps = Vec::from_iter(steps().map(ToString::to_string)).join(", "),
-                    agreed,
-                    failing,
-                    schedules
-                ),
+                "cause-undone"(steps = script, agreed, failing, schedules),
                 "{}; after {}, {why} ({}).",
                 causes,
                 listed(steps().map(|step| format!("`{step}`"))),

@@ -197,17 +197,13 @@ const NO_CAUSE: &[Case] = &[
         "given.n1.members=n2 given.n2.members=n3 given.n3.members=n1",
         "at 1s",
         "leader",
-        &[
-            "No running node is a voter",
-            "In a copy that runs on unchanged, no node",
-            "No cause was found: there is no fault",
-        ],
+        &["In a copy that runs on unchanged, no node", "No cause was found: there is no fault"],
     ),
     (
         "given.n1.members=n2 given.n2.members=n3 given.n3.members=n1",
         "pause n1; cut n2->n3; at 1s",
         "leader",
-        &["", "In a copy", "No cause was found: undoing 2 faults and unusual settings"],
+        &["In a copy", "No cause was found: undoing 2 faults and unusual settings"],
     ),
 ];
 
