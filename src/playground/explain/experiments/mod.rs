@@ -83,7 +83,7 @@ impl Explainer<'_> {
         let leads = has_cause || claims.iter().any(|claim| claim.kind == "persists");
         let place = if leads { 0 } else { self.claims.len().min(1) };
         // A cause means little to a reader who does not know yet which guarantee is broken.
-        let broken = self.claims.iter().position(|claim| claim.kind == "violation").filter(|_| has_cause);
+        let broken = self.broken_guarantee().filter(|_| has_cause);
         let broken = broken.map(|index| self.claims.remove(index));
         self.claims.splice(place..place, claims);
         broken.into_iter().for_each(|broken| self.claims.insert(1, broken));

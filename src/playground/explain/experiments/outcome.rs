@@ -44,8 +44,7 @@ impl Explainer<'_> {
     pub(super) fn outcomes(&self, asked: Asked, present: &dyn Specimen) -> Vec<Outcome> {
         let has_leader = !self.leaders().is_empty();
         let outcomes = match asked {
-            // The answer about a request has this claim if the request broke the guarantee.
-            _ if self.has_claim("violation") => [self.violation(), None],
+            _ if self.broken_guarantee().is_some() => [self.violation(), None],
             Asked::Changes => [self.leadership(true), self.service(present)],
             Asked::About(Question::Leader) => [self.leadership(self.has_recent_changes()), self.service(present)],
             Asked::About(Question::Elections) => [self.leadership(false).map(only_if_lasting), None],
@@ -58,6 +57,11 @@ impl Explainer<'_> {
             Asked::About(_) => [None, None],
         };
         outcomes.into_iter().flatten().collect()
+    }
+
+    /// The index of the claim that a guarantee is broken, or that the answer to a request has broken one.
+    pub(super) fn broken_guarantee(&self) -> Option<usize> {
+        self.claims.iter().position(|claim| matches!(claim.kind, "violation" | "answer-broke-guarantee"))
     }
 
     fn has_claim(&self, kind: &str) -> bool {

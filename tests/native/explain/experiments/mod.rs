@@ -156,6 +156,13 @@ const LAGS: &[Case] = &[
     ),
 ];
 
+/// A leader with a slow clock answers a read by its lease.
+const LEASE: (&str, &str) = (
+    "reads=lease withhold_votes=true overwrite=true network.latency=1ms election=150ms..200ms",
+    "timeout n1; at 100ms put c1 a old to n1; at 250ms drift n1 -50%; at 410ms isolate n1; \
+         when two leaders put c1 a new to leader; when answered c1 2 get c2 a to n1; when answered c2 1",
+);
+
 const VIOLATIONS: &[Case] = &[
     // The cut is no cause: a follower that is not cut off lags, too.
     (
@@ -171,10 +178,10 @@ const VIOLATIONS: &[Case] = &[
         "violation",
         &["The bug", "The guarantee", "At 0ms the network splits"],
     ),
+    (LEASE.0, LEASE.1, "client c2", &["At 250ms the clock of n1 runs 50% slow", "This answer broke the guarantee"]),
     (
-        "reads=lease withhold_votes=true overwrite=true network.latency=1ms election=150ms..200ms",
-        "timeout n1; at 100ms put c1 a old to n1; at 250ms drift n1 -50%; at 410ms isolate n1; \
-         when two leaders put c1 a new to leader; when answered c1 2 get c2 a to n1; when answered c2 1",
+        LEASE.0,
+        LEASE.1,
         "violation",
         &[
             "At 250ms the clock of n1 runs 50% slow, beyond the `drift_bound` of 5%; in a replay",
