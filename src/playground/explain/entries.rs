@@ -134,8 +134,6 @@ impl Explainer<'_> {
                         "No schedule that overwrites it was found, which is no guarantee: the search is not complete."
                     ));
                 }
-                self.add_future(node, entry, Fate::Committed);
-                self.add_other_entries(node, entry);
             }
             None => self.say(claim!("no-entry"(slot), "No node has {} {slot}.", noun)),
         }
@@ -145,6 +143,11 @@ impl Explainer<'_> {
                 meant.map(|(holder, _)| holder.id).filter(|_| noun != "slot").or(of.map(|card| card.id)),
                 slot,
             );
+        }
+        // These come after the reason, which must be among the first sentences.
+        if let Some((holder, entry)) = meant {
+            self.add_future(holder.id, entry, Fate::Committed);
+            self.add_other_entries(holder.id, entry);
         }
         self.add_breaches();
     }

@@ -63,7 +63,9 @@ impl Explainer<'_> {
             _ => "a ",
         };
         self.say(match &epoch[..] {
-            _ if role == card.name => claim!("role"(node, role, epoch), "{node} is running."),
+            _ if card.name.starts_with(role) && epoch.is_empty() => {
+                claim!("role"(node, role, epoch), "{node} is running.")
+            }
             "" => claim!("role"(node, role, epoch), "{node} is {}{role}.", article),
             _ => claim!("role"(node, role, epoch), "{node} is {}{role} in {} {epoch}.", article, self.words.epoch),
         });

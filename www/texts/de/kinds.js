@@ -88,16 +88,17 @@ export const kinds = {
   // The results of experiments. Each follows words such as „Nach `heal`“, so its verb comes first.
   'answered-later': 'bekommt {client} {after} später seine Antwort',
   'answered-at': ({ succeeds }) =>
-    `bekommt {client} bei {at} ${succeeds ? 'eine Antwort ohne Fehler' : 'seine Antwort'}`,
+    `bekommt {client} bei {at} ${succeeds ? 'eine erfolgreiche Antwort' : 'seine Antwort'}`,
   'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
-  'catches-up-later': 'weiß {node} {after} später, dass alles bis Eintrag {slot} bestätigt ist',
-  'catches-up-at': 'weiß {node} bei {at}, dass alles bis Eintrag {slot} bestätigt ist',
+  'catches-up-later': 'hat {node} {after} später aufgeholt',
+  'catches-up-at': 'ist {node} bei {at} auf dem neuesten Stand',
   'takes-lead': 'übernimmt {node} {after} später die Führung und hat sie {held} danach noch',
   'keeps-lead': 'ist {node} {after} später noch Leader',
   'leads-throughout': 'ist {node} von {since} bis {at} Leader',
   'leads-at': 'ist {node} bei {at} Leader',
   'nothing-broken': 'wird bis {at} keine Garantie verletzt',
-  unanswered: 'bekommt {client} innerhalb von {within} kein Ergebnis',
+  unanswered: ({ succeeds }) =>
+    `bekommt {client} innerhalb von {within} ${succeeds ? 'keine erfolgreiche Antwort' : 'kein Ergebnis'}`,
   'write-unanswered': 'bekommt eine neue Schreibanfrage von {client} innerhalb von {within} kein Ergebnis',
   'stays-behind': 'holt {node} innerhalb von {within} nicht auf',
   unsettled: 'wird innerhalb von {within} kein Server dauerhaft Leader',

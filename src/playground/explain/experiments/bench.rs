@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::ops::Range;
 
-use super::goal::{Success, Watch};
+use super::goal::{Goal, Success, Watch};
 use super::specimen::Specimen;
 use crate::playground::timeline::{Moment, RecordedStep};
 use crate::sim::{SEED, Step};
@@ -53,11 +53,19 @@ pub(super) struct Trial {
     scheduled: u64,
     /// The steps of the plan in which it has dropped a message on a cut link.
     cut_drops: Vec<usize>,
+    /// The steps of the plan that no longer applied.
+    pub skipped: Vec<usize>,
 }
 
 impl Trial {
     fn fork(&self) -> Trial {
-        Trial { copy: self.copy.fork(), script: self.script.clone(), cut_drops: self.cut_drops.clone(), ..*self }
+        Trial {
+            copy: self.copy.fork(),
+            script: self.script.clone(),
+            cut_drops: self.cut_drops.clone(),
+            skipped: self.skipped.clone(),
+            ..*self
+        }
     }
 
     pub(super) fn moment(&self) -> Moment {
@@ -139,14 +147,22 @@ struct Place {
 impl<'a> Bench<'a> {
     pub(super) fn new(
         (start, plan): (&dyn Specimen, &'a [RecordedStep]),
-        mut watch: Watch,
+        (goal, deadline): (Goal, Time),
         seed: u64,
         budget: &'a Cell<u64>,
     ) -> Self {
-        watch.observe(start);
+        let watch = Watch::new(goal, deadline, start);
         let (copy, start) = (start.fork(), start.steps());
-        let trial =
-            Trial { copy, watch, start, shared_steps: start, script: Vec::new(), scheduled: 0, cut_drops: Vec::new() };
+        let trial = Trial {
+            copy,
+            watch,
+            start,
+            shared_steps: start,
+            script: Vec::new(),
+            scheduled: 0,
+            cut_drops: Vec::new(),
+            skipped: Vec::new(),
+        };
         Bench {
             plan,
             seed,
@@ -184,7 +200,13 @@ impl<'a> Bench<'a> {
                     trial.take(step);
                 }
                 (None, Step::Drop(id)) if self.cut_drops.contains(&index) => trial.take(&Step::Deliver(*id)),
-                (None, step) => trial.take(step),
+                (None, step) => {
+                    let taken = trial.script.len();
+                    trial.take(step);
+                    trial
+                        .skipped
+                        .extend((trial.script.len() == taken && trial.watch.outcome.is_none()).then_some(index));
+                }
             }
         }
         Ok(())

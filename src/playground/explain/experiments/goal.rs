@@ -9,6 +9,8 @@ use crate::types::{ClientId, NodeId, Span, Time};
 /// longer timeout, which only puts off the next disturbance, does not pass for a cure.
 const CALM: Span = Span::secs(2);
 const TIMEOUTS: u64 = 5;
+/// While clients write, a node that keeps up is never quite level with the leader. It may be behind by so much.
+pub(super) const MOST_LAG: Span = Span::millis(500);
 
 /// The good outcome. Each has a deadline beside it.
 #[derive(Clone, Copy)]
@@ -23,7 +25,8 @@ pub(super) enum Goal {
     Answered { client: ClientId, seq: u64, must_succeed: bool },
     /// The same for a write that only the copies get.
     Serves { client: ClientId, seq: u64 },
-    /// The node knows that all slots up to this one are committed. What it knew before `since` it may have lost.
+    /// The node learns all that is committed, at least up to this slot, within [`MOST_LAG`]. What it knew before `since`
+    /// it may have lost.
     CatchesUp { node: NodeId, slot: u64, since: Time },
     /// No guarantee is broken up to the deadline.
     Safe,
@@ -34,6 +37,10 @@ pub(super) enum Goal {
 pub(super) struct Success {
     /// The leader, and since when it leads.
     leader: Option<(NodeId, Time)>,
+    /// Whether the leader has changed since the start of the copy.
+    is_new: bool,
+    /// The slot up to which a node has caught up.
+    slot: u64,
     /// When the goal was reached.
     at: Time,
 }
@@ -47,32 +54,43 @@ pub(super) struct Watch {
     deadline: Time,
     /// The running leader of the latest epoch, as its epoch and its id, and since when it leads.
     leader: Option<((u64, NodeId), Time)>,
+    is_new: bool,
+    /// What a node has to catch up with, and until when that will do.
+    target: Option<(u64, Time)>,
     /// None while the outcome is open.
     pub outcome: Option<Option<Success>>,
 }
 
 impl Watch {
-    pub(super) fn new(goal: Goal, deadline: Time) -> Watch {
+    pub(super) fn new(goal: Goal, deadline: Time, start: &dyn Specimen) -> Watch {
         let limit = if matches!(goal, Goal::Steady { .. }) { deadline + CALM } else { deadline };
-        Watch { goal, limit, deadline, leader: None, outcome: None }
+        let mut watch = Watch { goal, limit, deadline, leader: None, is_new: false, target: None, outcome: None };
+        watch.observe(start);
+        Watch { is_new: false, ..watch }
     }
 
-    /// Call it at the start, and after every step.
+    /// Call it after every step.
     pub(super) fn observe(&mut self, copy: &dyn Specimen) {
         let now = copy.now();
         match self.goal {
             Goal::Settles | Goal::Leads | Goal::Steady { .. } => self.follow_leader(copy),
             Goal::Answered { client, seq, must_succeed } => self.follow_request(copy, (client, seq), must_succeed),
             Goal::Serves { client, seq } => self.follow_request(copy, (client, seq), false),
-            Goal::CatchesUp { .. } if self.has_caught_up(copy) => self.decide(true, now),
+            Goal::CatchesUp { node, slot, since } if now >= since => self.follow_lag(copy, node, slot),
             Goal::Safe if copy.is_broken() => self.decide(false, now),
             Goal::CatchesUp { .. } | Goal::Safe => {}
         }
     }
 
-    fn has_caught_up(&self, copy: &dyn Specimen) -> bool {
-        let Goal::CatchesUp { node, slot, since } = self.goal else { return false };
-        copy.now() >= since && node.0 <= copy.count() && copy.machine(node).committed >= slot
+    fn follow_lag(&mut self, copy: &dyn Specimen, node: NodeId, least: u64) {
+        let now = copy.now();
+        if self.target.is_none_or(|(_, until)| until <= now) {
+            let committed = NodeId::all(copy.count()).map(|id| copy.machine(id).committed).fold(least, u64::max);
+            self.target = Some((committed, now + MOST_LAG));
+        }
+        if node.0 <= copy.count() && self.target.is_some_and(|(slot, _)| copy.machine(node).committed >= slot) {
+            self.decide(true, now);
+        }
     }
 
     fn follow_request(&mut self, copy: &dyn Specimen, (client, seq): (ClientId, u64), must_succeed: bool) {
@@ -95,6 +113,7 @@ impl Watch {
         if leader == self.leader.map(|(leader, _)| leader) {
             return;
         }
+        self.is_new = true;
         let had_leader = std::mem::replace(&mut self.leader, leader.map(|leader| (leader, now))).is_some();
         match self.goal {
             Goal::Settles if now > self.deadline => self.decide(false, now),
@@ -115,13 +134,14 @@ impl Watch {
         match (calm_since.map(|since| since + Span(TIMEOUTS * timeout)), self.goal) {
             (Some(end), _) if end > self.limit => self.limit = end,
             (_, Goal::Settles | Goal::Leads | Goal::Steady { .. }) => self.decide(self.leader.is_some(), self.limit),
-            (_, goal) => self.decide(matches!(goal, Goal::Safe) || self.has_caught_up(copy), self.limit),
+            (_, goal) => self.decide(matches!(goal, Goal::Safe), self.limit),
         }
     }
 
     fn decide(&mut self, is_good: bool, at: Time) {
         let leader = self.leader.map(|((_, id), since)| (id, since));
-        self.outcome = Some(is_good.then_some(Success { leader, at }));
+        let slot = self.target.map_or(0, |(slot, _)| slot);
+        self.outcome = Some(is_good.then_some(Success { leader, is_new: self.is_new, slot, at }));
     }
 }
 
@@ -141,11 +161,10 @@ impl Goal {
             (Goal::Serves { client, seq }, _) => {
                 reason!("write-answered"(client, seq, after), "a new write of {client} is answered {after} later")
             }
-            (Goal::CatchesUp { node, slot, .. }, _) => reason!(
-                "catches-up-later"(node, slot, after),
-                "{node} knows {after} later that everything up to entry {slot} is committed"
-            ),
-            (Goal::Settles, Some((node, since))) if since > now => reason!(
+            (Goal::CatchesUp { node, .. }, _) => {
+                reason!("catches-up-later"(node, slot = success.slot, after), "{node} has caught up {after} later")
+            }
+            (Goal::Settles, Some((node, since))) if success.is_new => reason!(
                 "takes-lead"(node, after = rounded(since.since(now)), held = rounded(success.at.since(since))),
                 "{node} takes the lead {after} later and still has it {held} after that"
             ),
@@ -155,17 +174,16 @@ impl Goal {
     }
 
     /// How the goal was reached in a replay.
-    pub(super) fn tell_replayed(self, Success { leader, at }: Success) -> Sentence {
+    pub(super) fn tell_replayed(self, Success { leader, slot, at, .. }: Success) -> Sentence {
         match (self, leader) {
             (Goal::Answered { client, seq, must_succeed }, _) => reason!(
                 "answered-at"(client, seq, at, succeeds = must_succeed),
                 "{client} gets {} at {at}",
-                if must_succeed { "an answer without an error" } else { "its answer" }
+                if must_succeed { "a successful answer" } else { "its answer" }
             ),
-            (Goal::CatchesUp { node, slot, .. }, _) => reason!(
-                "catches-up-at"(node, slot, at),
-                "{node} knows at {at} that everything up to entry {slot} is committed"
-            ),
+            (Goal::CatchesUp { node, .. }, _) => {
+                reason!("catches-up-at"(node, slot, at), "{node} is up to date at {at}")
+            }
             (Goal::Steady { since }, Some((node, elected))) => {
                 reason!("leads-throughout"(node, since = since.max(elected), at), "{node} leads from {since} to {at}")
             }
@@ -177,9 +195,11 @@ impl Goal {
     /// What is missing in a copy that ran on for so long.
     pub(super) fn tell_failure(self, within: Span) -> Sentence {
         match self {
-            Goal::Answered { client, seq, .. } => {
-                reason!("unanswered"(client, seq, within), "{client} gets no result within {within}")
-            }
+            Goal::Answered { client, seq, must_succeed } => reason!(
+                "unanswered"(client, seq, within, succeeds = must_succeed),
+                "{client} gets no {} within {within}",
+                if must_succeed { "successful answer" } else { "result" }
+            ),
             Goal::Serves { client, seq } => reason!(
                 "write-unanswered"(client, seq, within),
                 "a new write of {client} gets no result within {within}"

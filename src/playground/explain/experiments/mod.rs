@@ -28,7 +28,7 @@ use crate::sim::Step;
 use crate::types::{NodeId, Span};
 use bench::{Bench, Change, OutOfSteps, SCHEDULES};
 use faults::{Fault, Normal};
-use goal::{Goal, Watch};
+use goal::Goal;
 use outcome::{Outcome, Replay};
 use report::Report;
 use search::find_causes;
@@ -109,7 +109,7 @@ impl Inquiry<'_> {
             report.add_no_cause(tried);
             return Ok(());
         };
-        let mut bench = Bench::new((present, &[]), Watch::new(goal, present.now() + self.patience), seed, self.budget);
+        let mut bench = Bench::new((present, &[]), (goal, present.now() + self.patience), seed, self.budget);
         outcome.probe.iter().for_each(|request| bench.begin_with(request));
         let failing = bench.failing()?;
         if 2 * failing < SCHEDULES {
@@ -147,7 +147,7 @@ impl Inquiry<'_> {
         let Some(Replay { goal, deadline, decided }) = past else { return Ok(None) };
         let Some(start) = after_steps(decided.saturating_sub(REPLAYED_STEPS)) else { return Ok(None) };
         let plan = &script[script.partition_point(|recorded| recorded.before < start.steps())..];
-        let mut bench = Bench::new((&*start, plan), Watch::new(goal, deadline), seed, self.budget);
+        let mut bench = Bench::new((&*start, plan), (goal, deadline), seed, self.budget);
         if bench.ends_well()? {
             return Ok(None);
         }

@@ -1,15 +1,19 @@
 //! Which bad outcome a question may be about. The control of the experiments then shows whether it is bad.
 
-use super::goal::Goal;
+use super::goal::{Goal, MOST_LAG};
 use super::specimen::Specimen;
 use crate::kv::Command;
 use crate::playground::explain::answer::Explainer;
+use crate::playground::explain::claim::Claim;
 use crate::playground::explain::question::{Asked, Question};
 use crate::sim::{Client, Step};
 use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A replay goes on for at least so long after the moment of a violation, so that one that only comes later is not missed.
 const AFTER_VIOLATION: Span = Span::secs(1);
+
+/// A node that keeps up hears of a commit within this time.
+const NEXT_HEARTBEAT: Span = Span::millis(200);
 
 /// Something that may have gone wrong.
 pub(super) struct Outcome {
@@ -61,7 +65,9 @@ impl Explainer<'_> {
 
     /// The index of the claim that a guarantee is broken, or that the answer to a request has broken one.
     pub(super) fn broken_guarantee(&self) -> Option<usize> {
-        self.claims.iter().position(|claim| matches!(claim.kind, "violation" | "answer-broke-guarantee"))
+        let quotes_one = |claim: &Claim| claim.values.get("event").is_some_and(|kind| kind.to_string() == "violation");
+        let states_one = |claim: &Claim| matches!(claim.kind, "violation" | "answer-broke-guarantee");
+        self.claims.iter().position(|claim| states_one(claim) || quotes_one(claim))
     }
 
     fn has_claim(&self, kind: &str) -> bool {
@@ -122,26 +128,32 @@ impl Explainer<'_> {
 
     fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {
         let machine = present.machine(node);
-        let goal = Goal::CatchesUp { node, slot, since: self.view.now };
-        let outcome = Outcome { is_expected: machine.takes_requests, ..self.open(goal) };
+        let (now, goal) = (self.view.now, |slot| Goal::CatchesUp { node, slot, since: self.view.now });
+        let missed = self.commit_event(machine.committed + 1).map(|index| self.record.events[index].at);
+        // A replay can commit fewer entries than the run did.
+        let outcome = Outcome {
+            past: missed.is_none_or(|at| at + MOST_LAG < now).then(|| self.replay(goal(1), now + NEXT_HEARTBEAT)),
+            lasting: Some(self.replay(goal(1), now + self.patience())),
+            is_expected: machine.takes_requests,
+            ..self.open(goal(slot))
+        };
         (machine.committed < slot).then_some(outcome)
     }
 
     fn request(&self, present: &dyn Specimen, client: ClientId, seq: Option<u64>) -> Option<Outcome> {
         let state = &present.clients()[client.index()];
         let seq = seq.or(Some(state.latest).filter(|latest| *latest > 0))?;
-        if let Some(pending) = state.pending.as_ref().filter(|pending| pending.seq == seq) {
-            let goal = Goal::Answered { client, seq, must_succeed: false };
-            // The first attempt of any request takes some time.
-            let past = (pending.attempts > 1).then(|| self.replay(goal, self.view.now));
-            return Some(Outcome { past, ..self.open(goal) });
-        }
-        let answer = &self.record.events[self.last_event(|event| event.answered.contains(&(client, seq)))?];
         // An error of the store is a result like any other, unless the request has caused it by running twice.
         let mut runs = self.record.first_applied.iter().map(|(_, (_, applied))| applied);
         let first = runs.find(|applied| applied.request.origin == Some((client, seq)));
         let must_succeed = first.is_some_and(|applied| matches!(applied.outcome, Some(Ok(_))));
         let goal = Goal::Answered { client, seq, must_succeed };
+        if let Some(pending) = state.pending.as_ref().filter(|pending| pending.seq == seq) {
+            // The first attempt of any request takes some time.
+            let past = (pending.attempts > 1).then(|| self.replay(goal, self.view.now));
+            return Some(Outcome { past, ..self.open(goal) });
+        }
+        let answer = &self.record.events[self.last_event(|event| event.answered.contains(&(client, seq)))?];
         Some(Outcome::over(Replay { goal, deadline: answer.at + self.patience(), decided: answer.steps }))
     }
 }

@@ -48,8 +48,14 @@ fn test_each<'f>(
     found: &mut Vec<Cause<'f>>,
 ) -> Result<(), OutOfSteps> {
     for set in sets {
-        if found.len() < MOST_CAUSES {
-            found.extend(bench.test(&undoing(&set))?.map(|finding| (set, finding)));
+        if found.len() == MOST_CAUSES {
+            break;
+        }
+        let Some(finding) = bench.test(&undoing(&set))? else { continue };
+        // Without a crash there is no wipe either, so the crash is no cause of its own.
+        let is_skipped = |fault: &&Fault| fault.undo.from.is_some_and(|index| finding.example.skipped.contains(&index));
+        if !found.iter().any(|(earlier, _)| earlier.iter().all(is_skipped)) {
+            found.push((set, finding));
         }
     }
     Ok(())

@@ -80,6 +80,13 @@ fn catch_up_time(claim: &Claim, looks: &[Look]) -> Option<Time> {
     looks.iter().find(has_caught_up).map(|look| look.at)
 }
 
+/// Whether the node of a claim knows all that is committed.
+fn is_level(claim: &Claim, Look { view, .. }: &Look) -> bool {
+    view.nodes
+        .iter()
+        .any(|card| card.id.to_string() == text(claim, "node") && card.up && card.node.committed >= view.committed)
+}
+
 /// The leader at the end, and since when it has led.
 fn last_reign(looks: &[Look]) -> Option<(&str, Time)> {
     let leader = looks.last()?.leader.as_ref()?;
@@ -117,7 +124,7 @@ fn misses_goal(run: &Playground, claim: &Claim, mut script: Vec<String>, within:
     let looks = play(run, &script, run.steps()).1;
     match () {
         () if is_about("seq") => answer_time(claim, &looks).is_none(),
-        () if is_about("slot") => catch_up_time(claim, &looks).is_none(),
+        () if is_about("slot") => !looks.iter().any(|look| is_level(claim, look)),
         () => last_reign(&looks).is_none_or(|(_, since)| since > now + within),
     }
 }

@@ -75,10 +75,25 @@ const NO_LEADER: &[Case] = &[
     ("", "timeout n1; at 3s timeout n2; at 4s", "changes", &["At 3s the election timer of n2 is made to run out"]),
     ("", "timeout n1; at 3s tell n1 transfer n2; at 4s", "changes", &["At 3s the step `tell n1 transfer n2` is taken"]),
     ("protocol=viewstamped", "at 1s crash n1; crash n2; at 3s", "leader", &["n1 is down; after `restart n1`"]),
-    ("protocol=single_server", "at 1s crash n1", "leader", &["Server is down; after `restart n1`, server still leads"]),
+    (
+        "protocol=single_server",
+        "at 1s crash n1",
+        "leader",
+        &["Server is down; after `restart n1`, server takes the lead 0ms later"],
+    ),
 ];
 
 const REQUESTS: &[Case] = &[
+    // To heal the link now would only bring the error of a second run.
+    (
+        "protocol=single_server",
+        "at 1s cut n1->c1; put c1 a 1; at 2s",
+        "client c1",
+        &[
+            "At 1s the link from server to c1 is cut; in a replay",
+            "In a copy that runs on unchanged, c1 gets no successful answer",
+        ],
+    ),
     (
         "",
         "timeout n1; at 300ms cut n2->n1; cut n3->n1; disk n2 1ms; put c1 a 1 to n1; at 500ms",
@@ -100,7 +115,7 @@ const REQUESTS: &[Case] = &[
         "timeout n1; at 300ms cut n1->c1; put c1 a 1 to n1; at 500ms heal; when answered c1 1",
         "client c1",
         &[
-            "At 300ms the link from n1 to c1 is cut; in a replay without that, c1 gets an answer without an error",
+            "At 300ms the link from n1 to c1 is cut; in a replay without that, c1 gets a successful answer",
             "The cluster has `sessions = false`",
         ],
     ),
@@ -109,7 +124,7 @@ const REQUESTS: &[Case] = &[
         "protocol=single_server",
         "at 1s disk n1 60s; put c1 a 1; at 2s",
         "client c1",
-        &["At 1s the disk latency of server is set to 60s; in a replay without that, c1 gets its answer"],
+        &["At 1s the disk latency of server is set to 60s; in a replay without that, c1 gets a"],
     ),
     (
         "protocol=two_phase_commit",
@@ -134,12 +149,25 @@ const REQUESTS: &[Case] = &[
 ];
 
 const LAGS: &[Case] = &[
+    // It makes progress, but less than the others.
+    (
+        "traffic=true window=1 batch=1 pre_vote=true",
+        "timeout n1; at 300ms latency n1--n3 60ms; at 6s",
+        "node n3",
+        &["The latency between n1 and n3 is set to 60ms"],
+    ),
+    (
+        "traffic=true window=1 batch=1",
+        "timeout n1; at 300ms crash n3; at 2s restart n3",
+        "node n3",
+        &["At 300ms n3 crashes; in a replay without that, n3 is up to date"],
+    ),
     (
         "pre_vote=true",
         "timeout n1; at 300ms cut n1->n3; put c1 a 1; at 1s",
         "node n3",
         &[
-            "The link from n1 to n3 is cut; after `heal n1->n3`, n3 knows",
+            "The link from n1 to n3 is cut; after `heal n1->n3`, n3 has caught up",
             "The cluster has `pre_vote = true`",
             "In a copy that runs on unchanged, n3 does not catch up",
         ],
@@ -148,11 +176,7 @@ const LAGS: &[Case] = &[
         "pre_vote=true",
         "timeout n1; at 300ms put c1 a 1; at 600ms crash n3; wipe n3; restart n3; at 2s",
         "entry n3 2",
-        &[
-            "At 600ms the step `wipe n3` is taken; in a replay without that, n3 knows at",
-            "At 600ms n3 crashes",
-            "A repair helps",
-        ],
+        &["At 600ms the step `wipe n3` is taken; in a replay without that, n3 is up to date", "A repair helps"],
     ),
 ];
 
@@ -164,6 +188,12 @@ const LEASE: (&str, &str) = (
 );
 
 const VIOLATIONS: &[Case] = &[
+    (
+        "num_nodes=4 bug=half_quorum noop=false",
+        "partition n1 n2 | n3 n4; timeout n1; at 50ms timeout n3; at 100ms",
+        "leader",
+        &["The bug"],
+    ),
     // The cut is no cause: a follower that is not cut off lags, too.
     (
         "",
