@@ -52,9 +52,18 @@ pub(crate) fn name(path: impl AsRef<Path>) -> String {
 
 /// The text of a file, without byte order marks, and with `\n` at the end of each line.
 pub(crate) fn read_text(path: impl AsRef<Path>, kind: Kind) -> Result<String, Refused> {
+    read_with_warning(path, kind).map(|(text, _)| text)
+}
+
+/// Like [`read_text`], with a warning if the encoding is a guess.
+pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(String, Option<String>), Refused> {
     let (path, Kind { expected, max_megabytes }) = (path.as_ref(), kind);
+    let warning = |line| {
+        let why = "this line is not UTF-8, so it was read as Windows-1252: save the file as UTF-8";
+        format!("{}:{line}: {why}", name(path))
+    };
     let problem = match read_bytes(path, max_megabytes * MEGABYTE).map(decode) {
-        Ok(Some(text)) => return Ok(text),
+        Ok(Some((text, guessed))) => return Ok((text, guessed.map(warning))),
         Ok(None) => format!("is not a text file, or is damaged: expected {expected}"),
         Err(error) => match error.kind() {
             ErrorKind::FileTooLarge => format!("is larger than the limit of {max_megabytes} MB: expected {expected}"),
@@ -82,14 +91,19 @@ fn read_up_to(source: impl Read, size: u64, limit: u64) -> io::Result<Vec<u8>> {
     if source.into_inner().read(&mut [0])? > 0 { Err(ErrorKind::FileTooLarge.into()) } else { Ok(bytes) }
 }
 
-/// None if the bytes are no text. The page decodes dropped files by the same rules.
-fn decode(bytes: Vec<u8>) -> Option<String> {
+/// The text, and the number of the first line that was read as Windows-1252. None if the bytes are no text. The page
+/// decodes dropped files by the same rules.
+fn decode(bytes: Vec<u8>) -> Option<(String, Option<usize>)> {
+    let mut guessed = None;
     let mut text = match Encoding::for_bom(&bytes).or_else(|| Some((unmarked_utf16(&bytes)?, 0))) {
         Some((encoding, mark)) => {
             encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark..]).map(Cow::into_owned)?
         }
-        None => String::from_utf8(bytes)
-            .unwrap_or_else(|error| error.as_bytes().split_inclusive(|byte| *byte == b'\n').map(decode_line).collect()),
+        None => String::from_utf8(bytes).unwrap_or_else(|error| {
+            let before = String::from_utf8_lossy(&error.as_bytes()[..error.utf8_error().valid_up_to()]);
+            guessed = Some(before.replace("\r\n", "\n").split(['\r', '\n']).count());
+            error.as_bytes().split_inclusive(|byte| *byte == b'\n').map(decode_line).collect()
+        }),
     };
     // Files that were joined have byte order marks in the middle.
     for line_end in ["\r\n", "\r", "\n\u{feff}"] {
@@ -97,7 +111,7 @@ fn decode(bytes: Vec<u8>) -> Option<String> {
             text = text.replace(line_end, "\n");
         }
     }
-    (!text.contains('\0')).then_some(text)
+    (!text.contains('\0')).then_some((text, guessed))
 }
 
 /// Each line has its own encoding, because a file may have been joined from several.
@@ -136,10 +150,11 @@ mod tests {
             ("UTF-16BE", utf16(text, u16::to_be_bytes)),
             ("Windows-1252", b"title = \"Caf\xe9 \x93\x80\x94\"\n\nseed = 1\n".to_vec()),
         ] {
-            assert_eq!(decode(bytes).as_deref(), Some(text), "{way}");
+            assert_eq!(decode(bytes), Some((text.into(), (way == "Windows-1252").then_some(1))), "{way}");
         }
-        assert_eq!(decode(b"Caf\xc3\xa9\nCaf\xe9".to_vec()).as_deref(), Some("Café\nCafé"));
-        assert_eq!(decode(Vec::new()).as_deref(), Some(""));
+        assert_eq!(decode(b"Caf\xc3\xa9\nCaf\xe9".to_vec()), Some(("Café\nCafé".into(), Some(2))));
+        assert_eq!(decode(b"a\r\nb\rc\n\xe9".to_vec()), Some(("a\nb\nc\né".into(), Some(4))));
+        assert_eq!(decode(Vec::new()), Some((String::new(), None)));
     }
 
     #[test]

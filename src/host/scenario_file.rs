@@ -1,5 +1,6 @@
 //! Reads the scenario that a command names, and says what looks wrong in it.
 
+use std::fmt::Display;
 use std::path::Path;
 
 use crate::host::{bug_runs, input, limits, output};
@@ -12,7 +13,7 @@ use crate::types::did_you_mean;
 pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
     let name = input::name(file);
     let (scenario, warnings) = Scenario::parse_with_warnings(text).map_err(|error| Refused(error.in_file(&name)))?;
-    warnings.iter().for_each(|warning| eprintln!("raft-playground: warning: {}", warning.in_file(&name)));
+    warnings.iter().for_each(|warning| warn(warning.in_file(&name)));
     Ok(scenario)
 }
 
@@ -50,14 +51,24 @@ pub(crate) fn read_scenario(file: &str) -> Result<Scenario, Refused> {
 }
 
 pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
-    parse(file, &read_text(file)?)
+    let (text, warning) = read_with_warning(file)?;
+    warning.iter().for_each(warn);
+    parse(file, &text)
+}
+
+pub(crate) fn warn(warning: impl Display) {
+    output::report(format!("warning: {warning}"));
+}
+
+pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
+    read_with_warning(file).map(|(text, _)| text)
 }
 
 /// A file wins over a shipped scenario with the same name.
-pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
+fn read_with_warning(file: &str) -> Result<(String, Option<String>), Refused> {
     let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
     match shipped.or_else(|| bug_runs::stored_run(file)).filter(|_| !Path::new(file).exists()) {
-        Some(text) => Ok(text.to_string()),
-        None => input::read_text(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file))),
+        Some(text) => Ok((text.to_string(), None)),
+        None => input::read_with_warning(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file))),
     }
 }

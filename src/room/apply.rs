@@ -42,9 +42,10 @@ impl Apply {
         if self.files.iter().any(input::is_standard_input) {
             return Err(Refused("standard input has no name for its definition: expected a file".to_string()));
         }
-        let files = self.files.iter().map(master::read_definition).collect::<Result<Vec<_>, _>>()?;
+        let (files, warnings) = master::read_definitions(self.files.iter())?;
         Definitions::check(&files).map_err(Refused)?;
-        let applied: Applied = self.master.connect()?.request(Command::Apply { files })?;
+        let mut applied: Applied = self.master.connect()?.request(Command::Apply { files })?;
+        applied.warnings.splice(..0, warnings);
         if self.json {
             println!("{}", json!(applied));
         } else {

@@ -288,17 +288,18 @@ export class App {
    *
    * @param {FeedbackPlace} place
    * @param {string} text
-   * @param {{ isPaused?: boolean }} [options] a run from a link or a file opens paused
+   * @param {{ isPaused?: boolean, warning?: string }} [options] a run from a link or a file opens paused; `warning` is
+   *   about that file
    * @returns {Promise<boolean>} whether it is open
    */
-  async open(place, text, { isPaused = false } = {}) {
-    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text })) return true;
+  async open(place, text, { isPaused = false, warning } = {}) {
+    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return true;
     const hadFailed = this.session.failure !== undefined;
     const error = await this.session.open(text);
     if (error === '') return false;
     if (error !== undefined) return this.finish(place, error);
     this.#showRun({ hadFailed, isPaused });
-    this.setFeedback(this.defaultPlace, this.session.notice);
+    this.setFeedback(this.defaultPlace, [warning, this.session.notice].filter(Boolean).join(' ') || undefined);
     return true;
   }
 

@@ -23,7 +23,7 @@ const CANNOT_WRITE =
   'This browser is too old to make a link, which needs Safari 16.4 or Firefox 113. Save the scenario as a file instead.';
 const TOO_LONG = 'This run is too long for a link: its text has more than 400 kB.';
 
-/** @typedef {{ text: string, error?: undefined } | { error: string, text?: undefined }} TextOrError */
+/** @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }} TextOrError */
 
 /**
  * The fragment of a link, with its `#`.

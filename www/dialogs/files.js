@@ -34,10 +34,13 @@ export async function readScenarioFile(wasm, file) {
   } catch {
     return { error: `${name} cannot be read. It may be a folder, or deleted.` };
   }
-  const text = decodeText(bytes);
+  /** @type {string | undefined} */
+  let warning;
+  const text = decodeText(bytes, (sentence) => (warning = sentence));
   if (text === undefined) return { error: `${name} is not a text file.` };
   // The file may contain a link.
-  return readPastedText(text);
+  const result = await readPastedText(text);
+  return warning ? { ...result, warning } : result;
 }
 
 /** A log of Jepsen can have this many bytes before its first request. */

@@ -257,14 +257,15 @@ function markAddress(name, window) {
  * @param {App} app
  * @param {StoryPlayer} stage
  * @param {HTMLElement} page
- * @param {{ name?: string | null, text?: string, presenter?: string | null, projector?: string | null }} source a lecture file
+ * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null }} source a lecture file
  *   with its name if it is a shipped one, or the ID of a lecture in another window. With both, the file opens only if there is no other window.
  */
-export async function openLecture(app, stage, page, { name, text, presenter, projector }) {
+export async function openLecture(app, stage, page, { name, text, warning, presenter, projector }) {
   const isPresenter = Boolean(presenter);
   // After a reload, the text of a lecture that was made here is no longer in the URL.
   const saved = isPresenter ? undefined : (text ?? stored('lecture'));
   const file = saved === undefined ? undefined : await loadLecture(saved, app.session.wasm);
+  if (warning) file?.warnings?.unshift(warning);
   if (saved !== undefined) stored('lecture', saved);
   if (current && file) {
     markAddress(name);

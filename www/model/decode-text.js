@@ -27,9 +27,10 @@ function decodeLine(line) {
 
 /**
  * @param {ArrayBuffer} buffer
+ * @param {(warning: string) => void} [warn] gets a sentence if the encoding is a guess
  * @returns {string | undefined} with `\n` at the ends of lines; undefined if the file is damaged, or no text
  */
-export function decodeText(buffer) {
+export function decodeText(buffer, warn) {
   const bytes = new Uint8Array(buffer);
   const encoding = encodingOf(bytes);
   let text;
@@ -37,6 +38,10 @@ export function decodeText(buffer) {
     text = new TextDecoder(encoding ?? 'utf-8', { fatal: true }).decode(bytes);
   } catch {
     if (encoding) return undefined;
+    const line = UTF_8.decode(bytes)
+      .split('\ufffd', 1)[0]
+      .split(/\r\n?|\n/).length;
+    warn?.(`Line ${line}: this line is not UTF-8, so it was read as Windows-1252: save the file as UTF-8.`);
     text = '';
     for (let start = 0, end; start < bytes.length; start = end) {
       end = bytes.indexOf(LINE_FEED, start) + 1 || bytes.length;

@@ -47,10 +47,10 @@ export class SharedRuns {
    *
    * @param {TextOrError} result
    */
-  async #open({ text, error }) {
+  async #open({ text, error, warning }) {
     const app = this.#app;
     if (text === undefined) app.setFeedback('open', error);
-    else if (await app.open('open', text, { isPaused: true })) {
+    else if (await app.open('open', text, { isPaused: true, warning })) {
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       return;
     }

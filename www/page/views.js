@@ -173,9 +173,9 @@ export class Views {
   /**
    * Opens a shipped lecture, a lecture file, or the lecture of another window.
    *
-   * @param {{ name?: string | null, text?: string, presenter?: string | null, projector?: string | null }} source
+   * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null }} source
    */
-  async #openLecture({ name, text, presenter, projector } = { name: 'ten_minutes' }) {
+  async #openLecture({ name, text, warning, presenter, projector } = { name: 'ten_minutes' }) {
     const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
       import('../lecture/present.js').then(withTexts),
       loadLateStyles(),
@@ -184,7 +184,8 @@ export class Views {
     const file = text ?? (name ? await fetchLecture(name) : undefined);
     if (isNewerLecture(file, this.#app.session.wasm)) return this.#refuse(NEWER.lecture);
     this.#door?.close();
-    this.#lecture = await openLecture(this.#app, this.#stage, this.#page, { name, text: file, presenter, projector });
+    const source = { name, text: file, warning, presenter, projector };
+    this.#lecture = await openLecture(this.#app, this.#stage, this.#page, source);
     // The title page changes no run, but the header must name the lecture.
     this.#app.update();
     // Lecture halls have bad networks.

@@ -19,8 +19,11 @@ export const applyFiles = (actions, chosen) =>
     if (chosen.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) {
       throw new Error('These files have more than 2 MB together. Apply fewer at a time.');
     }
+    /** @type {string[]} */
+    const guesses = [];
     const read = async (/** @type {File} */ file) => {
-      const text = await file.arrayBuffer().then(decodeText, () => undefined);
+      const bytes = await file.arrayBuffer().catch(() => undefined);
+      const text = bytes && decodeText(bytes, (warning) => guesses.push(`“${file.name}”: ${warning}`));
       if (text === undefined) throw new Error(`“${file.name}” is not a text file, so nothing was applied.`);
       return { name: file.name, text };
     };
@@ -29,7 +32,7 @@ export const applyFiles = (actions, chosen) =>
       await actions.master.send({ do: 'apply', files })
     );
     const { created, updated, unchanged, warnings } = applied;
-    return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...warnings].join('\n');
+    return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...guesses, ...warnings].join('\n');
   });
 
 /** @param {Actions} actions @param {Overview} overview @param {(code: string) => void} onStart */

@@ -27,7 +27,11 @@ async function play(row) {
   const { title, lines } = session.scenario;
   while (session.scriptPosition.next < lines.length && !session.scriptPosition.failed) await session.travel('scene');
   const result = [title, lines.filter((line) => /^(say|ask)/.test(line)), session.view.hash];
-  return { result: JSON.stringify(result), notice: session.notice, fails: Boolean(session.scriptPosition.failed) };
+  return {
+    result: JSON.stringify(result),
+    notice: file.warning ?? session.notice,
+    fails: Boolean(session.scriptPosition.failed),
+  };
 }
 
 test('a file gives the result of the clean one, or a message with its line', async () => {
@@ -58,7 +62,10 @@ test('spelling that is almost right is repaired, and a wrong word gets a suggest
 });
 
 test('each line of a file has its own encoding', () => {
-  assert.equal(decodeText(Buffer.from('Caf\xc3\xa9\nCaf\xe9', 'latin1')), 'Café\nCafé');
+  const warnings = [];
+  const text = decodeText(Buffer.from('Caf\xc3\xa9\r\nCaf\xe9', 'latin1'), (warning) => warnings.push(warning));
+  assert.equal(text, 'Café\nCafé');
+  assert.match(warnings.join('\n'), /^Line 2: .* read as Windows-1252: .*$/);
 });
 
 test('no shipped scenario gets a warning', () => {

@@ -115,8 +115,9 @@ impl Serve {
 
 fn read_file(file: &str) -> Result<Part, String> {
     let is_json = Path::new(file).extension().is_some_and(|extension| extension == "json");
-    let text = input::read_text(file, if is_json { input::TEST_RUN } else { input::SCENARIO });
-    let text = text.map_err(|Refused(why)| why)?;
+    let text = input::read_with_warning(file, if is_json { input::TEST_RUN } else { input::SCENARIO });
+    let (text, warning) = text.map_err(|Refused(why)| why)?;
+    warning.iter().for_each(scenario_file::warn);
     // No scenario begins like this, so a damaged run gets the message of its own reader.
     if text.trim_start().starts_with('{') {
         TestRun::open(&input::name(file), &text).map_err(|Refused(why)| why)?;

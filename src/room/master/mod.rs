@@ -181,7 +181,8 @@ impl Master {
     /// Applies the files. Returns the code of the room for the last one.
     fn open_room(&self, rooms: &Rooms) -> Result<Option<String>, Refused> {
         let is_file = |name: &&String| name.contains(['.', '/', '\\']) || Path::new(name).is_file();
-        let files = self.files.iter().filter(is_file).map(read_definition).collect::<Result<Vec<_>, _>>()?;
+        let (files, warnings) = read_definitions(self.files.iter().filter(is_file))?;
+        warnings.iter().for_each(crate::host::scenario_file::warn);
         for name in self.files.iter().filter(|name| !is_file(name)) {
             rooms.text(name, None).map_err(Refused)?;
         }
@@ -203,8 +204,15 @@ impl Master {
     }
 }
 
-pub(super) fn read_definition(path: impl AsRef<Path>) -> Result<File, Refused> {
-    Ok(File { name: input::name(&path), text: input::read_text(&path, input::DEFINITION)? })
+/// The files, and the warnings about their encodings, which a master cannot see in their texts.
+pub(super) fn read_definitions(paths: impl Iterator<Item: AsRef<Path>>) -> Result<(Vec<File>, Vec<String>), Refused> {
+    let (mut files, mut warnings) = (Vec::new(), Vec::new());
+    for path in paths {
+        let (text, warning) = input::read_with_warning(&path, input::DEFINITION)?;
+        files.push(File { name: input::name(&path), text });
+        warnings.extend(warning);
+    }
+    Ok((files, warnings))
 }
 
 pub(super) fn print_applied(applied: &Applied) {

@@ -158,9 +158,9 @@ function openForm(app, body, draw, showsDraft) {
     /** @type {HTMLElement | null} */ (body.querySelector('[name="open"]'))?.focus();
     body.querySelector('#share-open-error')?.scrollIntoView({ block: 'nearest' });
   };
-  const open = async (/** @type {TextOrError} */ { text, error }, /** @type {string} */ source = '') => {
+  const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ source = '') => {
     if (text === undefined) return fail(error);
-    if (!(await app.open('open', text, { isPaused: true }))) {
+    if (!(await app.open('open', text, { isPaused: true, warning }))) {
       const reason = app.feedback('open');
       return fail(reason && source + reason);
     }
