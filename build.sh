@@ -25,7 +25,7 @@ usage: ./build.sh COMMAND
                      faults   injects 1,000 faults into a cluster of real nodes, and checks the clients' history
                      simulation  runs the real server's code under simulated faults for ten minutes
   fuzz [TARGET...] [seconds]
-                   fuzz the parsers of steps, conditions, scripts and links, and a node's readers of its log, snapshots
+                   fuzz the parsers of steps, conditions, scripts, links and histories, and a node's readers of its log, snapshots
                    and frames; or only these; each for 600 seconds
   bench            measure the speed of the simulation (also as wasm), of the model checker (also compared with
                    Stateright), of time travel, of Raft (also compared with TiKV's), of the page, of a room and of

@@ -2,7 +2,7 @@
 //! invent one, so only known causes count.
 
 use super::json::{Json, Object};
-use super::texts::Texts;
+use super::texts::{Texts, Use};
 use crate::check::linearizability::{Action, Outcome};
 
 /// The answer in a result; none if the outcome is unknown. `request`: the other fields of the request.
@@ -31,7 +31,7 @@ pub(super) fn read(
                 let expected = r#"expected `"value":".."`, or `"ok":false` if it found nothing"#;
                 format!("the `result` of a successful get has no value: {expected}{}", fields.misspelling_of("value"))
             })?;
-            Ok(Some(Outcome::Value(texts.share(&value.required_text("value")?))))
+            Ok(Some(Outcome::Value(texts.share_typed(value, &value.required_text("value")?, Use::Value))))
         }
         (true, None, _) => Ok(Some(Outcome::Done)),
         (false, Some(error), _) => failure(error, op, key),
@@ -59,6 +59,20 @@ pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Outcom
         )),
         None => Ok(()),
     }
+}
+
+/// Whether the result of a write has a value other than the written one. Some stores answer with the old value, but no
+/// model knows that.
+pub(super) fn has_unjudged_value(result: Json<'_>, op: &Action) -> bool {
+    let written = match op {
+        Action::Get => return false,
+        // Most results have only one field, and need not be read again.
+        _ if !result.0.contains(',') => return false,
+        Action::Put(value) | Action::Append(value) | Action::CompareAndSet { to: value, .. } => Some(&**value),
+        Action::Delete => None,
+    };
+    let value = result.object().and_then(|mut fields| fields.take("value").ok()?);
+    value.is_some_and(|value| !value.is_empty() && value.text().as_deref() != written)
 }
 
 /// Stands for the answer `"value":null` of a get, which not every model has.

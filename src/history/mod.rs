@@ -33,10 +33,12 @@
 //! | `unknown_fields.rs` | finds an answer that stands under another name |
 //! | `events/` | the formats of Jepsen and Porcupine |
 //! | `json.rs`, `edn.rs` | the scanners, which borrow from the text and do not copy it |
-//! | `number.rs`, `texts.rs` | exact times; the names of operations, and shared keys and values |
+//! | `number.rs`, `ties.rs`, `texts.rs` | exact times; their ranks; the names of operations, and shared keys and values |
 //! | `report.rs` | the sentences of the verdict |
 
 mod answer;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod damage_tests;
 mod edn;
 mod events;
 mod json;
@@ -47,10 +49,14 @@ mod row;
 #[cfg(test)]
 mod tests;
 mod texts;
+mod ties;
 mod unknown_fields;
+
+use serde::Serialize;
 
 use crate::check::linearizability::{Action, Judgement, Operation, Outcome, Store};
 use crate::sim::Refused;
+use crate::types::Text;
 use json::Json;
 pub(crate) use report::Refusal;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
@@ -73,6 +79,11 @@ pub struct HistoryFile<'a> {
     pub(crate) store: Store,
     /// The number of requests that did not happen, and are left out.
     pub(crate) failed: usize,
+    /// Those of them that would have written: the key, the value and the line.
+    failed_writes: Vec<(Text, Text, usize)>,
+    pub(crate) skipped: Skipped,
+    /// The first key or value that a file of Jepsen has both as a number and as a text. The text keeps its quotation marks.
+    kept_apart: Option<Text>,
     /// Why a verdict of "linearizable" may say less than it seems to.
     pub(crate) warnings: Vec<String>,
     /// Whether the user has chosen the model, and not the file.
@@ -81,6 +92,17 @@ pub struct HistoryFile<'a> {
     says_overwrite: bool,
     /// The first line with a get whose answer is `"value":null`.
     null_read: Option<usize>,
+}
+
+/// What a file has besides requests and comments.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize)]
+pub(crate) struct Skipped {
+    /// Events of the process that injects faults.
+    nemesis: usize,
+    /// Events of the type `info` that complete no request.
+    other_events: usize,
+    /// Lines of a log that are no events, without empty ones.
+    other_lines: usize,
 }
 
 /// A request in the words of its file.
@@ -118,8 +140,22 @@ impl<'a> HistoryFile<'a> {
 
     fn new(format: &'static str, store: Store) -> Self {
         let (operations, sources, warnings) = Default::default();
+        let (failed_writes, skipped, kept_apart) = Default::default();
         let (failed, is_model_named, says_overwrite, null_read) = Default::default();
-        HistoryFile { operations, sources, format, store, failed, warnings, is_model_named, says_overwrite, null_read }
+        HistoryFile {
+            operations,
+            sources,
+            format,
+            store,
+            failed,
+            failed_writes,
+            skipped,
+            kept_apart,
+            warnings,
+            is_model_named,
+            says_overwrite,
+            null_read,
+        }
     }
 
     fn push(&mut self, request: Operation<Action, Outcome>, source: Source<'a>) -> Result<(), String> {

@@ -1,19 +1,23 @@
 //! Reads our own format: one JSON object per request, with the times of its call and its return.
-//!
-//! The search needs only the order of the times. So they are read exactly, sorted at the end, and replaced by their
-//! ranks. Equal times get the same rank.
 
 use super::json::Objects;
-use super::number::Number;
 use super::row::Row;
 use super::texts::{Name, Texts};
+use super::ties::{self, Stamp};
 use super::unknown_fields::UnknownFields;
 use super::{HistoryFile, Source, answer};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
+use crate::types::excerpt;
 
 /// An error names the file and the line, and also the request if the line has several.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
     let (mut file, mut reader) = (HistoryFile::new("requests", Store::Create), Reader::default());
+    if let Some(other) = unreadable_format(text) {
+        return Err(format!(
+            "{name} is {other}: expected Porcupine's histories as lines of EDN or of Jepsen's log, as in its own tests, \
+             or one JSON object per request with `client`, `op`, `key`, `call`, `return` and `result`"
+        ));
+    }
     let mut objects = Objects::new(text);
     if let Err(why) = reader.read_all(&mut objects, &mut file) {
         let (line, sources) = (objects.line, &file.sources);
@@ -24,21 +28,39 @@ pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, Str
     reader.finish(name, file)
 }
 
+/// What users of Porcupine have. Only the Go code of their model knows what the requests in these files mean.
+fn unreadable_format(text: &str) -> Option<&'static str> {
+    if text.trim_start().starts_with('<') {
+        return text
+            .contains("PartialLinearizations")
+            .then_some("a visualisation of Porcupine, whose requests are only descriptions");
+    }
+    let first = Objects::new(text).read().ok()??;
+    let is_report = !first.has("op") && ["Input", "Call", "Output"].iter().all(|name| first.has(name));
+    is_report.then_some("a list of Porcupine's operations, as in etcd's reports, whose `Input` and `Output` only their model understands")
+}
+
 #[derive(Default)]
 struct Reader {
-    /// Each time, the place of its request, and whether it is the return.
-    times: Vec<(Number, usize, bool)>,
+    times: Vec<Stamp>,
     kind_of_times: Option<&'static str>,
     unknown: UnknownFields,
+    texts: Texts,
+    /// The first line with a key or a value that the file has both as a number and as a text.
+    ambiguous: Option<usize>,
+    /// The first line with a write whose result has a value.
+    unjudged: Option<usize>,
 }
 
 impl Reader {
     fn read_all<'a>(&mut self, objects: &mut Objects<'a>, file: &mut HistoryFile<'a>) -> Result<(), String> {
-        let (mut texts, mut has_keys) = (Texts::default(), false);
+        let mut has_keys = false;
         while let Some(mut fields) = objects.read()? {
             let place = file.sources.len();
-            let Row { client, key, has_key, name, op, overwrites, call, returned } =
-                Row::take(&mut fields, has_keys, &mut texts)?;
+            let Row { client, key, has_key, name, op, overwrites, call, returned, has_unjudged_value } =
+                Row::take(&mut fields, has_keys, &mut self.texts)?;
+            self.unjudged = self.unjudged.or(has_unjudged_value.then_some(objects.line));
+            self.ambiguous = self.ambiguous.or(self.texts.ambiguous.is_some().then_some(objects.line));
             if std::mem::replace(&mut has_keys, has_key) != has_key && place > 0 {
                 return Err("this request has a `key`, but those before have none: expected one in all or none".into());
             }
@@ -74,8 +96,8 @@ impl Reader {
     }
 
     /// Makes the checks that need the whole file, and gives the times their ranks.
-    fn finish<'a>(mut self, name: &str, mut file: HistoryFile<'a>) -> Result<HistoryFile<'a>, String> {
-        let (requests, unknown) = (&mut file.operations, self.unknown.clause());
+    fn finish<'a>(self, name: &str, mut file: HistoryFile<'a>) -> Result<HistoryFile<'a>, String> {
+        let (requests, unknown) = (&file.operations, self.unknown.clause());
         if requests.is_empty() {
             return Err(format!("{name} is empty, so no request has an answer: expected one JSON object per request"));
         }
@@ -88,14 +110,22 @@ impl Reader {
         } else if let Some(clause) = unknown {
             file.warnings.push(format!("{name}: some requests have no answer, and in them {clause} and ignored"));
         }
-        self.times.sort_unstable();
-        for (rank, same) in (0..).zip(self.times.chunk_by(|one, other| one.0 == other.0)) {
-            for (_, place, is_return) in same {
-                match &mut requests[*place] {
-                    Operation { returned: Some((end, _)), .. } if *is_return => *end = rank,
-                    Operation { call, .. } => *call = rank,
-                }
-            }
+        if let Some((line, text)) = self.ambiguous.zip(self.texts.ambiguous) {
+            let text = excerpt(&text);
+            file.warnings
+                .push(format!("{name}:{line}: the file has both {text} and \"{text}\", which count as the same"));
+        }
+        if let Some(line) = self.unjudged {
+            file.warnings.push(format!(
+                "{name}:{line}: the `value` in the result of a write is not judged; only that of a get is"
+            ));
+        }
+        if let Some(place) = ties::rank(self.times, &mut file) {
+            file.warnings.push(format!(
+                "{name}:{}: this request begins at the time of its client's last answer, and so do others, so they count as \
+                 overlapping: use a finer clock to have their order judged",
+                file.sources[place].line
+            ));
         }
         Ok(file)
     }

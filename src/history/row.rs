@@ -4,7 +4,7 @@
 use super::answer;
 use super::json::{Json, Object};
 use super::number::Time;
-use super::texts::{Name, OPS, Texts};
+use super::texts::{Name, OPS, Texts, Use};
 use crate::check::linearizability::{Action, Outcome};
 use crate::types::{Text, did_you_mean, excerpt};
 
@@ -24,6 +24,8 @@ pub(super) struct Row<'a> {
     pub(super) call: (Json<'a>, Time),
     /// None if the outcome is unknown.
     pub(super) returned: Option<((Json<'a>, Time), Outcome)>,
+    /// See [`answer::has_unjudged_value`].
+    pub(super) has_unjudged_value: bool,
 }
 
 impl<'a> Row<'a> {
@@ -63,18 +65,23 @@ impl<'a> Row<'a> {
             return Err(format!("`{}` is not an operation: expected {OPS}{advice}", excerpt(&typed)));
         };
         let claimed = value.clone().ok().flatten();
-        let written = || required("value", "the value that it writes", value)?.required_text("value");
+        let written = || required("value", "the value that it writes", value);
+        let mut share = |name: &str, usage: Use, form: Json<'_>| {
+            form.required_text(name).map(|text| texts.share_typed(form, &text, usage))
+        };
         let op = match name {
             Name::Get | Name::Read => Action::Get,
-            Name::Put | Name::Write => Action::Put(texts.share(&written()?)),
+            Name::Put | Name::Write => Action::Put(share("value", Use::Value, written()?)?),
             Name::Delete => Action::Delete,
-            Name::Append => Action::Append(texts.share(&written()?)),
+            Name::Append => Action::Append(share("value", Use::Value, written()?)?),
             Name::Cas => {
                 let from = match from {
                     Ok(None) if has_from => None,
-                    _ => Some(required("from", "the value that it compares, or null", from)?.required_text("from")?),
+                    _ => {
+                        Some(share("from", Use::Value, required("from", "the value that it compares, or null", from)?)?)
+                    }
                 };
-                Action::CompareAndSet { from: from.map(|from| texts.share(&from)), to: texts.share(&written()?) }
+                Action::CompareAndSet { from, to: share("value", Use::Value, written()?)? }
             }
         };
         // A register may have no name, but to overlook its name would merge all registers.
@@ -82,7 +89,7 @@ impl<'a> Row<'a> {
         let is_like_key = |own: &str| own == "k" || answer::is_one_typo_from(&own.to_lowercase(), "key");
         let key = match key {
             Ok(None) if !needs_key && !fields.0.iter().any(|(own, _)| is_like_key(own)) => texts.share(""),
-            _ => texts.share(&required("key", "a text", key)?.required_text("key")?),
+            _ => share("key", Use::Key, required("key", "a text", key)?)?,
         };
         let call = time("call", required("call", "the time of its start", call)?)?;
         let (end, result) = (end?.map(|end| time("return", end)).transpose()?, result?);
@@ -100,7 +107,8 @@ impl<'a> Row<'a> {
         if op == Action::Get {
             answer::refuse_other_value(claimed, returned.as_ref().map(|(_, answer)| answer))?;
         }
-        Ok(Row { client, key, has_key, name, op, overwrites, call, returned })
+        let has_unjudged_value = result.is_some_and(|result| answer::has_unjudged_value(result, &op));
+        Ok(Row { client, key, has_key, name, op, overwrites, call, returned, has_unjudged_value })
     }
 }
 

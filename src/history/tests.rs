@@ -151,6 +151,47 @@ fn a_verdict_that_says_little_comes_with_a_warning() {
 }
 
 #[test]
+fn what_is_accepted_but_not_judged_draws_a_warning() {
+    for (text, expected) in [
+        (changed(r#""value":"1","call""#, r#""value":1,"call""#), r#"h:3: the file has both 1 and "1""#),
+        (changed(r#"{"ok":true}"#, r#"{"ok":true,"value":"old"}"#), "h:1: the `value` in the result of a write is not"),
+        (changed(r#"{"ok":true}"#, r#"{"ok":true,"value":"1"}"#), ""),
+    ] {
+        let warnings = parse(&text).expect(&text).warnings.concat();
+        assert!(warnings.starts_with(expected) && warnings.is_empty() == expected.is_empty(), "{warnings}");
+    }
+}
+
+#[test]
+fn equal_times_keep_the_order_of_a_client_and_order_no_others() {
+    // The client, what it writes or, if negative, reads, and the two times.
+    let judged = |requests: &[(u8, i8, u8, u8)]| {
+        let line = |(client, value, call, end): &(u8, i8, u8, u8)| {
+            let (op, read) = if *value < 0 {
+                ("\"read\"".into(), format!(",\"value\":{}", -value))
+            } else {
+                (format!("\"write\",\"value\":{value}"), String::new())
+            };
+            format!(
+                "{{\"client\":{client},\"op\":{op},\"call\":{call},\"return\":{end},\"result\":{{\"ok\":true{read}}}}}\n"
+            )
+        };
+        let text: String = requests.iter().map(line).collect();
+        let file = parse(&text).expect("a history");
+        (matches!(file.judge(STEPS), Judgement::Linearizable { .. }), !file.warnings.is_empty())
+    };
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (2, -5, 4, 5)]), (false, false));
+    assert_eq!(judged(&[(1, 6, 2, 2), (1, 5, 1, 2), (2, -5, 4, 5)]), (false, false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (3, 6, 2, 3), (2, -5, 4, 5)]), (true, false));
+    // Another client's request at that time overlaps both.
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 0, 2), (2, -7, 4, 5)]), (true, false));
+    assert_eq!(judged(&[(1, -7, 1, 2), (1, 6, 2, 3), (3, 7, 2, 4)]), (true, false));
+    // This client does not wait for its answers.
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (1, -5, 4, 7), (1, -5, 5, 6)]), (true, false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 1, 2), (3, 8, 2, 3), (2, -5, 4, 5)]), (true, true));
+}
+
+#[test]
 fn positions_are_those_of_the_file() {
     let text = format!(
         "\n{}",

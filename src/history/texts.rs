@@ -1,19 +1,58 @@
 //! What the readers of all formats share: the names of operations, and one copy of each key and value.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
+use super::json::Json;
 use crate::types::Text;
 
 #[derive(Default)]
-pub(super) struct Texts(HashSet<Text>);
+pub(super) struct Texts {
+    /// Each text with the ways in which the file writes it: two bits for each [`Use`], with and without quotation marks.
+    all: HashMap<Text, u8>,
+    /// The first key or value that stands both with and without quotation marks, such as `1` and `"1"`.
+    pub(super) ambiguous: Option<Text>,
+    /// Whether such a text keeps its quotation marks.
+    pub(super) keeps_apart: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Use {
+    Key = 0,
+    Value = 2,
+}
 
 impl Texts {
     pub(super) fn share(&mut self, text: &str) -> Text {
-        self.0.get(text).cloned().unwrap_or_else(|| {
-            let text = Text::from(text);
-            self.0.insert(text.clone());
-            text
-        })
+        self.share_with(text, 0).0
+    }
+
+    /// The shared text, and all ways in which it is written, once these are added.
+    fn share_with(&mut self, text: &str, ways: u8) -> (Text, u8) {
+        let (shared, known) = self
+            .all
+            .get_key_value(text)
+            .map_or_else(|| (text.into(), None), |(text, known)| (text.clone(), Some(*known)));
+        let all = known.unwrap_or(0) | ways;
+        if known != Some(all) {
+            self.all.insert(shared.clone(), all);
+        }
+        (shared, all)
+    }
+
+    /// The shared `text` of a key or a value that the file has in this `form`.
+    pub(super) fn share_typed(&mut self, form: Json<'_>, text: &str, usage: Use) -> Text {
+        let is_quoted = form.0.starts_with('"');
+        let (shared, ways) = self.share_with(text, 1 << (usage as u8 + u8::from(is_quoted)));
+        if ways >> usage as u8 & 0b11 != 0b11 {
+            return shared;
+        }
+        self.ambiguous.get_or_insert_with(|| shared.clone());
+        if self.keeps_apart && is_quoted { self.share(&format!("\"{text}\"")) } else { shared }
+    }
+
+    /// For a second pass over the same file.
+    pub(super) fn keeping_apart(self) -> Texts {
+        Texts { keeps_apart: true, ..self }
     }
 }
 

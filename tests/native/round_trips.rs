@@ -68,3 +68,15 @@ fn conditions_with_awkward_texts_survive() {
 fn scripts_with_awkward_texts_survive() {
     check_patterns(LINES, check_script);
 }
+
+#[test]
+fn the_fuzz_targets_of_histories_start_from_valid_files_and_survive_every_cut() {
+    use crate::common::history_readers::{check, seeds};
+    for seed in ["requests", "edn", "json", "jepsenlog"].into_iter().flat_map(|target| seeds(target).expect(target)) {
+        assert!(check(&seed), "{seed}");
+        for (at, _) in seed.char_indices() {
+            check(&seed[..at]);
+            check(&seed[at..]);
+        }
+    }
+}

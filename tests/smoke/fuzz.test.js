@@ -45,9 +45,10 @@ const IS_VALID = {
 
 test('the script, the fuzzer and this test have the same targets', () => {
   const readArms = (file) => [...new Set(readFileSync(file, 'utf8').match(/(?<=")\w+(?=" =>)/g))];
-  // The targets of a node have a test of their seeds in their own file.
-  const [parsers, node] = ['fuzz/parsers.rs', 'src/server/tests/fuzz.rs'].map(readArms);
-  assert.deepEqual(shell('echo "${FUZZ_TARGETS[@]}"').trim().split(' '), [...parsers, ...node]);
+  // The readers of histories and the targets of a node have tests of their seeds in Rust.
+  const files = ['fuzz/parsers.rs', 'tests/native/common/history_readers.rs', 'src/server/tests/fuzz.rs'];
+  const [parsers, ...others] = files.map(readArms);
+  assert.deepEqual(shell('echo "${FUZZ_TARGETS[@]}"').trim().split(' '), [parsers, ...others].flat());
   assert.deepEqual(Object.keys(IS_VALID), parsers);
 });
 

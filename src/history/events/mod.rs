@@ -12,22 +12,30 @@
 //!
 //! One failure is an answer: in a log, a compare-and-set that fails without a reason has found another value. That holds
 //! only if all other failures of the log have their reasons.
+//!
+//! Only two kinds of events are skipped, and both are counted: those of the nemesis, and those of the type `info` that
+//! complete no request.
+
+mod formats;
+mod log;
+mod order;
 
 use std::collections::HashMap;
 
 use super::edn::{Edn, pair};
 use super::json::{Json, Objects};
-use super::texts::{Name, OPS, Texts};
+use super::texts::{Name, OPS, Texts, Use};
 use super::{HistoryFile, Source};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 use crate::types::{Text, excerpt};
+use order::Order;
 
 pub(super) const LOG: &str = "jepsen-log";
 const EXAMPLE: &str = "{:process 0, :type :invoke, :f :write, :value 1}";
 
 /// The values of [`FIELDS`] as they stand in the file. A missing one is empty.
-type Event<'a> = [&'a str; 5];
-const FIELDS: [&str; 5] = ["process", "type", "f", "key", "value"];
+type Event<'a> = [&'a str; FIELDS.len()];
+const FIELDS: [&str; 7] = ["process", "type", "f", "key", "value", "index", "time"];
 
 /// None if the text has no events.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Option<Result<HistoryFile<'a>, String>> {
@@ -37,25 +45,24 @@ pub(super) fn read<'a>(name: &str, text: &'a str) -> Option<Result<HistoryFile<'
         Ok(Some(first)) => {
             (first.has("f") && !first.has("op")).then_some(("jepsen-json", Reader::read_json as Read<'a>))?
         }
-        _ => text.lines().any(|line| logged(line).is_some()).then_some((LOG, Reader::read_log as Read<'a>))?,
+        _ => log::is_log(text).then_some((LOG, Reader::read_log as Read<'a>))?,
     };
-    let file = HistoryFile::new(format, Store::Register);
-    let mut reader = Reader { file, state: State { line: 1, ..State::default() } };
-    Some(match read(&mut reader, text) {
-        Ok(()) => Ok(reader.finish(name)),
-        Err(why) => Err(format!("{name}:{}: {why}", reader.state.line)),
-    })
-}
-
-/// The process, type and function in a line such as `INFO  jepsen.util - 0 :invoke :cas [1 2]`, and the rest of it.
-fn logged(line: &str) -> Option<([&str; 3], &str)> {
-    line.match_indices(':').find_map(|(at, _)| {
-        let (kind, rest) = line[at..].split_once([' ', '\t'])?;
-        let process = line[..at].strip_suffix([' ', '\t'])?.split_ascii_whitespace().next_back()?;
-        let (f, rest) = rest.trim_start().split_once([' ', '\t']).unwrap_or((rest.trim(), ""));
-        let is_event = matches!(kind, ":invoke" | ":ok" | ":fail" | ":info") && process.parse::<u64>().is_ok();
-        is_event.then_some(([process, kind, f], rest))
-    })
+    let read_with = |texts: Texts| {
+        let state = State { name: name.to_string(), line: 1, texts, ..State::default() };
+        let mut reader = Reader { file: HistoryFile::new(format, Store::Register), state };
+        read(&mut reader, text).map_err(|why| format!("{name}:{}: {why}", reader.state.line))?;
+        Ok::<_, String>(reader)
+    };
+    // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both. An append joins any value to a text.
+    let reader = read_with(Texts::default()).and_then(|reader| {
+        let appends = || reader.file.operations.iter().any(|request| matches!(request.op, Action::Append(_)));
+        if reader.state.texts.ambiguous.is_none() || appends() {
+            return Ok(reader);
+        }
+        let Reader { state: State { texts, .. }, .. } = reader;
+        read_with(texts.keeping_apart())
+    });
+    Some(reader.and_then(Reader::finish))
 }
 
 /// What an event means if its type is `fail`.
@@ -73,6 +80,8 @@ struct Reader<'a> {
 
 #[derive(Default)]
 struct State<'a> {
+    /// The name of the file.
+    name: String,
     line: usize,
     events: u64,
     texts: Texts,
@@ -85,91 +94,86 @@ struct State<'a> {
     has_keys: Option<bool>,
     /// Whether a request other than a compare-and-set failed without a reason.
     hides_reasons: bool,
-    /// The first line in which a process that was still waiting made another request.
-    overlap: Option<usize>,
+    order: Order<'a>,
+    /// The warnings so far. Each is given only for the first line that it applies to.
+    warned: Vec<&'static str>,
 }
 
 impl<'a> Reader<'a> {
-    fn read_edn(&mut self, text: &'a str) -> Result<(), String> {
-        let (mut edn, mut counted, mut depth) = (Edn(text), 0, 0_usize);
-        while let Some(token) = edn.token()? {
-            let start = text.len() - edn.0.len() - token.len();
-            self.state.line += text.as_bytes()[counted..start].iter().filter(|byte| **byte == b'\n').count();
-            counted = start;
-            match token {
-                "{" => self.add(edn.fields(FIELDS)?, Failure::HadNoEffect)?,
-                "[" | "(" => depth += 1,
-                "]" | ")" if depth > 0 => depth -= 1,
-                "#_" => drop(edn.form()?),
-                _ => return Err(format!("`{}` is not an event: expected a map, such as {EXAMPLE}", excerpt(token))),
-            }
-        }
-        if depth > 0 { Err("the file ends inside its list of events: expected `]` or `)`".into()) } else { Ok(()) }
-    }
-
-    fn read_json(&mut self, text: &'a str) -> Result<(), String> {
-        let mut objects = Objects::new(text);
-        loop {
-            let fields = objects.read();
-            self.state.line = objects.line;
-            let (Some(mut fields), mut event) = (fields?, [""; 5]) else { return Ok(()) };
-            for (value, name) in event.iter_mut().zip(FIELDS) {
-                *value = fields.take(name)?.map_or("", |value| value.0);
-            }
-            self.add(event, Failure::HadNoEffect)?;
+    fn warn(&mut self, warning: &'static str) {
+        let State { name, line, warned, .. } = &mut self.state;
+        if !warned.contains(&warning) {
+            warned.push(warning);
+            self.file.warnings.push(format!("{name}:{line}: {warning}"));
         }
     }
 
-    fn read_log(&mut self, text: &'a str) -> Result<(), String> {
-        for (line, text) in (1..).zip(text.lines()) {
-            let Some(([process, kind, f], rest)) = logged(text) else { continue };
-            self.state.line = line;
-            let mut rest = Edn(rest);
-            let value = rest.form().ok().flatten().ok_or("this line is cut off: expected a value, or nil")?;
-            // Jepsen logs an error after the value; its first tests logged it instead of the value.
-            let has_reason = !rest.0.trim().is_empty() || value.starts_with([':', '"']);
-            let failure = if has_reason { Failure::HadNoEffect } else { Failure::MayBeAnswer };
-            self.add([process, kind, f, "", value], failure)?;
-        }
-        Ok(())
-    }
-
-    fn add(&mut self, [process, kind, f, key, value]: Event<'a>, failure: Failure) -> Result<(), String> {
+    fn add(&mut self, [process, kind, f, key, value, index, time]: Event<'a>, failure: Failure) -> Result<(), String> {
         let word = |form: &'a str| form.trim_matches([':', '"', ' ']);
-        let (state, name) = (&mut self.state, Name::of(f));
+        let (state, skipped, name) = (&mut self.state, &mut self.file.skipped, Name::of(f));
+        let known = log::TYPES.iter().map(|known| &known[1..]).find(|known| word(kind).eq_ignore_ascii_case(known));
         state.events += 1;
-        if let Some((field, _)) = FIELDS.iter().zip([process, kind, f]).find(|(_, value)| value.is_empty()) {
-            // Jepsen itself adds remarks, which no process has made.
-            let why = format!("the event has no `{field}`: expected an event such as {EXAMPLE}");
-            return if word(kind) == "info" { Ok(()) } else { Err(why) };
-        }
-        if word(process) == "nemesis" || name.is_none() && word(process).parse::<u64>().is_err() {
+        // A nemesis may call its own work `delete`, but only a client gets an answer.
+        if word(process) == "nemesis" && (name.is_none() || known != Some("ok")) {
+            skipped.nemesis += 1;
             return Ok(());
         }
-        let known = ["invoke", "ok", "fail", "info"].into_iter().find(|known| word(kind).eq_ignore_ascii_case(known));
+        let invoked = state.waiting.get(process).filter(|(_, invoked)| Some(*invoked) == name).copied();
+        // Jepsen itself adds remarks, which no process has made.
+        if known == Some("info") && invoked.is_none() {
+            skipped.other_events += 1;
+            return Ok(());
+        }
+        if let Some((field, _)) = FIELDS.iter().zip([process, kind, f]).find(|(_, value)| value.is_empty()) {
+            return Err(format!("the event has no `{field}`: expected an event such as {EXAMPLE}"));
+        }
         let kind = known.ok_or_else(|| {
             format!("`{}` is not a type of event: expected invoke, ok, fail or info", excerpt(word(kind)))
         })?;
+        state.order.check_index(index)?;
         if kind == "invoke" {
             let name = name.ok_or_else(|| {
                 let f = excerpt(f);
                 format!("`{f}` is not an operation of a register or a key-value store: expected {OPS}; other workloads, such as transactions, sets, queues and locks, cannot be judged")
             })?;
+            state.order.invoke(process, time);
             return self.invoke(process, name, key, value);
         }
-        let place = match state.waiting.get(process).filter(|(_, invoked)| Some(*invoked) == name) {
-            Some((place, _)) => *place,
-            None if kind == "info" => return Ok(()),
-            None => {
-                let (process, f) = (excerpt(process), excerpt(f));
-                return Err(format!(
-                    "process {process} completes a `{f}` that it has not invoked: expected its invocation before"
-                ));
-            }
+        let Some((place, name)) = invoked else {
+            let (process, f) = (excerpt(process), excerpt(f));
+            return Err(format!(
+                "process {process} completes a `{f}` that it has not invoked: expected its invocation before"
+            ));
         };
         state.waiting.remove(process);
-        let request = &mut self.file.operations[place];
-        let outcome = match (kind, &request.op) {
+        if state.order.ends_too_early(process, time) {
+            self.warn("by its `time`, this request ended before an earlier one began; the order of the file counts, so sort the events by time");
+        }
+        self.complete((place, name), kind, (key, value), failure)
+    }
+
+    fn complete(
+        &mut self,
+        (place, name): (usize, Name),
+        kind: &str,
+        (key, value): (&'a str, &'a str),
+        failure: Failure,
+    ) -> Result<(), String> {
+        let Operation { key: invoked_key, op, .. } = self.file.operations[place].clone();
+        if op != Action::Get && !self.state.repeats((name, key, value), (&invoked_key, &op)) {
+            match (kind, &op) {
+                ("ok", Action::Put(_) | Action::CompareAndSet { .. }) => {
+                    let found = excerpt(&[key, value].join(" ")).trim().to_string();
+                    let invoked = Store::Register.command_text(&self.file.operations[place]);
+                    return Err(format!(
+                        "this completion has `{found}`: expected the same as its invocation, `{invoked}`"
+                    ));
+                }
+                _ => self.warn("this completion has another key or value than its invocation, and that is not judged"),
+            }
+        }
+        let state = &mut self.state;
+        let outcome = match (kind, op) {
             ("info", _) => return Ok(()),
             ("fail", op) => {
                 let is_cas = matches!(op, Action::CompareAndSet { .. });
@@ -181,17 +185,20 @@ impl<'a> Reader<'a> {
                 }
                 Outcome::Mismatch
             }
+            (_, Action::Get) if value.is_empty() => {
+                return Err("the completion of this read has no `value`: expected what it has read, or nil".into());
+            }
             (_, Action::Get) => {
                 let (read_key, value) = state.split(Name::Read, key, value)?;
-                if let Some(other) = read_key.filter(|key| *key != request.key) {
-                    let (other, key) = (excerpt(&other), excerpt(&request.key));
+                if let Some(other) = read_key.filter(|key| *key != invoked_key) {
+                    let (other, key) = (excerpt(&other), excerpt(&invoked_key));
                     return Err(format!("this read is of the key {other}: expected {key}, as in its invocation"));
                 }
-                state.text(value)?.map_or(Outcome::NotFound, Outcome::Value)
+                state.text(value, Use::Value)?.map_or(Outcome::NotFound, Outcome::Value)
             }
             _ => Outcome::Done,
         };
-        request.returned = Some((state.events, outcome));
+        self.file.operations[place].returned = Some((state.events, outcome));
         self.file.sources[place].end_line = Some(state.line);
         Ok(())
     }
@@ -205,44 +212,46 @@ impl<'a> Reader<'a> {
             }
         }
         let (key, value) = state.split(name, key, value)?;
-        let written = |text: Option<Text>| text.ok_or("this request writes no value: expected a number or a text");
-        let op = match name {
-            Name::Get | Name::Read => Action::Get,
-            Name::Put | Name::Write => Action::Put(written(state.text(value)?)?),
-            Name::Append => Action::Append(written(state.text(value)?)?),
-            Name::Delete => Action::Delete,
-            Name::Cas => {
-                let (from, to) = pair(value)
-                    .ok_or_else(|| format!("the value of this cas is `{}`: expected [from to]", excerpt(value)))?;
-                Action::CompareAndSet { from: state.text(from)?, to: written(state.text(to)?)? }
-            }
-        };
-        if state.waiting.insert(process, (file.operations.len(), name)).is_some() {
-            state.overlap.get_or_insert(state.line);
-        }
+        let op = state.action(name, value)?;
+        let overlaps = state.waiting.insert(process, (file.operations.len(), name)).is_some();
         if *state.has_keys.get_or_insert(key.is_some()) != key.is_some() {
             return Err("only some requests have a key: expected one in all or none".into());
         }
         let key = key.unwrap_or_else(|| state.texts.share(""));
         let source = Source { line: state.line, end_line: None, client: Json(process), times: None };
-        file.push(Operation { key, op, call: state.events, returned: None }, source)
+        file.push(Operation { key, op, call: state.events, returned: None }, source)?;
+        if overlaps {
+            self.warn("this process is still waiting for an answer, so its earlier request counts as unanswered");
+        }
+        Ok(())
     }
 
     /// Leaves out the requests that did not happen.
-    fn finish(self, name: &str) -> HistoryFile<'a> {
+    fn finish(self) -> Result<HistoryFile<'a>, String> {
         let Reader { mut file, state } = self;
+        if file.format == LOG && file.operations.is_empty() {
+            return Err(format!(
+                "{}: this log has no requests of clients: expected lines such as `0 :invoke :write 1`, or the test's history.edn",
+                state.name
+            ));
+        }
         let is_doubtful =
             |request: &Operation<_, _>| state.hides_reasons && matches!(request.returned, Some((_, Outcome::Mismatch)));
         let mut is_failed: Vec<bool> = file.operations.iter().map(is_doubtful).collect();
         state.failed.iter().for_each(|place| is_failed[*place] = true);
+        let failed = file.operations.iter().zip(&file.sources).zip(&is_failed).filter(|(_, is_failed)| **is_failed);
+        file.failed_writes = Vec::from_iter(failed.filter_map(|((request, source), _)| match &request.op {
+            Action::Put(value) | Action::CompareAndSet { to: value, .. } => {
+                Some((request.key.clone(), value.clone(), source.line))
+            }
+            _ => None,
+        }));
+        file.kept_apart = state.texts.ambiguous.filter(|_| state.texts.keeps_apart);
         let (mut of_operations, mut of_sources) = (is_failed.iter(), is_failed.iter());
         file.operations.retain(|_| of_operations.next() == Some(&false));
         file.sources.retain(|_| of_sources.next() == Some(&false));
         file.failed = is_failed.len() - file.operations.len();
-        file.warnings.extend(state.overlap.map(|line| {
-            format!("{name}:{line}: this process is still waiting for an answer, so its earlier request counts as unanswered")
-        }));
-        file
+        Ok(file)
     }
 }
 
@@ -255,18 +264,48 @@ impl<'a> State<'a> {
             return Err(format!("the value is `{}`: expected {expected}, as in the first request", excerpt(value)));
         }
         let (key, value) = tuple.unwrap_or((key, value));
-        Ok((self.text(key)?, value))
+        Ok((self.text(key, Use::Key)?, value))
+    }
+
+    /// The operation with a value that has no key.
+    fn action(&mut self, name: Name, value: &str) -> Result<Action, String> {
+        let written = |text: Option<Text>| text.ok_or("this request writes no value: expected a number or a text");
+        Ok(match name {
+            Name::Get | Name::Read => Action::Get,
+            Name::Put | Name::Write => Action::Put(written(self.text(value, Use::Value)?)?),
+            Name::Append => Action::Append(written(self.text(value, Use::Value)?)?),
+            Name::Delete => Action::Delete,
+            Name::Cas => {
+                let (from, to) = pair(value)
+                    .ok_or_else(|| format!("the value of this cas is `{}`: expected [from to]", excerpt(value)))?;
+                Action::CompareAndSet { from: self.text(from, Use::Value)?, to: written(self.text(to, Use::Value)?)? }
+            }
+        })
+    }
+
+    /// Whether a completion has the key and the value of its invocation, as far as it has any.
+    fn repeats(&mut self, (name, key, value): (Name, &'a str, &'a str), invoked: (&Text, &Action)) -> bool {
+        let is_none = |form: &str| matches!(form, "" | "nil" | "null");
+        let parts = if is_none(value) {
+            self.text(key, Use::Key).map(|key| (key, value))
+        } else {
+            self.split(name, key, value)
+        };
+        parts.is_ok_and(|(key, value)| {
+            key.is_none_or(|key| key == *invoked.0)
+                && (is_none(value) || self.action(name, value).as_ref() == Ok(invoked.1))
+        })
     }
 
     /// None for nil.
-    fn text(&mut self, form: &str) -> Result<Option<Text>, String> {
+    fn text(&mut self, form: &str, usage: Use) -> Result<Option<Text>, String> {
         match form {
             "" | "nil" | "null" => Ok(None),
             _ if form.starts_with(['[', '(', '{']) => Err(format!(
                 "`{}` is a collection: expected a number, a text or a keyword, as in a register or a key-value store",
                 excerpt(form)
             )),
-            _ => Ok(Some(self.texts.share(&Json(form).text().unwrap_or(form.into())))),
+            _ => Ok(Some(self.texts.share_typed(Json(form), &Json(form).text().unwrap_or(form.into()), usage))),
         }
     }
 }

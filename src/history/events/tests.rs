@@ -53,7 +53,7 @@ fn every_way_to_write_events_gives_the_same_requests() {
     let error = r##"{:type :x, :f "\"}\\", :via #{[a.b$c <init> nil -1]}, :n (##NaN 12N #'a/b #"a+" \} \" \é), :at #object[A 0x1f "é"]}"##;
     let nemesis = "{:process :nemesis, :type :info, :f :start, :value [:isolated {\"n1\" #{\"n2\"}}]}";
     let deep =
-        format!("{{:process :clock, :type :invoke, :f :bump, :value {}{}}}", "[".repeat(100_000), "]".repeat(100_000));
+        format!("{{:process :clock, :type :info, :f :bump, :value {}{}}}", "[".repeat(100_000), "]".repeat(100_000));
     for (format, text) in [
         edn(EDN),
         ("jepsen-edn", format!("; a {{ comment\n[{}]", written(EVENTS, EDN))),
@@ -162,11 +162,41 @@ fn a_verdict_that_says_little_comes_with_a_warning() {
         ("0 invoke write 1\n0 fail write 1", "h: no request has succeeded"),
         (":nemesis info start nil", "h: no request has an answer"),
         ("0 invoke write 1\n0 invoke write 2\n0 ok write 2", "h:2: this process is still waiting"),
+        ("0 invoke append \"a\"\n0 ok append \"old\"", "h:2: this completion has another key or value"),
+        ("0 invoke write 1\n0 info write 2", "h:2: this completion has another key or value"),
+        (
+            "0 invoke write 1 :time 7\n0 ok write 1 :time 8\n1 invoke write 2 :time 3\n1 ok write 2 :time 4",
+            "h:4: by its `time`, this request ended before an earlier one began",
+        ),
     ] {
         let text = written(events, EDN);
         let file = parse(&text);
         assert!(file.warnings.concat().contains(expected), "{:?}", file.warnings);
         assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
+    }
+}
+
+#[test]
+fn a_number_is_not_the_text_with_its_digits() {
+    for pattern in [EDN, JSON, LOG] {
+        for (put, read, is_linearizable) in [("1", "\"1\"", false), ("\"1\"", "1", false), ("\"1\"", "\"1\"", true)] {
+            let text = written(
+                &format!("0 invoke write {put}\n0 ok write {put}\n1 invoke read nil\n1 ok read {read}"),
+                pattern,
+            );
+            assert_eq!(matches!(parse(&text).judge(STEPS), Judgement::Linearizable { .. }), is_linearizable, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_last_line_that_may_be_cut_off_draws_a_warning() {
+    for (last, warns) in
+        [("1 ok read 2", true), ("1 ok read nil", false), ("1 ok read \"2\"", false), ("1 fail read nil", true)]
+    {
+        let text = written(&format!("1 invoke read nil\n{last}"), LOG);
+        let is_warned = |text: &str| parse(text).warnings.concat().contains("h:2: the last line has no line break");
+        assert_eq!((is_warned(text.trim_end()), is_warned(&text)), (warns, false), "{last}");
     }
 }
 
@@ -199,6 +229,29 @@ fn what_is_not_understood_is_refused_with_its_place_and_cause() {
         (changed("{", "[{"), "h:11: the file ends inside its list"),
         (written(EVENTS, JSON).replacen("3}", "3", 1), "h:6: this request is cut off"),
         (written(EVENTS, LOG).replace("read\t2\n", "read"), "h:11: this line is cut off"),
+        (written(EVENTS, LOG).replace("\t:read\t2\n", ""), "h:11: this line is cut off"),
+        (written(EVENTS, LOG).replace("k\t:read\t2\n", ""), "h:11: `1\t:o` looks like an event"),
+        (written(EVENTS, LOG).replace(":fail", ":failed"), "h:7: `3\t:failed\t:write\t3` looks like an event"),
+        (written(EVENTS, LOG).replacen('\n', " ", 1), "h:1: this line has two events"),
+        (written(":nemesis info start nil", LOG), "h: this log has no requests of clients"),
+        ("INFO  jepsen.core - Worker 0 starting".into(), "h: this log has no requests of clients"),
+        // A process with a name is no nemesis.
+        (written("\"a\" invoke incr 1", EDN), "h:1: `:incr` is not an operation"),
+        (written("\"a\" invoke remove null", JSON), "h:1: `\"remove\"` is not an operation"),
+        (written("alice invoke incr 1", LOG), "h:1: `:incr` is not an operation"),
+        (changed(":value 2", ":answer 2"), "h:11: the completion of this read has no `value`"),
+        (written(EVENTS, JSON).replace("\"value\":2", "\"out\":2"), "h:11: the completion of this read has no"),
+        (written("0 invoke write 1\n0 ok write 5", EDN), "h:2: this completion has `5`: expected the same as"),
+        (written("0 invoke cas [7,[1,2]]\n0 ok cas [8,[1,2]]", LOG), "h:2: this completion has `[8,[1,2]]`"),
+        (
+            written("3 invoke read nil\n2 invoke read nil", &EDN.replace('}', " :index P}")),
+            "h:2: the `index` is 2, after 3",
+        ),
+        (
+            r#"[{"ClientId":0,"Input":{},"Call":1,"Output":{},"Return":2}]"#.into(),
+            "h is a list of Porcupine's operations",
+        ),
+        ("<!doctype html>\nconst data = {\"PartialLinearizations\":[]}".into(), "h is a visualisation of Porcupine"),
     ] {
         let why = HistoryFile::parse("h", &text, None).err().unwrap_or_else(|| panic!("accepted: {text}")).0;
         assert!(why.contains(expected), "{why}\n{text}");

@@ -6,6 +6,7 @@ pub(crate) mod cli;
 pub(crate) mod clusters;
 pub(crate) mod exercise_hashes;
 pub(crate) mod grammar;
+pub(crate) mod history_readers;
 pub(crate) mod metrics_example;
 pub(crate) mod paxos;
 pub(crate) mod platform_hashes;

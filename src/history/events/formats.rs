@@ -1,0 +1,79 @@
+//! Takes the events out of EDN, JSON and logs.
+
+use super::log::{self, Line};
+use super::{EXAMPLE, FIELDS, Failure, Reader};
+use crate::history::edn::Edn;
+use crate::history::json::Objects;
+use crate::types::excerpt;
+
+impl<'a> Reader<'a> {
+    pub(super) fn read_edn(&mut self, text: &'a str) -> Result<(), String> {
+        let (mut edn, mut counted, mut depth) = (Edn(text), 0, 0_usize);
+        while let Some(token) = edn.token()? {
+            let start = text.len() - edn.0.len() - token.len();
+            self.state.line += text.as_bytes()[counted..start].iter().filter(|byte| **byte == b'\n').count();
+            counted = start;
+            match token {
+                "{" => self.add(edn.fields(FIELDS)?, Failure::HadNoEffect)?,
+                "[" | "(" => depth += 1,
+                "]" | ")" if depth > 0 => depth -= 1,
+                "#_" => drop(edn.form()?),
+                _ => return Err(format!("`{}` is not an event: expected a map, such as {EXAMPLE}", excerpt(token))),
+            }
+        }
+        if depth > 0 { Err("the file ends inside its list of events: expected `]` or `)`".into()) } else { Ok(()) }
+    }
+
+    pub(super) fn read_json(&mut self, text: &'a str) -> Result<(), String> {
+        let mut objects = Objects::new(text);
+        loop {
+            let fields = objects.read();
+            self.state.line = objects.line;
+            let (Some(mut fields), mut event) = (fields?, [""; FIELDS.len()]) else { return Ok(()) };
+            for (value, name) in event.iter_mut().zip(FIELDS) {
+                let null = if name == "value" && fields.has(name) { "null" } else { "" };
+                *value = fields.take(name)?.map_or(null, |value| value.0);
+            }
+            self.add(event, Failure::HadNoEffect)?;
+        }
+    }
+
+    pub(super) fn read_log(&mut self, text: &'a str) -> Result<(), String> {
+        for (number, line) in (1..).zip(text.split_inclusive('\n')) {
+            self.state.line = number;
+            match log::read(line) {
+                Line::Event([":nemesis", ":info" | ":invoke", _], _) => self.file.skipped.nemesis += 1,
+                Line::Event(words, rest) => self.add_logged(words, rest)?,
+                Line::Damaged(part) => {
+                    return Err(format!(
+                        "`{}` looks like an event that is damaged or cut off: expected one such as `0 :invoke :write 1`",
+                        excerpt(part)
+                    ));
+                }
+                Line::Other => self.file.skipped.other_lines += usize::from(!line.trim().is_empty()),
+            }
+        }
+        Ok(())
+    }
+
+    fn add_logged(&mut self, [process, kind, f]: [&'a str; 3], rest: &'a str) -> Result<(), String> {
+        let mut rest = Edn(rest);
+        let value =
+            rest.form().ok().flatten().ok_or("this line is cut off: expected an operation and a value, or nil")?;
+        let has_more = !rest.0.trim().is_empty();
+        if matches!(log::read(rest.0), Line::Event(..)) {
+            return Err("this line has two events: expected each in a line of its own".into());
+        }
+        if has_more && matches!(kind, ":invoke" | ":ok") {
+            self.warn("the text after the value is ignored");
+        }
+        // `12` may have become `1`, and a failure may have lost its reason.
+        if rest.0.is_empty() && (kind == ":fail" || value != "nil" && !value.ends_with([']', '"'])) {
+            self.warn("the last line has no line break at its end, so it may be cut off");
+        }
+        // Jepsen logs an error after the value; its first tests logged it instead of the value.
+        let is_error = value.starts_with([':', '"']) && matches!(kind, ":fail" | ":info");
+        let failure = if has_more || is_error { Failure::HadNoEffect } else { Failure::MayBeAnswer };
+        self.add([process, kind, f, "", if is_error { "" } else { value }, "", ""], failure)
+    }
+}
