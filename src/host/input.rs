@@ -62,9 +62,14 @@ pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(S
         let why = "this line is not UTF-8, so it was read as Windows-1252: save the file as UTF-8";
         format!("{}:{line}: {why}", name(path))
     };
-    let problem = match read_bytes(path, max_megabytes * MEGABYTE).map(decode) {
-        Ok(Some((text, guessed))) => return Ok((text, guessed.map(warning))),
-        Ok(None) => format!("is not a text file, or is damaged: expected {expected}"),
+    let problem = match read_bytes(path, max_megabytes * MEGABYTE) {
+        Ok(bytes) => match packer_of(&bytes) {
+            Some(packer) => format!("is compressed with {packer}: unpack it first"),
+            None => match decode(bytes) {
+                Some((text, guessed)) => return Ok((text, guessed.map(warning))),
+                None => format!("is not a text file, or is damaged: expected {expected}"),
+            },
+        },
         Err(error) => match error.kind() {
             ErrorKind::FileTooLarge => format!("is larger than the limit of {max_megabytes} MB: expected {expected}"),
             ErrorKind::NotFound => format!("cannot be read, because there is no such file: expected {expected}"),
@@ -73,6 +78,18 @@ pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(S
         },
     };
     Err(Refused(format!("{} {problem}", name(path))))
+}
+
+/// The program that has compressed a file, by its first bytes.
+fn packer_of(bytes: &[u8]) -> Option<&'static str> {
+    match bytes {
+        [0x1f, 0x8b, ..] => Some("gzip"),
+        [b'P', b'K', 3, 4, ..] => Some("zip"),
+        [0x28, 0xb5, 0x2f, 0xfd, ..] => Some("zstd"),
+        [0xfd, b'7', b'z', b'X', b'Z', ..] => Some("xz"),
+        [b'B', b'Z', b'h', _, b'1', b'A', b'Y', ..] => Some("bzip2"),
+        _ => None,
+    }
 }
 
 fn read_bytes(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
@@ -162,6 +179,14 @@ mod tests {
         for bytes in [&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], &[0; 64], b"\xff\xfea\0b", b"\xef\xbb\xbfCaf\xe9"] {
             assert_eq!(decode(bytes.to_vec()), None, "{bytes:?}");
         }
+    }
+
+    #[test]
+    fn a_compressed_file_is_named_as_one() {
+        let file = tempfile::NamedTempFile::new().expect("a temporary file");
+        std::fs::write(&file, b"\x1f\x8b\x08\0").expect("a temporary file");
+        let Refused(why) = read_text(&file, HISTORY).expect_err("no text");
+        assert!(why.ends_with("is compressed with gzip: unpack it first"), "{why}");
     }
 
     #[test]

@@ -42,6 +42,9 @@ impl<'a> Reader<'a> {
         for (number, line) in (1..).zip(text.split_inclusive('\n')) {
             self.state.line = number;
             match log::read(line) {
+                Line::Event(_, rest) if matches!(log::read(rest), Line::Event(..)) => {
+                    return Err("this line has two events: expected each in a line of its own".into());
+                }
                 Line::Event([":nemesis", ":info" | ":invoke", _], _) => self.file.skipped.nemesis += 1,
                 Line::Event(words, rest) => self.add_logged(words, rest)?,
                 Line::Damaged(part) => {
@@ -61,9 +64,6 @@ impl<'a> Reader<'a> {
         let value =
             rest.form().ok().flatten().ok_or("this line is cut off: expected an operation and a value, or nil")?;
         let has_more = !rest.0.trim().is_empty();
-        if matches!(log::read(rest.0), Line::Event(..)) {
-            return Err("this line has two events: expected each in a line of its own".into());
-        }
         if has_more && matches!(kind, ":invoke" | ":ok") {
             self.warn("the text after the value is ignored");
         }

@@ -39,9 +39,10 @@ pub(super) fn read(line: &str) -> Line<'_> {
             return Line::Event([process, kind, f], rest);
         }
         let is_operation = f.starts_with(':') && kind != ":f" && Name::of(f).is_some();
+        // The space before or after the type is lost, or has become a letter.
+        let ends_with_operation = || kind.rsplit_once(':').is_some_and(|(_, f)| Name::of(f).is_some());
         let is_joined = |known: &&str| {
-            kind.ends_with(known) && is_operation
-                || is_number && kind.strip_prefix(known).is_some_and(|f| Name::of(f).is_some())
+            kind.ends_with(known) && is_operation || is_number && kind.starts_with(known) && ends_with_operation()
         };
         let is_cut = is_number && f.is_empty() && TYPES.iter().any(|known| known.starts_with(kind));
         if is_number && is_operation || is_cut || TYPES.iter().any(is_joined) {
