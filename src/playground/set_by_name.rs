@@ -15,7 +15,7 @@ impl Settings {
     /// If there is no such setting, or the value has the wrong syntax. What depends on the protocol, such as the highest
     /// number of nodes, is checked by [`open`](crate::playground::open).
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingsError> {
-        let name = &known_name(&respell_names(&name.trim().to_ascii_lowercase()), name, &setting_names());
+        let name = &known_name(&Settings::respell_name(name), name, &setting_names());
         let value = &match name.as_str() {
             "protocol" => known_name(value, value, &protocol_names()),
             "bug" => known_bugs(value),
@@ -29,6 +29,19 @@ impl Settings {
             }
             Ok(())
         })
+    }
+
+    /// A name in lower case and with the words of this program: `Given.S1.currentTerm` is `given.n1.term`.
+    pub(crate) fn respell_name(typed: &str) -> String {
+        let name = respell_names(&typed.trim().to_ascii_lowercase());
+        let Some((table, field)) = name.rsplit_once('.').filter(|_| name.starts_with("given.")) else { return name };
+        let field = match fold_name(field).as_str() {
+            "currentterm" => "term",
+            "votedfor" => "vote",
+            "commitindex" => "commit",
+            _ => field,
+        };
+        format!("{table}.{field}")
     }
 
     fn set_exactly(&mut self, name: &str, value: &str) -> Result<(), SettingsError> {

@@ -316,8 +316,7 @@ fn parse_all<'a>(files: &'a [File], warnings: &mut Vec<String>) -> Result<Vec<(S
 
 impl File {
     fn parse(&self, warnings: &mut Vec<String>) -> Result<Parsed, String> {
-        // The error of a lecture without a part tells how to spell it.
-        if !Scenario::is_lecture(&self.text) && !self.text.lines().any(|line| line.trim() == "[[parts]]") {
+        if !Scenario::is_lecture(&self.text) {
             return Ok(Parsed::Scenario(read_scenario(&self.name, &self.text, warnings)?.into()));
         }
         let mut lecture = Lecture::parse(&self.text).map_err(|error| self.locate(error.into()))?;

@@ -10,7 +10,7 @@ use crate::playground::settings::{Settings, SettingsError};
 use crate::playground::timeline::Moment;
 use crate::scenario::former_committed::{COMMITTED_FOR_GOOD, keep_former_committed};
 use crate::scenario::{DEFAULT_REQUESTS, Entry, EntryError, ErrorLocation, Line, Scenario, Validator, format};
-use crate::sim::{respell_names, respell_value};
+use crate::sim::respell_value;
 use crate::types::{did_you_mean, fold_name};
 
 /// The names of a file that are no settings.
@@ -62,7 +62,10 @@ impl Scenario {
         }
         for format in formats {
             let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
-            let read = entries.iter().enumerate().try_for_each(|(index, entry)| reader.read(index, entry));
+            let read = entries.iter().enumerate().try_for_each(|(index, entry)| {
+                let at_name = |why| EntryError::new(index, ErrorLocation::Name, why);
+                reader.read(index, entry).map_err(|error| misplaced(&entry.name).map_or(error, at_name))
+            });
             match read.and_then(|()| reader.finish(format)) {
                 Ok(scenario) => candidates.push(scenario),
                 Err(error) => first_error = first_error.or(Some(error)),
@@ -154,7 +157,7 @@ impl Reader<'_> {
     fn locate(&self, error: &SettingsError) -> EntryError {
         let (SettingsError::UnknownName { name, .. } | SettingsError::InvalidValue { name, .. }) = error;
         let is_meant = |entry: &Entry| {
-            let (typed, name) = (fold_name(&respell_names(&entry.name.to_ascii_lowercase())), fold_name(name));
+            let (typed, name) = (fold_name(&Settings::respell_name(&entry.name)), fold_name(name));
             typed.strip_prefix(&name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         let entry = self.entries.iter().position(is_meant);
@@ -176,7 +179,7 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     let mut respelt = Cow::Borrowed(entries);
     let mut names = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
-        let folded = fold_name(&respell_names(&entry.name.to_ascii_lowercase()));
+        let folded = fold_name(&Settings::respell_name(&entry.name));
         let known = NAMES.iter().chain(&SETTINGS).find(|name| fold_name(name) == folded);
         if let Some(name) = known.filter(|name| **name != entry.name) {
             respelt.to_mut()[index].name = (*name).to_string();
@@ -192,14 +195,45 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
     Ok(respelt)
 }
 
+fn is_known(name: &str) -> bool {
+    NAMES.iter().any(|known| fold_name(known) == fold_name(name))
+        || !matches!(Settings::default().set(name, ""), Err(SettingsError::UnknownName { .. }))
+}
+
+/// Why an entry was refused, if that is because it stands below the wrong table.
+fn misplaced(name: &str) -> Option<String> {
+    let plain = Settings::respell_name(name);
+    // These two tables take every name for that of a node.
+    if is_known(name) && !plain.starts_with("disk.") && !plain.starts_with("clocks.") {
+        return None;
+    }
+    name.match_indices('.').find_map(|(at, _)| {
+        let (table, own) = (&name[..at], &name[at + 1..]);
+        let place = if is_known(own) {
+            "above the first table"
+        } else if is_known(&format!("network.{own}")) {
+            "below `[network]`"
+        } else if is_known(&format!("given.n1.{own}")) {
+            "below the table of a node, such as `[given.n1]`"
+        } else {
+            return None;
+        };
+        Some(format!("`{own}` is below `[{table}]`, so it is a part of this table: move it {place}"))
+    })
+}
+
 /// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has it,
 /// and `setting` as the settings have read it.
 fn unknown_name(name: &str, setting: String) -> String {
-    let is_known = |name: &str| {
-        NAMES.contains(&name) || !matches!(Settings::default().set(name, ""), Err(SettingsError::UnknownName { .. }))
-    };
-    if let Some((table, own)) = name.rsplit_once('.').filter(|(_, own)| is_known(own)) {
-        return format!("`{own}` is below `[{table}]`, so it is a part of this table: move it above the first table");
+    if let (["given", _, _], Some((_, own))) = (&setting.split('.').collect::<Vec<_>>()[..], name.rsplit_once('.')) {
+        let advice = match fold_name(own).as_str() {
+            "lastincludedindex" | "lastincludedterm" => "write the index and the term as `snapshot = \"6 term 2\"`",
+            "lastapplied" => "a node has applied the entries up to its `commit`",
+            "nextindex" | "matchindex" | "role" | "state" => "every node starts as a follower",
+            _ => "expected term, vote, log, commit, members or snapshot",
+        };
+        let similar = did_you_mean(own, ["term", "vote", "log", "commit", "members", "snapshot"]);
+        return format!("`{own}` cannot be given: {advice}{similar}");
     }
     let (expected, similar) = Settings::names_and_suggestion(&setting);
     let error = SettingsError::UnknownName { name: setting, expected };

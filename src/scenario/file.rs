@@ -5,20 +5,16 @@ use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
-use crate::playground;
-use crate::playground::impossible_states;
 use crate::scenario::entries::script_lines;
 use crate::scenario::format::parse_format;
+use crate::scenario::parts::{find_parts, misspelt_header};
 use crate::scenario::tidy::{plain_line_ends, tidy_toml};
-use crate::scenario::warnings::suspect;
-use crate::scenario::{Entry, EntryError, ErrorLocation, Line, Scenario};
-use crate::sim::respell_names;
+use crate::scenario::warnings::warnings;
+use crate::scenario::{Entry, EntryError, ErrorLocation, Scenario};
 use crate::types::{excerpt, fold_name};
 
 /// How many characters of a line an error shows.
 const SHOWN_WIDTH: usize = 200;
-/// More would hide the output of the run.
-const MAX_WARNINGS: usize = 5;
 
 /// An error in a scenario file.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -152,13 +148,8 @@ impl Scenario {
     /// Whether a file is a lecture.
     #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn is_lecture(source: &str) -> bool {
-        DeTable::parse(&tidy_toml(source)).is_ok_and(|table| parts(table.get_ref()).is_some())
+        DeTable::parse(&tidy_toml(source)).is_ok_and(|table| find_parts(table.get_ref()).is_some())
     }
-}
-
-/// The place of the parts of a lecture.
-fn parts(table: &DeTable<'_>) -> Option<Range<usize>> {
-    table.keys().find(|key| key.get_ref().eq_ignore_ascii_case("part")).map(toml::Spanned::span)
 }
 
 /// The entries in the order of the file, so that its first error is reported.
@@ -172,9 +163,12 @@ fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ScenarioError> {
         // Only the error about a name with too many dots has no place.
         let dots = |(_, line): &(_, &str)| line.split('=').next().map(|name| name.matches('.').count());
         let span = error.span().or_else(|| Some(script_lines(source).max_by_key(dots)?.0));
-        ScenarioError::at(source, span.unwrap_or(0..0), format!("this is not TOML: {}", error.message()))
+        let span = span.unwrap_or(0..0);
+        let advice = misspelt_header(source, span.clone(), error.message());
+        let why = advice.map_or_else(|| format!("this is not TOML: {}", error.message()), String::from);
+        ScenarioError::at(source, span, why)
     })?;
-    if let Some(span) = parts(table.get_ref()) {
+    if let Some(span) = find_parts(table.get_ref()) {
         let why =
             "this is a lecture, not a scenario: drop it on the page, or show it with `raft-playground serve FILE`";
         return Err(ScenarioError::at(source, span, why));
@@ -189,38 +183,6 @@ fn read_entries(source: &str) -> Result<Vec<LocatedEntry>, ScenarioError> {
     flatten(source, "", table.get_ref(), &mut located)?;
     located.sort_by_key(|located| located.name.start);
     Ok(located)
-}
-
-/// What looks like a mistake in a valid file. A saved run has none: it only says what was done.
-fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
-    if entries.is_empty() {
-        let why = "this file sets nothing, so the default cluster runs".to_string();
-        return vec![EntryError { entry: None, location: ErrorLocation::Value, why }];
-    }
-    let has_steps = scenario.opens_at.is_some_and(|moment| moment.steps.is_some());
-    let is_saved = scenario.hash.is_some() || scenario.opens_hash.is_some() || has_steps;
-    if is_saved {
-        return Vec::new();
-    }
-    let about_state = impossible_states(&scenario.settings).into_iter().map(|(node, why)| {
-        let table = format!("given.{node}.");
-        let is_in_table = |entry: &Entry| respell_names(&entry.name.to_ascii_lowercase()).starts_with(&table);
-        EntryError { entry: entries.iter().position(is_in_table), location: ErrorLocation::Name, why }
-    });
-    about_state.chain(script_warnings(entries, scenario)).take(MAX_WARNINGS).collect()
-}
-
-fn script_warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
-    let script = entries.iter().position(|entry| fold_name(&entry.name) == "script");
-    let is_suspect = scenario.script.iter().any(|line| suspect(line).is_some());
-    let (Some(index), Ok(card), true) = (script, playground::card(&scenario.settings.protocol), is_suspect) else {
-        return Vec::new();
-    };
-    let warning = |(bytes, text)| {
-        let why = suspect(&Line::parse(text, &card).ok()??)?;
-        Some(EntryError::new(index, ErrorLocation::Line(bytes), why))
-    };
-    script_lines(&entries[index].value).filter_map(warning).take(MAX_WARNINGS).collect()
 }
 
 /// An entry with the places of its name and its value in the file.
@@ -244,6 +206,12 @@ fn flatten(
                 flatten(source, &format!("{}.", excerpt(&name)), table, located)?;
                 continue;
             }
+            DeValue::Array(items)
+                if items.iter().any(|item| item.get_ref().is_table()) && source[value.span()].starts_with("[[") =>
+            {
+                let why = format!("a table of a scenario has single brackets: write `[{name}]`");
+                return Err(ScenarioError::at(source, value.span(), why));
+            }
             DeValue::Array(items) => {
                 let separator = match fold_name(key.get_ref()).as_str() {
                     "script" => Some("\n"),
@@ -253,6 +221,9 @@ fn flatten(
                 };
                 let items: Option<Vec<String>> = items.iter().map(|item| scalar(source, item)).collect();
                 items.zip(separator).map(|(items, separator)| items.join(separator))
+            }
+            DeValue::Integer(_) if matches!(fold_name(&name).as_str(), "title" | "story") => {
+                source.get(value.span()).map(ToString::to_string)
             }
             _ => scalar(source, value),
         };

@@ -28,7 +28,7 @@ use std::fmt;
 use crate::playground::ProtocolCard;
 use crate::playground::timeline::Moment;
 use crate::scenario::{Condition, GoalLine, ScriptAction};
-use crate::sim::read_as_typed;
+use crate::sim::{read_as_typed, starts_comment};
 
 /// The parser tries each possible end of a sentence, so a line takes quadratic time.
 const MAX_LINE_BYTES: usize = 10_000;
@@ -75,7 +75,22 @@ impl Line {
             let line = Line::read_exactly(text, card)?;
             line.as_ref().map_or(Ok(()), &mut *check).map(|()| line)
         };
-        read_as_typed(text, || card.messages(), read)
+        read_as_typed(text, || card.messages(), read).map_err(|why| Line::misplaced_wait(text, card).unwrap_or(why))
+    }
+
+    /// The error for a line that has its wait at the end, or a time without `at`.
+    fn misplaced_wait(text: &str, card: &ProtocolCard) -> Option<String> {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        let words = &words[..words.iter().position(|word| starts_comment(word)).unwrap_or(words.len())];
+        let is_wait = |word: &&str| word.eq_ignore_ascii_case("at") || word.eq_ignore_ascii_case("when");
+        let (cause, ordered) = match words.iter().rposition(is_wait) {
+            Some(0) => return None,
+            Some(at) => ("`at` and `when` come first in a line", [&words[at..], &words[..at]].concat()),
+            None => ("a time needs `at` before it", [&["at"], words].concat()),
+        };
+        let line =
+            read_as_typed(&ordered.join(" "), || card.messages(), |text| Line::read_exactly(text, card)).ok()??;
+        Some(format!("{cause}: write `{line}`"))
     }
 
     fn read_exactly(text: &str, card: &ProtocolCard) -> Result<Option<Line>, String> {

@@ -53,6 +53,7 @@ mod goal;
 mod goal_line;
 mod interactive;
 mod line;
+mod parts;
 mod perform;
 mod roles;
 mod run;
@@ -67,10 +68,10 @@ mod warnings;
 pub(crate) use ask::ExplainedQuestion;
 pub use builtin::shipped;
 pub use file::ScenarioError;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use parts::find_parts;
 pub use run::{Observer, Run};
 pub use run_state::Failure;
-#[cfg(any(target_arch = "wasm32", feature = "room"))]
-pub(crate) use tidy::tidy_toml;
 #[doc(hidden)]
 pub use {
     action::ScriptAction,
@@ -86,6 +87,8 @@ pub use {
     run_state::{ReplayCheck, SeekTarget},
     validate::Validator,
 };
+#[cfg(any(target_arch = "wasm32", feature = "room"))]
+pub(crate) use {parts::misspelt_header, tidy::tidy_toml};
 
 #[doc(hidden)]
 pub use crate::compat::scenario::*;

@@ -57,10 +57,7 @@ fn bare_value(line: &str) -> Option<(usize, String)> {
     }
     let before_any_comment = line.split('#').next().unwrap_or(line);
     let value = before_any_comment.trim_matches(is_blank);
-    if DeValue::parse(value).is_ok_and(|value| !matches!(value.get_ref(), DeValue::Integer(_) | DeValue::Float(_)))
-        || value.replace('_', "").parse::<i128>().is_ok()
-        || value.starts_with("0x")
-    {
+    if DeValue::parse(value).is_ok_and(|value| !matches!(value.get_ref(), DeValue::Float(_))) {
         return Some((before_any_comment.len(), format!("= {value} ")));
     }
     // `1s#9` and `Issue #5` are whole values.

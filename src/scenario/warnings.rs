@@ -1,25 +1,136 @@
-//! Finds lines that are valid, but probably do not mean what their author wanted.
+//! Finds settings and lines that are valid, but probably do not mean what their author wanted.
 
+use crate::kv::Command;
+use crate::playground::settings::{Environment, Settings};
+use crate::playground::{self, impossible_states};
 use crate::scenario::condition::Formula;
+use crate::scenario::entries::script_lines;
 use crate::scenario::roles::read_with_roles;
-use crate::scenario::{Condition, Line, ScriptAction, Wait};
-use crate::sim::{INVISIBLE, QUOTES, Step, starts_comment, unquote};
-use crate::types::Text;
+use crate::scenario::{Condition, Entry, EntryError, ErrorLocation, GoalLine, Line, Scenario, ScriptAction, Wait};
+use crate::sim::{IGNORED_AT_END, INVISIBLE, QUOTES, Step, respell_line, respell_value, starts_comment, unquote};
+use crate::types::{Span, Text, fold_name};
 
-/// What looks like a mistake in a line, in one sentence.
-pub(super) fn suspect(line: &Line) -> Option<String> {
+/// More would hide the output of the run.
+const MAX_WARNINGS: usize = 5;
+
+/// What looks like a mistake in a valid file. A saved run has none: it only says what was done.
+pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError> {
+    if entries.is_empty() {
+        let why = "this file sets nothing, so the default cluster runs".to_string();
+        return vec![EntryError { entry: None, location: ErrorLocation::Value, why }];
+    }
+    let has_steps = scenario.opens_at.is_some_and(|moment| moment.steps.is_some());
+    let is_saved = scenario.hash.is_some() || scenario.opens_hash.is_some() || has_steps;
+    if is_saved {
+        return Vec::new();
+    }
+    let (mut found, given) = (Vec::new(), &scenario.settings.environment);
+    for (index, Entry { name, value, .. }) in entries.iter().enumerate() {
+        let why = match fold_name(name).rsplit('.').next() {
+            Some("title" | "story" | "keywords") => None,
+            Some("script") => {
+                in_script(index, value, scenario, &mut found);
+                None
+            }
+            Some("log") => in_log(value, given),
+            _ => respell_value(value).split(' ').find_map(in_time),
+        };
+        found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Value, why)));
+    }
+    for (node, why) in impossible_states(&scenario.settings) {
+        let table = format!("given.{node}.");
+        let entry = entries.iter().position(|entry| Settings::respell_name(&entry.name).starts_with(&table));
+        found.push(EntryError { entry, location: ErrorLocation::Name, why });
+    }
+    found.truncate(MAX_WARNINGS);
+    found
+}
+
+fn in_script(index: usize, script: &str, scenario: &Scenario, found: &mut Vec<EntryError>) {
+    let (Ok(card), given) = (playground::card(&scenario.settings.protocol), &scenario.settings.environment) else {
+        return;
+    };
+    let has_suspect = scenario.script.iter().any(|line| in_line(line, given).is_some());
+    for (bytes, text) in script_lines(script) {
+        if found.len() >= MAX_WARNINGS {
+            break;
+        }
+        let parsed = has_suspect.then(|| Line::parse(text, &card).ok().flatten()).flatten();
+        let why = parsed.and_then(|line| in_line(&line, given)).or_else(|| in_times(text));
+        found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Line(bytes), why)));
+    }
+}
+
+/// A parsed line has forgotten how its times were typed, so this looks at the text.
+fn in_times(line: &str) -> Option<String> {
+    let words = if line.contains('.') { respell_line(line) } else { return None };
+    let is_data = |at: usize| match &words[..at] {
+        [.., verb, _] if ["put", "get", "delete", "kv"].contains(&verb.as_str()) => true,
+        [.., verb, _, _] => verb == "answer",
+        _ => false,
+    };
+    (0..words.len()).filter(|at| !is_data(*at)).find_map(|at| in_time(&words[at]))
+}
+
+/// Many languages write three thousand as `3.000`. Times that people copy do not count: the command line prints
+/// `167.135ms` but never a last zero, and the page shows `1.250 s`.
+fn in_time(word: &str) -> Option<String> {
+    word.split(['#', '=']).flat_map(|part| part.split("..")).find_map(|time| {
+        let span: Span = time.parse().ok()?;
+        let (whole, rest) = time.split_once('.')?;
+        let (fraction, unit) = rest.split_at_checked(3)?;
+        let is_round = match unit {
+            "ms" => fraction.ends_with('0') || whole.len() == 1,
+            "s" => fraction == "000",
+            _ => false,
+        };
+        (is_round && whole.len() <= 3 && !whole.starts_with('0')).then(|| {
+            format!("`{time}` is {span}, since its point is a decimal point: for thousands, write `{whole}{rest}`")
+        })
+    })
+}
+
+fn in_log(log: &str, given: &Environment) -> Option<String> {
+    let in_entry = |entry: &str| {
+        let command = Command::read(entry.split_whitespace().collect::<Vec<_>>().get(1..)?).ok()?;
+        in_data(command.key(), command.value())
+    };
+    in_only_term(log.trim(), given).or_else(|| log.split(',').find_map(in_entry))
+}
+
+/// The figures of the paper show a log as a row of digits, which never fall.
+fn in_only_term(term: &str, given: &Environment) -> Option<String> {
+    let is_row = term.len() > 1 && term.as_bytes().is_sorted() && term.starts_with(|c| ('1'..='9').contains(&c));
+    (is_row && !given.confirms_term(term.parse().ok()?)).then(|| {
+        let spaced: String = term.chars().flat_map(|digit| [' ', digit]).skip(1).collect();
+        format!("`{term}` is one entry of term {term}: for {} entries, write `{spaced}`", term.len())
+    })
+}
+
+fn in_line(line: &Line, given: &Environment) -> Option<String> {
     let in_wait = match &line.wait {
-        Some(Wait::For(condition)) => in_condition(condition),
+        Some(Wait::For(condition)) => in_condition(condition, given),
         _ => None,
     };
-    in_wait.or_else(|| match line.action.as_ref()? {
+    in_wait.or_else(|| in_action(line.action.as_ref()?, given))
+}
+
+fn in_action(action: &ScriptAction, given: &Environment) -> Option<String> {
+    match action {
         ScriptAction::Step(Step::Request { command, .. }) => in_data(command.key(), command.value()),
         ScriptAction::ByRole(text) => match text.split(' ').collect::<Vec<_>>()[..] {
             ["put", _, key, value, ..] => in_word("key", key).or_else(|| in_word("value", value)),
             ["get" | "delete", _, key, ..] => in_word("key", key),
             _ => None,
         },
-        ScriptAction::Expect(condition) => in_condition(condition),
+        ScriptAction::Expect(condition) => in_condition(condition, given),
+        ScriptAction::ExpectRefused { step, because } => {
+            in_action(step, given).or_else(|| in_end("reason", because.as_ref()?))
+        }
+        ScriptAction::Ask(ask) => in_condition(&ask.first_condition().ok()?, given),
+        ScriptAction::Goal(GoalLine::Goal { conditions, .. }, _) => {
+            conditions.iter().find_map(|condition| in_condition(condition, given))
+        }
         ScriptAction::Say { text, .. } | ScriptAction::Note(text) => {
             let (sentence, comment) = text.split_once("\" #")?;
             (!sentence.contains('"')).then(|| {
@@ -27,15 +138,32 @@ pub(super) fn suspect(line: &Line) -> Option<String> {
             })
         }
         _ => None,
-    })
+    }
 }
 
-fn in_condition(condition: &Condition) -> Option<String> {
+fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
     match condition {
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
-        Condition::ByRole(text) => in_condition(&read_with_roles(|roles| Formula::read(text, roles)).ok()?.1.plain),
+        Condition::Answer(_, answer) => in_end("answer", unquote(answer).unwrap_or(answer)),
+        Condition::Fact(.., value) => in_end("value", value),
+        Condition::Log(_, terms) if terms.len() == 1 => in_only_term(&terms[0], given),
+        Condition::ByRole(text) => {
+            in_condition(&read_with_roles(|roles| Formula::read(text, roles)).ok()?.1.plain, given)
+        }
         _ => None,
     }
+}
+
+/// Data keeps the punctuation that other words lose, and some of it takes the whole rest of the line.
+fn in_end(what: &str, text: &str) -> Option<String> {
+    let inner = text.trim_end_matches(IGNORED_AT_END);
+    if !inner.is_empty() && inner != text {
+        let mark = &text[inner.len()..];
+        return Some(format!("the `{mark}` is a part of the {what} `{text}`: write `{inner}` if it should not be"));
+    }
+    let (_, time) = text.rsplit_once(" at ")?;
+    respell_value(time).parse::<Span>().ok()?;
+    Some(format!("`at {time}` is a part of the {what}: if it is the time of the line, put it first"))
 }
 
 fn in_data(key: Option<&Text>, value: Option<&Text>) -> Option<String> {
@@ -52,6 +180,6 @@ fn in_word(what: &str, word: &str) -> Option<String> {
     } else if word.contains(INVISIBLE) {
         Some(format!("the {what} `{}` contains an invisible character: type it again", word.replace(INVISIBLE, "")))
     } else {
-        None
+        in_end(what, word)
     }
 }

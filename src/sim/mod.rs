@@ -39,7 +39,8 @@ pub(crate) use config::SEED;
 pub(crate) use event_text::describe_change;
 pub use refused::Refused;
 pub(crate) use respell::{
-    INVISIBLE, QUOTES, read_as_typed, respell_names, respell_value, starts_comment, unquote, without_comment,
+    IGNORED_AT_END, INVISIBLE, QUOTES, read_as_typed, respell_line, respell_names, respell_value, starts_comment,
+    unquote, without_comment,
 };
 #[doc(hidden)]
 pub use {

@@ -10,6 +10,8 @@ use crate::types::fold_name;
 pub(crate) const QUOTES: [char; 10] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»'];
 /// Characters without width, which come with text from web pages.
 pub(crate) const INVISIBLE: [char; 5] = ['\u{200b}', '\u{200e}', '\u{2060}', '\u{feff}', '\u{ad}'];
+/// Punctuation that a word of the grammar may end in.
+pub(crate) const IGNORED_AT_END: [char; 2] = [',', ';'];
 
 /// Signs that word processors substitute, or that people know from elsewhere. Longer ones come first.
 const SIGNS: [(&str, &str); 13] = [
@@ -82,6 +84,13 @@ pub(crate) fn respell_value(value: &str) -> String {
     let mut words = Vec::new();
     value.split_whitespace().for_each(|word| push_word(&mut words, word));
     words.join(" ")
+}
+
+/// The respelt words of a line before its comment. A sentence is one word, and so is a key with its value.
+pub(crate) fn respell_line(line: &str) -> Vec<String> {
+    let mut words = respell(&line.split_whitespace().collect::<Vec<_>>(), &[]);
+    words.truncate(words.iter().position(|word| word.starts_with('#') || word == "//").unwrap_or(words.len()));
+    words
 }
 
 fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
@@ -168,7 +177,7 @@ fn push_with_signs(words: &mut Vec<String>, word: &str) {
 /// Adds a word of the grammar, and joins it to the one before if both are parts of a time, a range or a link.
 fn push_word(words: &mut Vec<String>, typed: &str) {
     let visible = typed.replace(INVISIBLE, "");
-    let mut word = unquote(&visible).unwrap_or(&visible).trim_end_matches([',', ';']).to_ascii_lowercase();
+    let mut word = unquote(&visible).unwrap_or(&visible).trim_end_matches(IGNORED_AT_END).to_ascii_lowercase();
     for (sign, plain) in SIGNS {
         word = word.replace(sign, plain);
     }

@@ -86,6 +86,21 @@ fn lists_are_read_where_a_text_is_a_list() {
 }
 
 #[test]
+fn a_given_state_can_have_the_names_of_the_paper() {
+    let paper = "[given.S1]\nlog = '1 2'\ncurrentTerm = 3\nvoted_for = 'S1'\nCommitIndex = 1";
+    let own = "[given.n1]\nlog = '1 2'\nterm = 3\nvote = 'n1'\ncommit = 1";
+    assert_eq!(Scenario::parse(paper).unwrap(), Scenario::parse(own).unwrap());
+}
+
+#[test]
+fn a_title_that_looks_like_a_number_stays_as_it_was_typed() {
+    for typed in ["15.440", "1_000", "0x1F", "+49", "007", "1e3", "2031-04-05 09:30:00"] {
+        let Scenario { title, story, .. } = Scenario::parse(&format!("title = {typed}\nStory = {typed}")).unwrap();
+        assert_eq!([title, story], [typed; 2]);
+    }
+}
+
+#[test]
 fn control_characters_in_a_script_are_saved_as_escapes() {
     let scenario = Scenario::parse(r#"script = "say \"\u001b[31m\u202e\"""#).unwrap();
     assert!(scenario.to_string().is_ascii() && !scenario.to_string().contains('\u{1b}'));

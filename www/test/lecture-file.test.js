@@ -79,7 +79,7 @@ test('a wrong lecture is refused with a sentence', () => {
     ['[[part]]', /part 1 of this lecture names no scenario/],
     ['[[part]]\nscenario = "../secret"', /names no scenario: “..\/secret” is not a name/],
     ['[[part]]\nscenario = "x"\nskip = ["two"]', /`skip` in part 1/],
-    ['[[part]]\nscenario = "x"\nsay = { two = "x" }', /`say in part 1`/],
+    ['[[part]]\nscenario = "x"\nsay = { two = "x" }', /`say` in part 1/],
     ['format = 2\nchapters = []', /^A newer version of this page wrote this lecture/],
     ['format = "new"\n[[part]]\nscenario = "x"', /`format` must be/],
     ['format = { a = 1 }\n[[part]]\nscenario = "x"', /`format` must be/],

@@ -68,8 +68,8 @@ impl Environment {
             ["network", "duplication"] => self.duplication = Some(value.parse()?),
             ["network", "reordering"] => self.reordering = Some(value.parse()?),
             ["disk", "all"] => self.disk = Some(value.parse()?),
-            ["disk", node] => *entry(&mut self.disks, node.parse()?) = value.parse()?,
-            ["clocks", node] => *entry(&mut self.clocks, node.parse()?) = value.parse()?,
+            ["disk", node] => set_entry(&mut self.disks, node.parse()?, value.parse()?),
+            ["clocks", node] => set_entry(&mut self.clocks, node.parse()?, value.parse()?),
             // Rust evaluates the right side first, so an invalid value adds no entry.
             ["given", node, "term"] => entry(&mut self.given, node.parse()?).epoch = Some(epoch(value)?),
             ["given", node, "vote"] => entry(&mut self.given, node.parse()?).vote = Some(value.parse()?),
@@ -160,6 +160,15 @@ impl Environment {
         given::states(&self.given, count)
     }
 
+    /// Whether a node has reached this term by more than a log of one entry.
+    pub(crate) fn confirms_term(&self, term: u64) -> bool {
+        self.given.iter().any(|(_, disk)| {
+            let log = given::split(disk).1;
+            let last = log.last().filter(|_| log.len() > 1).map(|(last, _)| *last);
+            disk.epoch.max(last).max(Some(given::base(disk).1)) >= Some(term)
+        })
+    }
+
     /// The commands in all given logs, each with its position in the log and its epoch.
     pub(crate) fn given_commands(&self) -> impl Iterator<Item = (usize, u64, &Command)> {
         let entries = self.given.iter().flat_map(|(_, disk)| (given::base(disk).0..).zip(given::split(disk).1));
@@ -175,6 +184,11 @@ fn entry<T: Default>(list: &mut Vec<(NodeId, T)>, id: NodeId) -> &mut T {
         list.insert(index, (id, T::default()));
     }
     &mut list[index].1
+}
+
+/// The node is parsed before the value, since a wrong name makes every value look wrong.
+fn set_entry<T: Default>(list: &mut Vec<(NodeId, T)>, id: NodeId, value: T) {
+    *entry(list, id) = value;
 }
 
 /// Parses a log.

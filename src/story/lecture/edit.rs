@@ -120,7 +120,7 @@ impl SceneChanges {
             None => "no scenes".to_string(),
         };
         let warning = |(key, mut ids): (&str, Vec<&str>)| {
-            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id));
+            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id) && !(self.has_list && *id == "0"));
             let typed = excerpt(&ids.join(", ")).into_owned();
             (!ids.is_empty()).then(|| format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."))
         };

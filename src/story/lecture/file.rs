@@ -5,7 +5,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::values::{Value, entries, items, plain_decimal, scalar};
 use super::{FORMAT, Lecture, LectureError, LecturePart, Remark, SceneChanges, Story};
-use crate::scenario::tidy_toml;
+use crate::scenario::{misspelt_header, tidy_toml};
 use crate::story::script_scenes::{is_inserted, is_scene_id};
 use crate::types::{did_you_mean, excerpt};
 
@@ -13,23 +13,28 @@ use crate::types::{did_you_mean, excerpt};
 const MAX_PARTS: usize = 50;
 /// The title page shows the warnings, and has no room for more.
 const MAX_UNKNOWN_KEYS: usize = 5;
+const LECTURE_KEYS: [&str; 5] = ["format", "title", "subtitle", "end", "part"];
+const PART_KEYS: [&str; 6] = ["scenario", "text", "title", "skip", "say", "note"];
+const TEXTS_EXAMPLE: &str = "such as { 3 = \"A new leader.\" }";
 
 /// Whether a text has parts, even if a mistake elsewhere keeps it from being TOML.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn is_meant_as_lecture(source: &str) -> bool {
     let source = tidy_toml(source);
     let (table, _errors) = DeTable::parse_recoverable(&source);
-    table.get_ref().keys().any(|key| key.get_ref().eq_ignore_ascii_case("part"))
+    crate::scenario::find_parts(table.get_ref()).is_some()
 }
 
 impl Lecture {
     pub(crate) fn parse(source: &str) -> Result<Lecture, LectureError> {
         let source = tidy_toml(source);
-        let table = DeTable::parse(&source)
-            .map_err(|error| LectureError::NotToml((error.span().unwrap_or(0..0), error.message().to_string())))?;
+        let table = DeTable::parse(&source).map_err(|error| {
+            let (span, message) = (error.span().unwrap_or(0..0), error.message());
+            let why = misspelt_header(&source, span.clone(), message).unwrap_or(message);
+            LectureError::NotToml((span, why.to_string()))
+        })?;
         let (file, mut warnings) = (Spanned::new(0..0, DeValue::Table(table.into_inner())), Vec::new());
-        let [format, title, subtitle, end, part] =
-            read_keys(&file, ["format", "title", "subtitle", "end", "part"], "this lecture", &mut warnings);
+        let [format, title, subtitle, end, part] = read_keys(&file, LECTURE_KEYS, "this lecture", &mut warnings);
         format.map_or(Ok(()), check_format)?;
         let (parts, span) = (items(part), part.map_or(0..0, Spanned::span));
         if parts.is_empty() {
@@ -38,11 +43,11 @@ impl Lecture {
         } else if parts.len() > MAX_PARTS {
             return Err((span, format!("This lecture has {} parts, the maximum is {MAX_PARTS}.", parts.len())).into());
         }
-        let read = |(part, number)| LecturePart::parse(part, &format!("part {number}"), &mut warnings);
+        let read = |(part, number)| LecturePart::parse(&source, part, &format!("part {number}"), &mut warnings);
         let mut lecture = Lecture {
-            title: read_text(title, "`title`")?,
-            subtitle: read_text(subtitle, "`subtitle`")?,
-            end: read_text(end, "`end`")?,
+            title: read_text(&source, title, "`title`")?,
+            subtitle: read_text(&source, subtitle, "`subtitle`")?,
+            end: read_text(&source, end, "`end`")?,
             parts: parts.iter().zip(1..).map(read).collect::<Result<_, _>>()?,
             warnings,
         };
@@ -69,9 +74,8 @@ impl LecturePart {
         self.changes.ids().into_iter().flat_map(|(_, ids)| ids).any(is_inserted)
     }
 
-    fn parse(table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
-        let [scenario, text, title, skip, say, note] =
-            read_keys(table, ["scenario", "text", "title", "skip", "say", "note"], place, warnings);
+    fn parse(source: &str, table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
+        let [scenario, text, title, skip, say, note] = read_keys(table, PART_KEYS, place, warnings);
         let span = scenario.or(text).unwrap_or(table).span();
         let exact = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
         let typed = plain_name(exact);
@@ -84,6 +88,9 @@ impl LecturePart {
                 Story::Named(name)
             }
             (None, Some(DeValue::String(text))) => Story::Text(text.to_string()),
+            _ if entries(table).iter().any(|(key, value)| is_scene_id(key) && value.get_ref().is_table()) => {
+                return Err((span, "A part has no number in its header. Begin each one with [[part]].".to_string()));
+            }
             _ => {
                 let cause = if typed.is_empty() { typed } else { format!(": “{}” is not a name", excerpt(&typed)) };
                 let advice = "Write, for example: scenario = \"election\".";
@@ -100,11 +107,12 @@ impl LecturePart {
         Ok(LecturePart {
             story,
             span,
-            title: read_text(title, &format!("`title` in {place}"))?,
+            title: read_text(source, title, &format!("`title` in {place}"))?,
             changes: SceneChanges {
                 skip: scenes,
-                say: read_texts(say, &format!("`say in {place}`"))?,
-                note: read_texts(note, &format!("`note in {place}`"))?,
+                say: read_texts(source, say, "say", place, warnings)?,
+                note: read_texts(source, note, "note", place, warnings)?,
+                has_list: [say, note].iter().flatten().any(|texts| texts.get_ref().is_array()),
             },
             predates_inserted_scenes: false,
         })
@@ -143,8 +151,7 @@ fn read_keys<'v, 'a, const N: usize>(
         match names.iter().position(|name| name.eq_ignore_ascii_case(&typed)) {
             Some(at) if names[at] == typed || known[at].is_none() => known[at] = Some(value),
             _ if warnings.len() < MAX_UNKNOWN_KEYS => {
-                let end = Some(did_you_mean(&typed, names)).filter(|end| !end.is_empty()).unwrap_or(".".into());
-                let why = format!("`{}` in {place} is ignored: expected {}{end}", excerpt(&typed), names.join(", "));
+                let why = format!("`{}` in {place} is ignored: {}", excerpt(&typed), advice(&typed, &names));
                 warnings.push((value.span(), why));
             }
             _ => {}
@@ -153,20 +160,67 @@ fn read_keys<'v, 'a, const N: usize>(
     known
 }
 
-fn read_text(value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
-    let Some(value) = value else { return Ok(String::new()) };
-    scalar(value).ok_or_else(|| (value.span(), format!("{name} must be a text in quotation marks.")))
+/// What to do about a key that a table with these `names` does not have.
+fn advice(typed: &str, names: &[&str]) -> String {
+    let key = typed.to_ascii_lowercase();
+    let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
+    if belongs_to(&LECTURE_KEYS[..4]) {
+        "move it above the first [[part]].".to_string()
+    } else if belongs_to(&["say", "note"]) {
+        format!("it belongs below a [[part]], as {key} = {{ 3 = \"…\" }} or as [part.{key}].")
+    } else if belongs_to(&PART_KEYS) {
+        "move it below a [[part]].".to_string()
+    } else {
+        let end = Some(did_you_mean(typed, names)).filter(|end| !end.is_empty()).unwrap_or(".".into());
+        format!("expected {}{end}", names.join(", "))
+    }
 }
 
-fn read_texts(texts: Option<&Value<'_>>, name: &str) -> Result<Vec<(String, String)>, Remark> {
-    let Some(texts) = texts else { return Ok(Vec::new()) };
-    let entries = entries(texts);
-    if texts.get_ref().is_str() || !entries.iter().all(|(scene, _)| is_scene_id(&read_scene(scene))) {
-        let why = format!("{name} must have scene numbers and texts, such as {{ 3 = \"A new leader.\" }}.");
-        return Err((texts.span(), why));
+/// A number or a date is the text that was typed: the course `6.5840` is not `6.584`.
+fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
+    let Some(value) = value else { return Ok(String::new()) };
+    match value.get_ref() {
+        DeValue::String(text) => Ok(text.to_string()),
+        DeValue::Array(_) | DeValue::Table(_) => {
+            Err((value.span(), format!("{name} must be a text in quotation marks.")))
+        }
+        _ => Ok(source[value.span()].to_string()),
     }
+}
+
+/// The texts of `say` or `note`, each with its scene.
+fn read_texts(
+    source: &str,
+    texts: Option<&Value<'_>>,
+    key: &str,
+    place: &str,
+    warnings: &mut Vec<Remark>,
+) -> Result<Vec<(String, String)>, Remark> {
+    let Some(texts) = texts else { return Ok(Vec::new()) };
+    let (entries, name) = (entries(texts), format!("`{key}` in {place}"));
+    let expected = format!("must have scene numbers and texts, {TEXTS_EXAMPLE}.");
+    if let Some((scene, text)) = entries.iter().find(|(scene, _)| !is_scene_id(&read_scene(scene))) {
+        let is_key = LECTURE_KEYS.iter().chain(&PART_KEYS).any(|known| known.eq_ignore_ascii_case(scene));
+        let misplaced = || format!("`{scene}` is inside {name}. Move it above [part.{key}].");
+        return Err((text.span(), if is_key { misplaced() } else { format!("{name} {expected}") }));
+    }
+    let warning = match texts.get_ref() {
+        DeValue::Table(_) => None,
+        DeValue::Array(list) if list.is_empty() => None,
+        DeValue::Array(list) if list.iter().any(|item| item.get_ref().is_table()) => {
+            return Err((texts.span(), format!("{name} is a list of tables. Write one table, {TEXTS_EXAMPLE}.")));
+        }
+        // Stored lectures rely on this way to count.
+        DeValue::Array(_) => Some(format!(
+            "{name} is a list, so its first text is ignored and its second is for scene 1: write scene numbers and \
+             texts, {TEXTS_EXAMPLE}."
+        )),
+        DeValue::String(_) => return Err((texts.span(), format!("{name} {expected}"))),
+        _ => Some(format!("{name} is ignored: it {expected}")),
+    };
+    warnings.extend(warning.map(|why| (texts.span(), why)));
     let name = format!("Each value of {name}");
-    entries.into_iter().map(|(scene, text)| Ok((read_scene(&scene), read_text(Some(text), &name)?))).collect()
+    entries.into_iter().map(|(scene, text)| Ok((read_scene(&scene), read_text(source, Some(text), &name)?))).collect()
 }
 
 /// ` 02A` as `2a`.

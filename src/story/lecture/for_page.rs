@@ -92,7 +92,7 @@ struct PreparedPart {
 impl Lecture {
     pub(crate) fn to_file(&self) -> LectureFile {
         let file_part = |LecturePart { story, title, changes, .. }: LecturePart| {
-            let SceneChanges { skip, say, note } = changes;
+            let SceneChanges { skip, say, note, .. } = changes;
             let (scenario, text) = match story {
                 Story::Named(name) => (Some(name), None),
                 Story::Text(text) => (None, Some(text)),
@@ -131,8 +131,13 @@ impl LecturePart {
         // To print an old saved run, its format must be known, and only playing it tells that. A text that stays as it
         // is leaves this to the moment at which it opens.
         let is_edited = self.has_own_scenes() || self.has_own_texts();
-        let mut scenario =
-            if is_edited { Scenario::parse(text)? } else { Scenario::read_candidates(text)?.0.remove(0) };
+        let (mut scenario, suspects) = match is_edited {
+            true => Scenario::parse_with_warnings(text)?,
+            false => Scenario::read_candidates(text).map(|(mut all, suspects)| (all.remove(0), suspects))?,
+        };
+        for ScenarioError { line, why, .. } in suspects {
+            warnings.push(format!("Line {line} of the text of {place}: {why}."));
+        }
         let scenes = script_scenes(&scenario.script);
         let story = match &self.story {
             Story::Named(name) if !scenes.is_empty() && !self.has_own_scenes() => Some(name.clone()),
@@ -169,6 +174,12 @@ mod tests {
         let error = parts[0].error.as_deref().expect("an error");
         assert!(error.starts_with("The text of part 1 is wrong in line 2, column 13: "), "{error}");
         assert_eq!((&parts[1].error, &*parts[1].sentence, &*parts[1].text), (&None, "Fine.", stories[1]));
+    }
+
+    #[test]
+    fn what_looks_wrong_in_a_story_is_a_warning_of_the_lecture() {
+        let warnings = prepare("[[part]]\ntext = ''", &["\nlength = '2.000ms'"]).warnings;
+        assert!(matches!(&warnings[..], [only] if only.starts_with("Line 2 of the text of part 1: `2.000ms` is 2ms")));
     }
 
     #[test]

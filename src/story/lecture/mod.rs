@@ -75,6 +75,8 @@ pub(crate) struct SceneChanges {
     pub(crate) say: Vec<(String, String)>,
     /// Notes in place of those of the story.
     pub(crate) note: Vec<(String, String)>,
+    /// Whether `say` or `note` was a list, so that a warning has already explained its scene 0.
+    has_list: bool,
 }
 
 #[derive(Clone, PartialEq)]

@@ -23,7 +23,7 @@ pub(super) fn items<'v, 'a>(value: Option<&'v Value<'a>>) -> &'v [Value<'a>] {
     value.map_or(&[], |value| value.get_ref().as_array().map_or(std::slice::from_ref(value), |list| list))
 }
 
-/// A number or a date counts as its text.
+/// A number counts as its value in decimal.
 pub(super) fn scalar(value: &Value<'_>) -> Option<String> {
     match value.get_ref() {
         DeValue::String(text) => Some(text.to_string()),
