@@ -15,7 +15,7 @@ use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
 use crate::cli::{check, metrics, summary};
 use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
-use crate::host::scenario_file::{parse_file, read_scenario, read_text, replay};
+use crate::host::scenario_file::{failed_line, parse_file, read_scenario, read_text, replay};
 use crate::host::{limits, program};
 
 /// The most that a trace may have. One second of a busy cluster adds half a megabyte.
@@ -106,6 +106,7 @@ impl Run {
             let mut files = trace.iter().map(|trace| &trace.file).chain(tla.iter().map(|tla| &tla.file));
             files.try_for_each(|file| check_size(file, cluster))
         });
+        let next_line = run.next_line_index();
         let cluster = run.into_cluster();
         let cluster = &cluster;
         printer.print_lines(cluster, &scenario.script, &refusals);
@@ -126,7 +127,7 @@ impl Run {
         Ok(match result? {
             Ok(()) => ExitCode::SUCCESS,
             Err(failure) => {
-                self.print_failure(&failure, cluster);
+                self.print_failure(&failure, cluster, failed_line(&self.file, &scenario, next_line, &failure));
                 if !matches!(failure, Failure::Broken { .. }) && self.seed.is_none() && self.span.is_none() {
                     advise_earlier_rules(&self.file, &scenario);
                 }
@@ -145,8 +146,11 @@ impl Run {
         println!("\n{}", summary::text(cluster));
     }
 
-    fn print_failure(&self, failure: &Failure, cluster: &Playground) {
+    fn print_failure(&self, failure: &Failure, cluster: &Playground, line: Option<usize>) {
         output::report(failure);
+        if let Some(line) = line {
+            eprintln!("the script stopped at {}:{line}", self.file);
+        }
         if let Failure::Broken { invariant: first, .. } = failure {
             let mut later: Vec<_> = cluster.checks().into_iter().filter_map(|check| check.violation).collect();
             later.sort_by_key(|violation| violation.steps);

@@ -56,6 +56,16 @@ pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
     parse(file, &text)
 }
 
+/// The number in the file of the line that has failed. `index` is the first line of the script that was not played.
+pub(crate) fn failed_line(file: &str, scenario: &Scenario, index: usize, failure: &Failure) -> Option<usize> {
+    let (Failure::Refused { line, .. } | Failure::Unexpected { line, .. }) = failure else { return None };
+    // A pipe cannot be read again.
+    if !Path::new(file).is_file() || scenario.script.get(index)?.to_string() != *line {
+        return None;
+    }
+    scenario.line_number(&read_text(file).ok()?, index)
+}
+
 pub(crate) fn warn(warning: impl Display) {
     output::report(format!("warning: {warning}"));
 }

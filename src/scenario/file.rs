@@ -145,6 +145,17 @@ impl Scenario {
         Ok((candidates, warnings))
     }
 
+    /// The number of the line in which the file of this scenario has the line `index` of its script.
+    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+    pub(crate) fn line_number(&self, source: &str, index: usize) -> Option<usize> {
+        let (source, card) = (tidy_toml(source), crate::playground::card(&self.settings.protocol).ok()?);
+        let script =
+            read_entries(&source).ok()?.into_iter().find(|located| fold_name(&located.entry.name) == "script")?;
+        let is_kept = |(_, text): &(_, &str)| super::Line::parse(text, &card) != Ok(None);
+        let (bytes, _) = script_lines(&script.entry.value).filter(is_kept).nth(index)?;
+        Some(ScenarioError::at(&source, span_in_string(&source, script.value, &script.entry.value, bytes), "").line)
+    }
+
     /// Whether a file is a lecture.
     #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn is_lecture(source: &str) -> bool {

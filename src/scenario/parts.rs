@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use toml::de::DeTable;
 
-use crate::scenario::ScenarioError;
 use crate::types::fold_name;
 
 /// Whether a name is `part`, or an attempt at it such as `Parts` or `part 2`.
@@ -19,7 +18,7 @@ pub(crate) fn find_parts(table: &DeTable<'_>) -> Option<Range<usize>> {
 
 /// What to write, if the TOML parser has stopped at `span` because the header of a part is wrong or missing.
 pub(crate) fn misspelt_header(source: &str, span: Range<usize>, message: &str) -> Option<&'static str> {
-    let line = ScenarioError::at(source, span, "").text;
+    let line = source.split('\n').nth(source.get(..span.start)?.matches('\n').count())?;
     let name = line.split(['#', '=']).next()?;
     if !line.contains('=') && is_part(&name.replace(['[', ']'], "")) {
         Some("every part begins with the line `[[part]]`, with double brackets and without a number")

@@ -154,7 +154,7 @@ impl Run {
     }
 
     /// The index of the next line in the script.
-    pub(super) fn next_line_index(&self) -> usize {
+    pub(crate) fn next_line_index(&self) -> usize {
         // After `end_script`, the last played line lies behind the script.
         self.cluster.played_lines().last().map_or(0, |played| played.line + 1).min(self.scenario().script.len())
     }

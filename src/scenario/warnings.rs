@@ -145,8 +145,12 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
     match condition {
         Condition::Kv(_, key, value) => in_data(Some(key), value.as_ref()),
         Condition::Answer(_, answer) => in_end("answer", unquote(answer).unwrap_or(answer)),
-        Condition::Fact(.., value) => in_end("value", value),
-        Condition::Log(_, terms) if terms.len() == 1 => in_only_term(&terms[0], given),
+        Condition::Fact(.., value) | Condition::Node(.., value) | Condition::State { state: value, .. } => {
+            in_end("value", value)
+        }
+        Condition::Log(_, terms) => {
+            terms.iter().find_map(|term| in_end("term", term)).or_else(|| in_only_term(&terms.join(" "), given))
+        }
         Condition::ByRole(text) => {
             in_condition(&read_with_roles(|roles| Formula::read(text, roles)).ok()?.1.plain, given)
         }

@@ -147,7 +147,7 @@ fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
 fn sentence(words: &[&str]) -> String {
     let text = words.join(" ");
     let (name, quoted) = text.split_at(text.find(QUOTES).unwrap_or(0));
-    unquote(quoted).map_or_else(|| text.clone(), |inner| format!("{name}\"{inner}\""))
+    unquote(quoted.trim_end_matches(IGNORED_AT_END)).map_or_else(|| text.clone(), |inner| format!("{name}\"{inner}\""))
 }
 
 /// How many words the sentence before a condition has. The condition can end in a quoted value: `answer c1 = "a"`.

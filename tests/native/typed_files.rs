@@ -87,8 +87,9 @@ fn lists_are_read_where_a_text_is_a_list() {
 
 #[test]
 fn a_given_state_can_have_the_names_of_the_paper() {
-    let paper = "[given.S1]\nlog = '1 2'\ncurrentTerm = 3\nvoted_for = 'S1'\nCommitIndex = 1";
-    let own = "[given.n1]\nlog = '1 2'\nterm = 3\nvote = 'n1'\ncommit = 1";
+    let paper =
+        "[given.S1]\nlog = '1 2'\ncurrentTerm = 3\nvoted_for = 'S1'\nCommitIndex = 1\n[given.S2]\nvotedFor = null";
+    let own = "[given.n1]\nlog = '1 2'\nterm = 3\nvote = 'n1'\ncommit = 1\n[given.n2]\nlog = ''";
     assert_eq!(Scenario::parse(paper).unwrap(), Scenario::parse(own).unwrap());
 }
 
@@ -97,6 +98,16 @@ fn a_title_that_looks_like_a_number_stays_as_it_was_typed() {
     for typed in ["15.440", "1_000", "0x1F", "+49", "007", "1e3", "2031-04-05 09:30:00"] {
         let Scenario { title, story, .. } = Scenario::parse(&format!("title = {typed}\nStory = {typed}")).unwrap();
         assert_eq!([title, story], [typed; 2]);
+    }
+}
+
+#[test]
+fn a_line_that_fails_is_named_by_its_number() {
+    let file = empty_folder("failed_line").join("x.toml");
+    for last in ["expect up n1", "crash n1"] {
+        let text = format!("seed = 2\nscript = '''\n# Why\nexpect up n1\n\nCrash S1\n{last}\nheal\n'''");
+        std::fs::write(&file, text).unwrap();
+        assert_contains(&stderr(&run(&["run", &path_text(&file)])), &["the script stopped at ", "x.toml:7\n"]);
     }
 }
 

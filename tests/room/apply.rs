@@ -42,6 +42,14 @@ fn serve_once<T: Send + 'static>(answer: impl FnOnce(TcpStream) -> T + Send + 's
 }
 
 #[test]
+fn apply_warns_about_a_guessed_encoding() {
+    let master = Master::start(&[]);
+    std::fs::write(master.path("old.toml"), b"seed = 2\ntitle = \"\xc2\xfb\xe1\xee\xf0\"").unwrap();
+    let (status, _, said) = master.run(&["apply", "old.toml"]);
+    assert!(status == 0 && said.contains("warning: old.toml:2: this line is not UTF-8"), "{said}");
+}
+
+#[test]
 fn apply_counts_revisions_and_a_running_room_keeps_its_own() {
     let master = with_files(Master::start(&[]));
     let mut overview = master.overview();

@@ -72,6 +72,9 @@ impl Environment {
             ["clocks", node] => set_entry(&mut self.clocks, node.parse()?, value.parse()?),
             // Rust evaluates the right side first, so an invalid value adds no entry.
             ["given", node, "term"] => entry(&mut self.given, node.parse()?).epoch = Some(epoch(value)?),
+            ["given", node, "vote"] if matches!(value, "none" | "null") => {
+                entry(&mut self.given, node.parse()?).vote = None;
+            }
             ["given", node, "vote"] => entry(&mut self.given, node.parse()?).vote = Some(value.parse()?),
             ["given", node, "log"] => {
                 let log = slots(value)?;

@@ -216,7 +216,8 @@ fn a_failed_expectation_is_reported_with_the_command_that_repeats_it() {
     let check = |script: &str, sentence: &str| {
         let file = write_file(&path, &format!("script = '''\n{script}\n'''\n"));
         let printed = stderr(&run_with_status(1, &["run", &file]));
-        assert!(printed.starts_with(&format!("raft-playground: {sentence}\nseed 1, step ")), "{printed}");
+        let place = format!("the script stopped at {file}:{}", script.lines().count() + 1);
+        assert!(printed.starts_with(&format!("raft-playground: {sentence}\n{place}\nseed 1, step ")), "{printed}");
         assert!(printed.ends_with(&format!("; repeat it with: raft-playground run {file} --seed 1\n")), "{printed}");
     };
     for (line, why) in [
