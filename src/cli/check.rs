@@ -1,14 +1,16 @@
 //! `raft-playground check`: whether the answers that clients got are linearizable.
 
 use std::process::ExitCode;
+use std::time::{Duration, Instant};
 
-use crate::check::linearizability::{Judgement, Store};
+use crate::check::linearizability::{Judgement, KeyStatus, Limit, Refutation, Store, Verdicts};
 use crate::compat::json::with_former_fields;
-use crate::history::{FORMAT, HistoryFile, Refusal, STEPS};
+use crate::history::{FORMAT, FittingInitial, HistoryFile, Refusal, STEPS};
 use crate::host::{input, output};
 use crate::playground::Playground;
 use crate::playground::timeline::RequestRow;
 use crate::sim::Refused;
+use crate::types::Span;
 use clap::Args;
 use clap::builder::PossibleValue;
 use serde::Serialize;
@@ -24,9 +26,10 @@ Examples:
   raft-playground check history.jsonl
   raft-playground check --model kv etcd.jsonl
   raft-playground check store/latest/history.edn
+  raft-playground check --initial 0 --time-limit 30s history.edn
 
 Exit status: 0 linearizable, 1 not linearizable, 2 the file is invalid or the search
-took too many steps";
+ran out of steps or time";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -44,6 +47,12 @@ pub(crate) struct Check {
     /// Give up after this many steps for one key
     #[arg(long, value_name = "N", default_value_t = STEPS)]
     steps: u64,
+    /// Give up after this time, such as 30s, also the search for a conflict
+    #[arg(long, value_name = "TIME")]
+    time_limit: Option<String>,
+    /// The value of every key at the start [default: none]
+    #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
+    initial: Option<String>,
     /// Like `--model kv`, but a delete succeeds only if the key has a value
     #[arg(long, conflicts_with = "model")]
     overwrite: bool,
@@ -71,32 +80,63 @@ pub(crate) fn history_text(cluster: &Playground) -> String {
 
 /// Of a longer conflict, only so many requests at each end are printed.
 const LISTED_AT_EACH_END: usize = 25;
+/// Advice spells out a value of at most so many bytes.
+const LONGEST_SUGGESTED: usize = 100;
 
 impl Check {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        let started = Instant::now();
+        let time_limit: Option<Span> = self.time_limit.as_deref().map(str::parse).transpose()?;
+        let time_limit = time_limit.map(|span| Duration::from_micros(span.0));
+        let is_out_of_time = || time_limit.is_some_and(|limit| started.elapsed() >= limit);
+        let limit = Limit { steps: self.steps, is_out_of_time: &is_out_of_time };
         let text = input::read_text(&self.file, input::HISTORY)?;
         let model = if self.overwrite { Some("kv") } else { self.model.as_deref() };
         let mut file = HistoryFile::parse(&input::name(&self.file), &text, model)?;
         if self.overwrite {
             file.store = Store::Overwriting;
         }
+        file.initial = self.initial.as_deref().map(Into::into);
         file.warnings.iter().for_each(output::report);
-        let judgement = file.judge(self.steps);
-        let verdict = in_one_line(&file.verdict_text(&judgement, self.steps));
+        let verdicts = file.judge_keys(limit);
+        let judgement = &verdicts.judgement;
+        let verdict = in_one_line(&file.verdict_text(judgement, self.steps));
         if !self.json && !matches!(judgement, Judgement::Undecided { .. }) {
             println!("{verdict}");
         }
-        match &judgement {
-            _ if self.json => println!("{}", with_former_fields(to_json(&file, &judgement, self.steps))),
-            Judgement::NotLinearizable(refutation) => print_refusal(&file, file.refusal(refutation, self.steps)),
+        match judgement {
+            _ if self.json => println!("{}", with_former_fields(to_json(&file, &verdicts, limit))),
+            Judgement::NotLinearizable(refutation) => print_refusal(&file, refusal(&file, refutation, limit)),
             _ => {}
         }
         match judgement {
             Judgement::Linearizable { .. } => Ok(ExitCode::SUCCESS),
             Judgement::NotLinearizable(_) => Ok(ExitCode::from(1)),
+            Judgement::Undecided { key } if verdicts.is_out_of_time => {
+                let (time, key) =
+                    (self.time_limit.as_deref().unwrap_or_default(), in_one_line(&HistoryFile::key_text(key)));
+                Err(Refused(format!(
+                    "undecided: the time of {time} was not enough for {key}: try again with a longer --time-limit"
+                )))
+            }
             Judgement::Undecided { .. } => Err(Refused(format!("{verdict}: try again with more --steps"))),
         }
     }
+}
+
+/// The refusal, with a note that names the option for an initial value that fits.
+fn refusal(file: &HistoryFile<'_>, refutation: &Refutation, limit: Limit<'_>) -> Refusal {
+    let mut refusal = file.refusal(refutation, limit);
+    if let Some(FittingInitial { value, sentence }) = &refusal.fitting_initial {
+        let gap = if value.starts_with('-') { '=' } else { ' ' };
+        let advice = if value.len() > LONGEST_SUGGESTED || value.contains(char::is_control) {
+            "give it to `--initial`; `--json` has it as `fits_initial`".to_string()
+        } else {
+            format!("use `--initial{gap}{}`", output::quoted(&**value))
+        };
+        refusal.notes.push(format!("{sentence} If that is so, {advice}."));
+    }
+    refusal
 }
 
 fn print_refusal(file: &HistoryFile<'_>, refusal: Refusal) {
@@ -111,20 +151,20 @@ fn print_refusal(file: &HistoryFile<'_>, refusal: Refusal) {
         }
     }
     println!("{}", in_one_line(&refusal.why));
-    refusal.notes.iter().for_each(|note| println!("{note}"));
+    refusal.notes.iter().for_each(|note| println!("{}", in_one_line(note)));
     if let Some(other) = refusal.other_model {
         println!("{} If your store works that way, use `--model {}`.", other.sentence, other.name);
     }
 }
 
-fn to_json(file: &HistoryFile<'_>, judgement: &Judgement, steps: u64) -> Value {
-    let mut object = match judgement {
+fn to_json(file: &HistoryFile<'_>, verdicts: &Verdicts, limit: Limit<'_>) -> Value {
+    let mut object = match &verdicts.judgement {
         Judgement::Linearizable { orders } => {
             let orders: Value = orders.iter().map(|(key, order)| (&**key, &order[..])).collect();
             Value::from_iter([("verdict", "linearizable".into()), ("orders", orders)])
         }
         Judgement::NotLinearizable(refutation) => {
-            let refusal = file.refusal(refutation, steps);
+            let refusal = refusal(file, refutation, limit);
             let conflict = &refusal.conflict;
             let sources = || conflict.requests.iter().map(|place| &file.sources[*place]);
             let lines: Value = sources().map(|source| source.line).collect();
@@ -133,16 +173,31 @@ fn to_json(file: &HistoryFile<'_>, judgement: &Judgement, steps: u64) -> Value {
                 "verdict": "not_linearizable", "key": &*refutation.key, "conflict": conflict.requests,
                 "lines": lines, "answer_lines": answer_lines, "minimal": conflict.is_minimal,
                 "local": conflict.is_local, "why": refusal.why, "notes": refusal.notes,
+                "fits_initial": refusal.fitting_initial.as_ref().map(|initial| &*initial.value),
                 "fits": refusal.other_model.filter(|other| other.fits).map(|other| other.name)
             })
         }
         Judgement::Undecided { key } => json!({ "verdict": "undecided", "key": &**key }),
     };
+    object["keys"] = match &verdicts.judgement {
+        Judgement::Linearizable { orders } => orders.iter().map(|(key, _)| (&**key, "linearizable")).collect(),
+        _ => verdicts.keys.iter().map(|(key, status)| (&**key, status_name(*status))).collect(),
+    };
+    object["initial"] = file.initial.as_deref().into();
     object["requests"] = file.operations.len().into();
     object["failed"] = file.failed.into();
     object["model"] = file.model().into();
     object["format"] = file.format.into();
     object
+}
+
+fn status_name(status: KeyStatus) -> &'static str {
+    match status {
+        KeyStatus::Linearizable => "linearizable",
+        KeyStatus::NotLinearizable => "not_linearizable",
+        KeyStatus::Undecided => "undecided",
+        KeyStatus::NotJudged => "not_judged",
+    }
 }
 
 /// A line break in a key or a value could fake a line of the verdict.

@@ -25,7 +25,7 @@
 //!
 //! `check::linearizability` has three searches. `online.rs` follows a live run answer by answer, and plays no part here.
 //! `general/` takes any model, and is compared with brute force. `search.rs` knows only the playground's two stores;
-//! released programs rely on its steps, and on conflicts that are never local. `store.rs` chooses between the last two.
+//! released programs rely on its steps, and on conflicts that are never local. `store.rs` lets the last two take turns.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -54,10 +54,12 @@ mod unknown_fields;
 
 use serde::Serialize;
 
-use crate::check::linearizability::{Action, Judgement, Operation, Outcome, Store};
+use crate::check::linearizability::{Action, Judgement, Limit, Operation, Outcome, Store, Verdicts};
 use crate::sim::Refused;
 use crate::types::Text;
 use json::Json;
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) use report::FittingInitial;
 pub(crate) use report::Refusal;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 pub(crate) use row::FORMAT;
@@ -77,6 +79,8 @@ pub struct HistoryFile<'a> {
     /// `requests` (ours), `jepsen-edn`, `jepsen-json`, `jepsen-log` or `porcupine`.
     pub(crate) format: &'static str,
     pub(crate) store: Store,
+    /// The value of every key at the start.
+    pub(crate) initial: Option<Text>,
     /// The number of requests that did not happen, and are left out.
     pub(crate) failed: usize,
     /// Those of them that would have written: the key, the value and the line.
@@ -135,7 +139,11 @@ impl<'a> HistoryFile<'a> {
 
     /// The verdict, without a conflict. `max_steps` limits the search for each key.
     pub fn judge(&self, max_steps: u64) -> Judgement {
-        self.store.judge(&self.operations, max_steps)
+        self.judge_keys(max_steps.into()).judgement
+    }
+
+    pub(crate) fn judge_keys(&self, limit: Limit<'_>) -> Verdicts {
+        self.store.judge(&self.operations, self.initial.as_ref(), limit)
     }
 
     fn new(format: &'static str, store: Store) -> Self {
@@ -147,6 +155,7 @@ impl<'a> HistoryFile<'a> {
             sources,
             format,
             store,
+            initial: None,
             failed,
             failed_writes,
             skipped,

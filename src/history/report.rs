@@ -6,8 +6,10 @@
 
 use super::json::Json;
 use super::{HistoryFile, events};
-use crate::check::linearizability::{Action, Conflict, Judgement, Outcome, Refutation, Store, value_text};
-use crate::types::excerpt;
+use crate::check::linearizability::{
+    Action, Conflict, Judgement, Limit, Operation, Outcome, Refutation, Store, value_text,
+};
+use crate::types::{Text, excerpt};
 
 /// Why a history is not linearizable.
 pub(crate) struct Refusal {
@@ -16,8 +18,17 @@ pub(crate) struct Refusal {
     pub(crate) heading: String,
     pub(crate) why: String,
     /// What the verdict assumes, and whether the conflict may be too large.
-    pub(crate) notes: Vec<&'static str>,
+    pub(crate) notes: Vec<String>,
     pub(crate) other_model: Option<OtherModel>,
+    pub(crate) fitting_initial: Option<FittingInitial>,
+}
+
+/// A value with which the whole history is linearizable, if every key has it at the start.
+pub(crate) struct FittingInitial {
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the command takes an initial value"))]
+    pub(crate) value: Text,
+    /// Says so, without naming an option of the command.
+    pub(crate) sentence: String,
 }
 
 /// A model that has no objection to the conflict.
@@ -37,8 +48,8 @@ impl HistoryFile<'_> {
             _ if self.is_model_named || self.store == Store::Create => format!("by the model {}", self.model()),
             _ => format!("by the model {} (chosen by the file)", self.model()),
         };
-        let named =
-            |key: &str| if key.is_empty() { "the register".to_string() } else { format!("key {}", excerpt(key)) };
+        let initial = self.initial.as_ref().map(|value| format!(", with the initial value {}", value_text(value)));
+        let (model, named) = (model + &initial.unwrap_or_default(), Self::key_text);
         match judgement {
             Judgement::Linearizable { orders } => {
                 let keys = match &orders[..] {
@@ -55,9 +66,16 @@ impl HistoryFile<'_> {
         }
     }
 
-    /// Searches for the conflict, and for another model.
-    pub(crate) fn refusal(&self, refutation: &Refutation, max_steps: u64) -> Refusal {
-        let conflict = self.store.conflict(&self.operations, refutation, max_steps);
+    /// `key x`, or `the register`.
+    pub(crate) fn key_text(key: &str) -> String {
+        if key.is_empty() { "the register".to_string() } else { format!("key {}", excerpt(key)) }
+    }
+
+    /// Searches for the conflict, and for another model or an initial value without it.
+    pub(crate) fn refusal<'a>(&self, refutation: &Refutation, limit: impl Into<Limit<'a>>) -> Refusal {
+        let limit = limit.into();
+        let conflict = self.store.conflict(&self.operations, self.initial.as_ref(), refutation, limit);
+        let is_out_of_time = (limit.is_out_of_time)();
         let these = match conflict.requests.len() {
             1 => "Nothing explains the answer of this request".to_string(),
             count => format!("No order of these {count} requests explains their answers"),
@@ -78,7 +96,11 @@ impl HistoryFile<'_> {
         let notes = [
             (self.failed > 0, "Requests that failed are not among the others, because they did not happen."),
             (
-                !conflict.is_minimal,
+                !conflict.is_minimal && is_out_of_time,
+                "The search for a smaller conflict ran out of time, so some of these requests may not be needed.",
+            ),
+            (
+                !conflict.is_minimal && !is_out_of_time,
                 "The search for a smaller conflict ran out of steps, so some of these requests may not be needed.",
             ),
             (
@@ -88,10 +110,6 @@ impl HistoryFile<'_> {
             (
                 self.format.starts_with("jepsen") && has(Outcome::NotFound),
                 "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.",
-            ),
-            (
-                self.format.starts_with("jepsen") && conflict.requests.len() == 1,
-                "A key has no value at the start here. If yours has one, begin the history with a write of it.",
             ),
             (
                 self.store == Store::Overwriting
@@ -104,15 +122,24 @@ impl HistoryFile<'_> {
                 "If that write failed without effect, leave it out of the file.",
             ),
         ];
-        let notes = notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect();
-        Refusal { other_model: self.other_model(&conflict, max_steps), conflict, heading, why, notes }
+        let fitting_initial = self.fitting_initial(&conflict, limit);
+        let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string()).collect();
+        Refusal { other_model: self.other_model(&conflict, limit), fitting_initial, conflict, heading, why, notes }
+    }
+
+    fn fitting_initial(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<FittingInitial> {
+        let mut values = self.store.likely_initial_values(&self.operations, conflict).into_iter();
+        let value = values.find(|value| surely_fits(self.store, &self.operations, Some(value), limit))?;
+        let sentence =
+            format!("The history is linearizable if every key has the value {} at the start.", value_text(&value));
+        Some(FittingInitial { value, sentence })
     }
 
     fn has_deletion(&self, conflict: &Conflict) -> bool {
         conflict.requests.iter().any(|place| self.operations[*place].op == Action::Delete)
     }
 
-    fn other_model(&self, conflict: &Conflict, max_steps: u64) -> Option<OtherModel> {
+    fn other_model(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<OtherModel> {
         // Only `create` refuses a put, and `kv` allows all that `register` does. So one model is worth a search.
         let other = match self.store {
             _ if self.has(|_, outcome| *outcome == Outcome::Exists) => {
@@ -124,11 +151,7 @@ impl HistoryFile<'_> {
             }
             _ => self.kv(),
         };
-        let is_linearizable = |requests: &[_]| {
-            // This is only a hint, so it gets far fewer steps than the verdict, and is left out if they do not suffice.
-            let steps = max_steps.min(1_000_000 + 20 * requests.len() as u64);
-            matches!(other.judge(requests, steps), Judgement::Linearizable { .. })
-        };
+        let is_linearizable = |requests: &[_]| surely_fits(other, requests, self.initial.as_ref(), limit);
         let difference = match (self.store, other) {
             _ if other == self.store || self.lacked_by(other).is_some() => return None,
             (Store::Create, Store::Kv) if self.has_deletion(conflict) => {
@@ -196,6 +219,18 @@ impl HistoryFile<'_> {
             _ => format!("line {line}"),
         }
     }
+}
+
+/// Whether requests are linearizable. This is only for a hint, so it gets far fewer steps than the verdict.
+fn surely_fits(
+    store: Store,
+    requests: &[Operation<Action, Outcome>],
+    initial: Option<&Text>,
+    limit: Limit<'_>,
+) -> bool {
+    let limit = limit.at_most(1_000_000 + 100 * requests.len() as u64);
+    !(limit.is_out_of_time)()
+        && matches!(store.judge(requests, initial, limit).judgement, Judgement::Linearizable { .. })
 }
 
 fn shown(value: Json<'_>) -> String {

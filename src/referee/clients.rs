@@ -51,14 +51,14 @@ struct Asked<'a> {
 pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> Option<Result<u64, Box<Finding>>> {
     let (refused, asked): (Vec<_>, Vec<_>) = requests(nodes, events).into_iter().partition(|asked| asked.is_refused);
     let operations: Vec<_> = asked.iter().map(|asked| asked.operation.clone()).collect();
-    let refutation = match Store::Register.judge(&operations, STEPS) {
+    let refutation = match Store::Register.judge(&operations, None, STEPS.into()).judgement {
         Judgement::Linearizable { .. } => {
             return Some(Ok(operations.iter().filter(|operation| operation.returned.is_some()).count() as u64));
         }
         Judgement::Undecided { .. } => return None,
         Judgement::NotLinearizable(refutation) => refutation,
     };
-    let conflict = Store::Register.conflict(&operations, &refutation, STEPS);
+    let conflict = Store::Register.conflict(&operations, None, &refutation, STEPS.into());
     let why = Store::Register.explain(&operations, &conflict, &|place| asked[place].client.to_string());
     let involved = || conflict.requests.iter().map(|place| &asked[*place]);
     let is_read = |written: &Action| {

@@ -77,8 +77,10 @@ impl JudgedHistory {
 
         let (warnings, notes) = (file.warnings.iter().map(String::as_str), refusal.iter().flat_map(|own| &own.notes));
         let other_model = refusal.and_then(|refusal| refusal.other_model.as_ref());
-        let notes: Vec<&str> =
-            warnings.chain(notes.copied()).chain(other_model.map(|other| &*other.sentence)).collect();
+        let initial = refusal.and_then(|refusal| refusal.fitting_initial.as_ref());
+        let initial = initial.map(|it| format!("{} The command `check` assumes that with `--initial`.", it.sentence));
+        let hints = initial.as_deref().into_iter().chain(other_model.map(|other| &*other.sentence));
+        let notes: Vec<&str> = warnings.chain(notes.map(String::as_str)).chain(hints).collect();
         plain(&json!({
             "verdict": verdict, "sentence": file.verdict_text(&self.judgement, self.steps), "notes": notes,
             "heading": refusal.map(|refusal| &refusal.heading), "why": refusal.map(|refusal| &refusal.why),

@@ -11,26 +11,27 @@ use std::cell::Cell;
 
 use super::history::{Answer, History, Op};
 use super::key_history::{KeyHistory, may_write};
+use super::limit::Limit;
 use super::search::{SearchResult, search};
 
 /// Among this many requests, all pairs are tried, and each request is removed on its own.
 const FEW: usize = 300;
 
 /// The places of requests about one key whose answers no order explains. Without any one of them there is an order, as
-/// far as `max_steps` suffice to tell. `blocked_at`: about when the first wrong answer came. Also returns whether
-/// they have sufficed.
+/// far as the limit suffices to tell. `blocked_at`: about when the first wrong answer came. Also returns whether
+/// it has sufficed.
 pub(super) fn find_minimal(
     history: &History,
     overwrites: bool,
     places: &[usize],
     blocked_at: u64,
-    max_steps: u64,
+    limit: Limit<'_>,
 ) -> (Vec<usize>, bool) {
     let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
     let mut answered: Vec<usize> = places.iter().copied().filter(|place| end(place).is_some()).collect();
     answered.sort_by_key(|place| (end(place), *place));
     let guess = answered.partition_point(|place| end(place) <= Some(blocked_at));
-    let reducer = Reducer::new(history, overwrites, places, max_steps);
+    let reducer = Reducer::new(history, overwrites, places, limit);
     let mut conflict = reducer.reduce(&answered, guess);
     conflict.sort_by_key(|place| (history.requests[*place].call, *place));
     (conflict, !reducer.gave_up.get() && reducer.steps_left.get() > 0)
@@ -41,7 +42,7 @@ pub(super) fn find_minimal(
 pub(super) fn fits_overwriting(history: &History, conflict: &[usize]) -> bool {
     let is_same_key = |place: &usize| history.requests[*place].key == history.requests[conflict[0]].key;
     let places: Vec<usize> = (0..history.requests.len()).filter(is_same_key).collect();
-    !Reducer::new(history, true, &places, u64::MAX).is_conflict(conflict)
+    !Reducer::new(history, true, &places, u64::MAX.into()).is_conflict(conflict)
 }
 
 struct Reducer<'a> {
@@ -52,12 +53,13 @@ struct Reducer<'a> {
     puts: Vec<usize>,
     /// The value of each put and its index in `puts`, sorted.
     values: Vec<(&'a str, usize)>,
+    limit: Limit<'a>,
     steps_left: Cell<u64>,
     gave_up: Cell<bool>,
 }
 
 impl<'a> Reducer<'a> {
-    fn new(history: &'a History, overwrites: bool, places: &[usize], max_steps: u64) -> Self {
+    fn new(history: &'a History, overwrites: bool, places: &[usize], limit: Limit<'a>) -> Self {
         let mut writes: Vec<usize> =
             places.iter().copied().filter(|place| may_write(&history.requests[*place])).collect();
         writes.sort_by_key(|place| history.requests[*place].call);
@@ -77,7 +79,8 @@ impl<'a> Reducer<'a> {
             deletes,
             puts,
             values,
-            steps_left: Cell::new(max_steps),
+            limit,
+            steps_left: Cell::new(limit.steps),
             gave_up: Cell::new(false),
         }
     }
@@ -113,7 +116,8 @@ impl<'a> Reducer<'a> {
     /// Whether no order explains the answers of these requests. False if the steps do not suffice to tell.
     fn is_conflict(&self, selected: &[usize]) -> bool {
         let left = self.steps_left.get();
-        if left == 0 {
+        if left == 0 || (self.limit.is_out_of_time)() {
+            self.steps_left.set(0);
             return false;
         }
         let mut selected = selected.to_vec();
@@ -121,8 +125,10 @@ impl<'a> Reducer<'a> {
         let is_selected = |place: usize| selected.binary_search(&place).is_ok();
         let places = self.with_useful_writes(&selected);
         // One hard search must leave steps for the others.
-        let (result, steps) =
-            search(&KeyHistory::with_answers(self.history, self.overwrites, &places, &is_selected), left / 2);
+        let (result, steps) = search(
+            &KeyHistory::with_answers(self.history, self.overwrites, &places, &is_selected),
+            self.limit.at_most(left / 2),
+        );
         self.steps_left.set(left.saturating_sub(steps + places.len() as u64));
         self.gave_up.set(self.gave_up.get() || matches!(result, SearchResult::GivenUp));
         matches!(result, SearchResult::NoOrder(_))

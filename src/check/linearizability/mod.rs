@@ -10,7 +10,8 @@
 //! - [`judge_by_model`] and [`find_conflict`] take any [`Model`]: [`Register`], [`Kv`], [`Create`], or your own.
 //! - [`check_history`] knows only the default store of the playground, which refuses a put of a key that has a value,
 //!   and [`check_overwriting_history`] only the one in which every put succeeds. This search stays beside the other
-//!   because released programs rely on its count of steps, and on conflicts that are never local.
+//!   because released programs rely on its count of steps, and on conflicts that are never local. The command
+//!   `check` lets the two take turns on these stores, so its verdict comes from the faster.
 //!
 //! Both need a finished history. A third checker, `online.rs`, follows a run answer by answer.
 //!
@@ -29,6 +30,7 @@ mod explanation;
 mod general;
 mod history;
 mod key_history;
+mod limit;
 mod lists;
 mod model;
 mod models;
@@ -44,8 +46,14 @@ mod tests;
 
 pub use explanation::explain_conflict;
 pub(crate) use explanation::explain_in_store;
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) use general::KeyStatus;
+#[cfg(feature = "histories")]
+pub(crate) use general::Verdicts;
 pub use general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
 pub use history::{Answer, History, Op, Request};
+#[cfg(feature = "histories")]
+pub(crate) use limit::Limit;
 #[doc(hidden)]
 pub use model::{After, Before};
 pub use model::{Model, Operation};
@@ -144,12 +152,12 @@ pub(crate) fn places_by_key(history: &History) -> Vec<(Text, Vec<usize>)> {
 }
 
 pub(crate) fn check_key(history: &History, overwrites: bool, places: &[usize], max_steps: u64) -> KeyVerdict {
-    let (result, steps) = search(&KeyHistory::with_answers(history, overwrites, places, &|_| true), max_steps);
+    let (result, steps) = search(&KeyHistory::with_answers(history, overwrites, places, &|_| true), max_steps.into());
     match result {
         SearchResult::Order(order) => KeyVerdict::Linearizable(order),
         SearchResult::NoOrder(blocked_at) => {
             let steps = conflict_steps(places, steps, max_steps);
-            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, steps).0)
+            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, steps.into()).0)
         }
         SearchResult::GivenUp => KeyVerdict::Undecided,
     }

@@ -63,6 +63,18 @@ pub trait Model {
         true
     }
 
+    /// The states from which some of these requests with [`After::Ask`], or none, may lead to `goal`.
+    #[doc(hidden)]
+    fn origins(&self, goal: &Self::State, _ops: &[&Self::Op]) -> Vec<Self::State> {
+        vec![goal.clone()]
+    }
+
+    /// A state that is the origin of none of these, if the model can name one. It then vouches for `origins`, too.
+    #[doc(hidden)]
+    fn state_unlike(&self, _states: &[Self::State]) -> Option<Self::State> {
+        None
+    }
+
     /// The bytes that a state takes. They count as steps, so that the limit of steps also bounds the memory.
     #[doc(hidden)]
     fn size(&self, state: &Self::State) -> usize {

@@ -1,5 +1,7 @@
 //! The models of a register and of key-value stores. The state of each is the value of one key.
 
+use std::collections::BTreeSet;
+
 use super::model::{After, Before, Model};
 use crate::types::Text;
 
@@ -132,6 +134,25 @@ fn apply(value: &Value, action: &Action, (before, after): Effect) -> Option<Valu
     })
 }
 
+/// The beginnings of `goal` that appends among `actions` can extend to it, the longest first.
+fn beginnings<'a>(goal: &'a str, actions: &[&Action]) -> Vec<&'a str> {
+    let (mut lengths, mut found) = (BTreeSet::from([goal.len()]), Vec::new());
+    while let Some(length) = lengths.pop_last() {
+        let beginning = &goal[..length];
+        found.push(beginning);
+        lengths.extend(actions.iter().filter_map(|action| match action {
+            Action::Append(text) if !text.is_empty() => beginning.strip_suffix(&**text).map(str::len),
+            _ => None,
+        }));
+    }
+    found
+}
+
+/// The state in which a model keeps a text.
+pub(super) fn stored<M: Model<State = Value, Op = Action> + ?Sized>(model: &M, text: Text) -> Value {
+    if let After::Is(value) = model.effect(&Action::Put(text), None).1 { value } else { None }
+}
+
 macro_rules! model_by_rule {
     ($($model:ty),*) => {$(
         impl Model for $model {
@@ -153,6 +174,19 @@ macro_rules! model_by_rule {
 
             fn may_become(&self, value: &Value, goal: &Value) -> bool {
                 value.as_ref().is_none_or(|value| goal.as_ref().is_some_and(|goal| goal.starts_with(&**value)))
+            }
+
+            fn origins(&self, goal: &Value, actions: &[&Action]) -> Vec<Value> {
+                let Some(goal) = goal else { return vec![None] };
+                let texts = beginnings(goal, actions);
+                // An append also sets a key that has no value.
+                let none = texts.contains(&"").then_some(None);
+                texts.into_iter().map(|text| stored(self, text.into())).chain(none).collect()
+            }
+
+            fn state_unlike(&self, values: &[Value]) -> Option<Value> {
+                let longest = values.iter().flatten().map(|value| value.len()).max().unwrap_or(0);
+                Some(Some("?".repeat(longest + 1).into()))
             }
 
             fn size(&self, value: &Value) -> usize {

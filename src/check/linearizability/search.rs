@@ -31,6 +31,7 @@ use std::collections::HashSet;
 use crate::rng::StableHasher;
 
 use super::key_history::{Constraint, KeyHistory, Value};
+use super::limit::Limit;
 use super::lists::Lists;
 use super::spare_puts::SparePuts;
 
@@ -94,10 +95,10 @@ struct Search<'a> {
     steps: u64,
 }
 
-/// Searches for an order that explains all answers, in at most `max_steps` steps. Also returns the steps that it took.
-pub(super) fn search(history: &KeyHistory, max_steps: u64) -> (SearchResult, u64) {
+/// Searches for an order that explains all answers, within a limit. Also returns the steps that it took.
+pub(super) fn search(history: &KeyHistory, limit: Limit<'_>) -> (SearchResult, u64) {
     let mut search = Search::new(history);
-    (search.run(max_steps), search.steps)
+    (search.run(limit), search.steps)
 }
 
 /// The Zobrist key of a request.
@@ -148,15 +149,18 @@ impl<'a> Search<'a> {
         }
     }
 
-    fn run(&mut self, max_steps: u64) -> SearchResult {
+    fn run(&mut self, limit: Limit<'_>) -> SearchResult {
         let mut choice_points: Vec<ChoicePoint> = Vec::new();
-        let mut blocked_at = 0;
+        let (mut blocked_at, mut stop) = (0, 0);
         loop {
             let open = self.apply_requests_without_effect();
             if self.events.items(self.history.events.len()).next().is_none() {
                 return SearchResult::Order(self.places());
             }
-            if self.steps >= max_steps {
+            if self.steps >= stop {
+                stop = limit.next_stop(self.steps);
+            }
+            if self.steps >= stop {
                 return SearchResult::GivenUp;
             }
             let choice = match self.choices(&open, 2)[..] {

@@ -2,18 +2,30 @@
 
 use super::conflict::find_minimal;
 use super::explanation::{explain_by_count, wherever};
-use super::general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
+use super::general::{Attempt, Conflict, Refutation, Subject, Verdicts, judge_keys};
 use super::key_history::KeyHistory;
-use super::model::{Before, Model, Operation};
-use super::models::{Action, Create, Kv, Outcome, Register};
+use super::limit::Limit;
+use super::model::{After, Before, Model, Operation};
+use super::models::{Action, Create, Kv, Outcome, Register, stored};
 use super::search::{SearchResult, search};
-use super::{Answer, History, Op, Request, conflict_steps, places_by_key};
+use super::{Answer, History, Op, Request, conflict_steps};
 use crate::types::{Text, excerpt};
 
 pub(crate) type StoreOperation = Operation<Action, Outcome>;
 
 /// See [`Store::as_history`].
 const LONG: usize = 100_000;
+/// A step of the search in `search.rs` takes about as long as so many of the general one.
+const STEP_RATIO: u64 = 8;
+/// That search gets so many steps, and so many more for each request, to find again the violation that it is to explain.
+const REPEAT_STEPS: u64 = 1_000_000;
+const REPEAT_STEPS_PER_REQUEST: u64 = 50;
+/// For a conflict of up to so many requests, no smaller one is sought.
+const SMALL: usize = 8;
+/// The most values that [`Store::likely_initial_values`] gives.
+const MAX_INITIAL_VALUES: usize = 8;
+
+type StoreModel = dyn Model<State = Option<Text>, Op = Action, Answer = Outcome>;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Store {
@@ -33,22 +45,23 @@ impl Store {
         }
     }
 
-    fn model(
-        self,
-        history: &[StoreOperation],
-    ) -> &'static dyn Model<State = Option<Text>, Op = Action, Answer = Outcome> {
+    /// `initial`: the value of every key at the start.
+    fn subject<'a>(self, history: &'a [StoreOperation], initial: Option<&Text>) -> Subject<'a, StoreModel> {
         let writes_empty = |request: &StoreOperation| match &request.op {
             Action::Put(value) | Action::Append(value) | Action::CompareAndSet { to: value, .. } => value.is_empty(),
             Action::Get | Action::Delete => false,
         };
-        match self {
+        let model: &StoreModel = match self {
             Store::Create => &Create,
             Store::Register => &Register,
-            Store::Kv if history.iter().any(writes_empty) => &Kv { strict: false, empty_is_missing: false },
+            Store::Kv if initial.is_some_and(|value| value.is_empty()) || history.iter().any(writes_empty) => {
+                &Kv { strict: false, empty_is_missing: false }
+            }
             // An empty value that nobody has written can only stand for none.
             Store::Kv => &Kv { strict: false, empty_is_missing: true },
             Store::Overwriting => &Kv { strict: true, empty_is_missing: false },
-        }
+        };
+        Subject { model, history, initial: initial.and_then(|value| stored(model, value.clone())) }
     }
 
     pub(crate) fn allows(self, action: &Action) -> bool {
@@ -60,33 +73,94 @@ impl Store {
         }
     }
 
-    pub(crate) fn judge(self, history: &[StoreOperation], max_steps: u64) -> Judgement {
-        let Some(history) = self.as_history(history) else {
-            return judge_by_model(self.model(history), history, max_steps);
+    /// `initial`: the value of every key at the start.
+    pub(crate) fn judge(self, history: &[StoreOperation], initial: Option<&Text>, limit: Limit<'_>) -> Verdicts {
+        let subject = self.subject(history, initial);
+        let Some(simple) = initial.is_none().then(|| self.as_history(history)).flatten() else {
+            return judge_keys(history, limit, &mut |places, share| subject.judge_key(places, share), true);
         };
-        let mut orders = Vec::new();
-        for (key, places) in places_by_key(&history) {
-            match self.search_key(&history, &places, max_steps).0 {
-                SearchResult::Order(order) => orders.push((key, order)),
-                SearchResult::NoOrder(_) => {
-                    return Judgement::NotLinearizable(Refutation { key, blocked: places[0], local_conflict: None });
-                }
-                SearchResult::GivenUp => return Judgement::Undecided { key },
+        let special = |places: &[usize], share: Limit<'_>| match self.search_key(&simple, places, share).0 {
+            SearchResult::Order(order) => Attempt::Order(order),
+            SearchResult::NoOrder(time) => {
+                let end = |place: &usize| history[*place].returned.as_ref().map(|(end, _)| *end);
+                let blocked = places.iter().copied().filter(|place| end(place) <= Some(time)).max_by_key(end);
+                Attempt::NoOrder { blocked: blocked.unwrap_or(places[0]), local_conflict: None }
             }
-        }
-        Judgement::Linearizable { orders }
+            SearchResult::GivenUp => Attempt::GivenUp,
+        };
+        // Each search decides histories that the other does not, so they take turns of about the same time.
+        let mut both =
+            |places: &[usize], share: Limit<'_>| match special(places, share.at_most(share.steps / STEP_RATIO)) {
+                Attempt::GivenUp => match subject.judge_key(places, share) {
+                    Attempt::GivenUp if share.steps == limit.steps => special(places, share),
+                    attempt => attempt,
+                },
+                attempt => attempt,
+            };
+        judge_keys(history, limit, &mut both, false)
     }
 
-    pub(crate) fn conflict(self, history: &[StoreOperation], refutation: &Refutation, max_steps: u64) -> Conflict {
-        let places: Vec<usize> = (0..history.len()).filter(|place| history[*place].key == refutation.key).collect();
-        if let Some(history) = self.as_history(history)
-            && let (SearchResult::NoOrder(blocked_at), used) = self.search_key(&history, &places, max_steps)
-        {
-            let steps = conflict_steps(&places, used, max_steps);
-            let (requests, is_minimal) = find_minimal(&history, self == Store::Overwriting, &places, blocked_at, steps);
-            return Conflict { requests, is_minimal, is_local: false };
+    pub(crate) fn conflict(
+        self,
+        history: &[StoreOperation],
+        initial: Option<&Text>,
+        refutation: &Refutation,
+        limit: Limit<'_>,
+    ) -> Conflict {
+        let general = || self.subject(history, initial).find_conflict(refutation, limit);
+        match initial.is_none().then(|| self.special_conflict(history, &refutation.key, limit)).flatten() {
+            None => general(),
+            Some(special) if special.is_minimal && special.requests.len() <= SMALL => special,
+            Some(special) => {
+                let general = general();
+                let rank = |conflict: &Conflict| (!conflict.is_minimal, conflict.requests.len());
+                let stays = general.is_local && special.is_minimal || rank(&special) <= rank(&general);
+                if stays { special } else { general }
+            }
         }
-        find_conflict(self.model(history), history, refutation, max_steps)
+    }
+
+    /// The conflict by the search in `search.rs`, if that knows the store and finds the violation soon.
+    fn special_conflict(self, history: &[StoreOperation], key: &Text, limit: Limit<'_>) -> Option<Conflict> {
+        let simple = self.as_history(history)?;
+        let places: Vec<usize> = (0..history.len()).filter(|place| history[*place].key == *key).collect();
+        let soon = limit.at_most(REPEAT_STEPS + REPEAT_STEPS_PER_REQUEST * places.len() as u64);
+        let (SearchResult::NoOrder(blocked_at), used) = self.search_key(&simple, &places, soon) else { return None };
+        let limit = limit.at_most(conflict_steps(&places, used, limit.steps));
+        let (requests, is_minimal) = find_minimal(&simple, self == Store::Overwriting, &places, blocked_at, limit);
+        Some(Conflict { requests, is_minimal, is_local: false })
+    }
+
+    /// Values which, if the key had them at the start, might resolve a conflict.
+    pub(crate) fn likely_initial_values(self, history: &[StoreOperation], conflict: &Conflict) -> Vec<Text> {
+        let Some(first) = conflict.requests.first().filter(|_| !conflict.is_local) else { return Vec::new() };
+        let model = self.subject(history, None).model;
+        let effect = |request: &StoreOperation| model.effect(&request.op, request.returned.as_ref().map(|it| &it.1));
+        let of_key = || history.iter().filter(|request| request.key == history[*first].key);
+        // Only a request that is called before the first overwrite has returned can see the start.
+        let overwrites = of_key().filter(|request| matches!(effect(request).1, After::Is(_)));
+        let until = overwrites.filter_map(|request| Some(request.returned.as_ref()?.0)).min().unwrap_or(u64::MAX);
+        // Each value costs a search, so a long history gets them only for a conflict at its start.
+        if history.len() > LONG / 10 && history[*first].call > until {
+            return Vec::new();
+        }
+        let early = || of_key().filter(|request| request.call <= until);
+        let appends = early().map(|request| &request.op).filter(|op| matches!(op, Action::Append(_)));
+        let appends: Vec<&Action> = appends.collect();
+        let suspects = conflict.requests.iter().map(|place| &history[*place]).filter(|request| request.call <= until);
+        let needs = suspects.chain(early()).filter_map(|request| match effect(request).0 {
+            Before::Is(value) => Some(value),
+            _ => None,
+        });
+        let mut values = Vec::new();
+        for value in needs.flat_map(|goal| model.origins(&goal, &appends).into_iter().rev().flatten()) {
+            if values.len() == MAX_INITIAL_VALUES {
+                break;
+            } else if !values.contains(&value) {
+                values.push(value);
+            }
+        }
+        values
     }
 
     /// `put a 1`, with long texts cut.
@@ -125,7 +199,7 @@ impl Store {
         let latest_call = places.iter().copied().max_by_key(|place| history[*place].call);
         let alone = latest_call.filter(|place| earlier(*place).count() + 1 == places.len());
         // The sentence is about a request on which no other answer depends: it is the last one, or it changed nothing.
-        let model = self.model(history);
+        let model = self.subject(history, None).model;
         let last = answered().max_by_key(|(place, (end, answer))| {
             let is_conditional = model.effect(&history[*place].op, Some(answer)).0 != Before::Any;
             (is_conditional, alone == Some(*place), *answer != Outcome::Done, *end)
@@ -174,8 +248,8 @@ impl Store {
         format!("{} {result}, but {problem}, {others}.{seen}", name(place))
     }
 
-    /// The history for the search that knows only puts, gets and deletes, if that is the one to use. Its conflicts are
-    /// never local, which programs that read the verdicts on these two stores rely on; on long histories they take too long.
+    /// The history for the search that knows only puts, gets and deletes, if it knows this store. Its conflicts are
+    /// never local, so they come first for programs that read the verdicts on these stores; on long histories they take too long.
     fn as_history(self, history: &[StoreOperation]) -> Option<History> {
         if !matches!(self, Store::Create | Store::Overwriting) || history.len() > LONG {
             return None;
@@ -199,8 +273,8 @@ impl Store {
         Some(History { requests: history.iter().map(request).collect::<Option<_>>()? })
     }
 
-    fn search_key(self, history: &History, places: &[usize], max_steps: u64) -> (SearchResult, u64) {
-        search(&KeyHistory::with_answers(history, self == Store::Overwriting, places, &|_| true), max_steps)
+    fn search_key(self, history: &History, places: &[usize], limit: Limit<'_>) -> (SearchResult, u64) {
+        search(&KeyHistory::with_answers(history, self == Store::Overwriting, places, &|_| true), limit)
     }
 }
 
@@ -222,6 +296,7 @@ pub(crate) fn shown(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::linearizability::Judgement;
 
     #[test]
     fn an_empty_value_stands_for_none_only_if_nobody_writes_one() {
@@ -236,7 +311,7 @@ mod tests {
                 .zip(requests)
                 .map(|(call, (op, answer))| Operation { key: "x".into(), op, call, returned: Some((call, answer)) })
                 .collect();
-            let judgement = Store::Kv.judge(&history, 100_000);
+            let judgement = Store::Kv.judge(&history, None, 100_000.into()).judgement;
             assert_eq!(matches!(judgement, Judgement::Linearizable { .. }), expected, "{history:?}");
         }
     }
@@ -278,8 +353,10 @@ mod tests {
             let request =
                 |(op, call, end, answer)| Operation { key: "7".into(), op, call, returned: Some((end, answer)) };
             let history: Vec<_> = requests.into_iter().map(request).collect();
-            let Judgement::NotLinearizable(refutation) = store.judge(&history, 100_000) else { panic!("{sentence}") };
-            let conflict = store.conflict(&history, &refutation, 100_000);
+            let Judgement::NotLinearizable(refutation) = store.judge(&history, None, 100_000.into()).judgement else {
+                panic!("{sentence}")
+            };
+            let conflict = store.conflict(&history, None, &refutation, 100_000.into());
             assert_eq!(store.explain(&history, &conflict, &|place| format!("c{place}")), sentence);
         }
     }

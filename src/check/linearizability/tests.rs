@@ -106,7 +106,7 @@ fn assert_minimal(history: &History, overwrites: bool, conflict: &[usize]) {
     let places: Vec<usize> = (0..history.requests.len()).collect();
     let is_conflict = |is_selected: &dyn Fn(usize) -> bool| {
         matches!(
-            search(&KeyHistory::with_answers(history, overwrites, &places, is_selected), u64::MAX).0,
+            search(&KeyHistory::with_answers(history, overwrites, &places, is_selected), u64::MAX.into()).0,
             SearchResult::NoOrder(_)
         )
     };

@@ -1,6 +1,6 @@
 //! `check`: whether a client history is linearizable.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::common::cli::{empty_folder, path_text, run, stderr, stdout, write_file};
 
@@ -140,4 +140,82 @@ fn the_model_decides_the_verdict_and_json_names_it() {
     assert_eq!(check(&["--model", "kv"]), (0, "linearizable kv requests null null".into()));
     assert_eq!(check(&["--overwrite"]), (0, "linearizable kv requests null null".into()));
     assert_eq!(check(&["--model", "kv", "--steps", "1"]), (2, "undecided kv requests null null".into()));
+}
+
+/// Checks a history with `--json` and more options. Returns the exit status, the object and the errors.
+fn check_json(test: &str, history: &str, options: &[&str]) -> (i32, Value, String) {
+    let file = write_file(&empty_folder(test).join("history.jsonl"), history);
+    let output = run(&[&["check", &file, "--json"], options].concat());
+    (output.status.code().expect("a status"), serde_json::from_str(&stdout(&output)).expect("JSON"), stderr(&output))
+}
+
+/// A key that no search decides: 24 appends overlap, and only a whole order of them shows that a get has found too much.
+fn hard_key(key: &str) -> String {
+    let line = |fields: String| format!("{{\"client\":1,\"key\":\"{key}\",{fields}}}\n");
+    let append = |n: usize| {
+        let text = "a".repeat(n);
+        line(format!(r#""op":"append","value":"{text}","call":1,"return":2,"result":{{"ok":true}}"#))
+    };
+    let found = "a".repeat((1..=24).sum::<usize>() + 1);
+    let get = line(format!(r#""op":"get","call":3,"return":4,"result":{{"ok":true,"value":"{found}"}}"#));
+    (1..=24).map(append).chain([get]).collect()
+}
+
+fn with_key(key: &str, requests: &[(&str, &str)]) -> String {
+    sequential_history(requests).replace(r#""key":"x""#, &format!(r#""key":"{key}""#))
+}
+
+#[test]
+fn hard_keys_neither_hide_nor_delay_a_violation_and_each_key_has_its_verdict() {
+    let (good, lost) = ([("put 1", "ok"), ("get", "1")], [("put 1", "ok"), ("get", "no")]);
+    let history = [hard_key("a"), with_key("b", &good), with_key("c", &lost), with_key("d", &good), hard_key("e")];
+    let (status, json, _) =
+        check_json("check_keys", &history.concat(), &["--steps", "99999999999", "--time-limit", "10s"]);
+    let expected = json!({
+        "a": "undecided", "b": "linearizable", "c": "not_linearizable", "d": "not_judged", "e": "not_judged"
+    });
+    assert_eq!((status, &json["keys"]), (1, &expected));
+    let (status, json, _) = check_json("check_keys", &history[..2].concat(), &["--steps", "1000000"]);
+    assert_eq!((status, &json["keys"]), (2, &json!({ "a": "undecided", "b": "linearizable" })));
+    let (status, json, _) = check_json("check_keys", &history[1], &[]);
+    assert_eq!((status, &json["keys"]), (0, &json!({ "b": "linearizable" })));
+}
+
+#[test]
+fn a_time_limit_ends_the_search() {
+    let (status, json, errors) = check_json("check_time", &hard_key("a"), &["--time-limit", "20ms"]);
+    assert_eq!((status, &json["verdict"]), (2, &json!("undecided")));
+    assert!(
+        errors.contains("the time of 20ms was not enough for key a: try again with a longer --time-limit"),
+        "{errors}"
+    );
+    let output = run(&["check", "unread.jsonl", "--time-limit", "soon"]);
+    assert!(output.status.code() == Some(2) && stderr(&output).contains("soon"), "{}", stderr(&output));
+}
+
+#[test]
+fn an_initial_value_is_suggested_only_if_it_fits_and_shifts_no_place() {
+    for (requests, value) in [
+        (&[("get", "0"), ("write 1", "ok"), ("get", "1")][..], Some("0")),
+        (&[("get", "-1"), ("delete", "ok"), ("put 1", "ok")], Some("-1")),
+        (&[("put 1", "no"), ("get", "7")], Some("7")),
+        (&[("append b", "ok"), ("append c", "ok"), ("get", "abc")], Some("a")),
+        (&[("write 1", "ok"), ("get", "0")], None),
+        (&[("get", "0"), ("write 1", "ok"), ("get", "0")], None),
+    ] {
+        let history = sequential_history(requests);
+        let (status, json, _) = check_json("check_initial", &history, &[]);
+        assert_eq!((status, json["fits_initial"].as_str()), (1, value), "{requests:?}");
+        assert_eq!(json["notes"].to_string().contains("--initial"), value.is_some(), "{json}");
+        let (status, json, _) = check_json("check_initial", &history, &["--initial", value.unwrap_or("0")]);
+        let all: Value = (0..requests.len()).collect();
+        match value {
+            Some(_) => assert_eq!((status, &json["orders"]["x"]), (0, &all)),
+            None => assert_eq!((status, &json["conflict"]), (1, &json!([requests.len() - 2, requests.len() - 1]))),
+        }
+    }
+    let (_, printed) = check("check_initial", &sequential_history(&[("get", "0")]));
+    assert!(printed.contains("has the value 0 at the start. If that is so, use `--initial 0`."), "{printed}");
+    let different = with_key("a", &[("get", "0")]) + &with_key("b", &[("get", "1")]);
+    assert_eq!(check_json("check_initial", &different, &[]).1["fits_initial"], Value::Null);
 }

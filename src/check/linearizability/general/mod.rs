@@ -1,21 +1,26 @@
 //! Judges a history by any [`Model`].
 
 mod conflict;
+mod keys;
 mod moves;
 mod problem;
 mod search;
 mod spent;
+mod suspects;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{HashMap, VecDeque};
-
-use foldhash::fast::FixedState;
-
+use super::limit::Limit;
 use super::model::{Model, Operation};
 use crate::types::Text;
 pub use conflict::Conflict;
-use conflict::Reducer;
+use conflict::{Reducer, Scope};
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) use keys::KeyStatus;
+#[cfg(feature = "histories")]
+pub(crate) use keys::Verdicts;
+pub(super) use keys::{Attempt, judge_keys};
+pub(super) use problem::Subject;
 use problem::{Problem, Role};
 use search::{Progress, Search};
 
@@ -32,7 +37,7 @@ pub enum Judgement {
     NotLinearizable(Refutation),
     /// The search reached its limit of steps.
     Undecided {
-        /// The key that was searched then.
+        /// The first key for which the steps did not suffice.
         key: Text,
     },
 }
@@ -46,10 +51,10 @@ pub struct Refutation {
     pub(super) local_conflict: Option<Vec<usize>>,
 }
 
-/// In a first round, each key gets this many steps for each request, so that a hard key hides no conflict of an easy one.
-const FIRST_STEPS: u64 = 10_000;
 /// After so many steps without progress, a local conflict may spare the search from going back through all the past.
 const FIRST_PATIENCE: u64 = 4_000;
+/// The tests of guessed conflicts get so many times the first patience, which suffices to read the key a few times.
+const GUESS_FACTOR: u64 = 25;
 /// The most steps of the search for a minimal conflict, which take about a second.
 const CONFLICT_STEPS: u64 = 50_000_000;
 
@@ -60,24 +65,8 @@ pub fn judge_by_model<M: Model + ?Sized>(
     history: &[Operation<M::Op, M::Answer>],
     max_steps: u64,
 ) -> Judgement {
-    let mut orders = places_by_key(history);
-    let (mut first_round, mut hard) = (0..orders.len(), VecDeque::new());
-    while let Some((at, is_last_try)) =
-        first_round.next().map(|at| (at, orders.len() == 1)).or_else(|| Some((hard.pop_front()?, true)))
-    {
-        let (key, places) = &mut orders[at];
-        let steps =
-            if is_last_try { max_steps } else { max_steps.min(FIRST_STEPS.saturating_mul(places.len() as u64)) };
-        match judge_key(model, history, places, steps) {
-            Ok(order) => *places = order,
-            Err(Some((blocked, local_conflict))) => {
-                return Judgement::NotLinearizable(Refutation { key: key.clone(), blocked, local_conflict });
-            }
-            Err(None) if is_last_try => return Judgement::Undecided { key: key.clone() },
-            Err(None) => hard.push_back(at),
-        }
-    }
-    Judgement::Linearizable { orders }
+    let subject = Subject { model, history, initial: model.initial() };
+    judge_keys(history, max_steps.into(), &mut |places, limit| subject.judge_key(places, limit), true).judgement
 }
 
 /// A few requests that contradict each other. `refutation` must come from the same model and history. The search takes
@@ -88,55 +77,57 @@ pub fn find_conflict<M: Model + ?Sized>(
     refutation: &Refutation,
     max_steps: u64,
 ) -> Conflict {
-    let places: Vec<usize> = (0..history.len()).filter(|place| history[*place].key == refutation.key).collect();
-    let mut reducer = Reducer::new(model, history, &places);
-    reducer.steps_left = max_steps.min(CONFLICT_STEPS);
-    reducer.reduce(refutation.local_conflict.clone(), refutation.blocked)
+    Subject { model, history, initial: model.initial() }.find_conflict(refutation, max_steps.into())
 }
 
-/// The keys in their order, each with the places of its requests.
-fn places_by_key<O, A>(history: &[Operation<O, A>]) -> Vec<(Text, Vec<usize>)> {
-    let Some(first) = history.first() else { return Vec::new() };
-    if history.iter().all(|request| request.key == first.key) {
-        return vec![(first.key.clone(), (0..history.len()).collect())];
+impl<M: Model + ?Sized> Subject<'_, M> {
+    pub(super) fn find_conflict(&self, refutation: &Refutation, limit: Limit<'_>) -> Conflict {
+        let places: Vec<usize> = (0..self.history.len()).filter(|at| self.history[*at].key == refutation.key).collect();
+        Reducer::new(self, &places, limit.at_most(CONFLICT_STEPS))
+            .reduce(refutation.local_conflict.clone(), refutation.blocked)
     }
-    let mut keys: HashMap<&Text, Vec<usize>, FixedState> = HashMap::default();
-    history.iter().enumerate().for_each(|(place, request)| keys.entry(&request.key).or_default().push(place));
-    let mut keys: Vec<_> = keys.into_iter().map(|(key, places)| (key.clone(), places)).collect();
-    keys.sort_unstable();
-    keys
-}
 
-/// An order; or where there is none, and a local conflict; or nothing if the steps do not suffice.
-type KeyResult = Result<Vec<usize>, Option<(usize, Option<Vec<usize>>)>>;
-
-fn judge_key<M: Model + ?Sized>(
-    model: &M,
-    history: &[Operation<M::Op, M::Answer>],
-    places: &[usize],
-    mut max_steps: u64,
-) -> KeyResult {
-    let roles = places.iter().map(|place| (*place, Role::Answered));
-    let mut search = Search::new(Problem::new(model, history, roles, false));
-    let first_patience = FIRST_PATIENCE + 2 * places.len() as u64;
-    let (mut budget, mut last_blocked, mut reducer) = (first_patience, None, None);
-    loop {
-        match search.run(max_steps, budget) {
-            Progress::Found => return Ok(search.order()),
-            Progress::Exhausted => return Err(Some((search.blocked, None))),
-            Progress::Paused if search.steps() > max_steps => return Err(None),
-            Progress::Paused => {}
+    /// Searches for an order of the requests at `places`, which are about one key.
+    pub(super) fn judge_key(&self, places: &[usize], mut limit: Limit<'_>) -> Attempt {
+        let roles = places.iter().map(|place| (*place, Role::Answered));
+        let mut search = Search::new(Problem::new(self.model, self.history, roles, Some(&self.initial)));
+        let first_patience = FIRST_PATIENCE + 2 * places.len() as u64;
+        let (mut budget, mut last_blocked, mut reducer) = (first_patience, None, None);
+        let mut has_guessed = false;
+        loop {
+            match search.run(limit, budget) {
+                Progress::Found => return Attempt::Order(search.order()),
+                Progress::Exhausted => return Attempt::NoOrder { blocked: search.blocked, local_conflict: None },
+                Progress::Paused if (limit.is_out_of_time)() => return Attempt::GivenUp,
+                Progress::Paused => {}
+            }
+            if last_blocked.replace(search.blocked) != Some(search.blocked) {
+                budget = first_patience;
+            }
+            let reducer = reducer.get_or_insert_with(|| Reducer::new(self, places, limit));
+            let has_steps = search.steps() <= limit.steps;
+            if has_steps {
+                let granted = budget.min((limit.steps - search.steps()) / 2);
+                reducer.limit.steps = granted;
+                if let Some(conflict) = reducer.find_local(search.blocked) {
+                    return Attempt::NoOrder { blocked: search.blocked, local_conflict: Some(conflict) };
+                }
+                limit.steps -= granted - reducer.limit.steps;
+            }
+            // The search may be stuck long before a violation that is plain to see.
+            if !std::mem::replace(&mut has_guessed, true) {
+                reducer.limit = limit.at_most(GUESS_FACTOR * first_patience);
+                if let Some((conflict, scope)) = reducer.find_guessed() {
+                    return Attempt::NoOrder {
+                        blocked: conflict[0],
+                        local_conflict: (scope == Scope::Local).then_some(conflict),
+                    };
+                }
+            }
+            if !has_steps {
+                return Attempt::GivenUp;
+            }
+            budget = budget.saturating_mul(3);
         }
-        if last_blocked.replace(search.blocked) != Some(search.blocked) {
-            budget = first_patience;
-        }
-        let reducer = reducer.get_or_insert_with(|| Reducer::new(model, history, places));
-        let granted = budget.min((max_steps - search.steps()) / 2);
-        reducer.steps_left = granted;
-        if let Some(conflict) = reducer.find_local(search.blocked) {
-            return Err(Some((search.blocked, Some(conflict))));
-        }
-        max_steps -= granted - reducer.steps_left;
-        budget = budget.saturating_mul(3);
     }
 }

@@ -20,6 +20,21 @@ const RECENT: usize = 24;
 const FEW_STATES: usize = 8;
 const ROUNDS: usize = 8;
 
+/// A history, and what it is judged by.
+pub(in crate::check::linearizability) struct Subject<'a, M: Model + ?Sized> {
+    pub(in crate::check::linearizability) model: &'a M,
+    pub(in crate::check::linearizability) history: &'a [Operation<M::Op, M::Answer>],
+    /// The state of each key at the start.
+    pub(in crate::check::linearizability) initial: M::State,
+}
+
+impl<M: Model + ?Sized> Subject<'_, M> {
+    pub(super) fn effect(&self, place: usize) -> (Before<M::State>, After<M::State>) {
+        let Operation { op, returned, .. } = &self.history[place];
+        self.model.effect(op, returned.as_ref().map(|(_, answer)| answer))
+    }
+}
+
 /// How much of a request the search must explain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
@@ -125,15 +140,17 @@ pub(super) fn narrow(number: usize) -> u32 {
 }
 
 impl<'a, M: Model + ?Sized> Problem<'a, M> {
+    /// Without a `start`, the key may hold anything at first.
     pub(super) fn new(
         model: &'a M,
         history: &'a [Operation<M::Op, M::Answer>],
         requests: impl Iterator<Item = (usize, Role)>,
-        starts_with_anything: bool,
+        start: Option<&M::State>,
     ) -> Self {
         let mut states = States { all: Vec::with_capacity(FEW_STATES), numbers: HashMap::default() };
         let mut number = |state| states.number(state);
-        let (initial, mut ops) = (number(model.initial()), HashMap::with_hasher(FixedState::default()));
+        let start = start.map_or(ANYTHING, |start| number(start.clone()) as State);
+        let mut ops = HashMap::with_hasher(FixedState::default());
         let (mut timed, mut unknown) = (Vec::with_capacity(requests.size_hint().0), Vec::new());
         let (mut asks, mut computes, mut steps) = (false, false, 0);
         for (place, role) in requests {
@@ -167,7 +184,6 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
             let request = Request { place, call: *call, end, before, after, role, op, next_conditional: 0 };
             if role == Role::Unknown { unknown.push(request) } else { timed.push(request) }
         }
-        let start = if starts_with_anything { ANYTHING } else { initial as State };
         let (classes, calls, users) = (Vec::new(), Vec::new(), vec![Users::default(); states.all.len() + 1]);
         let mut problem =
             Problem { model, history, timed, unknown, classes, calls, start, computes, users, states, steps };

@@ -19,6 +19,7 @@ use foldhash::fast::FixedState;
 use super::moves::{Choice, Move, Moves, Point, Scope};
 use super::problem::{ANYTHING, Problem, Request, Role, State, narrow};
 use super::spent::{Set, Spent};
+use crate::check::linearizability::limit::Limit;
 use crate::check::linearizability::model::{After, Before, Model};
 
 /// Before the search spends a request with an unknown outcome, it goes back over so many requests to find a way without
@@ -53,7 +54,7 @@ pub(super) enum Progress {
     Found,
     /// There is no order.
     Exhausted,
-    /// The steps or the patience have run out. The search can go on.
+    /// The steps, the time or the patience have run out. The search can go on.
     Paused,
 }
 
@@ -93,8 +94,9 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         self.problem.steps
     }
 
-    /// Goes on until it has taken `max_steps` in all, or `patience` steps without getting further.
-    pub(super) fn run(&mut self, max_steps: u64, patience: u64) -> Progress {
+    /// Goes on until it reaches the limit, which counts all its steps, or has taken `patience` steps without getting further.
+    pub(super) fn run(&mut self, limit: Limit<'_>, patience: u64) -> Progress {
+        let mut stop = 0;
         let mut next = self.positions.is_empty().then(|| (NONE, Move::Start, narrow(self.problem.start)));
         loop {
             if next.is_none() && !self.untried.is_empty() && self.steps() - self.furthest.2 > patience {
@@ -104,7 +106,10 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
             else {
                 return Progress::Exhausted;
             };
-            if self.steps() > max_steps {
+            if self.steps() > stop {
+                stop = limit.next_stop(self.steps());
+            }
+            if self.steps() > stop {
                 self.untried.push((i64::MAX, from, 0, how, state));
                 return Progress::Paused;
             }

@@ -159,6 +159,21 @@ fn bits(places: impl IntoIterator<Item = usize>) -> u32 {
     places.into_iter().map(|place| 1 << place).sum()
 }
 
+/// No value, one that nobody knows, and every beginning of a value that a request finds or expects.
+fn starts(kind: Kind, history: &[Request]) -> Vec<Value> {
+    let mut starts = vec![None, Some("?".into())];
+    for request in history {
+        if let (_, Some((_, Outcome::Value(value)))) | (Action::CompareAndSet { from: Some(value), .. }, _) =
+            (&request.op, &request.returned)
+        {
+            starts.extend((usize::from(kind == Kind::Kv)..=value.len()).map(|length| Some(value[..length].into())));
+        }
+    }
+    starts.sort();
+    starts.dedup();
+    starts
+}
+
 #[test]
 fn verdicts_orders_and_conflicts_agree_with_brute_force() {
     let (mut refused, mut local) = (0, 0);
@@ -186,11 +201,11 @@ fn verdicts_orders_and_conflicts_agree_with_brute_force() {
             };
             let Conflict { requests, is_minimal, is_local } = find_conflict(model, &history, &refutation, u64::MAX);
             let needed = bits(requests.iter().copied());
-            let has_order = |needed| has_order(kind, &history, &None, all, needed, is_local);
+            let starts = if is_local { starts(kind, &history) } else { vec![None] };
+            let has_order = |needed| starts.iter().any(|start| has_order(kind, &history, start, all, needed, is_local));
             assert!(is_minimal && !has_order(needed), "{requests:?}: {}", context());
-            // A local conflict does not depend on the start, so it may have a request that only makes up for that.
             let is_needed = |place: &usize| has_order(needed & !(1 << place));
-            assert!(is_local || !has_hints || requests.iter().all(is_needed), "{requests:?}: {}", context());
+            assert!(!has_hints || requests.iter().all(is_needed), "{requests:?}: {}", context());
             (refused, local) = (refused + u64::from(has_hints), local + u64::from(is_local));
         }
     }
@@ -256,6 +271,44 @@ fn long_histories_take_steps_in_proportion_with_or_without_a_stale_read() {
             assert!(!find_conflict(kind.model(), &history, &refutation, 10).is_minimal, "{context}");
         }
     }
+}
+
+#[test]
+fn a_stale_read_among_thirty_clients_has_a_small_conflict() {
+    let mut refused = 0;
+    for seed in 0..120 {
+        let draw = |what: u64, bound: u64| Rng::new(seed).below(Purpose::Request, [what, 99], bound);
+        let place = |what: u64, bound: usize| usize::try_from(draw(what, bound as u64)).unwrap();
+        let kind = [Kind::Register, Kind::Create][place(0, 2)];
+        let mut history = served(&Load { kind, clients: 30, count: 300, values: u64::MAX, unknown: 50 }, seed);
+        let found = |at: &usize| matches!(history[*at].returned, Some((_, Outcome::Value(_))));
+        let reads: Vec<usize> = (0..history.len()).filter(found).collect();
+        let stale = reads.len() / 2 + place(1, reads.len() / 2);
+        spoil(kind, &mut history, reads[stale], reads[place(2, stale)]);
+        match judge_by_model(kind.model(), &history, 20_000_000) {
+            Judgement::NotLinearizable(refutation) => {
+                let Conflict { requests, is_minimal, .. } =
+                    find_conflict(kind.model(), &history, &refutation, 5_000_000);
+                assert!(is_minimal && requests.len() <= 6, "seed {seed}, {kind:?}: {requests:?}");
+                refused += 1;
+            }
+            Judgement::Linearizable { .. } => {}
+            Judgement::Undecided { .. } => panic!("seed {seed}, {kind:?}"),
+        }
+    }
+    assert!(refused > 60, "{refused}");
+}
+
+#[test]
+fn a_refusal_says_enough_about_an_unknown_start_to_be_in_a_conflict_of_two() {
+    let same = || Action::CompareAndSet { from: Some("1".into()), to: "1".into() };
+    let writes = vec![(Action::Put("1".into()), Outcome::Done); 9];
+    let end = [(Action::Get, Outcome::Value("1".into())), (same(), Outcome::Done), (same(), Outcome::Mismatch)];
+    let mut history = one_by_one("", writes.into_iter().chain(end));
+    history[11].call = history[10].call;
+    let refutation = Refutation { key: "".into(), blocked: 11, local_conflict: Some(vec![9, 10, 11]) };
+    let Conflict { requests, is_minimal, .. } = find_conflict(&Register, &history, &refutation, 100_000);
+    assert_eq!((requests, is_minimal), (vec![10, 11], true));
 }
 
 fn one_by_one(key: &str, requests: impl IntoIterator<Item = (Action, Outcome)>) -> Vec<Request> {
