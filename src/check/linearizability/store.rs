@@ -22,6 +22,8 @@ const REPEAT_STEPS: u64 = 1_000_000;
 const REPEAT_STEPS_PER_REQUEST: u64 = 50;
 /// For a conflict of up to so many requests, no smaller one is sought.
 const SMALL: usize = 8;
+/// Up to so many requests, any conflict is worth a search for an initial value.
+const SHORT: usize = 1_000;
 /// The most values that [`Store::likely_initial_values`] gives.
 const MAX_INITIAL_VALUES: usize = 8;
 
@@ -141,7 +143,7 @@ impl Store {
         let overwrites = of_key().filter(|request| matches!(effect(request).1, After::Is(_)));
         let until = overwrites.filter_map(|request| Some(request.returned.as_ref()?.0)).min().unwrap_or(u64::MAX);
         // Each value costs a search, so a long history gets them only for a conflict at its start.
-        if history.len() > LONG / 10 && history[*first].call > until {
+        if history.len() > SHORT && history[*first].call > until {
             return Vec::new();
         }
         let early = || of_key().filter(|request| request.call <= until);
