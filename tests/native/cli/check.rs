@@ -45,7 +45,7 @@ fn a_conflict_is_shown_with_the_lines_names_and_times_of_the_file_and_without_co
     let file = write_file(&file, &format!("\u{feff}\r\n\r\n{{\"client\":\"ann\",{get}}}\r\n"));
     let printed = stdout(&run(&["check", &file]));
     let expected = r#"  line 3: ann get k\u001b[2J\nlinearizable, asked 1.5, answered 2.25: "7""#;
-    assert_eq!((printed.lines().nth(2), printed.lines().count()), (Some(expected), 4), "{printed}");
+    assert_eq!((printed.lines().nth(2), printed.lines().count()), (Some(expected), 5), "{printed}");
     assert!(!printed.contains('\u{1b}') && printed.contains("ann's `get k"), "{printed}");
     let json: Value = serde_json::from_str(&stdout(&run(&["check", &file, "--json"]))).expect("JSON");
     assert_eq!((&json["conflict"][0], &json["lines"][0]), (&0.into(), &3.into()));

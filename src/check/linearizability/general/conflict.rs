@@ -8,7 +8,7 @@ use std::collections::HashSet;
 
 use foldhash::fast::FixedState;
 
-use super::problem::{Problem, Role, Subject};
+use super::problem::{Problem, Role, Subject, end};
 use super::search::{Progress, Search};
 use super::suspects::guess_conflicts;
 use crate::check::linearizability::conflict::{least_count, remove_needless};
@@ -327,8 +327,4 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         self.gave_up |= matches!(progress, Progress::Paused);
         progress
     }
-}
-
-pub(super) fn end<O, A>(request: &Operation<O, A>) -> u64 {
-    request.returned.as_ref().map_or(u64::MAX, |(end, _)| request.call.max(*end))
 }

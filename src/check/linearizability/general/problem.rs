@@ -35,6 +35,11 @@ impl<M: Model + ?Sized> Subject<'_, M> {
     }
 }
 
+/// The time of the return; the end of time if there is none.
+pub(super) fn end<O, A>(request: &Operation<O, A>) -> u64 {
+    request.returned.as_ref().map_or(u64::MAX, |(end, _)| request.call.max(*end))
+}
+
 /// How much of a request the search must explain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {

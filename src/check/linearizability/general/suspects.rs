@@ -9,8 +9,7 @@ use std::collections::HashMap;
 
 use foldhash::fast::FixedState;
 
-use super::conflict::end;
-use super::problem::Subject;
+use super::problem::{Subject, end};
 use crate::check::linearizability::model::{After, Before, Model, Operation};
 
 /// The most guesses of each kind.

@@ -276,7 +276,7 @@ fn long_histories_take_steps_in_proportion_with_or_without_a_stale_read() {
 #[test]
 fn a_stale_read_among_thirty_clients_has_a_small_conflict() {
     let mut refused = 0;
-    for seed in 0..120 {
+    for seed in 0..if cfg!(target_arch = "wasm32") { 120 } else { 400 } {
         let draw = |what: u64, bound: u64| Rng::new(seed).below(Purpose::Request, [what, 99], bound);
         let place = |what: u64, bound: usize| usize::try_from(draw(what, bound as u64)).unwrap();
         let kind = [Kind::Register, Kind::Create][place(0, 2)];
