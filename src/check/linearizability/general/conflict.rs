@@ -21,6 +21,8 @@ const MAX_SOURCES: usize = 3;
 const SUSPECTS: usize = 8;
 /// A conflict of so many requests is easy to reduce, and to read.
 const SMALL: usize = 8;
+/// For a key with more requests, a test that reads all of them must be likely to succeed.
+const LONG: usize = 10_000;
 /// A test that should be easy ends after so many steps without progress.
 const QUICK: u64 = 10_000;
 
@@ -184,6 +186,9 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
             return first;
         }
         let more = self.with_sources(&first.requests);
+        if more.is_none() && self.places.len() > LONG {
+            return first;
+        }
         // Without its sources it may still hold, and have a request that only makes up for the unknown start.
         let patience = if more.is_some() { u64::MAX } else { QUICK };
         let more = more.unwrap_or_else(|| first.requests.clone());
