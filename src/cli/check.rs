@@ -186,6 +186,7 @@ fn to_json(file: &HistoryFile<'_>, verdicts: &Verdicts, limit: Limit<'_>) -> Val
     object["initial"] = file.initial.as_deref().into();
     object["requests"] = file.operations.len().into();
     object["failed"] = file.failed.into();
+    object["skipped"] = json!(file.skipped);
     object["model"] = file.model().into();
     object["format"] = file.format.into();
     object

@@ -5,10 +5,11 @@
 //! model if that would accept them.
 
 use super::json::Json;
-use super::{HistoryFile, events};
+use super::{HistoryFile, Skipped, events};
 use crate::check::linearizability::{
     Action, Conflict, Judgement, Limit, Operation, Outcome, Refutation, Store, value_text,
 };
+use crate::protocol::listed;
 use crate::types::{Text, excerpt};
 
 /// Why a history is not linearizable.
@@ -50,20 +51,39 @@ impl HistoryFile<'_> {
         };
         let initial = self.initial.as_ref().map(|value| format!(", with the initial value {}", value_text(value)));
         let (model, named) = (model + &initial.unwrap_or_default(), Self::key_text);
+        let (requests, skipped) = (counted(self.operations.len(), "request"), self.skipped_text());
+        let failed = if self.failed > 0 { format!("; {} more failed", self.failed) } else { String::new() };
         match judgement {
             Judgement::Linearizable { orders } => {
                 let keys = match &orders[..] {
                     [(key, _)] if key.is_empty() => "one register".to_string(),
                     _ => counted(orders.len(), "key"),
                 };
-                let failed = if self.failed > 0 { format!("; {} more failed", self.failed) } else { String::new() };
-                format!("linearizable: {} for {keys}, {model}{failed}", counted(self.operations.len(), "request"))
+                format!("linearizable: {requests} for {keys}, {model}{failed}{skipped}")
             }
             Judgement::NotLinearizable(refutation) => {
-                format!("not linearizable: the answers for {} contradict each other, {model}", named(&refutation.key))
+                let key = named(&refutation.key);
+                let summary = if skipped.is_empty() { skipped } else { format!("; {requests}{failed}{skipped}") };
+                format!("not linearizable: the answers for {key} contradict each other, {model}{summary}")
             }
             Judgement::Undecided { key } => format!("undecided: {max_steps} steps were not enough for {}", named(key)),
         }
+    }
+
+    /// `; skipped: 18 events of the nemesis and 903 other lines of the log`. Empty if the file has only requests.
+    fn skipped_text(&self) -> String {
+        let Skipped { nemesis, other_events, other_lines } = self.skipped;
+        let kinds = [
+            (nemesis, "event", "the nemesis"),
+            (other_events, "other event", "no request"),
+            (other_lines, "other line", "the log"),
+        ];
+        let parts: Vec<String> = kinds
+            .iter()
+            .filter(|(count, ..)| *count > 0)
+            .map(|(count, noun, of)| format!("{} of {of}", counted(*count, noun)))
+            .collect();
+        if parts.is_empty() { String::new() } else { format!("; skipped: {}", listed(parts)) }
     }
 
     /// `key x`, or `the register`.
@@ -122,9 +142,39 @@ impl HistoryFile<'_> {
                 "If that write failed without effect, leave it out of the file.",
             ),
         ];
-        let fitting_initial = self.fitting_initial(&conflict, limit);
-        let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string()).collect();
+        let mut notes: Vec<String> =
+            notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string()).collect();
+        notes.extend(
+            self.kept_apart.as_deref().map(excerpt).map(|text| {
+                format!("The file has both {text} and \"{text}\". They differ here, as they do for Knossos.")
+            }),
+        );
+        let failed_write = self.failed_write_seen(&conflict);
+        // The value has come from that write, and not from the start.
+        let fitting_initial = failed_write.is_none().then(|| self.fitting_initial(&conflict, limit)).flatten();
+        notes.extend(failed_write);
         Refusal { other_model: self.other_model(&conflict, limit), fitting_initial, conflict, heading, why, notes }
+    }
+
+    /// A sentence about a failed write whose value a request of the conflict has seen, and no other request writes.
+    fn failed_write_seen(&self, conflict: &Conflict) -> Option<String> {
+        conflict.requests.iter().find_map(|place| {
+            let Operation { key, op, returned, .. } = &self.operations[*place];
+            let ((_, Some((_, Outcome::Value(seen)))) | (Action::CompareAndSet { from: Some(seen), .. }, Some((_, Outcome::Done)))) = (op, returned) else {
+                return None;
+            };
+            let (.., line) = self.failed_writes.iter().find(|(of, value, _)| (of, value) == (key, seen))?;
+            let writes_it = |other: &Operation<Action, Outcome>| {
+                other.key == *key && matches!(&other.op, Action::Put(value) | Action::CompareAndSet { to: value, .. } if value == seen)
+            };
+            (!self.operations.iter().any(writes_it)).then(|| {
+                format!(
+                    "The request in line {line} writes {}, but has failed. If it may have taken effect, as after a timeout, \
+                     its type must be `info`.",
+                    value_text(seen)
+                )
+            })
+        })
     }
 
     fn fitting_initial(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<FittingInitial> {
@@ -195,7 +245,8 @@ impl HistoryFile<'_> {
         let request = &self.operations[place];
         Some(match &request.returned.as_ref()?.1 {
             Outcome::Done => "OK".to_string(),
-            Outcome::Value(value) if value.is_empty() => value_text(value),
+            // Here only a text has quotation marks, and it has them already.
+            Outcome::Value(value) if value.is_empty() || self.kept_apart.is_some() => value_text(value),
             Outcome::Value(value) => format!("\"{}\"", value_text(value)),
             Outcome::Mismatch => "mismatch".to_string(),
             Outcome::NotFound if self.store == Store::Register || request.key.is_empty() => "no value".to_string(),

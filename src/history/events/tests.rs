@@ -190,6 +190,29 @@ fn a_number_is_not_the_text_with_its_digits() {
 }
 
 #[test]
+fn the_summary_counts_what_is_skipped() {
+    let log = written(&format!("{EVENTS}\n:nemesis info start nil\n:nemesis info stop nil\n8 info read nil"), LOG);
+    let text = format!("starting\n\n{log}");
+    let skipped =
+        "; 1 more failed; skipped: 2 events of the nemesis, 1 other event of no request and 1 other line of the log";
+    for text in [text.replace("[1,2]", "[1,5]"), text] {
+        let file = parse(&text);
+        let verdict = file.verdict_text(&file.judge(STEPS), STEPS);
+        assert!(verdict.contains(" 5 requests") && verdict.ends_with(skipped), "{verdict}");
+    }
+}
+
+#[test]
+fn a_read_of_a_failed_write_names_that_write_and_no_initial_value() {
+    let text = written("0 invoke write 4\n0 fail write 4\n1 invoke read nil\n1 ok read 4", EDN);
+    let file = parse(&text);
+    let Judgement::NotLinearizable(refutation) = file.judge(STEPS) else { panic!("the write has failed") };
+    let refusal = file.refusal(&refutation, STEPS);
+    assert!(refusal.notes.concat().contains("The request in line 1 writes 4, but has failed."), "{:?}", refusal.notes);
+    assert!(refusal.fitting_initial.is_none());
+}
+
+#[test]
 fn a_last_line_that_may_be_cut_off_draws_a_warning() {
     for (last, warns) in
         [("1 ok read 2", true), ("1 ok read nil", false), ("1 ok read \"2\"", false), ("1 fail read nil", true)]
