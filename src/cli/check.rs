@@ -96,7 +96,7 @@ impl Check {
         if self.overwrite {
             file.store = Store::Overwriting;
         }
-        file.initial = self.initial.as_deref().map(Into::into);
+        file.initial = self.initial.as_deref().filter(|value| !["nil", "null"].contains(value)).map(Into::into);
         file.warnings.iter().for_each(output::report);
         let verdicts = file.judge_keys(limit);
         let judgement = &verdicts.judgement;

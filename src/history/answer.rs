@@ -1,6 +1,8 @@
 //! Reads the `result` of a request. A failure that is taken for a refusal of the store could hide a wrong answer, or
 //! invent one, so only known causes count.
 
+use std::borrow::Cow;
+
 use super::json::{Json, Object};
 use super::texts::{Texts, Use};
 use crate::check::linearizability::{Action, Outcome};
@@ -23,6 +25,15 @@ pub(super) fn read(
         None if error.is_some() => false,
         None => return Err(format!("`result` has no `ok`: expected {RESULTS}{}", fields.misspelling_of("ok"))),
     };
+    let error = if ok && error.is_none() { request.take("error")?.filter(is_something) } else { error };
+    let denies = |(name, value): &&(Cow<'_, str>, Json<'_>)| {
+        value.0 == "false" && SUCCESS.contains(&&*letters(name).to_lowercase())
+    };
+    if let Some((name, _)) = fields.0.iter().find(denies).filter(|_| ok) {
+        return Err(format!(
+            r#"`ok` is true, but `{name}` is false: expected `"ok":false` for a request that was refused"#
+        ));
+    }
     let answer = match (ok, error, op) {
         (true, Some(error), _) => Err(format!("`ok` is true, but `error` is {error}: expected only one of them")),
         (true, None, Action::Get) if has_value && value.is_none() => return Ok(Some(NULL)),
@@ -77,6 +88,9 @@ pub(super) fn has_unjudged_value(result: Json<'_>, op: &Action) -> bool {
 
 /// Stands for the answer `"value":null` of a get, which not every model has.
 pub(super) const NULL: Outcome = Outcome::Done;
+
+/// Under these names, clients of other stores say whether a compare-and-set has taken effect.
+const SUCCESS: [&str; 4] = ["succeeded", "success", "swapped", "applied"];
 
 const UNKNOWN: &str =
     r#""timeout" if the request may have taken effect; leave out a request that certainly had no effect"#;
@@ -150,6 +164,11 @@ pub(super) fn names_unknown_outcome(text: &str) -> bool {
 
 pub(super) fn is_one_typo_from(name: &str, known: &str) -> bool {
     name.len().abs_diff(known.len()) <= 1 && strsim::osa_distance(name, known) <= 1
+}
+
+/// Whether an unknown field may be meant as `key`.
+pub(super) fn is_like_key(name: &str) -> bool {
+    name == "k" || name.len() <= 4 && is_one_typo_from(&name.to_lowercase(), "key")
 }
 
 fn letters(text: &str) -> String {

@@ -67,15 +67,19 @@ impl<'a> Edn<'a> {
         }
     }
 
-    /// The values of some keys of the map whose `{` was the last token; empty for a key that it lacks.
-    pub(super) fn fields<const N: usize>(&mut self, keys: [&str; N]) -> Result<[&'a str; N], String> {
+    /// The values of some keys of the map whose `{` was the last token; empty for a key that it lacks. `other` gets the other keys.
+    pub(super) fn fields<const N: usize>(
+        &mut self,
+        keys: [&str; N],
+        mut other: impl FnMut(&str),
+    ) -> Result<[&'a str; N], String> {
         let mut values = [""; N];
         while let Some(key) = self.form()? {
             let value = self.form()?.filter(|_| !key.starts_with('{')).ok_or("this event is cut off, or one of its keys has no value: expected pairs such as `:f :read` up to its closing `}`")?;
-            if let Some(place) = keys.iter().position(|known| key.strip_prefix(':') == Some(known))
-                && !std::mem::replace(&mut values[place], value).is_empty()
-            {
-                return Err(format!("`{key}` is there twice: expected each key once"));
+            match keys.iter().position(|known| key.strip_prefix(':') == Some(known)) {
+                Some(place) if values[place].is_empty() => values[place] = value,
+                Some(_) => return Err(format!("`{key}` is there twice: expected each key once")),
+                None => other(key),
             }
         }
         Ok(values)

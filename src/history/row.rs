@@ -86,9 +86,8 @@ impl<'a> Row<'a> {
         };
         // A register may have no name, but to overlook its name would merge all registers.
         let has_key = key.as_ref().is_ok_and(Option::is_some);
-        let is_like_key = |own: &str| own == "k" || answer::is_one_typo_from(&own.to_lowercase(), "key");
         let key = match key {
-            Ok(None) if !needs_key && !fields.0.iter().any(|(own, _)| is_like_key(own)) => texts.share(""),
+            Ok(None) if !needs_key && !fields.0.iter().any(|(own, _)| answer::is_like_key(own)) => texts.share(""),
             _ => share("key", Use::Key, required("key", "a text", key)?)?,
         };
         let call = time("call", required("call", "the time of its start", call)?)?;

@@ -163,6 +163,14 @@ fn what_is_accepted_but_not_judged_draws_a_warning() {
 }
 
 #[test]
+fn a_success_that_another_field_denies_is_refused() {
+    for result in [r#"{"ok":true,"Succeeded":false}"#, r#"{"ok":true},"error":"timeout""#] {
+        let why = parse(&changed(r#"{"ok":true}"#, result)).err().expect(result);
+        assert!(why.starts_with("h:1: `ok` is true, but "), "{why}");
+    }
+}
+
+#[test]
 fn equal_times_keep_the_order_of_a_client_and_order_no_others() {
     // The client, what it writes or, if negative, reads, and the two times.
     let judged = |requests: &[(u8, i8, u8, u8)]| {

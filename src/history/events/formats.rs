@@ -1,7 +1,8 @@
 //! Takes the events out of EDN, JSON and logs.
 
 use super::log::{self, Line};
-use super::{EXAMPLE, FIELDS, Failure, Reader};
+use super::{EXAMPLE, Event, FIELDS, Failure, Reader};
+use crate::history::answer::is_like_key;
 use crate::history::edn::Edn;
 use crate::history::json::Objects;
 use crate::types::excerpt;
@@ -14,7 +15,12 @@ impl<'a> Reader<'a> {
             self.state.line += text.as_bytes()[counted..start].iter().filter(|byte| **byte == b'\n').count();
             counted = start;
             match token {
-                "{" => self.add(edn.fields(FIELDS)?, Failure::HadNoEffect)?,
+                "{" => {
+                    let mut is_key_misspelt = false;
+                    let event =
+                        edn.fields(FIELDS, |other| is_key_misspelt |= is_like_key(other.trim_start_matches(':')))?;
+                    self.add_map(event, is_key_misspelt)?;
+                }
                 "[" | "(" => depth += 1,
                 "]" | ")" if depth > 0 => depth -= 1,
                 "#_" => drop(edn.form()?),
@@ -34,14 +40,25 @@ impl<'a> Reader<'a> {
                 let null = if name == "value" && fields.has(name) { "null" } else { "" };
                 *value = fields.take(name)?.map_or(null, |value| value.0);
             }
-            self.add(event, Failure::HadNoEffect)?;
+            self.add_map(event, fields.0.iter().any(|(other, _)| is_like_key(other)))?;
         }
     }
 
+    fn add_map(&mut self, event: Event<'a>, is_key_misspelt: bool) -> Result<(), String> {
+        self.add(event, Failure::HadNoEffect)?;
+        // To overlook the keys would merge all registers.
+        if is_key_misspelt && self.state.has_keys == Some(false) {
+            self.warn("a field looks like `key`, but is ignored, so all requests count for one register");
+        }
+        Ok(())
+    }
+
     pub(super) fn read_log(&mut self, text: &'a str) -> Result<(), String> {
+        let mut is_reprint = false;
         for (number, line) in (1..).zip(text.split_inclusive('\n')) {
             self.state.line = number;
             match log::read(line) {
+                _ if is_reprint && log::has_no_prefix(line) => self.file.skipped.other_lines += 1,
                 Line::Event(_, rest) if matches!(log::read(rest), Line::Event(..)) => {
                     return Err("this line has two events: expected each in a line of its own".into());
                 }
@@ -53,7 +70,13 @@ impl<'a> Reader<'a> {
                         excerpt(part)
                     ));
                 }
-                Line::Other => self.file.skipped.other_lines += usize::from(!line.trim().is_empty()),
+                Line::Other => {
+                    self.file.skipped.other_lines += usize::from(!line.trim().is_empty());
+                    is_reprint |= line.contains(log::REPRINT) && !self.file.operations.is_empty();
+                    if log::is_foreign_request(line) {
+                        self.warn("this line looks like a request in another format, and is not judged: keep each format in a file of its own");
+                    }
+                }
             }
         }
         Ok(())

@@ -28,7 +28,7 @@ pub(super) fn read(line: &str) -> Line<'_> {
     loop {
         let (kind, after_kind) = split(after);
         if kind.is_empty() {
-            return Line::Other;
+            return if has_bare_event(line) { Line::Damaged(line.trim()) } else { Line::Other };
         }
         let (f, rest) = split(after_kind);
         let is_number = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
@@ -50,6 +50,29 @@ pub(super) fn read(line: &str) -> Line<'_> {
         }
         (process, from, after) = (kind, after, after_kind);
     }
+}
+
+/// Whether a number, a type and an operation follow each other, whatever stands between them: `1,ok,read`.
+fn has_bare_event(line: &str) -> bool {
+    let mut last = ["", ""];
+    line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).any(|word| {
+        let [process, kind] = std::mem::replace(&mut last, ["", word]);
+        last[0] = kind;
+        TYPES.iter().any(|known| known[1..] == *kind) && process.parse::<u64>().is_ok() && Name::of(word).is_some()
+    })
+}
+
+/// Whether a line that is no event of a log is a request in another format. The maps that an analysis prints are indented.
+pub(super) fn is_foreign_request(line: &str) -> bool {
+    let message = line.split_once("jepsen.util - ").map_or(line, |(_, message)| message);
+    message.starts_with('{') && [":invoke", "\"invoke\"", "\"call\""].iter().any(|mark| message.contains(mark))
+}
+
+/// The first versions of Knossos print a part of the history again after this, without the prefix of the logger.
+pub(super) const REPRINT: &str = "Linearizable prefix was";
+
+pub(super) fn has_no_prefix(line: &str) -> bool {
+    TYPES.contains(&split(split(line).1).0)
 }
 
 /// Whether a text that is in no other format is a log, even one without any event.

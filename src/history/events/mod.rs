@@ -160,7 +160,9 @@ impl<'a> Reader<'a> {
         failure: Failure,
     ) -> Result<(), String> {
         let Operation { key: invoked_key, op, .. } = self.file.operations[place].clone();
-        if op != Action::Get && !self.state.repeats((name, key, value), (&invoked_key, &op)) {
+        // The first tests of Jepsen put the error in the place of the value.
+        let is_error = kind != "ok" && value.starts_with(':');
+        if op != Action::Get && !is_error && !self.state.repeats((name, key, value), (&invoked_key, &op)) {
             match (kind, &op) {
                 ("ok", Action::Put(_) | Action::CompareAndSet { .. }) => {
                     let found = excerpt(&[key, value].join(" ")).trim().to_string();

@@ -72,6 +72,8 @@ fn every_way_to_write_events_gives_the_same_requests() {
         ),
         ("jepsen-json", written(EVENTS, JSON).replace("invoke", "INVOKE").replace("write", "Write")),
         log(LOG),
+        ("jepsen-log", format!("{}Linearizable prefix was:\n{}", written(EVENTS, LOG), written(EVENTS, "P :T :F V\n"))),
+        ("jepsen-edn", written(&EVENTS.replace("fail write 3", "fail write :timed-out"), EDN)),
         log("P   :T :F   V\n"),
         log("INFO [2026-01-01 10:00:00,123] jepsen worker 9 - jepsen.util P\t:T\t:F\tV\n"),
         log(
@@ -163,6 +165,7 @@ fn a_verdict_that_says_little_comes_with_a_warning() {
         (":nemesis info start nil", "h: no request has an answer"),
         ("0 invoke write 1\n0 invoke write 2\n0 ok write 2", "h:2: this process is still waiting"),
         ("0 invoke append \"a\"\n0 ok append \"old\"", "h:2: this completion has another key or value"),
+        ("0 invoke write 1 :kye 7", "h:1: a field looks like `key`"),
         ("0 invoke write 1\n0 info write 2", "h:2: this completion has another key or value"),
         (
             "0 invoke write 1 :time 7\n0 ok write 1 :time 8\n1 invoke write 2 :time 3\n1 ok write 2 :time 4",
@@ -213,6 +216,12 @@ fn a_read_of_a_failed_write_names_that_write_and_no_initial_value() {
 }
 
 #[test]
+fn a_request_in_another_format_within_a_log_draws_a_warning() {
+    let text = written(EVENTS, LOG) + &written("1 invoke read nil", EDN);
+    assert!(parse(&text).warnings.concat().contains("h:12: this line looks like a request in another format"));
+}
+
+#[test]
 fn a_last_line_that_may_be_cut_off_draws_a_warning() {
     for (last, warns) in
         [("1 ok read 2", true), ("1 ok read nil", false), ("1 ok read \"2\"", false), ("1 fail read nil", true)]
@@ -255,6 +264,7 @@ fn what_is_not_understood_is_refused_with_its_place_and_cause() {
         (written(EVENTS, LOG).replace("\t:read\t2\n", ""), "h:11: this line is cut off"),
         (written(EVENTS, LOG).replace("k\t:read\t2\n", ""), "h:11: `1\t:o` looks like an event"),
         (written(EVENTS, LOG).replace(":fail", ":failed"), "h:7: `3\t:failed\t:write\t3` looks like an event"),
+        (written(EVENTS, LOG).replace("3\t:fail\t:write", "3,fail,write"), "h:7: `INFO  jepsen.util - 3,fail,write"),
         (written(EVENTS, LOG).replacen('\n', " ", 1), "h:1: this line has two events"),
         (written(":nemesis info start nil", LOG), "h: this log has no requests of clients"),
         ("INFO  jepsen.core - Worker 0 starting".into(), "h: this log has no requests of clients"),
