@@ -36,6 +36,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("option timer_limits", "it only decides which settings are refused"),
     ("event admin-command-refused", "the simulation refuses such a command before the node gets it"),
     ("event invalid-message", INVALID),
+    ("event seed-set", "each run of the swarm has a seed of its own already"),
     ("event note", "only other protocols have it"),
     ("event request-failed", "only Multi-Paxos gives up a request"),
     ("event panicked", "it would be a failure"),

@@ -45,7 +45,9 @@ test('a file gives the result of the clean one, or a message with its line', asy
     assert.ok(message ? said?.includes(message) : said === undefined, context);
     if (row.line) assert.ok(said.startsWith(error ? `scenario:${row.line}:` : `Line ${row.line}: `), context);
     if (error) continue;
-    assert.deepEqual([result === clean.result, fails], [!row.differs && !row.fails, row.fails ?? false], context);
+    assert.equal(fails, row.fails ?? false, context);
+    // An `expect` at the end can fail in a run that is the same.
+    if (!fails) assert.equal(result === clean.result, !row.differs, context);
   }
 });
 
