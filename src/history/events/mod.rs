@@ -73,6 +73,15 @@ enum Failure {
     MayBeAnswer,
 }
 
+#[derive(Clone, Copy)]
+struct Invocation<'a> {
+    /// The place of its request.
+    place: usize,
+    name: Name,
+    /// Its key and its value as they stand in the file.
+    written: (&'a str, &'a str),
+}
+
 struct Reader<'a> {
     file: HistoryFile<'a>,
     state: State<'a>,
@@ -85,8 +94,8 @@ struct State<'a> {
     line: usize,
     events: u64,
     texts: Texts,
-    /// For each process that waits for a completion: the place of its request, and the name of the operation.
-    waiting: HashMap<&'a str, (usize, Name)>,
+    /// The request of each process that waits for a completion.
+    waiting: HashMap<&'a str, Invocation<'a>>,
     /// The places of the requests that failed.
     failed: Vec<usize>,
     /// Whether values are pairs of a key and a value, as `jepsen.independent` makes them.
@@ -118,7 +127,7 @@ impl<'a> Reader<'a> {
             skipped.nemesis += 1;
             return Ok(());
         }
-        let invoked = state.waiting.get(process).filter(|(_, invoked)| Some(*invoked) == name).copied();
+        let invoked = state.waiting.get(process).filter(|invoked| Some(invoked.name) == name).copied();
         // Jepsen itself adds remarks, which no process has made.
         if known == Some("info") && invoked.is_none() {
             skipped.other_events += 1;
@@ -139,7 +148,7 @@ impl<'a> Reader<'a> {
             state.order.invoke(process, time);
             return self.invoke(process, name, key, value);
         }
-        let Some((place, name)) = invoked else {
+        let Some(invoked) = invoked else {
             let (process, f) = (excerpt(process), excerpt(f));
             return Err(format!(
                 "process {process} completes a `{f}` that it has not invoked: expected its invocation before"
@@ -149,12 +158,12 @@ impl<'a> Reader<'a> {
         if state.order.ends_too_early(process, time) {
             self.warn("by its `time`, this request ended before an earlier one began; the order of the file counts, so sort the events by time");
         }
-        self.complete((place, name), kind, (key, value), failure)
+        self.complete(invoked, kind, (key, value), failure)
     }
 
     fn complete(
         &mut self,
-        (place, name): (usize, Name),
+        Invocation { place, name, written }: Invocation<'a>,
         kind: &str,
         (key, value): (&'a str, &'a str),
         failure: Failure,
@@ -162,7 +171,12 @@ impl<'a> Reader<'a> {
         let Operation { key: invoked_key, op, .. } = self.file.operations[place].clone();
         // The first tests of Jepsen put the error in the place of the value.
         let is_error = kind != "ok" && value.starts_with(':');
-        if op != Action::Get && !is_error && !self.state.repeats((name, key, value), (&invoked_key, &op)) {
+        // Nearly all completions repeat their invocation letter by letter, and need not be read.
+        if op != Action::Get
+            && !is_error
+            && written != (key, value)
+            && !self.state.repeats((name, key, value), (&invoked_key, &op))
+        {
             match (kind, &op) {
                 ("ok", Action::Put(_) | Action::CompareAndSet { .. }) => {
                     let found = excerpt(&[key, value].join(" ")).trim().to_string();
@@ -213,9 +227,10 @@ impl<'a> Reader<'a> {
                 file.format = "porcupine";
             }
         }
+        let invocation = Invocation { place: file.operations.len(), name, written: (key, value) };
         let (key, value) = state.split(name, key, value)?;
         let op = state.action(name, value)?;
-        let overlaps = state.waiting.insert(process, (file.operations.len(), name)).is_some();
+        let overlaps = state.waiting.insert(process, invocation).is_some();
         if *state.has_keys.get_or_insert(key.is_some()) != key.is_some() {
             return Err("only some requests have a key: expected one in all or none".into());
         }
