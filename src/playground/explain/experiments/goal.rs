@@ -6,7 +6,7 @@ use crate::sim::LastAnswer;
 use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A leader has settled if it leads for this long, and for [`TIMEOUTS`] times the longest timeout of any node. So a
-/// longer timeout, which only puts off the next disturbance, does not pass for a cure.
+/// longer timeout, which only puts off the next disturbance, seldom passes for a cure.
 const CALM: Span = Span::secs(2);
 const TIMEOUTS: u64 = 5;
 /// While clients write, a node that keeps up is never quite level with the leader. It may be behind by so much.
@@ -54,6 +54,7 @@ pub(super) struct Watch {
     deadline: Time,
     /// The running leader of the latest epoch, as its epoch and its id, and since when it leads.
     leader: Option<((u64, NodeId), Time)>,
+    /// See [`Success::is_new`].
     is_new: bool,
     /// What a node has to catch up with, and until when that will do.
     target: Option<(u64, Time)>,
