@@ -14,6 +14,7 @@ import { exercisesHtml, parsePractice, resultHtml } from './lesson-end.mjs';
 import { linkFigures } from './lesson-figures.mjs';
 import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
 import { measureLesson } from './lesson-length.mjs';
+import { addQuestions, plainQuestions } from './lesson-questions.mjs';
 import { addPaper } from './paper.mjs';
 import { sitePage } from './site-page.mjs';
 
@@ -51,29 +52,6 @@ async function loadEdition(tag) {
 }
 
 export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
-
-/** A question: a quotation with a list of choices. */
-const QUESTION = /<blockquote>\s*<p>((?:(?!<\/blockquote>).)*?)<\/p>\s*<ul>(\s*<li><input.*?)<\/ul>\s*<\/blockquote>/gs;
-/** The first sentence of a choice is its button, and the others are the reason why it is right or wrong. */
-const CHOICE = /<li><input (checked)?[^>]*> *(.*?)\.\s+(.*?)<\/li>/gs;
-
-/** @param {string} html @param {string[]} names of its questions */
-function addQuestions(html, names) {
-  let number = 0;
-  return html.replace(QUESTION, (_, question, choices) => {
-    number += 1;
-    const buttons = [...choices.matchAll(CHOICE)].map(([, checked, choice, reason]) => {
-      const text = reason
-        .replace(/<[^>]*>/g, '')
-        .replace(/\s+/g, ' ')
-        .trim();
-      return `<button type="button" data-is-right="${checked === 'checked'}" data-reason="${text}">${choice}</button>`;
-    });
-    if (buttons.length !== choices.split('<li>').length - 1)
-      throw new Error(`Each choice of “${question}” needs a full stop, a space, and then its reason.`);
-    return `<fieldset class="question" id="question-${number}" data-question="${escapeXml(names[number - 1])}"><legend>${question}</legend>${buttons.join('')}<p role="status"></p></fieldset>`;
-  });
-}
 
 /** @param {string} name of a term */
 const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
@@ -348,6 +326,9 @@ async function makeEdition(edition, from, to, exercises, wasm) {
   await writeFile(join(folder, 'index.html'), await indexPage(edition, from, lessons));
   await writeFile(join(folder, 'glossary.html'), glossaryPage(edition));
   await writeFile(join(folder, 'practice.html'), practicePage(edition));
+  // The editor of lectures offers these questions.
+  const asked = lessons.map(({ title, text }) => ({ title, questions: plainQuestions(text) }));
+  await writeFile(join(folder, 'questions.json'), JSON.stringify(asked));
 }
 
 /**

@@ -9,6 +9,7 @@ import { findMistakes } from '../../tools/lesson-checks.mjs';
 import { linkFigures } from '../../tools/lesson-figures.mjs';
 import { measureLesson } from '../../tools/lesson-length.mjs';
 import { figuresOf, readLessons, readStory } from '../../tools/lesson-files.mjs';
+import { plainQuestions } from '../../tools/lesson-questions.mjs';
 import { readRecording } from '../../tools/picture.mjs';
 import { sceneIds } from '../model/scene-ids.js';
 import { meaningOf } from '../story/controls.js';
@@ -88,6 +89,32 @@ test('an author gets one sentence for each mistake', async () => {
     inFileOf(all[0], () => readStory('www', 'elektion')),
     /lessons.01-a.md: There is no scenario "elektion"/,
   );
+});
+
+test('a question becomes plain text', () => {
+  const text = `> Is _a_ < \`b\` in
+> [lesson 1](a.html)?
+>
+> - [x] It's "so". One & two.
+>   Three.
+> - [ ] No. **Four.**
+`;
+  const choices = [
+    { text: `It's "so"`, isRight: true, why: 'One & two. Three.' },
+    { text: 'No', isRight: false, why: 'Four.' },
+  ];
+  assert.deepEqual(plainQuestions(text), [{ text: 'Is a < b in lesson 1?', choices }]);
+});
+
+test('the built page lists the questions of each lesson for lectures, in each language', () => {
+  for (const { folder } of editions) {
+    const listed = JSON.parse(readFileSync(`dist/${folder}/questions.json`, 'utf8'));
+    assert.deepEqual(
+      listed.map(({ questions }) => questions.length),
+      lessons.map(({ questions }) => questions.length),
+    );
+    assert.doesNotMatch(JSON.stringify(listed), /<\/|&#?\w+;|[`*_]|\]\(/);
+  }
 });
 
 test('a term is found across the end of a line', () => {
