@@ -26,7 +26,7 @@ function summarize(name, { ranges }) {
     assert.equal(times.length, 100);
     return [
       ranges[at].join('-'),
-      { failed: count(/[12]/g), never: count(/2/g), median: times[49], longest: times[99] },
+      { failed: count(/[12]/g), never: count(/2/g), median: times[49], mean: times.reduce((a, b) => a + b) / 100 },
     ];
   });
   return Object.fromEntries(summaries);
@@ -35,22 +35,20 @@ function summarize(name, { ranges }) {
 test('the wider the range of timeouts, the fewer votes split', () => {
   const runs = summarize('timeouts', TIMEOUTS);
   assert.equal(runs['150-150'].never, 100);
-  assert.deepEqual([runs['150-155'].failed, runs['150-155'].never], [100, 0]);
-  assert.ok(runs['150-155'].median > 1000);
-  assertWithin(runs['150-175'].failed, 30, 40);
-  assertWithin(runs['150-200'].failed, 10, 15);
-  assertWithin(runs['150-300'].failed, 0, 2);
-  assert.ok(runs['150-300'].median < 200 && runs['150-300'].longest < 300);
+  assertWithin(runs['150-155'].failed, 64, 70);
+  assert.equal(runs['150-155'].median, 290);
+  assertWithin(runs['150-151'].median, 5150, 5249);
+  assert.equal(runs['150-200'].failed, 0);
   Object.values(runs).forEach(({ failed }, at, all) => assertWithin(failed, 0, all[at - 1]?.failed ?? 100));
 });
 
-test('shorter timeouts replace a leader sooner, until they come near the time of a round trip', () => {
+test('shorter timeouts replace a leader sooner, until they come near the time that an election takes', () => {
   const runs = summarize('short-timeouts', SHORT_TIMEOUTS);
-  assertWithin(runs['150-300'].median, 150, 170);
-  assertWithin(runs['25-50'].median, 45, 55);
-  for (const { median } of Object.values(runs)) assert.ok(median >= runs['25-50'].median);
-  for (const range of ['12-24', '10-20', '8-16']) assert.ok(runs[range].failed > 50, range);
-  assert.equal(runs['7-14'].never, 100);
+  const medians = Object.values(runs).map(({ median }) => median);
+  const lowest = medians.indexOf(runs['8-16'].median);
+  medians.slice(1).forEach((median, at) => assert.equal(median < medians[at], at < lowest, String(medians)));
+  assert.equal(Math.round(runs['12-24'].mean), 21);
+  assert.equal(runs['2-4'].never, 100);
 });
 
 const availableWith = (size, share) => availability(results['cluster-size'][size - 1], share);

@@ -12,8 +12,8 @@ export const TIMEOUTS = {
 };
 /** Its lower plot, continued to timeouts that are too short. @type {TimeoutSetup} */
 export const SHORT_TIMEOUTS = {
-  ranges: [7, 8, 10, 12, 25, 50, 100, 150].map((shortest) => [shortest, 2 * shortest]),
-  axis: [10, 30, 100, 300, 1000],
+  ranges: [2, 3, 4, 8, 12, 25, 50, 150].map((shortest) => [shortest, 2 * shortest]),
+  axis: [3, 10, 30, 100, 300],
 };
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -32,7 +32,8 @@ const atStart = (/** @type {string} */ step) => `at 0ms ${step}`;
 const ELECT_N1 = ['timeout n1', 'settle'];
 
 /**
- * As in §9.3, a heartbeat restarts all timers together, and the leader crashes before the next one.
+ * As in §9.3, a heartbeat restarts all timers together, and the leader crashes before the next one. The paper gives only the sum
+ * of a round trip and a disk write, so these times are fitted to its median at 150–155 ms.
  *
  * @param {Range} range
  * @param {number} seed
@@ -45,8 +46,9 @@ export function crashScenario([shortest, longest], seed, duration) {
   const settings = `timer_limits = false
 election = "${shortest}ms..${longest}ms"
 heartbeat = "${heartbeat}ms"
-network.latency = "7ms..8ms"`;
-  const start = [...ELECT_N1, 'timeout n1 heartbeat'].map(atStart);
+network.latency = "100us..200us"`;
+  // The disks slow down only now, because no time passes in the first election.
+  const start = [...ELECT_N1, 'disk all 2ms..3ms', 'timeout n1 heartbeat'].map(atStart);
   return scenario(5, seed, settings, [...start, `at ${crash}us crash n1`, `at ${crash + duration * 1000}us`]);
 }
 

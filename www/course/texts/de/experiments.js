@@ -20,19 +20,18 @@ export const texts = {
       ...elections,
       legend: ['erste Wahl gewonnen', 'erst nach Patt', 'noch kein Leader'],
       setup: `Jede Zeile ist einer von 100 simulierten Läufen, nach Dauer sortiert; die grauen Kurven zeigen die anderen Einstellungen.
-Der Leader von fünf Servern stürzt zwischen zwei Heartbeats ab, die 75 ms auseinanderliegen, und eine Nachricht braucht 7 bis 8 ms.
-Figure 16 des Papers stammt von echten Servern: Ihre 15 ms für einen Round Trip enthalten einen Schreibzugriff auf die Platte, und
-nur zwei der vier übrigen Server konnten gewinnen (Dissertation, Kapitel 9).
-Sie kamen mit weniger Zufall aus als unsere: Bei 150–155 ms lag ihr Median bei 287 ms.`,
+Der Leader von fünf Servern stürzt zwischen zwei Heartbeats ab, die 75 ms auseinanderliegen, und eine Nachricht braucht 0,1 bis 0,2 ms.
+Das Schreiben auf die Platte dauert 2 bis 3 ms; dieser Wert ist an Figure 16 des Papers angepasst. Hier können alle vier übrigen Server
+gewinnen, dort nur zwei (Dissertation, Kapitel 9).`,
       shown: { ...elections.shown, failed: 'Die erste Wahl endete in {failed} von {runs} Läufen mit einem Patt.' },
     },
     'short-timeouts': {
       ...elections,
       legend: ['erste Wahl gewonnen', 'spätere Wahl gewonnen', 'noch kein Leader'],
       setup: `Jede Zeile ist einer von 100 simulierten Läufen, nach Dauer sortiert; die grauen Kurven zeigen die anderen Einstellungen.
-Der Leader von fünf Servern stürzt zwischen zwei Heartbeats ab, deren Abstand die Hälfte des kürzesten Timeouts ist. Ein Round Trip
-dauert 14 bis 16 ms. Ein Lauf endet mit dem nächsten Leader, auch wenn der sich nur kurz hält. Die echten Server des Papers
-(Figure 16, unten) brauchten bei 12–24 ms im Mittel 35 ms.`,
+Der Leader von fünf Servern stürzt zwischen zwei Heartbeats ab, deren Abstand die Hälfte des kürzesten Timeouts ist. Die Platten
+sind dieselben. Ein Lauf endet mit dem nächsten Leader, auch wenn der sich nur kurz hält. Bei 12–24 ms dauern unsere Läufe im Mittel
+21 ms, die der echten Server des Papers dauerten 35 ms.`,
       shown: { ...elections.shown, failed: 'Die erste Wahl blieb in {failed} von {runs} Läufen ohne Sieger.' },
     },
     'cluster-size': {

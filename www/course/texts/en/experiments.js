@@ -20,17 +20,16 @@ export const texts = {
       ...elections,
       legend: ['first election won', 'won after split votes', 'no leader yet'],
       setup: `Each row is one of 100 simulated runs, sorted by duration; the gray curves are the other settings. The leader of five
-servers crashes between two heartbeats, which are 75 ms apart, and a message takes 7 to 8 ms. The paper measured real servers
-(Figure 16), where the 15 ms for a round trip included a disk write and the setup let only two of the four survivors win
-(dissertation, chapter 9). There, less randomness was enough, with a median of 287 ms at 150–155 ms.`,
+servers crashes between two heartbeats, which are 75 ms apart, and a message takes 0.1 to 0.2 ms. A disk write takes 2 to 3 ms, which
+is fitted to the paper’s Figure 16. All four survivors can win here, but only two could there (dissertation, chapter 9).`,
       shown: { ...elections.shown, failed: 'The first vote was split in {failed} of {runs} runs.' },
     },
     'short-timeouts': {
       ...elections,
       legend: ['first election won', 'a later one won', 'no leader yet'],
       setup: `Each row is one of 100 simulated runs, sorted by duration; the gray curves are the other settings. The leader of five
-servers crashes between two heartbeats, which are half the shortest timeout apart, and a round trip takes 14 to 16 ms. A run ends with
-the next leader, however briefly it lasts. The paper’s real servers (Figure 16, lower plot) needed 35 ms on average at 12–24 ms.`,
+servers crashes between two heartbeats, which are half the shortest timeout apart, with the same fitted disks. A run ends with
+the next leader, however briefly it lasts. At 12–24 ms our runs take 21 ms on average, and the paper’s real servers took 35 ms.`,
       shown: { ...elections.shown, failed: 'The first election failed in {failed} of {runs} runs.' },
     },
     'cluster-size': {
