@@ -45,6 +45,8 @@ export const RENAMED_QUESTIONS = {
       'An entry is on three of five servers, and it is committed. Can a server without this entry get three votes?',
     'An entry is on three of five servers, and it is committed. Can a server without this entry get three votes?': '',
     'who-can-win 1 2': '',
+    'Why does the argument choose the smallest term whose leader lacks the entry, instead of any such term?':
+      'Why does the proof of Leader Completeness choose the smallest later term whose leader lacks the committed entry, instead of any such term?',
   },
   'log-repair': {
     'question-1':
@@ -57,6 +59,16 @@ export const RENAMED_QUESTIONS = {
       'Seven servers split into a group of four and a group of three. The old leader is in the group of three. What can it do?',
     'make-it-happen 1 5': '',
     'make-it-happen 2 3': '',
+    'Just after step 3, the others elect a new leader, which commits a write to the same key. Only then does the old leader answer, with the old value. Is that a stale read?':
+      'A majority has just confirmed a leader for a read. Then the others elect a new leader, which commits a write to the same key. Only then does the old leader answer, with the old value. Is that a stale read?',
+  },
+  retries: {
+    'Suppose client 2 had skipped its first read, and everything else had happened as before. Would the history be linearizable?':
+      'Client 1 writes 1 to x from time 1 to 6, and its retry is applied, too. Client 2 writes 2 from time 4 to 5, and its only read, from time 7 to 8, returns 1. Is this history linearizable?',
+  },
+  others: {
+    'The other two participants have both promised a write when the coordinator n1 crashes. They can still talk to each other. What may they do?':
+      'In a two-phase commit among three servers, the coordinator n1 crashes when the other two have both promised a write. They can still talk to each other. What may they do?',
   },
   'figure-8': {
     'question-1':

@@ -63,7 +63,7 @@ export const texts = {
     vote: 'Ich stimme zu, wenn votedFor null oder dieser Kandidat ist und sein Log mindestens so aktuell ist wie meines: Es endet in einer späteren Amtszeit, oder in derselben und ist nicht kürzer.',
     startElection:
       'Ich beginne eine Wahl: currentTerm um eins erhöhen, für mich stimmen, den Timer neu starten, RequestVote an alle anderen.',
-    countVotes: 'Mit den Stimmen einer Mehrheit werde ich Leader.',
+    countVotes: 'Wählt mich in dieser Amtszeit eine Mehrheit, bin ich Leader.',
     leaderFound: 'Schickt ein neuer Leader AppendEntries, folge ich ihm.',
     candidateTimeout: 'Läuft mein Timer ab, beginne ich eine neue Wahl.',
     appendTerm: 'Ist die Amtszeit älter als meine, lehne ich ab.',
@@ -74,7 +74,8 @@ export const texts = {
     heartbeat: 'Nach der Wahl und in Pausen sende ich Heartbeats.',
     command: 'Befehle hänge ich an; ich antworte nach dem Anwenden.',
     sendEntries: 'Jedem Follower sende ich alles ab seinem nextIndex.',
-    accepted: 'Nimmt er an, passe ich nextIndex und matchIndex an.',
+    accepted:
+      'Antworten aus älteren Amtszeiten ignoriere ich. Nimmt er in meiner an, passe ich nextIndex und matchIndex an.',
     rejected: 'Passt sein Log nicht: nextIndex senken, neu senden.',
     commit:
       'Ich bestätige die Einträge bis zu einem neuen Index N, wenn eine Mehrheit matchIndex ≥ N hat und log[N] aus currentTerm stammt.',

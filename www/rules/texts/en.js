@@ -65,7 +65,7 @@ export const texts = {
     vote: 'Grant my vote if votedFor is null or this candidate, and its log is at least as up to date as mine: a later last term, or the same one and no shorter.',
     startElection:
       'Start an election: raise currentTerm by one, vote for myself, restart my timer, and send RequestVote to all others.',
-    countVotes: 'With the votes of a majority, become the leader.',
+    countVotes: 'With a majority’s votes in this term, become the leader.',
     leaderFound: 'If a new leader sends AppendEntries, follow it.',
     candidateTimeout: 'If my timer runs out, start a new election.',
     appendTerm: 'Refuse if its term is older than mine.',
@@ -76,7 +76,7 @@ export const texts = {
     heartbeat: 'Once elected, and whenever idle, send heartbeats.',
     command: 'Append a client’s command; answer once applied.',
     sendEntries: 'Send each follower my log from its nextIndex on.',
-    accepted: 'If it accepts, update its nextIndex and matchIndex.',
+    accepted: 'Ignore a response of an older term. Otherwise, if it accepts, update its nextIndex and matchIndex.',
     rejected: 'If the logs differ, lower its nextIndex and try again.',
     commit: 'Commit up to a new index N if a majority has matchIndex ≥ N and log[N] is of my currentTerm.',
   },

@@ -106,7 +106,11 @@ export const glossary = {
     'In einer Wahl stimmen die Server über einen neuen Leader ab.',
     'Wahl',
   ],
-  stale: [/veraltete?/, 'Ein veralteter Wert ist nicht mehr richtig: Ein neuerer ist schon bestätigt.', 'veraltet'],
+  stale: [
+    /veraltete?/,
+    'Eine veraltete Antwort übergeht einen Schreibzugriff, der abgeschlossen war, bevor das Lesen begann.',
+    'veraltet',
+  ],
   node: [/Knoten/, 'Ein Knoten ist ein Server des Clusters.', 'Knoten'],
   client: [/Clients?/, 'Ein Client ist ein Programm, das Daten liest und schreibt.', 'Client'],
   crash: [

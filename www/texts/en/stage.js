@@ -96,7 +96,7 @@ export const glossary = [
     'partition',
   ],
   [/elect(?:s|ed|ions?)?/i, 'In an election, servers vote for a new leader.', 'election'],
-  [/stale/i, 'A stale value is old: a newer one is already committed.', 'stale'],
+  [/stale/i, 'A stale read misses a write that was complete before the read began.', 'stale'],
   [/nodes?/i, 'A node is one server of the cluster.', 'node'],
   [/clients?/i, 'A client is a program that reads and writes data.', 'client'],
   [/crash(?:es|ed)?/i, 'A crashed server does nothing. When it restarts, it still has what is on its disk.', 'crash'],

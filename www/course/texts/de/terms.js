@@ -35,7 +35,7 @@ export const terms = {
   ],
   matchIndex: [
     /matchIndex/,
-    'matchIndex ist der höchste Index, von dem der Leader weiß, dass das Log eines Followers bis dorthin mit seinem übereinstimmt.',
+    'matchIndex ist der höchste Index, von dem der Leader weiß, dass das Log eines Followers bis dorthin mit seinem übereinstimmt. Er beginnt in jeder Amtszeit bei 0.',
     'matchIndex',
   ],
   commitIndex: [

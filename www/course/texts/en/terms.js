@@ -25,7 +25,7 @@ export const terms = [
   [/nextIndex/, 'nextIndex is the index of the entry that the leader will send to a follower next.', 'nextIndex'],
   [
     /matchIndex/,
-    'matchIndex is the highest index up to which the leader knows that a follower’s log matches its own.',
+    'matchIndex is the highest index up to which the leader knows that a follower’s log matches its own. It starts at 0 in each term.',
     'matchIndex',
   ],
   [/commitIndex/, 'commitIndex is the highest index that a server knows to be committed.', 'commitIndex'],
