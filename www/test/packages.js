@@ -15,6 +15,18 @@ export const wasm = { ...exported, memory };
 /** Opens a scenario at its start, whatever its warnings are. @param {string} text */
 export const openText = (text) => Playground.open_text(text, () => {});
 
+/** Plays the whole script of a scenario. @param {string} text @returns {string | undefined} why it has failed */
+export function play(text) {
+  const core = openText(text);
+  core.tick(0);
+  do core.start_seek('scene', 0);
+  while (core.continue_seek(1e9));
+  core.tick(300_000);
+  const { failed } = core.script_position();
+  core.free();
+  return failed;
+}
+
 /** A story as a lecture shows it. @param {string} text of a scenario @param {object} changes keys of a part */
 export function applyPart(text, changes) {
   const part = [{ text, skip: [], say: {}, note: {}, ...changes }];

@@ -8,22 +8,10 @@ import { Autosave } from '../app/autosave.js';
 import { openAsBranch } from '../app/open-scenario.js';
 import { Player } from '../app/player.js';
 import { Session } from '../app/session.js';
-import { openText, wasm } from './packages.js';
+import { play, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const PAXOS_SCENARIO = 'protocol = "multi_paxos"\nscript = "at 1s crash n1"\n';
-
-/** Plays the whole script of a scenario. @returns {string | undefined} why it has failed */
-function play(text) {
-  const core = openText(text);
-  core.tick(0);
-  do core.start_seek('scene', 0);
-  while (core.continue_seek(1e9));
-  core.tick(300_000);
-  const { failed } = core.script_position();
-  core.free();
-  return failed;
-}
 
 test('each shipped scenario plays to its end', () => {
   for (const { name, text } of shippedScenarios) assert.equal(play(text), undefined, name);
