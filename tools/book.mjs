@@ -10,8 +10,8 @@ import { addExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
 import { COURSE_LANGUAGES } from './languages.mjs';
 import { findMistakes } from './lesson-checks.mjs';
-import { exercisesHtml, parsePractice, resultHtml } from './lesson-end.mjs';
-import { linkFigures } from './lesson-figures.mjs';
+import { exercisesHtml, parsePractice, resultHtml, switchesHtml } from './lesson-end.mjs';
+import { linkFigures, openerHtml } from './lesson-figures.mjs';
 import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
 import { measureLesson } from './lesson-length.mjs';
 import { addQuestions, plainQuestions } from './lesson-questions.mjs';
@@ -80,8 +80,9 @@ export function linkTerms({ terms }, html) {
  * @param {Edition} edition
  * @param {string} from
  * @param {string} html
+ * @param {Edition['texts']['figure']} nameOf
  */
-async function addPictures({ folder, texts, stage, translate }, from, html) {
+async function addPictures({ folder, texts, stage, translate }, from, html, nameOf) {
   const names = new Set(figuresOf(html).map(({ scenario }) => scenario));
   const stories = new Map(
     await Promise.all([...names].map(async (name) => /** @type {const} */ ([name, await readStory(from, name)]))),
@@ -95,7 +96,7 @@ async function addPictures({ folder, texts, stage, translate }, from, html) {
     const sentence = sentenceOf?.(scene);
     const said = escapeXml(translate(sentence ?? ''));
     const picture = `<img src="${wayTo(folder)}pictures/${scenario}-${scene}.svg" alt="${said}" loading="lazy" /><span>${said}</span>`;
-    const name = texts.figure((number += 1), figuresOf(html).length);
+    const name = nameOf((number += 1), figuresOf(html).length);
     return `<div class="frame">${tag.slice(0, -1)} role="group" aria-label="${name}">${sentence ? picture : ''}</raft-playground></div>${hint}`;
   });
 }
@@ -178,17 +179,22 @@ async function lessonPage(edition, from, lesson, lessons, end) {
   const linked = await linkFigures(from, withQuestions);
   for (const problem of [...findMistakes(lesson, lessons, texts), ...linked.problems])
     console.warn(`${lesson.file}: ${problem}`);
-  const html = await addPaper(from, await addPictures(edition, from, linked.html), edition);
+  const html = await addPaper(from, await addPictures(edition, from, linked.html, texts.figure), edition);
+  const opener = await addPictures(edition, from, await openerHtml(from, lesson), () => texts.opener);
+  const [introduction] = html.split(/<h2|<div class="passage/);
   return pageOf(edition, {
     title,
     description: idea,
     name,
     place: texts.placeOf(number, lessons.length),
-    content: `<p class="facts"><span class="paper">${texts.lesson(number)}</span>${texts.minutes(minutes)} · <a href="${PAPER}">${texts.paper}, ${section}</a></p>
+    content: `<div class="opener beside">
+<p class="facts"><span class="paper">${texts.lesson(number)}</span>${texts.minutes(minutes)} · <a href="${PAPER}">${texts.paper}, ${section}</a></p>
 <h1>${escapeXml(title)}</h1>
 <p class="idea">${escapeXml(idea)}</p>
-${html}
-<nav class="end" aria-label="${texts.next}">${after}</nav>`,
+${opener}
+${introduction}</div>
+${html.slice(introduction.length)}
+${switchesHtml(lesson.bugs, wayTo(edition.folder), texts)}<nav class="end" aria-label="${texts.next}">${after}</nav>`,
   });
 }
 

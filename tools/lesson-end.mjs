@@ -1,4 +1,5 @@
-// What follows the text of a lesson: its exercises, and the result of the exam.
+// What follows the text of a lesson: its exercises, the switches for its rules, and the result of the exam.
+import { RULES } from '../www/break/rules.js';
 import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../www/course/exercise-html.js';
 import { escapeXml } from '../www/stage/to-svg.js';
 import { COUNT, KINDS, translateExercise } from './exercises.mjs';
@@ -10,6 +11,17 @@ export const parsePractice = (practice = '') =>
     .filter(Boolean)
     .map((text) => text.split(' '))
     .map(([kind, level, seed]) => ({ kind, level: Number(level), seed: Number(seed) }));
+
+/** The label of each switch in “Break it”, by the name of its bug. @type {Record<string, string | undefined>} */
+const SWITCHES = Object.assign({}, ...Object.values(RULES).flatMap((groups) => Object.values(groups)));
+
+/** @param {string} [bugs] `forget_vote restart-voter, no_sessions` */
+export const parseBugs = (bugs = '') =>
+  bugs
+    .split(', ')
+    .filter(Boolean)
+    .map((text) => text.split(' '))
+    .map(([bug, test]) => ({ bug, test }));
 
 /** @param {string} [rules] a list in Markdown */
 export const parseRules = (rules = '') => [...rules.matchAll(/^ *- (.*)$/gm)].map(([, rule]) => rule);
@@ -41,6 +53,20 @@ export function exercisesHtml(practice, all, { tag, texts }) {
     return `<section class="exercise" data-exercise="${kind} ${level} ${seed}">\n${html}\n</section>\n`;
   });
   return exercises.length > 0 ? `<h2>${words.exercises}</h2>\n${exercises.join('')}` : '';
+}
+
+/** “Break it” exists only in English. @param {string | undefined} bugs @param {string} root the way to the page @param {import('./book.mjs').Edition['texts']} texts */
+export function switchesHtml(bugs, root, { breaking }) {
+  const all = parseBugs(bugs);
+  if (all.length === 0) return '';
+  const items = all.map(({ bug, test }) => {
+    if (!SWITCHES[bug]) throw new Error(`There is no bug "${bug}": write a name from docs/bugs.md.`);
+    const link = `<a href="${root}?view=break&amp;bug=${bug}" lang="en">${SWITCHES[bug]}</a>`;
+    return `<li>${link}${test ? ` · ${breaking.test} <code>${test}</code>` : ''}</li>`;
+  });
+  const command = `<a href="${root}docs/test-your-raft.html"><code>raft-playground test</code></a>`;
+  const ownRaft = all.some(({ test }) => test) ? ` ${breaking.ownRaft(command)}` : '';
+  return `<section class="switches"><h2>${breaking.title}</h2>\n<p>${breaking.about}${ownRaft}</p>\n<ul>${items.join('')}</ul></section>\n`;
 }
 
 /** The place for the result, with the rule that each question is about. www/course/exam.js shows it. @param {import('./lesson-files.mjs').Lesson} lesson @param {import('./book.mjs').Edition['texts']} texts */

@@ -72,6 +72,23 @@ async function linkPassage(from, html, id, problems) {
 }
 
 /**
+ * The figure beside a lesson's title. www/course/opener.js plays it as far as it gives no answer away.
+ *
+ * @param {string} from the page's sources
+ * @param {import('./lesson-files.mjs').Lesson} lesson
+ */
+export async function openerHtml(from, { opener, text }) {
+  if (!figuresOf(text).some(({ scenario }) => scenario === opener))
+    throw new Error('Write a line "opener: NAME" at the top, with the scenario of one of the lesson’s figures.');
+  const { scenes } = await readRecording(from, opener);
+  const names = scenes.map(({ name }) => name);
+  const ids = sceneIds(names);
+  const last = ids[scenes.findIndex(({ question }) => question)] ?? ids.at(-1);
+  const opening = isNumbered(names) ? '' : ` scene="${ids[0]}"`;
+  return `<div class="frame"><raft-playground scenario="${opener}"${opening} data-last="${last}"></raft-playground></div>`;
+}
+
+/**
  * @param {string} from the page's sources
  * @param {string} html of a lesson
  * @returns {Promise<{ html: string, problems: string[] }>} a sentence for each mistake of the author

@@ -14,6 +14,8 @@ const FOLDER = 'www/course/lessons';
  * @property {string} title
  * @property {string} idea the one idea
  * @property {string} section of the paper, `§5.2`
+ * @property {string} opener the story whose beginning plays beside the title, one of its own figures
+ * @property {string} [bugs] that break its rules, each with the test of `raft-playground test` that finds it, if any: `forget_vote restart-voter, no_sessions`
  * @property {string} [practice] the exercises at its end, each with its kind, level and seed: `who-can-win 1 7, who-can-win 2 3`
  * @property {string} [rules] of the exam: what each question is about, in their order
  * @property {string} text Markdown

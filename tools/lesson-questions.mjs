@@ -21,7 +21,11 @@ const plainText = (html) => withoutTags(html).replace(/&#?\w+;/g, (entity) => EN
 
 /** @param {string} question @param {string} items of its list, in HTML */
 function parseChoices(question, items) {
-  const choices = [...items.matchAll(CHOICE)].map(([, checked, text, why]) => ({ text, isRight: !!checked, why }));
+  const choices = [...items.matchAll(CHOICE)].map(([, checked, text, why]) => ({
+    text,
+    isRight: Boolean(checked),
+    why,
+  }));
   if (choices.length !== items.split('<li>').length - 1)
     throw new Error(`Each choice of “${question}” needs a full stop, a space, and then its reason.`);
   return choices;

@@ -66,6 +66,44 @@ test.describe('on a phone', () => {
   });
 });
 
+test('a lesson opens on a figure that plays up to its first question, unless the reader prefers reduced motion', async ({
+  page,
+}) => {
+  const opener = page.locator('.opener raft-playground');
+  const button = (name) => opener.getByRole('button', { name, exact: true });
+  for (const size of [
+    { width: 390, height: 740 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size);
+    await page.goto('/learn/a-write.html');
+    await expect(opener).toBeInViewport({ ratio: 0.8 });
+    await expect(button('Play')).toBeVisible();
+  }
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.reload();
+  await expect(button('Pause')).toBeVisible();
+  const last = await opener.evaluate(
+    (figure) =>
+      new Promise((done) => {
+        figure.addEventListener(
+          'scene',
+          ({ detail }) => String(detail.number) === figure.dataset.last && done(detail.sentence),
+        );
+      }),
+  );
+  await expect(button('Play')).toBeVisible();
+  await expect(opener.locator('.sentence')).toHaveText(last);
+});
+
+test('a lesson ends with a link that switches its rule off', async ({ page }) => {
+  await page.goto('/learn/de/figure-8.html');
+  const link = page.locator('.switches li a');
+  const name = await link.textContent();
+  await link.click();
+  await expect(page.getByRole('switch', { name })).not.toBeChecked();
+});
+
 test('the largest lesson loads only the files that tools/sizes.mjs counts', async ({ page }) => {
   const [[lesson]] = lessonSizes('dist');
   const loaded = new Set();

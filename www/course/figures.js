@@ -74,14 +74,19 @@ function shareTabStop(names) {
   });
 }
 
+/** How the page names the scene that a figure has begun. @param {Event} event */
+export function sceneOf(event) {
+  const { number, name } = /** @type {CustomEvent<{ number: number, name: string }>} */ (event).detail;
+  return /^\d+[a-z]$/.test(name) ? name : String(number);
+}
+
 /** A link stops once at each question on its way, because the later scenes show the answer. @param {Element} passage @param {Figure} figure */
 function followLinks(passage, figure) {
   const links = /** @type {HTMLElement[]} */ ([...passage.querySelectorAll('a[data-scene]')]);
   const asked = new Set();
   let current = '';
   figure.addEventListener('scene', (event) => {
-    const { number, name } = /** @type {CustomEvent<{ number: number, name: string }>} */ (event).detail;
-    current = /^\d+[a-z]$/.test(name) ? name : String(number);
+    current = sceneOf(event);
     for (const link of links) link.setAttribute('aria-current', String(link.dataset.scene === current));
   });
   figure.addEventListener('answered', () => asked.add(current));

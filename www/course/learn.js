@@ -7,6 +7,7 @@ import { isNewerPreference } from '../ui/preferences.js';
 import { explainStartErrors } from '../ui/start-errors.js';
 import { markExercises } from './exercises.js';
 import { connectFigures, hidePictures } from './figures.js';
+import { playOpener } from './opener.js';
 import { addPrintButtons } from './print.js';
 import { saveProgress } from './progress.js';
 import { markAnswers } from './questions.js';
@@ -52,6 +53,7 @@ document.addEventListener('readystatechange', () => {
   /** tools/book.mjs has chosen them. @type {typeof import('./texts/en/book.js').texts} */
   const texts = JSON.parse(document.body.dataset.texts ?? '');
   document.addEventListener('DOMContentLoaded', () => connectFigures(texts.closeFigure));
+  playOpener();
   explainTerms();
   markAnswers(texts);
   markExercises(texts.practice);

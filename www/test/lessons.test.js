@@ -1,12 +1,13 @@
 // Each lesson has all its parts, and shows only what exists.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { Marked } from 'marked';
 import { editions, inFileOf, linkTerms } from '../../tools/book.mjs';
 import { findMistakes } from '../../tools/lesson-checks.mjs';
-import { linkFigures } from '../../tools/lesson-figures.mjs';
+import { parseBugs, switchesHtml } from '../../tools/lesson-end.mjs';
+import { linkFigures, openerHtml } from '../../tools/lesson-figures.mjs';
 import { measureLesson } from '../../tools/lesson-length.mjs';
 import { figuresOf, readLessons, readStory } from '../../tools/lesson-files.mjs';
 import { plainQuestions } from '../../tools/lesson-questions.mjs';
@@ -14,6 +15,7 @@ import { readRecording } from '../../tools/picture.mjs';
 import { sceneIds } from '../model/scene-ids.js';
 import { meaningOf } from '../story/controls.js';
 import { ENGLISH } from '../texts/languages.js';
+import { wasm } from './packages.js';
 
 const lessons = await readLessons();
 
@@ -171,9 +173,39 @@ test('each figure has a name of its own, and on paper its story has its end afte
   }
 });
 
+test('each lesson opens on one of its stories, before any text, and stops it where it would give an answer away', async () => {
+  for (const { tag, folder } of editions) {
+    for (const { name, opener, text } of await readLessons(tag)) {
+      const [, top] = /<p class="idea">.*\n(.*)/.exec(pages.get(`${folder}/${name}.html`));
+      const [{ scenario, 'data-last': last }] = figuresOf(top);
+      const { scenes } = await readRecording('www', opener);
+      const played = scenes.slice(0, sceneIds(scenes.map((scene) => scene.name)).indexOf(last));
+      assert.equal(scenario, opener);
+      assert.ok(played.length >= 2 && !played.some(({ question }) => question), name);
+      assert.deepEqual(figuresOf(text.split('\n## ')[0]), [], `${name} has a second figure in its introduction`);
+    }
+  }
+  await assert.rejects(openerHtml('www', { opener: 'election', text: '' }), /one of the lesson’s figures/);
+});
+
+test('a lesson links to switches that exist, and names a test exactly where it finds the mistake', () => {
+  const known = wasm.protocols().flatMap(({ protocol }) => wasm.bugs(protocol).map(({ name }) => name));
+  // This test shows what `raft-playground test` finds.
+  const found = readFileSync('tests/referee/mistakes.rs', 'utf8');
+  for (const { name, bugs } of lessons) {
+    for (const { bug, test: finder } of parseBugs(bugs)) {
+      assert.ok(known.includes(bug), bug);
+      assert.ok(finder ? found.includes(`("${bug}", "${finder}"`) : !found.includes(`("${bug}"`), bug);
+      for (const { folder } of editions) assert.ok(pages.get(`${folder}/${name}.html`).includes(`;bug=${bug}"`), bug);
+    }
+  }
+  assert.throws(() => switchesHtml('forget_vot', '../', editions[0].texts), /There is no bug "forget_vot"/);
+});
+
 test('all links between the pages lead somewhere', () => {
   const isThere = (from, link) => {
     const { pathname, hash } = new URL(link, `http://page/${from}`);
+    if (pathname.startsWith('/docs/')) return existsSync(`dist${pathname}`);
     const page = pages.get(pathname.slice(1).replace(/\/$/, '/index.html'));
     return page !== undefined && (!hash || page.includes(`id="${decodeURIComponent(hash.slice(1))}"`));
   };

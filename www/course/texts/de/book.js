@@ -11,6 +11,7 @@ Tastatur gehst du mit Tab zu einem Server und drückst die Eingabetaste. Der Pfe
   lesson: (number) => `Lektion ${number}`,
   minutes: (minutes) => `etwa ${minutes} Minuten`,
   figure: (number, total) => `Abbildung ${number} von ${total}`,
+  opener: 'Der Anfang einer Geschichte aus dieser Lektion',
   closeFigure: 'Abbildung schließen',
   paper: 'Raft-Paper',
   next: 'Nächste Lektion',
@@ -59,6 +60,13 @@ Namen eines Abschnitts, mit den Pfeilen nach links und rechts die übrigen. Dein
   newerLink: 'Dieser Link stammt von einer neueren Version der Seite: Aktualisiere sie, um ihn zu öffnen.',
   newerProgress:
     'Eine neuere Version der Seite hat deinen Fortschritt gespeichert, daher zeigt und ändert diese ihn nicht.',
+
+  breaking: {
+    title: 'Regeln brechen',
+    about: 'Jeder Link schaltet eine Regel ab, und die Seite sucht einen Lauf, der ohne sie scheitert.',
+    ownRaft: (command) => `Wo ein Test genannt ist, sucht ${command} diesen Fehler in deinem eigenen Raft.`,
+    test: 'Test',
+  },
 
   print: {
     lesson: 'Diese Lektion drucken',

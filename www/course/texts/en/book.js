@@ -15,6 +15,7 @@ press Enter. The right arrow shows what happens next.`,
   lesson: (/** @type {number} */ number) => `Lesson ${number}`,
   minutes: (/** @type {number} */ minutes) => `about ${minutes} minutes`,
   figure: (/** @type {number} */ number, /** @type {number} */ total) => `Figure ${number} of ${total}`,
+  opener: 'The beginning of a story from this lesson',
   closeFigure: 'Close the figure',
   paper: 'Raft paper',
   next: 'Next lesson',
@@ -55,6 +56,14 @@ first name of a section, and the left and right arrows go to the others. Your pr
 
   newerLink: NEWER.link,
   newerProgress: 'A newer version of this page stored your progress, so this one neither shows nor changes it.',
+
+  breaking: {
+    title: 'Break it',
+    about: 'Each link switches a rule off, and the page searches for a run that fails without it.',
+    ownRaft: (/** @type {string} */ command) =>
+      `Where a test is named, ${command} looks for that mistake in a Raft of your own.`,
+    test: 'test',
+  },
 
   print: {
     lesson: 'Print this lesson',
