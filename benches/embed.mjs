@@ -42,7 +42,7 @@ async function measure(browser, url, count) {
     return 1000 * (read('TaskDuration') - read('DevToolsCommandDuration'));
   };
   await page.goto(`${url}document.html`);
-  const sentences = page.locator('.sentence').getByText('n1 takes');
+  const sentences = page.locator('.sentence').getByText('n1 appends');
   for (let i = 0; i < Math.max(1, count); i += 1) await sentences.nth(i).waitFor();
   const visible = await readWork();
   isVisible = true;

@@ -31,7 +31,7 @@ test('a page that forbids WebAssembly learns what to change', { tag: '@firefox' 
   await expect(figure(page).getByRole('status')).toContainText("Add 'wasm-unsafe-eval' to script-src");
   // The figure still works.
   await figure(page).getByRole('button', { name: 'Next' }).click();
-  await expect(sentence(page)).toContainText('A client asks n2 to store y=3.');
+  await expect(sentence(page)).toContainText('A client sends y=3,');
 });
 
 test('a figure works in a sandboxed frame', { tag: '@firefox' }, async ({ page }) => {
@@ -40,12 +40,12 @@ test('a figure works in a sandboxed frame', { tag: '@firefox' }, async ({ page }
     '<iframe sandbox="allow-scripts" src="/frame.html?scenario=partition&scene=3&controls=full" width="640" height="360"></iframe>',
   );
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('.sentence')).toContainText('The network breaks.');
+  await expect(frame.locator('.sentence')).toContainText('The network splits,');
   await frame.getByRole('button', { name: 'Try it yourself' }).click();
   // Only the recording has this button.
   await expect(frame.getByRole('button', { name: 'Try it yourself' })).toBeHidden();
   await frame.getByRole('button', { name: 'Next' }).click();
-  await expect(frame.locator('.sentence')).toContainText('A client asks n2 to store y=3.');
+  await expect(frame.locator('.sentence')).toContainText('A client sends y=3,');
 });
 
 test('a frame that cannot load its scripts says why', async ({ page, pageErrors }) => {

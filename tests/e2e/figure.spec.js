@@ -28,7 +28,7 @@ test(
     await page.evaluate(() => document.addEventListener('keydown', ({ key }) => (document.title += `, ${key}`)));
     const next = figure(page).getByRole('button', { name: 'Next' });
     await next.press('Space');
-    await expect(sentence(page)).toContainText('The network breaks.');
+    await expect(sentence(page)).toContainText('The network splits,');
     await next.press('Enter');
     await next.press('PageDown');
     await expect(page).toHaveTitle('Notes, PageDown');
@@ -44,7 +44,7 @@ for (const source of ['scenario="figure_8_overwritten"', 'src="/scenarios/figure
       page,
       `<a href="#it" data-scene="3">Earlier</a><raft-playground id="it" ${source} scene="8" questions></raft-playground>`,
     );
-    await expect(sentence(page)).toContainText('Three of five hold it now.');
+    await expect(sentence(page)).toContainText('so that three of five hold it.');
     const [answers, scenes, refusals] = await Promise.all(
       ['answered', 'scene', 'refused'].map((type) => listenTo(page, type)),
     );
@@ -81,20 +81,20 @@ for (const source of ['scenario="figure_8_overwritten"', 'src="/scenarios/figure
     await expect.poll(refusals).toEqual([expect.stringContaining('“77”')]);
     expect((await scenes()).map(({ number }) => number)).toEqual([9, 10, 3, 4, 5, 4]);
     await figure(page).evaluate((element) => element.open('election'));
-    await expect(sentence(page)).toContainText('Five servers must agree.');
+    await expect(sentence(page)).toContainText('Five servers have to agree,');
   });
 }
 
 test('a figure shows the moment of an event, and speaks the language of its page', async ({ page }) => {
   await openDocument(page, '<raft-playground scenario="election" scene="2" lang="de"></raft-playground>');
-  await expect(sentence(page)).toContainText('n1 bittet die anderen als Erster um ihre Stimmen.');
+  await expect(sentence(page)).toContainText('n1 wird als Erster Kandidat');
   await figure(page).getByRole('button', { name: 'Stimmen' }).click();
   await expect(figure(page).getByRole('status')).toContainText('Jeder Server hat eine Stimme pro Amtszeit.');
   await figure(page).evaluate((element) => {
     element.setAttribute('lang', 'en');
     element.setAttribute('moment', '#1');
   });
-  await expect(sentence(page)).toContainText('n1 is the first to ask');
+  await expect(sentence(page)).toContainText('n1 is the first to become a candidate');
   expect(await figure(page).evaluate((element) => element.session)).toBeUndefined();
   // A time needs the simulation.
   await figure(page).evaluate((element) => element.setAttribute('moment', '900 ms'));
@@ -144,13 +144,13 @@ test('only a wrong attribute is refused, and a removed element keeps its run', a
 
 test('the reader can change the cluster of a figure, from the same scene on', async ({ page }) => {
   await openDocument(page, '<raft-playground scenario="partition" scene="2" controls="full"></raft-playground>');
-  await expect(sentence(page)).toContainText('A client stores x=1.');
+  await expect(sentence(page)).toContainText('A client stores x=1,');
   await figure(page).evaluate((element) => element.step());
-  await expect(sentence(page)).toContainText('The network breaks.');
+  await expect(sentence(page)).toContainText('The network splits,');
   await figure(page).getByRole('button', { name: 'Try it yourself' }).click();
   await expect.poll(() => figure(page).evaluate((element) => element.session?.view.nodes.length)).toBe(5);
   await expect(figure(page).getByRole('button', { name: 'Try it yourself' })).toBeHidden();
-  await expect(sentence(page)).toContainText('The network breaks.');
+  await expect(sentence(page)).toContainText('The network splits,');
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await figure(page).locator('.stage').getByRole('button', { name: /^n1,/ }).click({ button: 'right' });
   await figure(page).getByRole('menuitem', { name: 'Crash', exact: true }).click();
@@ -235,11 +235,11 @@ test('a page can drive a figure in a frame with messages', async ({ page }) => {
     <script>window.messages = []; addEventListener('message', ({ data }) => messages.push(data));</script>`,
   );
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('.sentence')).toContainText('A client stores x=1.');
+  await expect(frame.locator('.sentence')).toContainText('A client stores x=1,');
   await page.evaluate(() =>
     document.querySelector('iframe')?.contentWindow?.postMessage({ raftPlayground: 'goTo', arguments: [6] }, '*'),
   );
-  await expect(frame.locator('.sentence')).toContainText('n3 stores y=8.');
+  await expect(frame.locator('.sentence')).toContainText('n3 appends y=8,');
   const readMessages = () => page.evaluate(() => window.messages);
   await expect.poll(readMessages).toContainEqual({ raftPlayground: 'height', detail: 360 });
   await expect
@@ -289,7 +289,7 @@ test('"Embed" gives the snippet for the scene on screen, and pictures', async ({
     ['PNG', 'partition-3.png'],
   ]) {
     await expect(dialog.getByLabel(name, { exact: true })).toHaveValue(
-      `![The network breaks. n1 and n2 are cut off.](${file})`,
+      `![The network splits, and n1 and n2 are cut off from the rest.](${file})`,
     );
     const waiting = page.waitForEvent('download');
     await dialog.getByRole('button', { name: `Save ${name}`, exact: true }).click();

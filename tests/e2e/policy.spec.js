@@ -32,7 +32,7 @@ test('an element works in a page with a strict policy', { tag: '@firefox' }, asy
   );
   await page.goto('/strict.html');
   const [figure, lab] = [page.locator('raft-playground').first(), page.locator('raft-playground').last()];
-  await expect(figure.locator('.sentence')).toContainText('A client stores x=1.');
+  await expect(figure.locator('.sentence')).toContainText('A client stores x=1,');
   await figure.getByRole('button', { name: 'Try it yourself' }).click();
   for (const name of ['Clients', 'Events']) await lab.getByRole('tab', { name }).click();
   await expect(lab.locator('.plot-swatch').first()).toHaveAttribute('style', /--swatch: var\(--plot-0\)/);

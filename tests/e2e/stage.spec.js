@@ -52,7 +52,7 @@ test(
     await expectAccessible(page);
 
     await page.keyboard.press('PageUp');
-    await expect(sentence(page)).toContainText('Five servers must agree.');
+    await expect(sentence(page)).toContainText('Five servers have to agree,');
     await page.keyboard.press('.');
     await expect(page.locator('.black-screen')).toBeVisible();
     await page.keyboard.press('.');

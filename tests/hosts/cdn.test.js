@@ -99,13 +99,13 @@ test('reveal.js', options, async () => {
   assert.equal(await page.locator('.fragment.visible').count(), 0, 'a key in the figure has turned the slides');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await figure.getByText('It leads term 3.').waitFor();
+  await figure.getByText('so it leads term 3.').waitFor();
   await page.keyboard.press('ArrowLeft');
-  await figure.getByText('n1 crashes and restarts.').waitFor();
+  await figure.getByText('n1 crashes and restarts as a follower.').waitFor();
 
   const print = await browser.open(`${url}?print-pdf`);
   await print.emulateMedia({ media: 'print' });
-  await print.getByText('n1 takes y=2.').waitFor();
+  await print.getByText('n1 appends y=2,').waitFor();
   assert.equal(await print.locator('.pdf-page').count(), 2);
 });
 

@@ -102,9 +102,9 @@ export class Browser {
  */
 export async function checkFigure(page) {
   const figure = page.locator('raft-playground');
-  await figure.getByText('n1 takes y=2. Only n2 gets a copy.').waitFor();
+  await figure.getByText('n1 appends y=2, but only n2 gets a copy.').waitFor();
   await figure.getByRole('button', { name: 'Next' }).press('Space');
-  await figure.getByText('n1 crashes and restarts.').waitFor();
+  await figure.getByText('n1 crashes and restarts as a follower.').waitFor();
 }
 
 /** The reader can change the cluster. This loads the simulation. @param {import('@playwright/test').Page} page */

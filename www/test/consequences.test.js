@@ -42,7 +42,7 @@ test('every scene of a shipped story ends in the state that its sentence describ
     .filter((file) => file.endsWith('.json'))
     .flatMap((file) => unpackRecording(JSON.parse(readFileSync(new URL(file, folder)))).scenes);
   assert.deepEqual(scenes.flatMap(contradictions), []);
-  const { frames } = scenes.find(({ sentence }) => sentence === 'n5 restarts. Only its own log holds y=3.');
+  const { frames } = scenes.find(({ sentence }) => sentence === 'n5 restarts, and only its own log holds y=3.');
   for (const sentence of ['n5 takes y=3, but crashes.', 'n5 leads.', 'All five hold y=2.', 'y=2 is committed.'])
     assert.equal(contradictions({ sentence, frames }).length, 1, sentence);
 });

@@ -125,7 +125,10 @@ test('a story that opens while another run is still recorded has all its scenes'
   await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));
-  assert.deepEqual([scenes.number, scenes.current.sentence], [2, 'A client stores x=1. The server says yes.']);
+  assert.deepEqual(
+    [scenes.number, scenes.current.sentence],
+    [2, 'A client stores x=1, and the server confirms the write.'],
+  );
 });
 
 test('a step waits for a scene that is on its way, and a key that is held down does not run ahead', async () => {
