@@ -14,7 +14,7 @@ use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shippe
 use crate::playground::settings::TomlString;
 use crate::scenario::{self, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
-use crate::story::lecture::{self, Lecture, Remark, Story, fold_name};
+use crate::story::lecture::{self, Lecture, LectureQuestion, Remark, Story, fold_name};
 use crate::types::{did_you_mean, excerpt};
 
 const MB: usize = 1 << 20;
@@ -45,7 +45,7 @@ pub(crate) struct Program {
     pub(crate) parts: Vec<Part>,
 }
 
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct Part {
     pub(crate) title: String,
     /// The shipped story whose translations fit.
@@ -53,6 +53,8 @@ pub(crate) struct Part {
     pub(crate) story: Option<String>,
     /// A scenario file. It names its format, so later versions play it under the same rules.
     pub(crate) text: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) questions: Vec<LectureQuestion>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -138,7 +140,7 @@ impl Definitions {
     fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, String> {
         let (kind, program) = match parsed {
             Parsed::Scenario(scenario) => {
-                let part = Part { title: scenario.title.clone(), story: None, text: canonical(&scenario) };
+                let part = Part { title: scenario.title.clone(), text: canonical(&scenario), ..Part::default() };
                 (Kind::Scenario, Program { title: scenario.title, parts: vec![part], ..Program::default() })
             }
             Parsed::Lecture(mut lecture) => {
@@ -156,8 +158,9 @@ impl Definitions {
 
     fn parts_of(&self, lecture: &mut Lecture) -> Result<Vec<Part>, Remark> {
         let mut parts = Vec::new();
-        for (part, number) in lecture.parts.iter().zip(1..) {
-            let wrong = |error: ScenarioError| (part.span.clone(), format!("Part {number} is wrong: {}", error.why));
+        for (part, number) in lecture.parts.iter_mut().zip(1..) {
+            let span = part.span.clone();
+            let wrong = |error: ScenarioError| (span.clone(), format!("Part {number} is wrong: {}", error.why));
             let (text, shipped_name) = match &part.story {
                 Story::Text(text) => (text.as_str(), None),
                 Story::Named(name) => self.scenario(name).map_err(|why| (part.span.clone(), why))?,
@@ -170,7 +173,12 @@ impl Definitions {
                 scenario = Scenario::parse(&scenario.to_string()).map_err(wrong)?;
             }
             let title = if part.title.is_empty() { &scenario.title } else { &part.title };
-            parts.push(Part { title: title.clone(), story, text: canonical(&scenario) });
+            parts.push(Part {
+                title: title.clone(),
+                story,
+                text: canonical(&scenario),
+                questions: part.questions.clone(),
+            });
         }
         Ok(parts)
     }
@@ -359,9 +367,16 @@ fn read_scenario(name: &str, text: &str, warnings: &mut Vec<String>) -> Result<S
     Ok(scenario)
 }
 
+impl Part {
+    /// The questions in a form without comments and layout; empty if there are none.
+    fn questions_text(&self) -> String {
+        self.questions.iter().map(|question| format!("question = {}\n", serde_json::json!(question))).collect()
+    }
+}
+
 impl Program {
     fn size(&self) -> usize {
-        let parts = self.parts.iter().map(|part| part.title.len() + part.text.len());
+        let parts = self.parts.iter().map(|part| part.title.len() + part.text.len() + part.questions_text().len());
         self.title.len() + self.subtitle.len() + self.end.len() + parts.sum::<usize>()
     }
 
@@ -370,8 +385,14 @@ impl Program {
         let canonical: String = match kind {
             Kind::Scenario => self.parts.iter().map(|part| part.text.as_str()).collect(),
             Kind::Lecture => {
-                let part =
-                    |part: &Part| format!("[[part]]\n{}{}", line("title", &part.title), line("text", &part.text));
+                let part = |part: &Part| {
+                    format!(
+                        "[[part]]\n{}{}{}",
+                        line("title", &part.title),
+                        line("text", &part.text),
+                        part.questions_text()
+                    )
+                };
                 let head = [line("title", &self.title), line("subtitle", &self.subtitle), line("end", &self.end)];
                 head.into_iter().chain(self.parts.iter().map(part)).collect()
             }

@@ -178,8 +178,7 @@ fn the_id_is_the_sha_256_of_the_canonical_form() {
 #[test]
 fn a_revision_that_an_older_version_has_printed_is_unchanged_and_keeps_its_id() {
     let text = "format = 2\nscript = 'crash n1'";
-    let program =
-        Program { parts: vec![Part { title: String::new(), story: None, text: text.into() }], ..Program::default() };
+    let program = Program { parts: vec![Part { text: text.into(), ..Part::default() }], ..Program::default() };
     let old = Revision { id: program.id(Kind::Scenario), kind: Kind::Scenario, text: text.into(), program };
     let old_id = old.id.clone();
     let mut definitions = Definitions([("x".to_string(), vec![Arc::new(old)])].into());

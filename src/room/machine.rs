@@ -92,8 +92,8 @@ pub(crate) struct Room {
     pub(super) lecture: Option<Show>,
     pub(super) class: Option<Show>,
     pub(super) picture: Option<Picture>,
-    /// The graded question after the scene on screen.
-    pub(super) question: Option<Value>,
+    /// The graded questions after the scene on screen.
+    pub(super) questions: Vec<Value>,
     /// How many connections each participant has.
     pub(super) online: BTreeMap<String, usize>,
 }
@@ -119,7 +119,7 @@ impl Room {
             lecture: saved.lecture.as_ref().map(Show::restore).transpose()?,
             class: saved.class.as_ref().map(Show::restore).transpose()?,
             picture: None,
-            question: None,
+            questions: Vec::new(),
             online: BTreeMap::new(),
         };
         room.draw()?;
@@ -203,7 +203,7 @@ impl Room {
             return Err("you have not joined this room".to_string());
         }
         match command {
-            Command::Answer { poll, choices } => self.saved.polls.answer(token, poll, &choices),
+            Command::Answer { poll, choices } => self.saved.polls.answer(token, poll, choices),
             Command::Write { key, value } => {
                 let class = self.class.as_ref().filter(|_| self.saved.takes_writes);
                 class
@@ -228,6 +228,7 @@ impl Room {
             Command::Return => self.return_to_lecture()?,
             Command::Step { step } => self.inject(&step)?,
             Command::Ask => self.ask()?,
+            Command::Again => self.saved.polls.vote_again()?,
             Command::Skip { node } => {
                 self.teams()?.skip(&node)?;
                 self.resolve_if_complete()?;

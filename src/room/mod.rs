@@ -28,7 +28,8 @@
 //!
 //! # What a class can do
 //!
-//! - In a **poll** it answers a question of the script. The run knows the right answer.
+//! - In a **poll** it answers a question of the script, whose answer the run knows, or one of the lecturer. It can vote
+//!   twice, with a discussion in between.
 //! - With **writes**, each participant puts a key into the cluster of the class, and waits for the answer.
 //! - In **teams** it plays the nodes. The room looks ahead in a copy of the run for the rules that the core reports, and
 //!   stops before a node has to decide. So there is no second implementation of Raft.
@@ -39,7 +40,7 @@
 //! | `machine.rs` | the state of a room, its participants, and who may give which command |
 //! | `moves.rs` | forwards, back, to another place, and on by itself |
 //! | `show.rs`, `picture.rs` | one run in scenes; the views of the scene on screen |
-//! | `poll.rs`, `writes.rs` | polls; the queue of the participants' writes |
+//! | `poll.rs`, `results.rs`, `writes.rs` | polls; their counts as a file; the queue of the participants' writes |
 //! | `teams.rs`, `decisions.rs` | seats and rounds; what a node knows and has to decide |
 //! | `requests.rs` | the simulated clients and their messages, for `steer` |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
@@ -54,6 +55,7 @@ mod picture;
 mod poll;
 mod pushes;
 mod requests;
+mod results;
 mod show;
 mod teams;
 mod wire;

@@ -6,6 +6,8 @@
 
 use std::time::Duration;
 
+use serde_json::{Value, json};
+
 use super::machine::{Entrance, Room, SavedRoom, Shown};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
@@ -81,11 +83,24 @@ impl Room {
         idle.map(|client| (client.id, client.answered + 1)).take(queued).collect()
     }
 
+    /// The question that is on screen, or that `ask` would open.
+    pub(super) fn question(&self) -> Option<&Value> {
+        self.questions.get(self.saved.polls.answered_after(self.saved.shown.id))
+    }
+
+    /// Those of the lecturer come first, because the answer to the script's question may be the next scene.
+    fn questions_after(&self, show: &Show) -> Vec<Value> {
+        let part = self.part().filter(|_| !show.is_changed()).map(|part| &self.saved.program.parts[part]);
+        let own = part.iter().flat_map(|part| &part.questions);
+        let due = own.filter(|question| question.after == show.scripted() || (question.after == 0 && show.is_over()));
+        due.map(|question| json!(question)).chain(show.question()).collect()
+    }
+
     pub(super) fn ask(&mut self) -> Result<(), String> {
-        match (&self.question, self.saved.polls.phase()) {
+        match (self.question().cloned(), self.saved.polls.phase()) {
             (Some(question), None | Some(Phase::Revealed)) => {
                 let title = self.part().map(|part| self.saved.program.parts[part].title.clone()).unwrap_or_default();
-                self.saved.polls.open(self.saved.shown.id, &title, question.clone())
+                self.saved.polls.open(self.saved.shown.id, &title, question)
             }
             (None, None) => Err("this scene has no question".to_string()),
             _ => self.next(),
@@ -104,10 +119,9 @@ impl Room {
                 !poll.is_now() && self.show().is_some_and(|show| !show.is_over())
             }
             Phase::Revealed => {
-                // The scene that has shown the answer can have a question of its own.
-                let has_next_question = poll.scene != self.saved.shown.id && self.question.is_some();
-                self.saved.polls.dismiss();
-                !has_next_question || self.saved.plays
+                // This scene can have another question, and so can the one that has shown the answer.
+                self.saved.polls.finish();
+                self.question().is_none() || self.saved.plays
             }
         };
         if goes_on { self.play() } else { Ok(()) }
@@ -283,7 +297,7 @@ impl Room {
             Picture::new(show.cluster(), last, from, to, topic)
         });
         self.picture = picture.transpose().map_err(|Refused(why)| why)?;
-        self.question = self.show().filter(|_| is_whole).and_then(Show::question);
+        self.questions = self.show().filter(|_| is_whole).map(|show| self.questions_after(show)).unwrap_or_default();
         Ok(())
     }
 }

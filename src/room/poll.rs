@@ -1,8 +1,9 @@
 //! Questions to the class, and the counts of their answers.
 //!
 //! A poll is open, then closed with its counts on screen, and then revealed with the solution. Participants see no counts
-//! while it is open, so nobody can follow the majority. Only the current poll knows who has answered what; of earlier
-//! ones, the room keeps just the counts.
+//! while it is open, so nobody can follow the majority. A second vote on the same question is a poll of its own, which
+//! remembers the result of the first. Only the current poll knows who has answered what; of earlier ones, the room keeps
+//! just the counts.
 
 use std::collections::BTreeMap;
 
@@ -10,8 +11,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::picture::without_nulls;
-use super::wire;
+use super::results::{Results, cell};
 pub(super) use super::wire::PollPhase as Phase;
+use super::wire::{self, Vote};
 
 /// The counts of all polls are a part of the file that each command saves, so their number needs a bound.
 const MAX_POLLS: usize = 500;
@@ -21,21 +23,27 @@ pub(super) struct Poll {
     id: u64,
     pub(super) phase: Phase,
     /// The ID of the scene after which it was asked.
-    pub(super) scene: u64,
+    scene: u64,
     /// The title of the part.
     part: String,
-    /// A `GradedQuestion` with its claims.
+    /// A `GradedQuestion` with its claims, or a `LectureQuestion`.
     graded: Value,
     /// The choices of each participant.
     answers: BTreeMap<String, Vec<String>>,
+    /// The first vote, if this is the second.
+    #[serde(default)]
+    first: Option<Vote>,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Polls {
     pub(super) current: Option<Poll>,
     count: usize,
-    /// The counts of all earlier polls, as lines of CSV.
-    results: String,
+    /// The ID of a scene, and how many of its questions have had their answers.
+    #[serde(default)]
+    finished: (u64, usize),
+    #[serde(flatten)]
+    results: Results,
 }
 
 /// What a poll needs of its question. The rest, such as the reasons, only passes through to the pages.
@@ -44,20 +52,22 @@ pub(super) struct Polls {
 struct Question {
     text: String,
     kind: String,
-    is_now: bool,
+    is_now: Option<bool>,
+    after: Option<usize>,
     choices: Vec<Choice>,
 }
 
 #[derive(Deserialize)]
 struct Choice {
     id: String,
+    label: Option<String>,
     is_right: bool,
 }
 
 impl Question {
     /// Such a question takes exactly one choice. Any other takes several, or none.
-    fn is_yes_or_no(&self) -> bool {
-        self.kind == "yes-no"
+    fn takes_one(&self) -> bool {
+        self.kind == "yes-no" || self.kind == "one"
     }
 }
 
@@ -68,7 +78,7 @@ impl Poll {
 
     /// Whether the scene on screen has the answer, and not the next one.
     pub(super) fn is_now(&self) -> bool {
-        self.question().is_now
+        self.question().is_now != Some(false)
     }
 
     pub(super) fn answer_of(&self, token: &str) -> Option<&Vec<String>> {
@@ -79,61 +89,106 @@ impl Poll {
         self.answers.len()
     }
 
-    pub(super) fn counts(&self) -> Vec<usize> {
-        let count = |choice: &Choice| self.answers.values().flatten().filter(|chosen| **chosen == choice.id).count();
-        self.question().choices.iter().map(count).collect()
+    /// The result of this vote so far.
+    fn vote(&self) -> Vote {
+        let choices = self.question().choices;
+        let count =
+            |is_counted: &dyn Fn(&Vec<String>) -> bool| self.answers.values().filter(|it| is_counted(it)).count();
+        Vote {
+            counts: choices.iter().map(|choice| count(&|chosen| chosen.contains(&choice.id))).collect(),
+            none: count(&Vec::is_empty),
+            answered: self.answered(),
+            right: Some(count(&|chosen| choices.iter().all(|choice| choice.is_right == chosen.contains(&choice.id)))),
+        }
     }
 
-    /// How many have answered that no choice is right.
-    fn count_none(&self) -> usize {
-        self.answers.values().filter(|chosen| chosen.is_empty()).count()
+    /// 1, or 2 after a discussion.
+    fn vote_number(&self) -> usize {
+        1 + usize::from(self.first.is_some())
     }
 
-    /// What everybody may know.
+    /// What the presenter may know.
+    pub(super) fn votes(&self) -> Vec<Vote> {
+        self.first.iter().cloned().chain([self.vote()]).collect()
+    }
+
+    /// What everybody may know. During the second vote, that does not include the result of the first.
     pub(super) fn public(&self) -> wire::Poll {
-        let (Question { text, kind, choices, .. }, is_counted) = (self.question(), self.phase != Phase::Open);
+        let Question { text, kind, choices, after, .. } = self.question();
         wire::Poll {
             id: self.id,
             phase: self.phase,
             text,
             kind,
+            labels: choices.iter().map(|choice| choice.label.clone()).collect(),
             choices: choices.into_iter().map(|choice| choice.id).collect(),
-            counts: is_counted.then(|| self.counts()),
-            none: is_counted.then(|| self.count_none()),
-            answered: is_counted.then(|| self.answered()),
+            covers_figure: after == Some(0),
+            vote: self.vote_number(),
+            votes: match self.phase {
+                Phase::Open => Vec::new(),
+                Phase::Closed => self.votes().into_iter().map(|vote| Vote { right: None, ..vote }).collect(),
+                Phase::Revealed => self.votes(),
+            },
             graded: (self.phase == Phase::Revealed).then(|| without_nulls(self.graded.clone())),
         }
     }
 
     /// Its lines of CSV: one for each choice, and one for those who chose nothing.
-    fn rows(&self, number: usize) -> String {
-        let question = self.question();
-        let (part, text) = (cell(&self.part), cell(&question.text));
-        let row = |(Choice { id, is_right }, count): (&Choice, usize)| {
-            format!("{number},{part},{text},{id},{is_right},{count},{}\r\n", self.answered())
+    fn rows(&self) -> String {
+        let (question, Vote { counts, none, answered, right }) = (self.question(), self.vote());
+        let start = format!("{},{},{}", self.id, cell(&self.part), cell(&question.text));
+        let end = format!("{answered},{},{}", self.vote_number(), right.unwrap_or(0));
+        let row = |(Choice { id, label, is_right }, count): (&Choice, usize)| {
+            let choice = label.as_ref().map_or(id.clone(), |label| cell(&format!("{id}) {label}")));
+            format!("{start},{choice},{is_right},{count},{end}\r\n")
         };
-        let none = Choice { id: "none".to_string(), is_right: question.choices.iter().all(|choice| !choice.is_right) };
-        let none = (!question.is_yes_or_no()).then_some((&none, self.count_none()));
-        question.choices.iter().zip(self.counts()).chain(none).map(row).collect()
+        let is_right = question.choices.iter().all(|choice| !choice.is_right);
+        let nothing = Choice { id: "none".to_string(), label: None, is_right };
+        question
+            .choices
+            .iter()
+            .zip(counts)
+            .chain((!question.takes_one()).then_some((&nothing, none)))
+            .map(row)
+            .collect()
     }
-}
-
-/// A text as a field of CSV, which no spreadsheet takes for a formula.
-fn cell(text: &str) -> String {
-    let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-    format!("\"{guard}{}\"", text.replace('"', "\"\"").replace(char::is_control, " "))
 }
 
 impl Polls {
     pub(super) fn open(&mut self, scene: u64, part: &str, graded: Value) -> Result<(), String> {
+        let (part, answers) = (part.to_string(), BTreeMap::new());
+        self.start(Poll { id: 0, phase: Phase::Open, scene, part, graded, answers, first: None })
+    }
+
+    /// Everybody votes afresh, so an answer that nobody repeats does not count twice.
+    pub(super) fn vote_again(&mut self) -> Result<(), String> {
+        let poll = self.current.as_ref().filter(|poll| poll.phase != Phase::Revealed && poll.first.is_none());
+        let poll = poll.ok_or("a second vote can only follow a first one, before its answer is shown")?;
+        self.start(Poll { phase: Phase::Open, answers: BTreeMap::new(), first: Some(poll.vote()), ..poll.clone() })
+    }
+
+    /// Gives a poll its ID, and puts it on the screens.
+    fn start(&mut self, poll: Poll) -> Result<(), String> {
         if self.count >= MAX_POLLS {
             return Err(format!("this room has had its {MAX_POLLS} polls: start a new room"));
         }
         self.dismiss();
         self.count += 1;
-        let (id, part) = (self.count as u64, part.to_string());
-        self.current = Some(Poll { id, phase: Phase::Open, scene, part, graded, answers: BTreeMap::new() });
+        self.current = Some(Poll { id: self.count as u64, ..poll });
         Ok(())
+    }
+
+    /// How many questions after this scene have had their answers.
+    pub(super) fn answered_after(&self, scene: u64) -> usize {
+        if self.finished.0 == scene { self.finished.1 } else { 0 }
+    }
+
+    /// Dismisses the poll, and makes way for the next question of its scene.
+    pub(super) fn finish(&mut self) {
+        if let Some(&Poll { scene, .. }) = self.current.as_ref() {
+            self.finished = (scene, self.answered_after(scene) + 1);
+        }
+        self.dismiss();
     }
 
     pub(super) fn phase(&self) -> Option<Phase> {
@@ -142,7 +197,7 @@ impl Polls {
 
     /// Takes the poll off the screens, and keeps its counts.
     pub(super) fn dismiss(&mut self) {
-        self.results.extend(self.current.take().map(|poll| poll.rows(self.count)));
+        self.results.rows.extend(self.current.take().map(|poll| poll.rows()));
     }
 
     /// Opens a closed poll again, and dismisses any other. Returns whether there was one.
@@ -155,17 +210,21 @@ impl Polls {
         true
     }
 
-    pub(super) fn answer(&mut self, token: &str, id: u64, choices: &[String]) -> Result<(), String> {
+    pub(super) fn answer(&mut self, token: &str, id: u64, choices: Option<Vec<String>>) -> Result<(), String> {
         let poll = self.current.as_mut().filter(|poll| poll.id == id && poll.phase == Phase::Open);
         let poll = poll.ok_or("this question is closed")?;
+        let Some(choices) = choices else {
+            poll.answers.remove(token);
+            return Ok(());
+        };
         let question = poll.question();
         let known = question.choices.iter().map(|choice| choice.id.clone());
         let chosen: Vec<String> = known.filter(|id| choices.contains(id)).collect();
         if chosen.len() != choices.len() {
             return Err("this is no answer to the question: expected some of its choices, each once".to_string());
         }
-        if question.is_yes_or_no() && chosen.len() != 1 {
-            return Err("this is no answer to the question: expected either yes or no".to_string());
+        if question.takes_one() && chosen.len() != 1 {
+            return Err("this is no answer to the question: expected exactly one of its choices".to_string());
         }
         poll.answers.insert(token.to_string(), chosen);
         Ok(())
@@ -173,7 +232,6 @@ impl Polls {
 
     /// The counts of all polls as CSV.
     pub(super) fn results(&self) -> String {
-        let current = self.current.as_ref().map(|poll| poll.rows(self.count)).unwrap_or_default();
-        format!("poll,part,question,choice,is_right,count,answered\r\n{}{current}", self.results)
+        self.results.file(&self.current.as_ref().map(Poll::rows).unwrap_or_default())
     }
 }

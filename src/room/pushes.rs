@@ -7,7 +7,7 @@
 use super::definitions::Program;
 use super::machine::{Room, SavedRoom};
 use super::picture::without_nulls;
-use super::poll::{Phase, Poll};
+use super::poll::Poll;
 use super::requests;
 use super::show::{Scene, Show, count_scenes, outline};
 use super::teams::Teams;
@@ -105,7 +105,7 @@ impl Room {
             total: self.part().filter(|_| !saved.is_class).and_then(|part| count_scenes(&self.scenarios[part])),
             scene: self.scene_id(),
             is_changed: self.can_return(),
-            has_question: self.question.is_some() && !self.is_stopped(),
+            has_question: self.question().is_some() && !self.is_stopped(),
             poll: saved.polls.current.as_ref().map(Poll::public),
             round: saved.teams.as_ref().and_then(Teams::round),
             steps: self.steps(),
@@ -137,8 +137,8 @@ impl Room {
         Notes {
             notes: self.show().map(|show| show.scene().notes.clone()).unwrap_or_default(),
             next: next.cloned(),
-            question: self.question.clone().map(without_nulls),
-            counts: self.saved.polls.current.as_ref().filter(|poll| poll.phase == Phase::Open).map(Poll::counts),
+            question: self.question().cloned().map(without_nulls),
+            votes: self.saved.polls.current.as_ref().map(Poll::votes).unwrap_or_default(),
         }
     }
 

@@ -616,6 +616,18 @@ export interface LeaderPeriod {
   until?: Time;
 }
 
+/** A choice of a lecture's question. */
+export interface LectureChoice {
+  /** Its letter. */
+  id: string;
+  /** Its words. */
+  label: string;
+  /** Whether the class should choose it. */
+  is_right: boolean;
+  /** Why; can be empty. */
+  reason: string;
+}
+
 /** The keys of a lecture file. */
 export interface LectureFile {
   /** The title. */
@@ -642,6 +654,22 @@ export interface LectureFilePart {
   say: Record<string, string>;
   /** Notes for the presenter in place of those of the scenario, by scene. */
   note: Record<string, string>;
+  /** The questions of the lecturer. */
+  question?: Array<LectureQuestion>;
+}
+
+/** A question of a lecture. A master stores this. */
+export interface LectureQuestion {
+  /** The question. */
+  text: string;
+  /** Whether one choice is right, or several. */
+  kind: 'one' | 'several';
+  /** All choices in their order. */
+  choices: Array<LectureChoice>;
+  /** The ID of the scene that it follows; empty for the end of its part. */
+  scene: string;
+  /** The place of that scene among those that are shown, from 1; or 0 for the end. */
+  after: number;
 }
 
 /** How often one kind of event may happen. A form shows a number field for each. */

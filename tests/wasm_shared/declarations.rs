@@ -234,7 +234,8 @@ fn check_stories(declarations: &mut Declarations) {
                  at 2s cut n1->n2\npartition n1 | n2 n3\nput c1 a x\n'''";
     let outline = read_outline(story).unwrap_or_else(|_| panic!("read_outline() failed"));
     declarations.check(&outline.into(), "Outline", "read_outline()");
-    let text = "title = 'Talk'\n[[part]]\nscenario = 'election'\nskip = [2]\nsay = { 1 = 'Hello.' }";
+    let text = "title = 'Talk'\n[[part]]\nscenario = 'election'\nskip = [2]\nsay = { 1 = 'Hello.' }\n\
+        question = { text = 'Who?', choices = ['n1', 'n2'], right = 'A' }";
     let lecture = prepare_lecture(text, vec![story.into()]).unwrap_or_else(|_| panic!("prepare_lecture() failed"));
     declarations.check(&lecture.into(), "PreparedLecture", "prepare_lecture()");
     let cluster = playground("{ protocol: 'raft', seed: 1 }");

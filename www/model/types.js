@@ -70,6 +70,18 @@
 /** @typedef {import('../../src/wasm/wasm.js').AnswerClaim} AnswerClaim */
 /** What a translation needs of a claim. @typedef {Pick<AnswerClaim, 'kind' | 'values' | 'experiment'>} BareClaim */
 /** `claims` has those of the reason of each choice. @typedef {import('../../src/wasm/wasm.js').GradedQuestion & { claims?: BareClaim[][] }} GradedQuestion */
+/** @typedef {import('../../src/wasm/wasm.js').LectureQuestion} LectureQuestion */
+/**
+ * What a class can be asked: the question of a story, or one of the lecturer, whose choices have labels.
+ *
+ * @typedef {object} Question
+ * @property {string} text
+ * @property {GradedQuestion['kind'] | LectureQuestion['kind']} kind
+ * @property {boolean} [is_now] false if the next scene shows the answer
+ * @property {(GradedQuestion['choices'][number] & { label?: string })[]} choices
+ * @property {GradedQuestion['claims']} [claims]
+ * @property {number} [after] only of the lecturer's own: the scene that it follows, or 0 for the end of its part
+ */
 /** @typedef {import('../../src/wasm/wasm.js').GoalCard} GoalCard */
 /** @typedef {import('../../src/wasm/wasm.js').ChainLink} ChainLink */
 /** @typedef {import('../../src/wasm/wasm.js').Metrics} Metrics */

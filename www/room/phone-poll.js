@@ -13,7 +13,7 @@ export class PhonePoll {
   #onChange;
   /** @type {number | undefined} */
   #id;
-  /** What the user has chosen, until the master has confirmed it. @type {string[] | undefined} */
+  /** What the user has chosen, until the master has confirmed it. @type {{ choices?: string[] } | undefined} */
   #wanted;
   #isSending = false;
   #refusal = '';
@@ -32,14 +32,18 @@ export class PhonePoll {
 
   /** Once the poll is closed, only what has arrived counts. @returns {string[] | undefined} */
   get chosen() {
-    return (this.#poll?.phase === 'open' ? this.#wanted : undefined) ?? this.#master.you?.answer;
+    return this.#poll?.phase === 'open' && this.#wanted ? this.#wanted.choices : this.#master.you?.answer;
+  }
+
+  get #takesOne() {
+    return this.#poll?.kind === 'yes-no' || this.#poll?.kind === 'one';
   }
 
   get #quiz() {
     if (!this.#poll) return undefined;
     const { graded, kind, text, choices } = this.#poll;
     const unknown = choices.map((id) => ({ id, is_right: false, reason: '' }));
-    const quiz = new Quiz(graded ?? { kind, text, is_now: true, choices: unknown });
+    const quiz = new Quiz(graded ?? { kind, text, choices: unknown });
     for (const id of this.chosen ?? []) quiz.toggle(id);
     if (graded) quiz.check();
     quiz.toggle(this.#explained);
@@ -57,14 +61,14 @@ export class PhonePoll {
     if (poll?.phase === 'open' && this.#wanted && this.#master.isOnline && !this.#isSending) this.#send(this.#wanted);
   }
 
-  /** @param {string[]} choices */
-  async #send(choices) {
+  /** @param {{ choices?: string[] }} wanted */
+  async #send(wanted) {
     this.#isSending = true;
     try {
-      await this.#master.send({ do: 'answer', poll: this.#id, choices });
-      if (this.#wanted === choices) this.#wanted = undefined;
+      await this.#master.send({ do: 'answer', poll: this.#id, ...wanted });
+      if (this.#wanted === wanted) this.#wanted = undefined;
     } catch (error) {
-      if (!(error instanceof Disconnected) && this.#poll?.phase === 'open' && this.#wanted === choices)
+      if (!(error instanceof Disconnected) && this.#poll?.phase === 'open' && this.#wanted === wanted)
         [this.#wanted, this.#refusal] = [undefined, errorMessage(error)];
     }
     this.#isSending = false;
@@ -73,14 +77,16 @@ export class PhonePoll {
 
   /** Chooses something or takes it back; after the poll, asks for its reason. @param {string} [id] without one: nothing */
   choose(id) {
-    const { phase, kind, choices = [] } = this.#poll ?? {};
+    const { phase, choices = [] } = this.#poll ?? {};
     /** @type {string[]} */
     const chosen = this.chosen ?? [];
     if (id !== undefined && !choices.includes(id)) return;
     if (phase === 'revealed') this.#explained = id ?? '';
     if (phase === 'open') {
-      const keeps = (/** @type {string} */ each) => kind !== 'yes-no' && chosen.includes(each);
-      this.#wanted = id === undefined ? [] : choices.filter((each) => keeps(each) !== (each === id));
+      const keeps = (/** @type {string} */ each) => !this.#takesOne && chosen.includes(each);
+      const left = id === undefined ? [] : choices.filter((each) => keeps(each) !== (each === id));
+      // Who takes back the last choice, as a double tap does, has not answered "None".
+      this.#wanted = id === undefined || left.length > 0 ? { choices: left } : {};
       this.#refusal = '';
     }
     this.#onChange();
@@ -94,14 +100,15 @@ export class PhonePoll {
   /** What has become of the user's answer, and whether that is good. @param {Language} language @returns {[string, '' | 'ok' | 'failed']} */
   status(language) {
     const texts = phoneTexts(language.tag).poll;
-    const { phase, kind } = this.#poll ?? {};
+    const { phase, vote } = this.#poll ?? {};
     const answer = this.#master.you?.answer;
     if (phase === 'open') {
       if (this.#refusal) return [texts.refused(this.#refusal), 'failed'];
       if (this.#wanted) return this.#master.isOnline ? [texts.sending, ''] : [texts.waiting, 'failed'];
-      return answer ? [texts.arrived, 'ok'] : [kind === 'yes-no' ? texts.chooseOne : texts.chooseAll, ''];
+      const how = this.#takesOne ? texts.chooseOne : texts.chooseAll;
+      return answer ? [texts.arrived, 'ok'] : [vote === 2 ? `${texts.discuss} ${how}` : how, ''];
     }
-    const isLate = this.#wanted !== undefined && JSON.stringify(this.#wanted) !== JSON.stringify(answer);
+    const isLate = this.#wanted !== undefined && JSON.stringify(this.#wanted.choices) !== JSON.stringify(answer);
     if (isLate && (phase === 'closed' || !answer)) return [answer ? texts.changeLate : texts.late, 'failed'];
     if (!answer) return [texts.noAnswer, ''];
     if (phase === 'closed') return [texts.closed, ''];
@@ -114,22 +121,22 @@ export class PhonePoll {
     if (!poll || !quiz) return nothing;
     const [texts, words] = [phoneTexts(language.tag).poll, language.texts.quiz];
     const [status, mood] = this.status(language);
+    const result = poll.votes.at(-1);
     const share = (/** @type {number | undefined} */ count) =>
-      count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, poll.answered)}</small>`;
+      count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, result?.answered)}</small>`;
     const button = (/** @type {{ id: string, is_right: boolean }} */ choice, /** @type {number} */ at) => {
-      const tick = quiz.tickOf(choice);
+      const [tick, label] = [quiz.tickOf(choice), poll.labels?.[at]];
+      const name = label ? `${choice.id}) ${label}` : choiceLabel(choice.id, words);
       return html`<button
         type="button"
-        class=${tick}
+        class=${label ? `${tick} worded` : tick}
         aria-pressed=${chosen?.includes(choice.id) ?? false}
         aria-disabled=${poll.phase === 'closed'}
         aria-description=${poll.graded && tick !== 'open' ? words[/** @type {'right'} */ (tick)] : nothing}
         @click=${() => this.choose(choice.id)}
       >
-        <b
-          >${choiceLabel(choice.id, words)}${poll.graded ? html`<span aria-hidden="true"> ${SIGNS[tick]}</span>` : nothing}</b
-        >
-        ${share(poll.counts?.[at])}
+        <b>${name}${poll.graded ? html`<span aria-hidden="true"> ${SIGNS[tick]}</span>` : nothing}</b>
+        ${share(result?.counts[at])}
       </button>`;
     };
     const isNone = chosen?.length === 0;
@@ -140,12 +147,12 @@ export class PhonePoll {
       aria-disabled=${poll.phase !== 'open'}
       @click=${() => this.choose()}
     >
-      <b>${texts.none}</b> ${share(poll.none)}
+      <b>${texts.none}</b> ${share(result?.none)}
     </button>`;
     return html`<section class="phone-panel phone-poll">
-      <h2 id="question">${language.translate(poll.text)}</h2>
+      <h2 id="question">${poll.labels ? poll.text : language.translate(poll.text)}</h2>
       <div class="phone-choices" role="group" aria-labelledby="question">
-        ${quiz.question.choices.map(button)} ${poll.kind === 'yes-no' ? nothing : none}
+        ${quiz.question.choices.map(button)} ${this.#takesOne ? nothing : none}
       </div>
       <p role="status"><b class=${mood}>${status}</b> ${poll.graded ? quiz.reason(language) : nothing}</p>
     </section>`;

@@ -130,6 +130,8 @@ function coverTemplate() {
 /** @param {Room | undefined} room */
 function titleOf(room) {
   if (room?.state === 'stopped' || !room || ['title', 'end'].includes(room.place)) return 'Raft Playground';
+  // A title can give the answer away.
+  if (room.poll && !room.poll.graded) return 'Raft Playground';
   return room.place === 'class' ? roomTexts().class : language.translate(room.parts[room.part].title);
 }
 
@@ -153,7 +155,7 @@ function update() {
   const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
   const canWrite = isActive && room.writes && !room.poll && !master?.you?.team?.question;
   const other = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
-  figure.hidden = covering !== undefined || !master?.scene;
+  figure.hidden = covering !== undefined || !master?.scene || Boolean(room?.poll?.coversFigure);
   figure.classList.toggle('asks', room?.poll !== undefined && room.poll.phase !== 'revealed');
   stage.show(master?.scene, room, { look: write?.look(language) });
   stage.setTicks(poll?.ticks);

@@ -2,7 +2,7 @@
 // is made from the Rust types by
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
-import type { GradedQuestion, View } from '../model/types.js';
+import type { Question, View } from '../model/types.js';
 import type { Narration } from '../model/types.js';
 
 /** The result of `apply`. The counts are those of the names of the files. */
@@ -54,7 +54,7 @@ export interface ClientSummary {
 /** What a client can ask for. `src/room/wire/commands.rs` says what each command does, and who may give it. */
 export type Command =
   | { do: 'ping' }
-  | { do: 'answer'; poll: number; choices: Array<string> }
+  | { do: 'answer'; poll: number; choices?: Array<string> }
   | { do: 'write'; key: string; value: string }
   | { do: 'decide'; round: number; yes: boolean }
   | { do: 'next' }
@@ -64,6 +64,7 @@ export type Command =
   | { do: 'return' }
   | { do: 'step'; step: string }
   | { do: 'ask' }
+  | { do: 'again' }
   | { do: 'skip'; node: string }
   | { do: 'set'; plays?: boolean; writes?: boolean; teams?: boolean; admits?: boolean }
   | { do: 'results' }
@@ -149,9 +150,9 @@ export interface Notes {
   notes: Array<string>;
   /** The sentence of the next scene, or the title of the next part. */
   next?: string;
-  question?: GradedQuestion;
-  /** Of the open poll. */
-  counts?: Array<number>;
+  question?: Question;
+  /** Of the current poll, also while it is open. */
+  votes: Array<Vote>;
 }
 
 /** The votes of a team, beside what Raft does. */
@@ -189,16 +190,18 @@ export interface Poll {
   id: number;
   phase: PollPhase;
   text: string;
-  kind: GradedQuestion['kind'];
+  kind: Question['kind'];
   choices: Array<string>;
-  /** Once it is closed: for each choice, how many chose it. */
-  counts?: Array<number>;
-  /** Once it is closed: how many chose nothing. */
-  none?: number;
-  /** Once it is closed: how many answered. */
-  answered?: number;
+  /** The words of the choices, if the question is the lecturer's own. */
+  labels?: Array<string>;
+  /** Whether it is the lecturer's own and names no scene, so that the figure has nothing to do with it. */
+  coversFigure: boolean;
+  /** 1, or 2 after a discussion. */
+  vote: number;
+  /** Once it is closed: the result of each vote. */
+  votes: Array<Vote>;
   /** Once it is revealed, with the claims for translations. */
-  graded?: GradedQuestion;
+  graded?: Question;
 }
 
 /** A poll takes answers, then shows their counts, and then the solution. The master stores this. */
@@ -437,6 +440,17 @@ export interface Team {
 export interface TeamTally {
   size: number;
   decided: number;
+}
+
+/** What a class has answered. The master stores this. */
+export interface Vote {
+  /** For each choice, how many chose it. */
+  counts: Array<number>;
+  /** How many chose nothing. */
+  none: number;
+  answered: number;
+  /** How many chose all right choices and no other. The class learns this only with the solution. */
+  right?: number;
 }
 
 /** A put of a participant, on its way from the queue through the cluster of the class. */

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { ENGLISH } from '../texts/languages.js';
 import { pageNames } from '../texts/names.js';
 
-/** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
+/** @typedef {import('../model/types.js').Question} Question */
 /** @typedef {import('../texts/languages.js').Language} Language */
 /** @typedef {import('../stage/shapes.js').Tick} Tick */
 
@@ -14,9 +14,11 @@ export const SIGNS = { open: '', chosen: '•', right: '✓', wrong: '✗', miss
 /** What a choice is called. @param {string} id @param {{ yes: string, no: string }} words */
 export const choiceLabel = (id, { yes, no }) => ({ yes, no })[id] ?? id;
 
-/** Why a choice is right or wrong. @param {GradedQuestion} question @param {number} at its place among the choices @param {Language['translate']} translate */
+/** Why a choice is right or wrong. A lecturer's own words stay as they are. @param {Question} question @param {number} at its place among the choices @param {Language['translate']} translate */
 export const reasonFor = ({ choices, claims }, at, translate) =>
-  pageNames(translate(choices[at]?.reason ?? '', claims?.[at]), { ...ENGLISH, translate });
+  choices[at]?.label
+    ? choices[at].reason
+    : pageNames(translate(choices[at]?.reason ?? '', claims?.[at]), { ...ENGLISH, translate });
 
 export class Quiz {
   #chosen = new Set();
@@ -24,7 +26,7 @@ export class Quiz {
   /** The choice whose reason is visible. */
   #explained = '';
 
-  /** @param {GradedQuestion} question */
+  /** @param {Question} question */
   constructor(question) {
     this.question = question;
   }

@@ -41,6 +41,31 @@ test('quick taps become one more answer, which has arrived only when the master 
   );
 });
 
+test('a double tap leaves no answer, and not the answer "None"', async (t) => {
+  const { page, poll, confirm, status } = openPoll(t);
+  for (const id of ['n3', 'n3']) poll.choose(id);
+  await confirm();
+  assert.equal(poll.chosen, undefined);
+  await confirm();
+  assert.deepEqual(
+    page.socket.sent.map(({ choices }) => choices),
+    [['n3'], undefined],
+  );
+  assert.equal(status(), 'Tap all that apply.');
+});
+
+test('a second vote begins afresh, and a question with one right choice takes one', (t) => {
+  const own = { kind: 'one', choices: ['A', 'B'] };
+  const { page, poll, status } = openPoll(t, own);
+  for (const id of ['A', 'B']) poll.choose(id);
+  assert.deepEqual(poll.chosen, ['B']);
+  page.socket.push(room({ ...own, id: 2, vote: 2 }));
+  assert.deepEqual(
+    [poll.chosen, status()],
+    [undefined, 'Discuss it with your neighbors, then vote again. Tap your answer.'],
+  );
+});
+
 test('yes takes the place of no, and a second tap keeps it', (t) => {
   const { poll } = openPoll(t, { kind: 'yes-no', choices: ['yes', 'no'] });
   for (const id of ['no', 'yes', 'yes']) poll.choose(id);

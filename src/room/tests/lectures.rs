@@ -16,7 +16,7 @@ ask "+Does n2 lead?" now leader n2
 say "Three."
 '''"#;
 
-fn answer(room: &mut Room, token: &str, choices: &[&str]) -> Result<Value, String> {
+pub(super) fn answer(room: &mut Room, token: &str, choices: &[&str]) -> Result<Value, String> {
     let poll = room.public()["poll"]["id"].clone();
     send(room, Sender::Participant(token), json!({ "do": "answer", "poll": poll, "choices": choices }))
 }
@@ -200,14 +200,15 @@ fn a_poll_shows_counts_after_closing_and_the_answer_at_the_reveal() {
         assert!(answer(&mut room, "a", wrong).is_err());
     }
     assert_eq!((&room.you("a")["answer"], &room.tally()["answered"]), (&json!(["n1", "n2"]), &json!(3)));
-    assert_eq!(room.notes()["counts"], json!([2, 1, 0]));
-    let open = json!({ "id": 1, "phase": "open", "text": "Who will vote for n1?", "kind": "nodes", "choices": ["n1", "n2", "n3"] });
+    assert_eq!(room.notes()["votes"][0]["counts"], json!([2, 1, 0]));
+    let open = json!({ "id": 1, "phase": "open", "text": "Who will vote for n1?", "kind": "nodes", "choices": ["n1", "n2", "n3"],
+        "vote": 1, "votes": [], "coversFigure": false });
     assert_eq!(room.public()["poll"], open);
 
     press(&mut room, "next");
-    assert_eq!((&room.public()["poll"]["counts"], room.public()["poll"].get("graded")), (&json!([2, 1, 0]), None));
-    assert_eq!(room.public()["poll"]["none"], 1);
-    assert!(press(&mut room, "results").as_str().is_some_and(|csv| csv.ends_with(",none,false,1,3\r\n")));
+    let votes = json!([{ "counts": [2, 1, 0], "none": 1, "answered": 3 }]);
+    assert_eq!((&room.public()["poll"]["votes"], room.public()["poll"].get("graded")), (&votes, None));
+    assert!(press(&mut room, "results").as_str().is_some_and(|csv| csv.ends_with(",none,false,1,3,1,1\r\n")));
     assert_eq!(answer(&mut room, "c", &["n1"]), Err("this question is closed".into()));
     assert_eq!(scene(&room)["sentence"], "One.");
     press(&mut room, "back");
@@ -249,9 +250,10 @@ fn asking_again_makes_a_new_poll_and_the_results_keep_both() {
         assert_eq!(scene(&room)["sentence"], "Two.", "the question is about this scene");
     }
     let texts = r#""'=Part, ""one""","'+Does n2 lead?""#;
-    let rows = ["1,#,yes,false,1,1", "1,#,no,true,0,1", "2,#,yes,false,0,1", "2,#,no,true,1,1"];
+    let rows = ["1,#,yes,false,1,1,1,0", "1,#,no,true,0,1,1,0", "2,#,yes,false,0,1,1,1", "2,#,no,true,1,1,1,1"];
     let rows = rows.map(|row| row.replace('#', texts) + "\r\n").concat();
-    assert_eq!(press(&mut room, "results"), format!("poll,part,question,choice,is_right,count,answered\r\n{rows}"));
+    let header = "\u{feff}poll,part,question,choice,is_right,count,answered,vote,wholly_right";
+    assert_eq!(press(&mut room, "results"), format!("{header}\r\n{rows}"));
 }
 
 #[test]
@@ -259,9 +261,10 @@ fn only_the_presenter_steers() {
     let mut room = playing(ASKS);
     room.join("a").expect("the room admits");
     let version = room.version();
-    for name in
-        ["next", "back", "open", "class", "return", "step", "ask", "skip", "set", "results", "messages", "stop", "runs"]
-    {
+    for name in [
+        "next", "back", "open", "class", "return", "step", "ask", "again", "skip", "set", "results", "messages",
+        "stop", "runs",
+    ] {
         let command = json!({ "do": name, "part": 0, "step": "crash n1", "node": "n1", "client": "c1", "request": 1 });
         for sender in [Sender::Participant("a"), Sender::Screen] {
             assert!(send(&mut room, sender, command.clone()).is_err_and(|why| why.contains("presenter")), "{name}");

@@ -2,6 +2,7 @@
 
 mod class;
 mod lectures;
+mod polls;
 mod restarts;
 mod stored_lectures;
 
@@ -50,7 +51,7 @@ fn shipped(name: &str) -> Room {
 
 /// A room at the first scene of a scenario.
 fn playing(text: &str) -> Room {
-    let part = Part { title: "=Part, \"one\"".into(), story: None, text: text.into() };
+    let part = Part { title: "=Part, \"one\"".into(), text: text.into(), ..Part::default() };
     let mut room = Room::new("KQ7M", "", Program { parts: vec![part], ..Program::default() }).expect("a room");
     press(&mut room, "next");
     room

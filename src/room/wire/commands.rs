@@ -35,8 +35,12 @@ pub(crate) enum Command {
     Ping,
 
     // Of a participant.
-    /// Replaces an earlier answer of this participant, as long as the poll is open.
-    Answer { poll: u64, choices: Vec<String> },
+    /// Replaces an earlier answer of this participant, as long as the poll is open. Without `choices`, it withdraws that.
+    Answer {
+        poll: u64,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        choices: Option<Vec<String>>,
+    },
     /// Queues a put for the cluster of the class.
     Write { key: String, value: String },
     /// Answers the question of the participant's team.
@@ -58,6 +62,8 @@ pub(crate) enum Command {
     Step { step: String },
     /// Opens the question of this scene; then as `Next`.
     Ask,
+    /// Ends the first vote on a question, and opens the second.
+    Again,
     /// Lets a round end without the team of this node.
     Skip { node: String },
     /// Changes these switches of the room.

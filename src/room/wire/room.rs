@@ -122,26 +122,41 @@ pub(crate) struct InjectedStep {
 /// What everybody may know of a question to the class.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct Poll {
     pub id: u64,
     pub phase: PollPhase,
     pub text: String,
-    #[cfg_attr(test, ts(type = "GradedQuestion['kind']"))]
+    #[cfg_attr(test, ts(type = "Question['kind']"))]
     pub kind: String,
     pub choices: Vec<String>,
-    /// Once it is closed: for each choice, how many chose it.
+    /// The words of the choices, if the question is the lecturer's own.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub counts: Option<Vec<usize>>,
-    /// Once it is closed: how many chose nothing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub none: Option<usize>,
-    /// Once it is closed: how many answered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub answered: Option<usize>,
+    pub labels: Option<Vec<String>>,
+    /// Whether it is the lecturer's own and names no scene, so that the figure has nothing to do with it.
+    pub covers_figure: bool,
+    /// 1, or 2 after a discussion.
+    pub vote: usize,
+    /// Once it is closed: the result of each vote.
+    pub votes: Vec<Vote>,
     /// Once it is revealed, with the claims for translations.
-    #[cfg_attr(test, ts(type = "GradedQuestion | null"))]
+    #[cfg_attr(test, ts(type = "Question | null"))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub graded: Option<Value>,
+}
+
+/// What a class has answered. The master stores this.
+#[derive(Clone, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct Vote {
+    /// For each choice, how many chose it.
+    pub counts: Vec<usize>,
+    /// How many chose nothing.
+    pub none: usize,
+    pub answered: usize,
+    /// How many chose all right choices and no other. The class learns this only with the solution.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub right: Option<usize>,
 }
 
 /// A poll takes answers, then shows their counts, and then the solution. The master stores this.
@@ -210,10 +225,9 @@ pub(crate) struct Notes {
     /// The sentence of the next scene, or the title of the next part.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<String>,
-    #[cfg_attr(test, ts(type = "GradedQuestion | null"))]
+    #[cfg_attr(test, ts(type = "Question | null"))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub question: Option<Value>,
-    /// Of the open poll.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub counts: Option<Vec<usize>>,
+    /// Of the current poll, also while it is open.
+    pub votes: Vec<Vote>,
 }

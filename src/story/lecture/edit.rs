@@ -18,12 +18,48 @@ impl LecturePart {
         !self.changes.say.is_empty() || !self.changes.note.is_empty()
     }
 
-    /// Gives the scenario the sentences and notes of this part, and removes those of the scenes that it skips. Returns
-    /// warnings about scenes that the scenario lacks.
-    pub(crate) fn edit(&self, scenario: &mut Scenario, place: &str) -> Vec<Remark> {
+    /// Gives the scenario the sentences and notes of this part, and removes those of the scenes that it skips. The
+    /// questions get their places. Returns warnings about scenes that the scenario lacks.
+    pub(crate) fn edit(&mut self, scenario: &mut Scenario, place: &str) -> Vec<Remark> {
         let scenes = script_scenes(&scenario.script);
-        scenario.script = self.changes_for(&scenes).apply(std::mem::take(&mut scenario.script), &scenes);
-        self.changes.missing_scenes(&scenes, place).into_iter().map(|why| (self.span.clone(), why)).collect()
+        let changes = self.changes_for(&scenes);
+        scenario.script = changes.apply(std::mem::take(&mut scenario.script), &scenes);
+        for question in &mut self.questions {
+            // What happens in a skipped scene belongs to the scene before it.
+            let shown = |at| scenes.iter().take(at + 1).filter(|scene| !changes.skip.contains(&scene.id)).count();
+            question.after =
+                scenes.iter().position(|scene| scene.id == question.scene).map_or(0, |at| shown(at).max(1));
+        }
+        self.missing_scenes(&scenes, place).into_iter().map(|why| (self.span.clone(), why)).collect()
+    }
+
+    /// The IDs under each key of the file.
+    pub(super) fn ids(&self) -> [(&'static str, Vec<&str>); 4] {
+        fn keys(texts: &[(String, String)]) -> Vec<&str> {
+            texts.iter().map(|(id, _)| id.as_str()).collect()
+        }
+        let SceneChanges { skip, say, note, .. } = &self.changes;
+        let asked = self.questions.iter().map(|question| question.scene.as_str()).filter(|id| !id.is_empty());
+        [
+            ("skip", skip.iter().map(String::as_str).collect()),
+            ("say", keys(say)),
+            ("note", keys(note)),
+            ("question", asked.collect()),
+        ]
+    }
+
+    /// A sentence for each key that names scenes which the story lacks.
+    fn missing_scenes(&self, scenes: &[ScriptScene], place: &str) -> Vec<String> {
+        let known = match scenes.first().zip(scenes.last()) {
+            Some((first, last)) => format!("the scenes {} to {}", first.id, last.id),
+            None => "no scenes".to_string(),
+        };
+        let warning = |(key, mut ids): (&str, Vec<&str>)| {
+            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id) && !(self.changes.has_list && *id == "0"));
+            let typed = excerpt(&ids.join(", ")).into_owned();
+            (!ids.is_empty()).then(|| format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."))
+        };
+        self.ids().into_iter().filter_map(warning).collect()
     }
 
     /// The changes as a lecture that names its format must say them.
@@ -103,27 +139,5 @@ impl SceneChanges {
             }
         }
         edited
-    }
-
-    /// The IDs under each key of the file.
-    pub(super) fn ids(&self) -> [(&'static str, Vec<&str>); 3] {
-        fn keys(texts: &[(String, String)]) -> Vec<&str> {
-            texts.iter().map(|(id, _)| id.as_str()).collect()
-        }
-        [("skip", self.skip.iter().map(String::as_str).collect()), ("say", keys(&self.say)), ("note", keys(&self.note))]
-    }
-
-    /// A sentence for each key that names scenes which the story lacks.
-    fn missing_scenes(&self, scenes: &[ScriptScene], place: &str) -> Vec<String> {
-        let known = match scenes.first().zip(scenes.last()) {
-            Some((first, last)) => format!("the scenes {} to {}", first.id, last.id),
-            None => "no scenes".to_string(),
-        };
-        let warning = |(key, mut ids): (&str, Vec<&str>)| {
-            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id) && !(self.has_list && *id == "0"));
-            let typed = excerpt(&ids.join(", ")).into_owned();
-            (!ids.is_empty()).then(|| format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."))
-        };
-        self.ids().into_iter().filter_map(warning).collect()
     }
 }

@@ -3,6 +3,7 @@
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use super::questions::read_questions;
 use super::values::{Value, entries, items, plain_decimal, scalar};
 use super::{FORMAT, Lecture, LectureError, LecturePart, Remark, SceneChanges, Story};
 use crate::scenario::{misspelt_header, tidy_toml};
@@ -14,7 +15,7 @@ const MAX_PARTS: usize = 50;
 /// The title page shows the warnings, and has no room for more.
 const MAX_UNKNOWN_KEYS: usize = 5;
 const LECTURE_KEYS: [&str; 5] = ["format", "title", "subtitle", "end", "part"];
-const PART_KEYS: [&str; 6] = ["scenario", "text", "title", "skip", "say", "note"];
+const PART_KEYS: [&str; 7] = ["scenario", "text", "title", "skip", "say", "note", "question"];
 const TEXTS_EXAMPLE: &str = "such as { 3 = \"A new leader.\" }";
 
 /// Whether a text has parts, even if a mistake elsewhere keeps it from being TOML.
@@ -71,11 +72,11 @@ fn check_format(value: &Value<'_>) -> Result<(), LectureError> {
 
 impl LecturePart {
     fn names_inserted_scene(&self) -> bool {
-        self.changes.ids().into_iter().flat_map(|(_, ids)| ids).any(is_inserted)
+        self.ids().into_iter().flat_map(|(_, ids)| ids).any(is_inserted)
     }
 
     fn parse(source: &str, table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
-        let [scenario, text, title, skip, say, note] = read_keys(table, PART_KEYS, place, warnings);
+        let [scenario, text, title, skip, say, note, question] = read_keys(table, PART_KEYS, place, warnings);
         let span = scenario.or(text).unwrap_or(table).span();
         let exact = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
         let typed = plain_name(exact);
@@ -114,6 +115,7 @@ impl LecturePart {
                 note: read_texts(source, note, "note", place, warnings)?,
                 has_list: [say, note].iter().flatten().any(|texts| texts.get_ref().is_array()),
             },
+            questions: read_questions(source, question, place, warnings),
             predates_inserted_scenes: false,
         })
     }
@@ -140,7 +142,7 @@ pub(crate) fn fold_name(typed: &str) -> Option<String> {
 }
 
 /// The values of the known keys of a table, in any letter case.
-fn read_keys<'v, 'a, const N: usize>(
+pub(super) fn read_keys<'v, 'a, const N: usize>(
     table: &'v Value<'a>,
     names: [&str; N],
     place: &str,
@@ -164,10 +166,14 @@ fn read_keys<'v, 'a, const N: usize>(
 fn advice(typed: &str, names: &[&str]) -> String {
     let key = typed.to_ascii_lowercase();
     let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
-    if belongs_to(&LECTURE_KEYS[..4]) {
+    if belongs_to(&PART_KEYS) && names.contains(&"right") {
+        "move it above [[part.question]].".to_string()
+    } else if belongs_to(&LECTURE_KEYS[..4]) {
         "move it above the first [[part]].".to_string()
     } else if belongs_to(&["say", "note"]) {
         format!("it belongs below a [[part]], as {key} = {{ 3 = \"…\" }} or as [part.{key}].")
+    } else if belongs_to(&["question"]) {
+        "write [[part.question]] below a [[part]].".to_string()
     } else if belongs_to(&PART_KEYS) {
         "move it below a [[part]].".to_string()
     } else {
@@ -177,7 +183,7 @@ fn advice(typed: &str, names: &[&str]) -> String {
 }
 
 /// A number or a date is the text that was typed: the course `6.5840` is not `6.584`.
-fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
+pub(super) fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
     let Some(value) = value else { return Ok(String::new()) };
     match value.get_ref() {
         DeValue::String(text) => Ok(text.to_string()),
@@ -224,7 +230,7 @@ fn read_texts(
 }
 
 /// ` 02A` as `2a`.
-fn read_scene(typed: &str) -> String {
+pub(super) fn read_scene(typed: &str) -> String {
     let mut scene = typed.trim();
     while let [b'0', b'0'..=b'9', ..] = scene.as_bytes() {
         scene = &scene[1..];

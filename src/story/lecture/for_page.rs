@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-use super::{Lecture, LecturePart, SceneChanges, Story};
+use super::{Lecture, LecturePart, LectureQuestion, SceneChanges, Story};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::story::script_scenes::script_scenes;
 
@@ -42,6 +42,10 @@ struct LectureFilePart {
     /// Notes for the presenter in place of those of the scenario, by scene.
     #[cfg_attr(test, ts(type = "Record<string, string>"))]
     note: Table,
+    /// The questions of the lecturer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<_>", optional))]
+    question: Vec<LectureQuestion>,
 }
 
 /// The ID of a scene as a file has it: `3` or `"2a"`.
@@ -91,7 +95,7 @@ struct PreparedPart {
 
 impl Lecture {
     pub(crate) fn to_file(&self) -> LectureFile {
-        let file_part = |LecturePart { story, title, changes, .. }: LecturePart| {
+        let file_part = |LecturePart { story, title, changes, questions, .. }: LecturePart| {
             let SceneChanges { skip, say, note, .. } = changes;
             let (scenario, text) = match story {
                 Story::Named(name) => (Some(name), None),
@@ -105,6 +109,7 @@ impl Lecture {
                 skip,
                 say: Table(say),
                 note: Table(note),
+                question: questions,
             }
         };
         let part = self.parts.iter().cloned().map(file_part).collect();

@@ -12,6 +12,13 @@
 //! skip = [2, 5]             # these scenes are not shown: what happens in them belongs to the scene before
 //! say = { 3 = "Now n2 asks for votes." }
 //! note = { 3 = "Ask the audience: how many does it need?" }
+//!
+//! [[part.question]]
+//! scene = 3                 # after this scene, or else at the end of the part
+//! text = "How many votes does n2 need?"
+//! choices = ["Two", "Three", "All five"]
+//! right = "B"
+//! why = "Three of five are a majority."
 //! ```
 //!
 //! A lecture is read in two stages, because the page must fetch the stories that it names in between.
@@ -27,6 +34,7 @@ mod edit;
 mod file;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod for_page;
+mod questions;
 mod values;
 
 use std::ops::Range;
@@ -35,6 +43,8 @@ use std::ops::Range;
 pub(crate) use file::fold_name;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use file::is_meant_as_lecture;
+
+pub(crate) use questions::LectureQuestion;
 
 use crate::scenario::{ScenarioError, tidy_toml};
 
@@ -62,6 +72,7 @@ pub(crate) struct LecturePart {
     /// Empty for the title of the story.
     pub(crate) title: String,
     pub(crate) changes: SceneChanges,
+    pub(crate) questions: Vec<LectureQuestion>,
     /// The lecture names neither its format nor an inserted scene, so its numbers mean scenes as they were before any
     /// was split.
     predates_inserted_scenes: bool,

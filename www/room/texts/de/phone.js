@@ -15,6 +15,7 @@ export const texts = {
     chooseOne: 'Tippe auf deine Antwort.',
     chooseAll: 'Tippe auf alles, was zutrifft.',
     none: 'Keiner',
+    discuss: 'Sprich mit deinen Nachbarn, und stimme dann noch einmal ab.',
     sending: 'Wird gesendet …',
     waiting: 'Noch nicht gesendet. Deine Antwort geht ab, sobald die Verbindung zurück ist.',
     arrived: '✓ Angekommen. Du kannst deine Antwort noch ändern.',

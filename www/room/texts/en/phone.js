@@ -16,6 +16,7 @@ export const texts = {
     chooseOne: 'Tap your answer.',
     chooseAll: 'Tap all that apply.',
     none: 'None',
+    discuss: 'Discuss it with your neighbors, then vote again.',
     sending: 'Sending…',
     waiting: 'Not sent yet. Your answer goes out when the connection is back.',
     arrived: '✓ Your answer has arrived. You can still change it.',
