@@ -74,7 +74,7 @@
 /**
  * What a class can be asked: the question of a story, or one of the lecturer, whose choices have labels.
  *
- * @typedef {object} Question
+ * @typedef {object} PollQuestion
  * @property {string} text
  * @property {GradedQuestion['kind'] | LectureQuestion['kind']} kind
  * @property {boolean} [is_now] false if the next scene shows the answer

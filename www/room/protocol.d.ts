@@ -2,7 +2,7 @@
 // is made from the Rust types by
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
-import type { Question, View } from '../model/types.js';
+import type { PollQuestion, View } from '../model/types.js';
 import type { Narration } from '../model/types.js';
 
 /** The result of `apply`. The counts are those of the names of the files. */
@@ -190,7 +190,7 @@ export interface Poll {
   id: number;
   phase: PollPhase;
   text: string;
-  kind: Question['kind'];
+  kind: PollQuestion['kind'];
   choices: Array<string>;
   /** The words of the choices, if the question is the lecturer's own. */
   labels?: Array<string>;

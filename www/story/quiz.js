@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import { ENGLISH } from '../texts/languages.js';
 import { pageNames } from '../texts/names.js';
 
-/** @typedef {import('../model/types.js').Question} Question */
+/** @typedef {import('../model/types.js').PollQuestion} Question */
 /** @typedef {import('../texts/languages.js').Language} Language */
 /** @typedef {import('../stage/shapes.js').Tick} Tick */
 

@@ -127,7 +127,7 @@ pub(crate) struct Poll {
     pub id: u64,
     pub phase: PollPhase,
     pub text: String,
-    #[cfg_attr(test, ts(type = "Question['kind']"))]
+    #[cfg_attr(test, ts(type = "PollQuestion['kind']"))]
     pub kind: String,
     pub choices: Vec<String>,
     /// The words of the choices, if the question is the lecturer's own.
@@ -140,7 +140,7 @@ pub(crate) struct Poll {
     /// Once it is closed: the result of each vote.
     pub votes: Vec<Vote>,
     /// Once it is revealed, with the claims for translations.
-    #[cfg_attr(test, ts(type = "Question | null"))]
+    #[cfg_attr(test, ts(type = "PollQuestion | null"))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub graded: Option<Value>,
 }
@@ -225,7 +225,7 @@ pub(crate) struct Notes {
     /// The sentence of the next scene, or the title of the next part.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<String>,
-    #[cfg_attr(test, ts(type = "Question | null"))]
+    #[cfg_attr(test, ts(type = "PollQuestion | null"))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub question: Option<Value>,
     /// Of the current poll, also while it is open.

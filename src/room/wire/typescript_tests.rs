@@ -13,7 +13,7 @@ const HEADER: &str = "\
 // is made from the Rust types by
 // ACCEPT_TYPES=1 cargo test --lib typescript
 
-import type { Question, View } from '../model/types.js';
+import type { PollQuestion, View } from '../model/types.js';
 import type { Narration } from '../model/types.js';
 ";
 
