@@ -201,7 +201,7 @@ export interface Poll {
   /** Once it is closed: the result of each vote. */
   votes: Array<Vote>;
   /** Once it is revealed, with the claims for translations. */
-  graded?: Question;
+  graded?: PollQuestion;
 }
 
 /** A poll takes answers, then shows their counts, and then the solution. The master stores this. */
@@ -431,7 +431,7 @@ export interface Team {
   round?: number;
   /** It differs from `node` only if that is down, and the other one has no team. */
   decidesFor?: string;
-  question?: Question;
+  question?: PollQuestion;
   /** What this member has decided. */
   yes?: boolean;
 }
