@@ -1,15 +1,21 @@
-//! `raft-playground exercise`: prints an exercise, or checks many of them.
+//! `raft-playground exercise`: prints an exercise, exports many as a quiz, or checks them.
 
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use rayon::prelude::*;
 
+use crate::exercise::export::{Pool, moodle, qti};
 use crate::exercise::{AnswerForm, AnyExercise, AnyKind, AnyQuestion, ExerciseKind, ExerciseNode, MAX_LEVEL, solver};
+use crate::host::output::Outputs;
+use crate::host::source;
 use crate::sim::Refused;
-use clap::Args;
+use clap::{ArgGroup, Args};
 
 /// The most exercises of one kind and level that `--check` solves.
 const MAX_CHECKED: i64 = 100_000;
+/// The most questions in an export, which is built in memory.
+const MAX_EXPORTED: usize = 20_000;
 
 const EXAMPLES: &str = "\
 Kinds:
@@ -33,18 +39,24 @@ Kinds:
 
 Examples:
   raft-playground exercise who-can-win --level 2 --seed 7
-  raft-playground exercise who-can-win --level 2 --seed 7 --answer";
+  raft-playground exercise who-can-win --level 2 --seed 7 --answer
+  raft-playground exercise who-can-win --level 2 --seed 52000 --count 200 --moodle quiz.xml
+  raft-playground exercise legal-log commit-index --level 1,2 --seed 52000 --qti quiz.zip
+
+An export without a kind has all kinds. Choose a seed that your students do not know.";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(group = ArgGroup::new("export").multiple(true).conflicts_with_all(["answer", "json", "check"]))]
 pub(crate) struct ExerciseCommand {
-    /// The kind; see below [default: depends on the seed]
+    /// The kind, or several for an export; see below [default: depends on the seed]
     #[arg(value_name = "KIND")]
-    kind: Option<AnyKind>,
-    /// The difficulty, from 1 to 3
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=i64::from(MAX_LEVEL)))]
-    level: u8,
-    /// Make the exercise from this number
+    kinds: Vec<AnyKind>,
+    /// The difficulty, from 1 to 3, or several for an export, such as 1,2
+    #[arg(long, value_name = "N", default_value = "1", value_delimiter = ',')]
+    #[arg(value_parser = clap::value_parser!(u8).range(1..=i64::from(MAX_LEVEL)))]
+    level: Vec<u8>,
+    /// Make the exercise from this number; an export starts with it
     #[arg(long, value_name = "N", default_value_t = 1)]
     seed: u32,
     /// Also print the right answer, with reasons
@@ -53,6 +65,15 @@ pub(crate) struct ExerciseCommand {
     /// Print one JSON object
     #[arg(long)]
     json: bool,
+    /// Export variants with their answers as Moodle XML
+    #[arg(long, value_name = "FILE", group = "export")]
+    moodle: Option<PathBuf>,
+    /// Export variants with their answers as a zip file of QTI 1.2, for Canvas
+    #[arg(long, value_name = "FILE", group = "export")]
+    qti: Option<String>,
+    /// Export so many different variants of each kind and level
+    #[arg(long, value_name = "N", default_value_t = 30, requires = "export", conflicts_with_all = ["answer", "json", "check"])]
+    count: usize,
     /// Solve so many exercises of each kind and level in another way, and compare the answers
     #[arg(long, value_name = "COUNT", conflicts_with_all = ["level", "seed", "answer", "json"])]
     #[arg(value_parser = clap::value_parser!(u32).range(..=MAX_CHECKED))]
@@ -62,12 +83,19 @@ pub(crate) struct ExerciseCommand {
 impl ExerciseCommand {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         if let Some(count) = self.check {
-            return Ok(check(self.kind, count));
+            return Ok(check(self.kinds_or_all(), count));
+        }
+        if self.moodle.is_some() || self.qti.is_some() {
+            return self.export().map(|()| ExitCode::SUCCESS);
+        }
+        if self.kinds.len() > 1 || self.level.len() > 1 {
+            let advice = "expected one of each, or --moodle FILE or --qti FILE";
+            return Err(Refused(format!("only an export can have several kinds or levels: {advice}")));
         }
         // A seed without a kind keeps its exercise, so it chooses only among the first kinds.
         let place = usize::try_from(self.seed).map_or(0, |seed| seed % ExerciseKind::ALL.len());
-        let kind = self.kind.or_else(|| AnyKind::all().nth(place)).expect("the place of a kind");
-        let exercise = kind.generate(self.seed, self.level);
+        let kind = self.kinds.first().copied().or_else(|| AnyKind::all().nth(place)).expect("the place of a kind");
+        let exercise = kind.generate(self.seed, self.level[0]);
         if self.json {
             println!("{}", serde_json::json!(exercise));
             return Ok(ExitCode::SUCCESS);
@@ -81,11 +109,53 @@ impl ExerciseCommand {
         }
         Ok(ExitCode::SUCCESS)
     }
+
+    /// Each kind once, in the order of the lessons.
+    fn kinds_or_all(&self) -> Vec<AnyKind> {
+        AnyKind::all().filter(|kind| self.kinds.is_empty() || self.kinds.contains(kind)).collect()
+    }
+
+    fn export(&self) -> Result<(), Refused> {
+        let levels = (1..=MAX_LEVEL).filter(|level| self.level.contains(level));
+        let with_levels = |kind| levels.clone().map(move |level| (kind, level));
+        let wanted: Vec<(AnyKind, u8)> = self.kinds_or_all().into_iter().flat_map(with_levels).collect();
+        let (count, most) = (self.count, MAX_EXPORTED / wanted.len());
+        if !(1..=most).contains(&count) {
+            return Err(Refused(format!(
+                "`--count {count}` is not possible, since an export has 1 to {MAX_EXPORTED} questions in all: \
+                 expected 1 to {most} for these kinds and levels"
+            )));
+        }
+        let mut outputs = Outputs::default();
+        let moodle_file = outputs.optional(&self.moodle)?;
+        if let Some(name) = &self.qti
+            && outputs.file(Path::new(name))?.run_command().is_none()
+        {
+            return Err(Refused(format!("`--qti {name}` names no regular file: expected a name such as quiz.zip")));
+        }
+
+        let generate = |(kind, level)| Pool::generate(kind, level, self.seed, count);
+        let pools: Vec<Pool> = wanted.into_par_iter().map(generate).collect();
+        if let Some(file) = moodle_file {
+            file.write(&moodle::xml(&pools))?;
+        }
+        if let Some(name) = &self.qti {
+            // An `OutputFile` takes only text.
+            source::write_files(Path::new("."), [(name.as_str(), qti::zip(&pools).as_slice())])
+                .map_err(|error| Refused(format!("{name} cannot be written: {error}")))?;
+        }
+        for Pool { name, variants, last_seed } in &pools {
+            let (found, first_seed) = (variants.len(), self.seed);
+            let only = if found < count { format!("only {found} of {count}") } else { found.to_string() };
+            let noun = if count == 1 { "variant" } else { "different variants" };
+            println!("{name}: {only} {noun} from the seeds {first_seed} to {last_seed}");
+        }
+        Ok(())
+    }
 }
 
 /// Checks exercises on all cores, and prints a line for each kind.
-fn check(kind: Option<AnyKind>, count: u32) -> ExitCode {
-    let kinds: Vec<AnyKind> = kind.map_or(AnyKind::all().collect(), |kind| vec![kind]);
+fn check(kinds: Vec<AnyKind>, count: u32) -> ExitCode {
     let is_right = |kind: AnyKind| match solver::check_any_kind(kind, count) {
         Ok(()) => {
             println!("{kind}: {count} exercises on each of {MAX_LEVEL} levels have the right answer");

@@ -18,6 +18,8 @@ mod broken_rule;
 mod commit_index;
 mod draw;
 mod elections;
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) mod export;
 mod histories;
 mod kind;
 mod logs;

@@ -2,6 +2,8 @@
 
 mod bugs;
 mod check;
+#[cfg(unix)]
+mod exercise_export;
 mod files;
 mod new_protocol;
 #[cfg(unix)]

@@ -1,0 +1,146 @@
+//! A content package of IMS with one quiz in QTI 1.2, which draws one question from each pool.
+//!
+//! Canvas does not run the conditions of a question. It recognises the shapes that its own export has, and reads the type
+//! of a question and its points from fields of its own, so this file keeps to both.
+
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::DeflateEncoder;
+use rawzip::{CompressionMethod, ZipArchiveWriter};
+
+use super::html::{self, escaped};
+use super::{Pool, is_several, name_of};
+use crate::exercise::AnyExercise;
+use crate::scenario::Choice;
+
+const QUIZ_FILE: &str = "quiz.xml";
+
+/// The whole file. It has no dates, so equal pools give equal bytes.
+pub(crate) fn zip(pools: &[Pool]) -> Vec<u8> {
+    let sections: String = pools.iter().map(section).collect();
+    // An import can replace an earlier quiz with the same identifier, so other questions get another one.
+    let id = format!("raft-{:08x}", rawzip::crc32(sections.as_bytes()));
+    let files = [("imsmanifest.xml", manifest(&id)), (QUIZ_FILE, quiz(&id, &sections))];
+    pack(&files).expect("memory can be written")
+}
+
+fn pack(files: &[(&str, String)]) -> Result<Vec<u8>, rawzip::Error> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
+    for (name, text) in files {
+        let (mut file, counter) = archive.new_file(*name).compression_method(CompressionMethod::DEFLATE).start()?;
+        let mut content = counter.wrap(DeflateEncoder::new(&mut file, Compression::default()));
+        content.write_all(text.as_bytes())?;
+        let (compressor, size_and_checksum) = content.finish()?;
+        compressor.finish()?;
+        file.finish(size_and_checksum)?;
+    }
+    archive.finish()
+}
+
+fn manifest(id: &str) -> String {
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<manifest xmlns="http://www.imsglobal.org/xsd/imscp_v1p1" identifier="{id}-manifest">
+  <metadata><schema>IMS Content</schema><schemaversion>1.1.3</schemaversion></metadata>
+  <organizations/>
+  <resources>
+    <resource identifier="{id}" type="imsqti_xmlv1p2" href="{QUIZ_FILE}"><file href="{QUIZ_FILE}"/></resource>
+  </resources>
+</manifest>
+"#
+    )
+}
+
+fn quiz(id: &str, sections: &str) -> String {
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<questestinterop xmlns="http://www.imsglobal.org/xsd/ims_qtiasiv1p2">
+<assessment ident="{id}" title="Raft exercises">
+<qtimetadata>{graded}</qtimetadata>
+<section ident="root_section">
+{sections}</section>
+</assessment>
+</questestinterop>
+"#,
+        graded = field("qmd_assessmenttype", "Examination"),
+    )
+}
+
+/// Canvas makes a question group of it.
+fn section(pool: &Pool) -> String {
+    let Some(first) = pool.variants.first() else { return String::new() };
+    format!(
+        r#"<section ident="group-{id}" title="{title}">
+<selection_ordering><selection><selection_number>1</selection_number></selection></selection_ordering>
+{items}</section>
+"#,
+        id = id_of(first),
+        title = escaped(&pool.name),
+        items = pool.variants.iter().map(item).collect::<String>(),
+    )
+}
+
+fn id_of(AnyExercise { kind, level, seed, .. }: &AnyExercise) -> String {
+    format!("{kind}-{level}-{seed}")
+}
+
+fn item(exercise: &AnyExercise) -> String {
+    let (question_type, cardinality) = if is_several(exercise) {
+        ("multiple_answers_question", "Multiple")
+    } else {
+        ("multiple_choice_question", "Single")
+    };
+    let label = |(number, choice): (u32, &Choice)| {
+        format!("      <response_label ident=\"{number}\">{}</response_label>\n", material("plain", &choice.id))
+    };
+    format!(
+        r#"<item ident="{id}" title="{title}">
+  <itemmetadata><qtimetadata>{question_type}{points}</qtimetadata></itemmetadata>
+  <presentation>
+    {question}
+    <response_lid ident="response1" rcardinality="{cardinality}"><render_choice shuffle="No">
+{labels}    </render_choice></response_lid>
+  </presentation>
+  <resprocessing>
+    <outcomes><decvar varname="SCORE" vartype="Decimal" minvalue="0" maxvalue="100"/></outcomes>
+    <respcondition continue="Yes">
+      <conditionvar><other/></conditionvar>
+      <displayfeedback feedbacktype="Response" linkrefid="general_fb"/>
+    </respcondition>
+    <respcondition continue="No">
+      <conditionvar>{is_right}</conditionvar>
+      <setvar varname="SCORE" action="Set">100</setvar>
+    </respcondition>
+  </resprocessing>
+  <itemfeedback ident="general_fb"><flow_mat>{reasons}</flow_mat></itemfeedback>
+</item>
+"#,
+        id = id_of(exercise),
+        title = escaped(&name_of(exercise)),
+        question_type = field("question_type", question_type),
+        points = field("points_possible", "1"),
+        question = material("html", &format!("<div>{}</div>", html::question(&exercise.question))),
+        labels = (1..).zip(&exercise.question.choices).map(label).collect::<String>(),
+        is_right = condition(exercise),
+        reasons = material("html", &html::reasons(&exercise.question)),
+    )
+}
+
+/// Holds if exactly the right choices are ticked.
+fn condition(exercise: &AnyExercise) -> String {
+    let test = |(number, choice): (u32, &Choice)| {
+        let is_ticked = format!("<varequal respident=\"response1\">{number}</varequal>");
+        if choice.is_right { Some(is_ticked) } else { is_several(exercise).then(|| format!("<not>{is_ticked}</not>")) }
+    };
+    let tests: String = (1..).zip(&exercise.question.choices).filter_map(test).collect();
+    if is_several(exercise) { format!("<and>{tests}</and>") } else { tests }
+}
+
+fn material(subtype: &str, text: &str) -> String {
+    format!("<material><mattext texttype=\"text/{subtype}\">{}</mattext></material>", escaped(text))
+}
+
+fn field(label: &str, entry: &str) -> String {
+    format!("<qtimetadatafield><fieldlabel>{label}</fieldlabel><fieldentry>{entry}</fieldentry></qtimetadatafield>")
+}
