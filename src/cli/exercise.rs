@@ -122,8 +122,8 @@ impl ExerciseCommand {
         let (count, most) = (self.count, MAX_EXPORTED / wanted.len());
         if !(1..=most).contains(&count) {
             return Err(Refused(format!(
-                "`--count {count}` is not possible, since an export has 1 to {MAX_EXPORTED} questions in all: \
-                 expected 1 to {most} for these kinds and levels"
+                "`--count {count}` is not possible: expected 1 to {most} variants of each kind and level, \
+                 since an export has at most {MAX_EXPORTED} questions"
             )));
         }
         let mut outputs = Outputs::default();

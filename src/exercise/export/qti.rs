@@ -7,6 +7,7 @@ use std::io::Write;
 
 use flate2::Compression;
 use flate2::write::DeflateEncoder;
+use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
 use super::html::{self, escaped};
@@ -15,8 +16,10 @@ use crate::exercise::AnyExercise;
 use crate::scenario::Choice;
 
 const QUIZ_FILE: &str = "quiz.xml";
+/// 2 January 1980, so that equal pools give equal bytes. Without a time, a file would get the day 0 of the month 0.
+const FILE_TIME: i64 = 315_619_200;
 
-/// The whole file. It has no dates, so equal pools give equal bytes.
+/// The whole file.
 pub(crate) fn zip(pools: &[Pool]) -> Vec<u8> {
     let sections: String = pools.iter().map(section).collect();
     // An import can replace an earlier quiz with the same identifier, so other questions get another one.
@@ -28,7 +31,8 @@ pub(crate) fn zip(pools: &[Pool]) -> Vec<u8> {
 fn pack(files: &[(&str, String)]) -> Result<Vec<u8>, rawzip::Error> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, text) in files {
-        let (mut file, counter) = archive.new_file(*name).compression_method(CompressionMethod::DEFLATE).start()?;
+        let header = archive.new_file(*name).last_modified(UtcDateTime::from_unix(FILE_TIME));
+        let (mut file, counter) = header.compression_method(CompressionMethod::DEFLATE).start()?;
         let mut content = counter.wrap(DeflateEncoder::new(&mut file, Compression::default()));
         content.write_all(text.as_bytes())?;
         let (compressor, size_and_checksum) = content.finish()?;

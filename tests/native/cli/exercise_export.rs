@@ -293,8 +293,8 @@ fn an_export_that_is_not_possible_is_refused_and_writes_nothing() {
     let folder = empty_folder("export_refused");
     for (arguments, why) in [
         ("retry --count 0 --moodle m", "`--count 0` is not possible"),
-        ("retry --count 20001 --moodle m", "expected 1 to 20000 for these kinds and levels"),
-        ("--level 1,2,3 --count 393 --qti q", "1 to 20000 questions in all: expected 1 to 392 for"),
+        ("retry --count 20001 --moodle m", "since an export has at most 20000 questions"),
+        ("--level 1,2,3 --count 393 --qti q", "expected 1 to 392 variants of each kind and level"),
         ("retry --count 5", "<--moodle <FILE>|--qti <FILE>>"),
         ("retry quorum", "only an export can have several kinds or levels"),
         ("retry --level 1,2", "only an export can have several kinds or levels"),
