@@ -1,5 +1,5 @@
 //! What a node of Raft knows, and what it has to decide in a step. The core reports the rules that it has applied
-//! (`raft/fired.rs`), so nothing here judges a message.
+//! (`raft/fired.rs`), so nothing here judges a message: the values of those rules only tell how much is at stake.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -86,8 +86,76 @@ impl Question {
     }
 }
 
+/// How much of a choice a decision is, the greatest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Stakes {
+    /// Something speaks against yes, whatever the node then does: an old term, a vote for another node, a log that is
+    /// longer or later, an entry that is missing or would be overwritten, or copies that may not count.
+    Contested,
+    /// Nothing does.
+    Plain,
+    /// The node accepts a message that adds nothing to its log, or a leader counts fewer copies than any majority.
+    Idle,
+}
+
+/// The rules of one input, each with its values.
+struct Records<'a>(Vec<(u64, &'a [u64])>);
+
+impl Records<'_> {
+    fn values(&self, rule: Rule) -> Option<&[u64]> {
+        self.0.iter().find(|record| record.0 == rule as u64).map(|record| record.1)
+    }
+
+    fn passes(&self, rule: Rule) -> bool {
+        self.values(rule).is_some_and(|values| values.last() == Some(&1))
+    }
+
+    /// The stakes of a decision, and the values that tell it from others of its node, kind and term.
+    fn weigh(&self, kind: DecisionKind, from: u64) -> Option<(Stakes, Vec<u64>)> {
+        if let Some(&[term, own, _]) = self.values(Rule::VoteTerm).or(self.values(Rule::AppendTerm))
+            && term < own
+        {
+            return Some((Stakes::Contested, vec![own]));
+        }
+        let (is_contested, is_idle, facts) = match kind {
+            DecisionKind::Vote => {
+                let [voted_for, index, term, own_index, own_term, grants] = *self.values(Rule::Vote)? else {
+                    return None;
+                };
+                let has_other_vote = voted_for != 0 && voted_for != from;
+                (grants == 0 || has_other_vote || own_index > index || own_term > term, false, vec![from])
+            }
+            DecisionKind::Append => {
+                let [index, term, own_term, last, _, passes] = *self.values(Rule::PreviousEntry)? else { return None };
+                let is_contested = passes == 0 || term != own_term || self.values(Rule::Conflict).is_some();
+                let adds_nothing = matches!(self.values(Rule::Append), Some([_, _, 0]));
+                // By how much a log is too short makes no difference.
+                (is_contested, adds_nothing, vec![index.min(last + 1), own_term, last, is_contested.into()])
+            }
+            DecisionKind::Commit => {
+                let [n, _, term, own, stored, voters, old_voters, commits] = *self.values(Rule::Commit)? else {
+                    return None;
+                };
+                let has_majority = |group: u64| 2 * (stored & group).count_ones() > group.count_ones();
+                let is_idle = commits == 0 && !has_majority(voters) && !has_majority(old_voters);
+                let is_plain = commits == 1 && term == own && has_majority(voters);
+                (!is_idle && !is_plain, is_idle, vec![n, commits, is_idle.into()])
+            }
+        };
+        let stakes = match (is_contested, is_idle) {
+            (true, _) => Stakes::Contested,
+            (false, true) => Stakes::Idle,
+            (false, false) => Stakes::Plain,
+        };
+        Some((stakes, facts))
+    }
+}
+
 /// A decision that a node has made.
+#[derive(Clone)]
 pub(super) struct Decided {
+    /// The number of steps after it.
+    pub(super) step: u64,
     pub(super) node: NodeId,
     pub(super) message: MessageId,
     pub(super) question: Question,
@@ -95,11 +163,14 @@ pub(super) struct Decided {
     pub(super) is_yes: bool,
     /// The report of this message alone.
     pub(super) rules: Vec<u64>,
+    pub(super) stakes: Stakes,
+    /// It is the same if the node has the same decision again.
+    pub(super) case: String,
 }
 
 impl Decided {
     /// The decision of the last step, if Figure 2 covers it. It does not cover a pre-vote, a withheld vote, or a check
-    /// against an entry that a snapshot has replaced. A heartbeat that is accepted is no decision.
+    /// against an entry that a snapshot has replaced.
     pub(super) fn in_last_step(cluster: &Playground) -> Option<Decided> {
         let report = cluster.rules();
         let (mut records, mut end) = (Vec::new(), 0);
@@ -111,26 +182,37 @@ impl Decided {
             records.push((*rule, values));
             end += 2 + values.len();
         }
-        let values = |rule: Rule| records.iter().find(|record| record.0 == rule as u64).map(|record| record.1);
-        let passes = |rule| values(rule).is_some_and(|values| values.last() == Some(&1));
-        let (kind, is_yes) = if values(Rule::VoteTerm).is_some() {
-            (DecisionKind::Vote, passes(Rule::Vote))
-        } else if values(Rule::AppendTerm).is_some() {
-            let is_routine = matches!(values(Rule::Append), Some([_, 0, _]));
-            let is_compacted = matches!(values(Rule::PreviousEntry), Some([index, .., base, _]) if index < base);
-            if is_routine || is_compacted || values(Rule::Invalid).is_some() {
+        let records = Records(records);
+        let (kind, is_yes) = if records.values(Rule::VoteTerm).is_some() {
+            (DecisionKind::Vote, records.passes(Rule::Vote))
+        } else if records.values(Rule::AppendTerm).is_some() {
+            let is_compacted =
+                matches!(records.values(Rule::PreviousEntry), Some([index, .., base, _]) if index < base);
+            if is_compacted || records.values(Rule::Invalid).is_some() {
                 return None;
             }
-            (DecisionKind::Append, passes(Rule::PreviousEntry))
+            (DecisionKind::Append, records.passes(Rule::PreviousEntry))
         } else {
-            values(Rule::Accepted).and(values(Rule::Commit))?;
-            (DecisionKind::Commit, passes(Rule::Commit))
+            records.values(Rule::Accepted).and(records.values(Rule::Commit))?;
+            (DecisionKind::Commit, records.passes(Rule::Commit))
         };
-        let [node, from, _] = *values(Rule::Input)? else { return None };
+        let [node, from, _] = *records.values(Rule::Input)? else { return None };
+        let (stakes, facts) = records.weigh(kind, from)?;
         let (node, from) = (NodeId(node.try_into().ok()?), NodeId(from.try_into().ok()?));
         let message = cluster.transition().delivered.into_iter().next()?;
         let question = Question::new(kind, from, &message);
-        Some(Decided { node, message: message.id, question, is_yes, rules: report[..end].to_vec() })
+        let (step, case) = (cluster.steps(), format!("{node} {kind:?} {} {facts:?}", question.term));
+        Some(Decided { step, node, message: message.id, question, is_yes, rules: report[..end].to_vec(), stakes, case })
+    }
+
+    /// Its kind and its term, which the receivers of one broadcast have in common.
+    pub(super) fn topic(&self) -> String {
+        format!("{:?} {}", self.question.kind, self.question.term)
+    }
+
+    /// What is no news once it has been asked: its case and, after a yes, the plain decisions of its topic.
+    pub(super) fn marks(&self) -> impl Iterator<Item = String> {
+        [self.case.clone()].into_iter().chain(self.is_yes.then(|| self.topic()))
     }
 
     /// What the node knows at the moment of `cluster`. None if that lacks the entry which the message names, although

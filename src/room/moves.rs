@@ -237,7 +237,7 @@ impl Room {
     /// Ends the poll and the round.
     pub(super) fn interrupt(&mut self) {
         self.saved.polls.dismiss();
-        self.saved.teams.iter_mut().for_each(Teams::cancel);
+        self.saved.teams.iter_mut().for_each(Teams::start_over);
     }
 
     /// Shows the scene that the presenter has jumped to.

@@ -1,9 +1,10 @@
 //! Participants play the nodes in teams. The run is deterministic, so a copy of it tells when a node will have to decide.
 //! The room waits before that step and asks the team, whose answer changes nothing: the core then does what Raft does.
 //!
-//! If each decision had its own turn, most of the class would wait most of the time. So a *round* gathers the decisions
-//! that follow each other and are independent: each is of another node, its message is already in flight when the round
-//! begins, and nothing that the node knows changes before the message arrives.
+//! If each decision had its own turn, most of the class would wait most of the time. So `rounds.rs` chooses those that
+//! are worth it, and gathers them into *rounds*.
+
+mod rounds;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +14,7 @@ use super::decisions::{Decided, first_nodes};
 use super::wire::{self, Card, Outcome, Question, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
-
-/// The decisions of a round lie within so many steps. Looking further ahead could find more of them, but the room waits
-/// for that replay.
-const MAX_ROUND_STEPS: u64 = 200;
+use rounds::{Planner, Seated};
 
 /// A team has the index of its node.
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -28,6 +26,9 @@ pub(crate) struct Teams {
     /// Of each team, at the moment on screen. There are none while the protocol is not Raft.
     cards: Vec<Card>,
     round: Option<Round>,
+    /// What the rounds have asked since the presenter last changed the run or the place.
+    #[serde(default)]
+    asked: BTreeSet<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -129,39 +130,17 @@ impl Teams {
         if first_nodes(cluster) != Some(self.cards.len()) {
             self.follow(cluster);
         }
-        let teams: BTreeSet<usize> = self.online.iter().filter_map(|token| self.team_of(token)).collect();
-        teams.first()?;
-        let mut before = cluster.copy_at(from).ok()?;
-        let mut ahead = before.copy_at(from).ok()?;
-        let (mut held, mut limit) = (None::<Playground>, to);
-        let mut round = Round { id, end: 0, is_open: true, decisions: Vec::new() };
-        while ahead.steps() < limit && ahead.seek(ahead.steps() + 1).is_ok() {
-            let Some(decided) = Decided::in_last_step(&ahead) else { continue };
-            before = before.copy_at(ahead.steps() - 1).ok()?;
-            let Some(card) = decided.card(&before) else { continue };
-            let is_busy = |team: &usize| round.decisions.iter().any(|decision| decision.team == *team);
-            // A team whose node is down would have nothing to do, so it stands in for a node without a team.
-            let is_idle = |team: &&usize| !is_busy(team) && !Card::of(&before, node_of(**team), 0).is_active;
-            let Some(&team) = teams.get(&decided.node.index()).or_else(|| teams.iter().find(is_idle)) else { continue };
-            let node = decided.node.to_string();
-            if let Some(held) = &held {
-                let is_in_flight = held.message(&decided.message.to_string()).is_ok();
-                let is_second = is_busy(&team) || round.decisions.iter().any(|decision| decision.node == node);
-                if is_second || !is_in_flight || decided.card(held).as_ref() != Some(&card) {
-                    break;
-                }
-            } else {
-                held = Some(before.copy_at(before.steps()).ok()?);
-                limit = (before.steps() + MAX_ROUND_STEPS).min(if is_free { u64::MAX } else { to });
-            }
-            let Decided { question, is_yes, rules, .. } = decided;
-            let answers = BTreeMap::new();
-            round.decisions.push(Decision { node, team, card, question, is_yes, rules, is_skipped: false, answers });
-            round.end = ahead.steps();
-        }
-        round.decisions.sort_by_key(|decision| decision.node.parse::<NodeId>().ok());
-        self.round = held.is_some().then_some(round);
-        held.map(|held| held.steps())
+        let teams = self.online.iter().filter_map(|token| self.team_of(token)).collect();
+        let (held, mut seated) = Planner { teams, asked: &self.asked }.plan(cluster, from, to, is_free)?;
+        seated.sort_by_key(|seated| seated.decided.node);
+        self.asked.extend(seated.iter().flat_map(|seated| seated.decided.marks()));
+        let end = seated.iter().map(|seated| seated.decided.step).max()?;
+        let decision = |Seated { decided: Decided { node, question, is_yes, rules, .. }, card, team }| {
+            let (node, answers) = (node.to_string(), BTreeMap::new());
+            Decision { node, team, card, question, is_yes, rules, is_skipped: false, answers }
+        };
+        self.round = Some(Round { id, end, is_open: true, decisions: seated.into_iter().map(decision).collect() });
+        Some(held)
     }
 
     /// Replaces an earlier decision of this member.
@@ -207,6 +186,12 @@ impl Teams {
 
     pub(crate) fn cancel(&mut self) {
         self.round = None;
+    }
+
+    /// Also forgets what was asked, so that a presenter who repeats a scene or a step gets its rounds again.
+    pub(crate) fn start_over(&mut self) {
+        self.cancel();
+        self.asked.clear();
     }
 
     /// What everybody may know of the round. The votes are secret until it is resolved.

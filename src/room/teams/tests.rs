@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::*;
+use crate::room::decisions::Stakes;
 use crate::room::definitions::Definitions;
 use crate::room::tests::{send, steer};
 use crate::room::{Room, Sender};
@@ -109,7 +110,9 @@ fn the_verdict_follows_from_the_card_in_random_runs() {
         }
         check_cards(&text, &cluster, &mut seen);
     }
-    assert!(seen.len() == 6 && seen.values().all(|count| *count >= 10), "{seen:?}");
+    // A majority that may not commit is rare.
+    let least = |kind: &str| if kind == "Commit false" { 3 } else { 10 };
+    assert!(seen.len() == 6 && seen.iter().all(|(kind, count)| *count >= least(kind)), "{seen:?}");
 }
 
 #[test]
@@ -129,7 +132,7 @@ fn four_teams_decide_at_once_and_heartbeats_are_no_decision() {
     cluster.advance(Span::secs(1)).expect("time passes");
     let all: Vec<String> = rounds(&cluster, 5).iter().map(|round| told(round)).collect();
     let followers = |kind| ["n2", "n3", "n4", "n5"].map(|node| format!("{node} {kind} true")).join(", ");
-    assert_eq!(all, [followers("Vote"), followers("Append"), "n1 Commit false".into(), "n1 Commit true".into()]);
+    assert_eq!(all, [followers("Vote"), followers("Append"), "n1 Commit true".into()]);
 }
 
 #[test]
@@ -137,8 +140,10 @@ fn a_round_reaches_beyond_its_scene_only_without_a_script() {
     let cluster = election();
     let mut teams = class(&cluster, 5);
     let held = teams.hold(1, &cluster, 0, cluster.steps(), false).expect("a round");
+    teams.start_over();
     assert_eq!(teams.hold(2, &cluster, 0, held, true), None);
     for (is_free, count) in [(false, 1), (true, 4)] {
+        teams.start_over();
         assert_eq!(teams.hold(3, &cluster, 0, held + 1, is_free), Some(held));
         assert_eq!(teams.decisions().len(), count);
     }
@@ -162,6 +167,41 @@ fn a_rejected_heartbeat_is_a_decision() {
 }
 
 #[test]
+fn each_refusal_rejection_and_overwrite_is_asked_once() {
+    for name in ["figure_7", "figure_8_overwritten", "figure_8_committed", "election_restriction", "split_vote"] {
+        let cluster = story(name);
+        let asked = rounds(&cluster, first_nodes(&cluster).expect("Raft")).concat();
+        let (mut run, mut seen) = (cluster.copy_at(0).expect("the start"), BTreeSet::new());
+        while run.steps() < cluster.steps() {
+            run.seek(run.steps() + 1).expect("a recorded step");
+            let Some(it) = Decided::in_last_step(&run) else { continue };
+            let is_refusal = !it.is_yes && it.question.kind != wire::DecisionKind::Commit;
+            assert!(!is_refusal || it.stakes == Stakes::Contested, "{name}: {}", it.case);
+            if it.stakes == Stakes::Contested && seen.insert(it.case.clone()) {
+                let times = asked.iter().filter(|one| one.rules == it.rules && one.question == it.question).count();
+                assert_eq!(times, 1, "{name}: {}", it.case);
+            }
+        }
+        assert!(!seen.is_empty(), "{name}");
+    }
+}
+
+#[test]
+fn the_leader_of_figure_8_first_waits_and_then_commits_and_is_asked_nothing_between() {
+    let all: Vec<String> = rounds(&story("figure_8_committed"), 5).iter().map(|round| told(round)).collect();
+    let votes = "n2 Vote true, n3 Vote true, n4 Vote true, n5 Vote false";
+    // n2 only accepts a heartbeat, and decides along with n3, which rejects it.
+    assert_eq!(all[..4], [votes, "n2 Append true, n3 Append false", "n1 Commit false", "n1 Commit true"]);
+}
+
+#[test]
+fn a_second_vote_that_a_bug_grants_is_asked() {
+    let script = "timeout n1\ntimeout n2\ndeliver n1->n3\ndeliver n2->n3\nexpect violation vote-once";
+    let cluster = played(&format!("num_nodes = 3\nbug = \"ignore_voted_for\"\nscript = '''\n{script}\n'''"));
+    assert_eq!(rounds(&cluster, 3).iter().map(|round| told(round)).collect::<Vec<_>>(), ["n3 Vote true"; 2]);
+}
+
+#[test]
 fn teams_are_even_and_stay() {
     let cluster = election();
     let mut teams = class(&cluster, 203);
@@ -181,8 +221,10 @@ fn teams_are_even_and_stay() {
 }
 
 #[test]
-fn a_node_without_a_team_plays_by_itself_unless_a_team_is_idle() {
-    assert_eq!(told(&rounds(&election(), 3)[0]), "n2 Vote true, n3 Vote true");
+fn a_team_with_nothing_to_decide_stands_in_for_a_node_without_a_team() {
+    let votes = &rounds(&election(), 3)[0];
+    assert_eq!(votes.iter().map(|it| it.team).collect::<Vec<_>>(), [1, 2, 0], "{}", told(votes));
+    assert_eq!(rounds(&election(), 1).iter().map(|round| told(round)).collect::<Vec<_>>(), ["n1 Commit true"]);
     assert!(rounds(&election(), 0).is_empty());
 
     let cluster = played("num_nodes = 3\nscript = '''\ncrash n1\ntimeout n2\nsettle\n'''");
@@ -249,6 +291,10 @@ fn room(story: Option<&str>) -> Room {
     room
 }
 
+fn write(room: &mut Room, phone: &str) {
+    send(room, Sender::Participant(phone), json!({ "do": "write", "key": "Bern", "value": "1" })).expect("a write");
+}
+
 /// Presses "next" until a round is open, and returns it. None if the run has nothing more to ask.
 fn next_round(room: &mut Room) -> Option<Value> {
     for _ in 0..12 {
@@ -292,10 +338,14 @@ fn play_rounds(room: &mut Room) -> Vec<String> {
 fn the_class_decides_a_write_and_an_election() {
     let mut room = room(None);
     let same = |words, count| vec![words; count].join(", ");
-    let commit = || ["commit false".to_string(), "commit true".into()];
+    let commit = || ["commit true".to_string()];
     steer(&mut room, json!({ "do": "set", "writes": true }));
-    send(&mut room, Sender::Participant("a"), json!({ "do": "write", "key": "x", "value": "1" })).expect("a write");
+    write(&mut room, "a");
     assert_eq!(play_rounds(&mut room), [&[same("append true", 4)][..], &commit()].concat());
+    write(&mut room, "b");
+    assert!(play_rounds(&mut room).is_empty(), "a second write brings no new choice");
+    steer(&mut room, json!({ "do": "step", "step": "put c1 x 1" }));
+    assert_eq!(play_rounds(&mut room).len(), 2, "the presenter can repeat it");
     steer(&mut room, json!({ "do": "step", "step": "crash leader" }));
     assert_eq!(play_rounds(&mut room), [&[same("vote true", 3), same("append true", 3)][..], &commit()].concat());
 }
@@ -310,6 +360,44 @@ fn teams_play_the_scenes_of_a_story_without_changing_its_run() {
         let runs = |room| send(room, Sender::Presenter, json!({ "do": "runs" }));
         assert_eq!(runs(&mut with), runs(&mut without));
     }
+}
+
+/// How many rounds a story has, how many of them ask one team, and how many teams all of them ask. In the cluster of the
+/// class, up to 18 participants write, and then the leader crashes.
+fn count_rounds(story: Option<&str>, participants: usize) -> [usize; 3] {
+    let program = story.map(|name| Definitions::default().program(name, None).expect("a shipped story"));
+    let mut room = Room::new("KQ7M", "test", program.unwrap_or_default()).expect("a room");
+    (0..participants).for_each(|phone| room.join(&phone.to_string()).expect("there is room"));
+    let mut sizes = Vec::new();
+    let mut play_out = |room: &mut Room| loop {
+        let public = room.public();
+        if public["round"]["phase"] == "open" {
+            sizes.extend(public["round"]["decisions"].as_array().map(Vec::len));
+        }
+        if public["place"] == "end" || story.is_none() && public.get("round").is_none() && room.rest().is_none() {
+            break;
+        }
+        steer(room, json!({ "do": "next" }));
+    };
+    if story.is_some() {
+        steer(&mut room, json!({ "do": "next" }));
+    }
+    steer(&mut room, json!({ "do": "set", "teams": true, "writes": story.is_none() }));
+    if story.is_none() {
+        (0..participants.min(18)).for_each(|phone| write(&mut room, &phone.to_string()));
+        play_out(&mut room);
+        steer(&mut room, json!({ "do": "step", "step": "crash leader" }));
+    }
+    play_out(&mut room);
+    [sizes.len(), sizes.iter().filter(|size| **size == 1).count(), sizes.iter().sum()]
+}
+
+#[test]
+fn few_rounds_ask_only_one_team() {
+    let counts = |story| [3, 200].map(|participants| count_rounds(story, participants));
+    assert_eq!(counts(Some("figure_8_overwritten")), [[11, 4, 22], [12, 5, 26]]);
+    assert_eq!(counts(Some("figure_8_committed")), [[11, 6, 19], [11, 6, 20]]);
+    assert_eq!(counts(None), [[4, 1, 10], [5, 2, 12]]);
 }
 
 #[test]

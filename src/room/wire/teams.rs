@@ -77,7 +77,7 @@ pub(crate) struct Team {
     /// The round in which the team decides.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub round: Option<u64>,
-    /// It differs from `node` only if that is down, and the other one has no team.
+    /// It differs from `node` only if that has nothing to decide, and the other one has no team.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub decides_for: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

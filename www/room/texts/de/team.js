@@ -6,7 +6,7 @@ import { texts as rules } from '../../../rules/texts/de.js';
 export const texts = {
   rules,
   youAre: (node) => `Du bist ${node}.`,
-  standsIn: (own, node) => `${own} fällt aus, darum bist du jetzt ${node}.`,
+  standsIn: (own, node) => `${own} ist nicht gefragt, darum bist du jetzt ${node}.`,
   arrives: {
     vote: (from) => `${from} bittet um deine Stimme.`,
     append: (from, count) =>

@@ -6,7 +6,8 @@ import { texts as rules } from '../../../rules/texts/en.js';
 export const texts = {
   rules,
   youAre: (/** @type {string} */ node) => `You are ${node}.`,
-  standsIn: (/** @type {string} */ own, /** @type {string} */ node) => `${own} is out, so you are ${node} for now.`,
+  standsIn: (/** @type {string} */ own, /** @type {string} */ node) =>
+    `${own} is not asked, so you are ${node} for now.`,
   /** @type {Record<string, (from: string, count: number) => string>} */
   arrives: {
     vote: (from) => `${from} asks for your vote.`,
