@@ -91,6 +91,8 @@ export class Connection {
   /** Whether the master still sends what has happened before this socket. */
   #isCatchingUp = false;
   #failures = 0;
+  /** Why this page has never had a socket. @type {'unreachable' | 'noMaster' | 'blocked' | undefined} */
+  #obstacle;
   /** For the next attempt, or for the silence of the socket. */
   #timer = 0;
   #isPinged = false;
@@ -119,12 +121,13 @@ export class Connection {
     return FINAL.includes(this.bye?.reason ?? '');
   }
 
-  /** Why there is no connection, in one sentence. */
+  /** Why there is no connection, and what to do about it. */
   get problem() {
-    const { bye, lost, noMaster, saveNow } = roomTexts();
+    const { bye, lost, obstacles, saveNow } = roomTexts();
     if (this.isOnline || (this.#failures === 0 && !this.hello)) return undefined;
     if (this.#token && this.runs) return saveNow;
-    return this.bye ? (bye[this.bye.reason] ?? this.bye.text) : this.hello ? lost : noMaster;
+    if (this.bye) return bye[this.bye.reason] ?? this.bye.text;
+    return this.hello ? lost : this.#obstacle && obstacles[this.#obstacle];
   }
 
   /**
@@ -268,7 +271,18 @@ export class Connection {
     // The random part keeps 200 phones from coming back in the same moment.
     const pause = Math.min(BACKOFF.longest, BACKOFF.first * 2 ** doublings) * (0.5 + Math.random() / 2);
     if (!this.hasGivenUp) this.#after(pause, () => this.#connect());
+    if (!this.hello && !bye) this.#findObstacle();
     return this.#update();
+  }
+
+  /** A browser does not tell why a socket has failed. An ordinary request to the same master does. */
+  async #findObstacle() {
+    // The request of the last failure still hangs.
+    if (this.#failures > 1) this.#obstacle ??= 'unreachable';
+    const reply = await fetch(new URL('../api/ping', location.href)).catch(() => undefined);
+    const isLost = reply ? reply.status >= 500 : location.protocol !== 'file:';
+    this.#obstacle = isLost ? 'unreachable' : reply?.status === 204 ? 'blocked' : 'noMaster';
+    this.#update();
   }
 
   #disconnect() {

@@ -8,6 +8,7 @@ const banner = { setAttribute() {} };
 /** A new page with a clock that the test moves. @param {import('node:test').TestContext} t */
 export function fakePage(t, address = 'https://a.org/raft/room/?code=KQ7M') {
   t.mock.timers.enable({ apis: ['setTimeout'] });
+  const fetch = t.mock.method(globalThis, 'fetch', () => new Promise(() => {}));
   const [window, sockets] = [new EventTarget(), []];
   class WebSocket {
     sent = [];
@@ -42,7 +43,7 @@ export function fakePage(t, address = 'https://a.org/raft/room/?code=KQ7M') {
   Object.assign(globalThis, { WebSocket, document, location, history, addEventListener });
   Object.defineProperty(globalThis, 'sessionStorage', { value: fakeStorage(), configurable: true });
   return {
-    ...{ window, document, location, sockets, banner },
+    ...{ window, document, location, sockets, banner, fetch },
     storage: useStorage(),
     get socket() {
       return sockets.at(-1);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { Disconnected } from '../room/connection.js';
-import { fakePage } from './fake-master.js';
+import { fakePage, settle } from './fake-master.js';
 
 const tables = { nodes: [], views: [] };
 const packed = (id) => new Uint8Array(deflateSync(JSON.stringify({ type: 'scene', id, isFinished: false, tables })));
@@ -62,12 +62,35 @@ test('the pause between attempts doubles up to a limit, has a random part, and s
     return millis;
   };
   assert.deepEqual(Array.from({ length: 6 }, pause), [500, 1000, 2000, 4000, 8000, 8000]);
-  assert.match(page.banner.textContent, /raft-playground master/);
+  assert.match(page.banner.textContent, /does not answer/);
   page.socket.greet();
   assert.equal(page.banner.textContent, '');
   random.mock.mockImplementation(() => 0);
   assert.equal(pause(), 250);
   assert.match(page.banner.textContent, /connection is lost/);
+});
+
+test('a page that gets no socket finds out whether a master is there, and says what to try', async (t) => {
+  const page = fakePage(t);
+  page.connect();
+  const fail = async (status) => {
+    page.fetch.mock.mockImplementationOnce(async () => (status ? { status } : Promise.reject(new TypeError('failed'))));
+    page.socket.onclose();
+    await settle();
+    const said = page.banner.textContent;
+    page.wait(8000);
+    return said;
+  };
+  assert.match(await fail(204), /blocks its live connection.*VPN/);
+  assert.equal(`${page.fetch.mock.calls[0].arguments[0]}`, 'https://a.org/raft/api/ping');
+  assert.match(await fail(404), /raft-playground master/);
+  assert.match(await fail(502), /does not answer/);
+  assert.match(await fail(200), /raft-playground master/, 'a host that has a page for every path');
+  assert.match(await fail(), /does not answer/);
+  page.socket.greet();
+  assert.equal(page.banner.textContent, '');
+  page.socket.onclose();
+  assert.equal(page.fetch.mock.callCount(), 5, 'a socket that has worked is not blocked');
 });
 
 test('a socket that never opens is replaced, and so is one that dies silently', (t) => {

@@ -79,6 +79,9 @@ async fn respond(master: Arc<Context>, mut request: Parts, ends: Ends) -> Respon
             Ok(upgrade) => socket::upgrade(master, upgrade, &request.headers, code, ends.location(&request.headers)),
             Err(rejection) => rejection.into_response(),
         }
+    } else if name == "api/ping" {
+        // A page whose WebSocket fails learns from this whether a master is there.
+        (StatusCode::NO_CONTENT, [("cache-control", "no-store")]).into_response()
     } else if let Some(file) = master.site.file(&name, &request.headers).await {
         file
     } else if path.is_empty() || master.site.has_folder(&name) {

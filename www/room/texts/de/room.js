@@ -6,7 +6,12 @@ export const texts = {
   stopped: 'Dieser Raum ist beendet.',
   saveNow: 'Die Verbindung ist weg. Speichere die Läufe jetzt, und lade nicht neu.',
   lost: 'Die Verbindung ist weg. Neuer Versuch …',
-  noMaster: 'Hier antwortet kein Raum: Prüfe dein Netz. Räume brauchen den Befehl „raft-playground master“.',
+  obstacles: {
+    unreachable: 'Der Raum antwortet nicht. Prüfe, ob du im Netz des Hörsaals bist; diese Seite versucht es weiter.',
+    noMaster: 'Unter dieser Adresse läuft kein Raum. Räume brauchen den Befehl „raft-playground master“.',
+    blocked:
+      'Der Raum ist da, aber etwas blockiert seine Live-Verbindung (WebSocket). Schalte dein VPN aus, oder nimm einen anderen Browser oder ein anderes Netz. Kommt niemand herein, sag vorne Bescheid.',
+  },
   notSent: 'Es wurde nichts gesendet, denn es gibt keine Verbindung.',
   noReply: 'Die Verbindung brach vor der Antwort ab. Prüfe also, ob es geklappt hat.',
   bye: {

@@ -5,7 +5,12 @@ export const texts = {
   stopped: 'This room has ended.',
   saveNow: 'The connection is lost. Save the runs now, and do not reload.',
   lost: 'The connection is lost. Trying again…',
-  noMaster: 'No room answers at this address: check your network. Rooms need the command “raft-playground master”.',
+  obstacles: {
+    unreachable: 'The room does not answer. Check that you are in the network of the hall; this page keeps trying.',
+    noMaster: 'No room runs at this address. Rooms need the command “raft-playground master”.',
+    blocked:
+      'The room is there, but something blocks its live connection (WebSocket). Switch off your VPN, or try another browser or network. If nobody gets in, tell the lecturer.',
+  },
   notSent: 'Nothing was sent, because there is no connection.',
   noReply: 'The connection broke before the reply came, so check whether it has worked.',
   /** For other reasons, the pages show the master's sentence. @type {Record<string, string>} */
