@@ -21,12 +21,18 @@ async function fetchRuns(master) {
   return Promise.all(runs.map(async (run) => ({ ...run, link: await encodeLink(run.text).catch(() => undefined) })));
 }
 
+/** `raft-KQ7M-2026-04-01-part-2.toml`, with the user's own date. @param {string | undefined} code @param {string} run */
+export function fileName(code, run, now = new Date()) {
+  const date = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => `${part}`.padStart(2, '0'));
+  return `${['raft', code, ...date, run].join('-')}.toml`;
+}
+
 /** Asks the master when it first renders, and after a failure with each render. @param {Master} master */
 export function takeHome(master, translate = (/** @type {string} */ title) => title) {
   const { home } = roomTexts();
   const key = `${master.room?.code} ${master.room?.state} ${master.room?.scene}`;
   if (fetched?.key !== key) fetched = { key, runs: fetchRuns(master) };
-  const page = `../?lang=${document.documentElement.lang}`;
+  const page = `../?view=stage&lang=${document.documentElement.lang}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
       <span id="run-${at}">${name === 'class' ? roomTexts().class : translate(title)}</span>
@@ -34,7 +40,7 @@ export function takeHome(master, translate = (/** @type {string} */ title) => ti
         <button
           type="button"
           aria-describedby="run-${at}"
-          @click=${() => saveFile(name.replace(/(\.toml)?$/, '.toml'), text)}
+          @click=${() => saveFile(fileName(master.room?.code, name), text)}
         >
           ${home.save}
         </button>

@@ -5,6 +5,7 @@ import { Session } from '../app/session.js';
 import { loadPhoneLanguage } from '../room/phone-language.js';
 import { PhonePoll } from '../room/phone-poll.js';
 import { PhoneWrite, problemOf } from '../room/phone-write.js';
+import { fileName } from '../room/take-home.js';
 import { tellScene } from '../room/tell-scene.js';
 import { ENGLISH } from '../texts/languages.js';
 import { fakePage, settle } from './fake-master.js';
@@ -144,6 +145,10 @@ test('a write whose reply was lost is followed once the master tells of it', asy
   page.socket.greet();
   page.socket.push({ type: 'you', write: { key: 'x', value: 'x', place: 3 } });
   assert.equal(write.status(ENGLISH, { isMoving: false })[0], 'x=x is number 3 in the queue.');
+});
+
+test('a file to take home is named with its room and the date of its user', () => {
+  assert.equal(fileName('KQ7M', 'part-2', new Date(2026, 3, 1, 23, 59)), 'raft-KQ7M-2026-04-01-part-2.toml');
 });
 
 test('a scene without a sentence tells its event, or else how things stand', async () => {
