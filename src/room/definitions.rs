@@ -27,7 +27,7 @@ const SHIPPED_LECTURES: [(&str, &str); 2] = [
 const MAX_BYTES: usize = MB;
 /// Of one `apply`. Even if JSON takes six bytes for each of these, they fit into one message of a presenter.
 const MAX_APPLY_BYTES: usize = 2 * MB;
-/// Of all revisions. They are never removed, and each `apply` writes all of them as one file.
+/// Of all revisions. Each `apply` writes all of them as one file.
 const MAX_HISTORY_BYTES: usize = 64 * MB;
 /// In characters. A name appears in the overview, and is the default name of its rooms.
 const MAX_NAME: usize = 64;
@@ -124,9 +124,29 @@ impl Definitions {
         let size: usize = next.0.values().flatten().map(|revision| revision.text.len() + revision.program.size()).sum();
         if size > MAX_HISTORY_BYTES && !changed.is_empty() {
             let most = MAX_HISTORY_BYTES / MB;
-            return Err(format!("all revisions would take more than {most} MB: start a master with a new --state"));
+            return Err(format!("all revisions would take more than {most} MB: remove a definition with `steer`"));
         }
         Ok((next, applied))
+    }
+
+    /// The definitions without this one. A lecture that names it could get no further revision, or would get one with the
+    /// shipped scenario of that name, so it has to go first.
+    pub(crate) fn without(&self, typed: &str) -> Result<Definitions, String> {
+        let (Source { name, revision, .. }, found) = self.find(typed, None)?;
+        revision.ok_or_else(|| format!("`{name}` is shipped, and only an applied definition can be removed"))?;
+        let story = Story::Named(name.clone());
+        let names_it = |last: &Arc<Revision>| {
+            let has_part = |lecture: Lecture| lecture.parts.iter().any(|part| part.story == story);
+            found.kind == Kind::Scenario && last.kind == Kind::Lecture && Lecture::parse(&last.text).is_ok_and(has_part)
+        };
+        if let Some((lecture, _)) = self.0.iter().find(|(_, revisions)| revisions.last().is_some_and(names_it)) {
+            return Err(format!(
+                "the lecture `{lecture}` names `{name}`: remove that lecture first, or apply it without this part"
+            ));
+        }
+        let mut next = self.clone();
+        next.0.remove(&name);
+        Ok(next)
     }
 
     /// Returns false if the latest revision has this content.

@@ -318,3 +318,19 @@ fn the_master_reads_a_lecture_as_the_page_does() {
         assert_eq!(found, *case);
     }
 }
+
+#[test]
+fn a_definition_is_removed_with_its_revisions_once_no_lecture_names_it() {
+    let file = |name: &str, text: &str| File { name: name.into(), text: text.into() };
+    let files = [file("election", "num_nodes = 3"), file("talk", "[[part]]\nscenario = \"election\"")];
+    let (first, _) = Definitions::default().apply(&files).expect("two files");
+    let (both, _) = first.apply(&[file("election", "num_nodes = 4")]).expect("a second revision");
+    let refusal = |name| both.without(name).err().expect("a refusal");
+    assert!(refusal("election").starts_with("the lecture `talk` names `election`: remove that lecture first"));
+    assert!(refusal("split_vote").contains("is shipped") && refusal("tolk").contains("no definition `tolk`"));
+
+    let none = both.without("Talk.toml").and_then(|rest| rest.without("election")).expect("in this order");
+    assert!(none.list().is_empty() && none.program("talk", None).is_err());
+    assert_eq!(none.program("election", None), Definitions::default().program("election", None));
+    assert_eq!(none.apply(&files).expect("two files").1.created, 2);
+}

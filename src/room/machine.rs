@@ -13,12 +13,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::definitions::Program;
+use super::other_runs::{CLASS_NAME, clients_of_parts, part_name};
 use super::picture::Picture;
 use super::poll::Polls;
-use super::requests;
 use super::show::{CLASS_TITLE, SavedShow, Show};
 use super::teams::Teams;
-use super::wire::{Command, RoomState, SavedRun};
+use super::wire::{ClientSummary, Command, RoomState, SavedRun};
 use super::writes::Writes;
 use crate::scenario::Scenario;
 
@@ -77,6 +77,9 @@ pub(crate) struct SavedRoom {
     pub(super) steps: Vec<(u64, String)>,
     pub(super) plays: bool,
     pub(super) takes_writes: bool,
+    /// Whether a write may have other words than the listed ones.
+    #[serde(default)]
+    pub(super) free_text: bool,
     pub(super) admits: bool,
     /// In the order in which they came.
     participants: Vec<String>,
@@ -91,6 +94,8 @@ pub(crate) struct Room {
     pub(super) scenarios: Vec<Scenario>,
     pub(super) lecture: Option<Show>,
     pub(super) class: Option<Show>,
+    /// Of each part, as it was left.
+    pub(super) left_clients: BTreeMap<usize, Vec<ClientSummary>>,
     pub(super) picture: Option<Picture>,
     /// The graded questions after the scene on screen.
     pub(super) questions: Vec<Value>,
@@ -118,10 +123,13 @@ impl Room {
             scenarios: scenarios.collect::<Result<_, _>>()?,
             lecture: saved.lecture.as_ref().map(Show::restore).transpose()?,
             class: saved.class.as_ref().map(Show::restore).transpose()?,
+            left_clients: clients_of_parts(&saved.left),
             picture: None,
             questions: Vec::new(),
             online: BTreeMap::new(),
         };
+        // A release without the lists may have left free text in the queue.
+        room.set_free_text(saved.free_text);
         room.draw()?;
         Ok(room)
     }
@@ -149,7 +157,10 @@ impl Room {
         if is_new && self.saved.participants.len() >= MAX_PARTICIPANTS {
             self.forget_one()?;
         }
-        self.saved.participants.extend(is_new.then(|| token.to_string()));
+        if is_new {
+            self.saved.participants.push(token.to_string());
+            self.saved.writes.admit(token);
+        }
         let connections = self.online.entry(token.to_string()).or_default();
         *connections += 1;
         let is_seated = *connections == 1 && self.saved.teams.as_mut().is_some_and(|teams| teams.join(token));
@@ -186,8 +197,8 @@ impl Room {
         match (sender, command) {
             (Sender::Presenter, Command::Runs) => return Ok(json!(self.runs())),
             (Sender::Presenter, Command::Results) => return Ok(self.saved.polls.results().into()),
-            (Sender::Presenter, Command::Messages { client, request }) => {
-                return Ok(json!(requests::messages(&self.on_screen()?.cluster, &client, request)?));
+            (Sender::Presenter, Command::Messages { run, client, request }) => {
+                return Ok(json!(self.messages(run.as_deref(), &client, request)?));
             }
             _ if self.is_stopped() => return Err("this room has ended".to_string()),
             (Sender::Presenter, command) => self.steer(command)?,
@@ -209,7 +220,7 @@ impl Room {
                 class
                     .ok_or("the presenter has not opened the cluster for writes")?
                     .check_limits(self.saved.writes.queued() + 1)?;
-                self.saved.writes.add(token, key, value)
+                self.saved.writes.add(token, key, value, self.saved.free_text)
             }
             Command::Decide { round, yes } => {
                 self.teams()?.decide(token, round, yes)?;
@@ -233,8 +244,9 @@ impl Room {
                 self.teams()?.skip(&node)?;
                 self.resolve_if_complete()?;
             }
-            Command::Set { plays, writes, teams, admits } => {
+            Command::Set { plays, writes, teams, admits, free_text } => {
                 self.set_activities(writes, teams)?;
+                self.set_free_text(free_text.unwrap_or(self.saved.free_text));
                 self.saved.plays = plays.unwrap_or(self.saved.plays);
                 self.saved.admits = admits.unwrap_or(self.saved.admits);
             }
@@ -267,6 +279,13 @@ impl Room {
         Ok(())
     }
 
+    fn set_free_text(&mut self, is_allowed: bool) {
+        self.saved.free_text = is_allowed;
+        if !is_allowed {
+            self.saved.writes.withdraw_free_text();
+        }
+    }
+
     fn teams(&mut self) -> Result<&mut Teams, String> {
         self.saved.teams.as_mut().ok_or_else(|| "the class does not play in teams now".to_string())
     }
@@ -277,10 +296,9 @@ impl Room {
         texts.extend(self.part().zip(self.lecture.as_ref().map(Show::run_to_take_home)));
         let run = |name: String, title: &str, text: String| SavedRun { name, title: title.to_string(), text };
         let parts = self.saved.program.parts.iter().enumerate();
-        let parts =
-            parts.filter_map(|(at, part)| Some(run(format!("part-{}", at + 1), &part.title, texts.remove(&at)?)));
+        let parts = parts.filter_map(|(at, part)| Some(run(part_name(at), &part.title, texts.remove(&at)?)));
         parts
-            .chain(self.class.iter().map(|class| run("class".to_string(), CLASS_TITLE, class.run_to_take_home())))
+            .chain(self.class.iter().map(|class| run(CLASS_NAME.to_string(), CLASS_TITLE, class.run_to_take_home())))
             .collect()
     }
 }

@@ -41,8 +41,8 @@
 //! | `moves.rs` | forwards, back, to another place, and on by itself |
 //! | `show.rs`, `picture.rs` | one run in scenes; the views of the scene on screen |
 //! | `poll.rs`, `results.rs`, `writes.rs` | polls; their counts as a file; the queue of the participants' writes |
-//! | `teams.rs`, `decisions.rs` | seats and rounds; what a node knows and has to decide |
-//! | `requests.rs` | the simulated clients and their messages, for `steer` |
+//! | `teams.rs`, `teams/`, `decisions.rs` | seats and rounds; which decisions a round asks; what a node knows and has to decide |
+//! | `requests.rs`, `other_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
 //! | `master/` | the command `master`, which serves rooms |
 //! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a master, and their connection |
@@ -51,6 +51,7 @@ mod decisions;
 mod definitions;
 mod machine;
 mod moves;
+mod other_runs;
 mod picture;
 mod poll;
 mod pushes;

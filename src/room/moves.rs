@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use super::machine::{Entrance, Room, SavedRoom, Shown};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
+use super::requests;
 use super::show::Show;
 use super::teams::Teams;
 use crate::sim::Refused;
@@ -204,6 +205,7 @@ impl Room {
         let show = scenario.map(|scenario| Show::open(scenario, scene)).transpose()?;
         if let (Some(left), Some(show)) = (self.part(), std::mem::replace(&mut self.lecture, show)) {
             self.saved.left.insert(left, show.run_to_take_home());
+            self.left_clients.insert(left, requests::clients(show.cluster()));
         }
         self.saved.teams.take_if(|_| self.saved.is_class);
         (self.saved.part, self.saved.is_class, self.saved.takes_writes) = (part, false, false);

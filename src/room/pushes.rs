@@ -12,6 +12,7 @@ use super::requests;
 use super::show::{Scene, Show, count_scenes, outline};
 use super::teams::Teams;
 use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, You};
+use super::writes;
 use crate::playground;
 use crate::playground::view::{NodeCard, View, ViolationCard};
 
@@ -85,6 +86,8 @@ impl Room {
             title: title.clone(),
             subtitle: subtitle.clone(),
             end: end.clone(),
+            keys: &writes::KEYS,
+            values: &writes::VALUES,
             parts: parts
                 .iter()
                 .map(|part| wire::Part { title: part.title.clone(), story: part.story.clone() })
@@ -113,6 +116,7 @@ impl Room {
             broken: self.failure().and(self.violation()).map(|first| first.invariant),
             plays: saved.plays,
             writes: saved.takes_writes,
+            free_text: saved.free_text,
             teams: saved.teams.is_some(),
             admits: saved.admits,
         }
@@ -193,6 +197,7 @@ impl Room {
             nodes: view.iter().flat_map(|view| &view.nodes).map(node).collect(),
             steps: self.steps(),
             clients: self.picture.as_ref().map_or_else(Vec::new, |picture| requests::clients(&picture.cluster)),
+            other_runs: self.other_runs(),
         }
     }
 }

@@ -2,7 +2,9 @@
 //!
 //! That cluster has a few simulated clients, each with one request at a time, while a hall has hundreds of phones. So a
 //! write waits for a free client, travels as its request, and ends with its answer. A participant can have only one such
-//! write, which keeps the queue fair and bounded.
+//! write, which keeps the queue bounded, and whoever has written less goes first, which keeps it fair.
+//!
+//! What participants write appears on the projector, so they choose from two lists unless the presenter allows free text.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -15,9 +17,16 @@ use crate::playground::settings::TomlString;
 use crate::sim::Step;
 use crate::types::ClientId;
 
+/// Towns that are short, and have the same name in English and German. Letters could spell a word down a log.
+pub(super) const KEYS: [&str; 8] = ["Bern", "Bonn", "Graz", "Kiel", "Lima", "Oslo", "Riga", "York"];
+/// Some numbers of two digits are codes for something else.
+pub(super) const VALUES: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
+
+const NOT_SENT: &str = "not sent";
+
 #[derive(Clone, Serialize, Deserialize)]
 struct Write {
-    /// How many writes the room had before.
+    /// How many writes go out before it. Each phone learns its place from this, without a search in the queue.
     number: usize,
     key: String,
     value: String,
@@ -36,11 +45,30 @@ pub(super) struct Writes {
     sent: Vec<String>,
     /// How many writes have left the queue.
     count: usize,
+    /// How many of them each participant has had, or counts as having had.
+    #[serde(default)]
+    turns: BTreeMap<String, usize>,
 }
 
 impl Writes {
-    pub(super) fn add(&mut self, token: &str, key: String, value: String) -> Result<(), String> {
-        for (what, text) in [("key", &key), ("value", &value)] {
+    /// Notes a new participant. Once writes go out, it may be an old one with a new token. So it counts as having written
+    /// as much as the last in the queue, and at least once: joining again gets ahead of nobody who waits.
+    pub(super) fn admit(&mut self, token: &str) {
+        if self.count > 0 {
+            let last = self.queue.back().map_or(0, |last| self.turns_of(last));
+            self.turns.insert(token.to_string(), last.max(1));
+        }
+    }
+
+    fn turns_of(&self, token: &str) -> usize {
+        self.turns.get(token).copied().unwrap_or(0)
+    }
+
+    pub(super) fn add(&mut self, token: &str, key: String, value: String, free_text: bool) -> Result<(), String> {
+        for (what, text, list) in [("key", &key, &KEYS[..]), ("value", &value, &VALUES[..])] {
+            if !free_text && !list.contains(&text.as_str()) {
+                return Err(format!("the presenter allows no free text: choose the {what} among {}", list.join(", ")));
+            }
             if text.contains(TomlString::hides) {
                 return Err(format!("the {what} has an invisible character: expected one word"));
             }
@@ -49,10 +77,31 @@ impl Writes {
         if self.is_waiting(token) {
             return Err("your last write has no answer yet: wait for it".to_string());
         }
-        let number = self.count + self.queue.len();
-        self.latest.insert(token.to_string(), Write { number, key, value, request: None, answer: None });
-        self.queue.push_back(token.to_string());
+        let place = self.queue.partition_point(|other| self.turns_of(other) <= self.turns_of(token));
+        self.latest.insert(token.to_string(), Write { number: 0, key, value, request: None, answer: None });
+        self.queue.insert(place, token.to_string());
+        self.renumber(place);
         Ok(())
+    }
+
+    /// Numbers the writes in the queue from this index on.
+    fn renumber(&mut self, from: usize) {
+        for (place, token) in self.queue.iter().enumerate().skip(from) {
+            if let Some(write) = self.latest.get_mut(token) {
+                write.number = self.count + place;
+            }
+        }
+    }
+
+    /// Ends the writes in the queue whose words are not in the lists.
+    pub(super) fn withdraw_free_text(&mut self) {
+        self.queue.retain(|token| {
+            let Some(write) = self.latest.get_mut(token) else { return false };
+            let is_listed = KEYS.contains(&write.key.as_str()) && VALUES.contains(&write.value.as_str());
+            write.answer = (!is_listed).then(|| (NOT_SENT.to_string(), false));
+            is_listed
+        });
+        self.renumber(0);
     }
 
     pub(super) fn is_waiting(&self, token: &str) -> bool {
@@ -61,6 +110,7 @@ impl Writes {
 
     pub(super) fn forget(&mut self, token: &str) {
         self.latest.remove(token);
+        self.turns.remove(token);
     }
 
     pub(super) fn queued(&self) -> usize {
@@ -77,6 +127,7 @@ impl Writes {
         for &(client, number) in clients {
             let Some(token) = self.queue.pop_front() else { break };
             self.count += 1;
+            *self.turns.entry(token.clone()).or_default() += 1;
             let Some(write) = self.latest.get_mut(&token) else { continue };
             write.request = Some((client.0, number));
             let command = Command::Put { key: write.key.as_str().into(), value: write.value.as_str().into() };
@@ -101,7 +152,7 @@ impl Writes {
     /// Ends all writes that wait. One that is on its way may be committed or not.
     pub(super) fn abandon(&mut self) {
         for write in self.latest.values_mut().filter(|write| write.answer.is_none()) {
-            let answer = if write.request.is_some() { "no answer" } else { "not sent" };
+            let answer = if write.request.is_some() { "no answer" } else { NOT_SENT };
             write.answer = Some((answer.to_string(), false));
         }
         self.queue.clear();

@@ -237,16 +237,28 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await press('t');
   });
 
-  await test.step('students write keys, and their text stays text', async () => {
+  await test.step('students choose a key and a value from the lists, also by keyboard', async () => {
+    await press('w');
+    await ann.getByRole('combobox', { name: 'Key' }).focus();
+    for (const key of ['Home', 'ArrowDown', 'Tab', 'End', 'Tab', 'Enter']) await ann.keyboard.press(key);
+    await expect(ann.locator('#write-status')).toContainText('Bonn=9');
+    await playOut(presenter);
+    await expect(ann.locator('#write-status')).toContainText('answered Bonn=9 with OK');
+    await expect(ann.getByRole('combobox', { name: 'Value' })).toHaveValue('9');
+    await expect(ann.getByRole('textbox')).toHaveCount(0);
+    await expectAccessible(ann);
+  });
+
+  await test.step('with free text they type them, and their text stays text', async () => {
     const writes = [
       ['<b>', '</b>'],
       ['grüße', '"1"'],
       ['x', '<script>'],
     ];
-    await press('w');
+    await presenter.send({ do: 'set', freeText: true });
     await forAll(phones, async (phone, at) => {
-      await phone.getByLabel('Key', { exact: true }).fill(writes[at][0]);
-      await phone.getByLabel('Value', { exact: true }).fill(writes[at][1]);
+      await phone.getByRole('textbox', { name: 'Key' }).fill(writes[at][0]);
+      await phone.getByRole('textbox', { name: 'Value' }).fill(writes[at][1]);
       await button(phone, 'Write').click();
       await expect(phone.locator('#write-status')).toContainText(writes[at].join('='));
     });
@@ -266,8 +278,28 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     const { path, text } = await saved(ann, master.folder, () => button(ann, 'Save').last().click());
     expect(text).toContain('timeout n4');
     expect(run('run', path)).toContain('grüße');
+    expect(path).toMatch(new RegExp(`raft-${code}-\\d{4}-\\d\\d-\\d\\d-class\\.toml$`));
     await expectAccessible(ann);
+    await ann.goto(
+      await ann
+        .getByRole('link', { name: 'Open' })
+        .last()
+        .evaluate((link) => link.href),
+    );
+    await expect(ann.locator('.stage-page .stage')).toContainText('grüße');
   });
+});
+
+test('a phone whose WebSocket is blocked says so, in its language', async ({ page, hall: { master, site } }) => {
+  const { code } = await (await master.presenter()).send({ do: 'start' });
+  let isBlocked = true;
+  await page.routeWebSocket(/api\/socket/, (socket) => (isBlocked ? socket.close() : socket.connectToServer()));
+  await page.goto(`${site}room/?code=${code}`);
+  await expect(banner(page)).toContainText('something blocks its live connection');
+  await button(page, 'Deutsch').click();
+  await expect(banner(page)).toContainText('etwas blockiert seine Live-Verbindung');
+  isBlocked = false;
+  await expect(banner(page)).toBeEmpty();
 });
 
 test('the start page lets the presenter in, applies files, and starts, steers and stops a room', async ({
@@ -386,6 +418,24 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await expect(rows).toHaveText([/mine/]);
   });
 
+  await test.step('a part that has ended keeps its requests, and a removed definition leaves its room', async () => {
+    const presenter = await master.presenter((await rows.textContent()).trim().split(' ')[0]);
+    const put = { do: 'step', step: 'put c1 old 1' };
+    for (const command of [{ do: 'next' }, put, { do: 'open', part: 1 }]) await presenter.send(command);
+    await button(page, 'Remove mine…').click();
+    await expect(outcome).toHaveText('mine is removed.');
+    await master.kill();
+    await expect(banner(page)).toContainText('The connection is lost');
+    await master.start();
+    await expect(banner(page)).toBeEmpty();
+    await expect(button(page, /mine/)).toHaveCount(0);
+    await page.getByRole('searchbox').fill('old=1');
+    await expect(rows).toHaveText([/mine/, /part-1/, /client 1/, /old=1/]);
+    await rows.last().click();
+    await expect(page.getByRole('region', { name: 'Messages' })).toContainText('request: old=1');
+    await page.getByRole('searchbox').fill('');
+  });
+
   await test.step('it tells of a lost master, and then of the state that the master could not read', async () => {
     await master.kill();
     await expect(banner(page)).toContainText('The connection is lost');
@@ -393,6 +443,6 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await master.start();
     await expect(page.locator('.warning[role=alert]')).toContainText('definitions.json');
     await expect(banner(page)).toBeEmpty();
-    await expect(rows).toHaveText([/mine/]);
+    await expect(rows.first()).toContainText('mine');
   });
 });

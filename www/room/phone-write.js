@@ -30,8 +30,10 @@ export class PhoneWrite {
   #scene;
   /** @type {{ name: string, look: import('../stage/animation.js').Look } | undefined} */
   #marked;
+  /** Where in each list the choice begins, from 0 to 1. Otherwise most of a class would write the same. */
+  #start = { key: Math.random(), value: Math.random() };
 
-  /** @param {Pick<import('./connection.js').Connection, 'scene' | 'you' | 'isOnline' | 'send'>} master @param {() => void} onChange */
+  /** @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} master @param {() => void} onChange */
   constructor(master, onChange) {
     this.#master = master;
     this.#onChange = onChange;
@@ -56,7 +58,7 @@ export class PhoneWrite {
     if (field) return input(field).focus();
     try {
       await this.#master.send({ do: 'write', ...words });
-      if (input('value').value.trim() === words.value) input('value').value = '';
+      if (this.#master.room?.freeText && input('value').value.trim() === words.value) input('value').value = '';
       // The keyboard of a phone would hide the picture, in which the write now travels.
       if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
     } catch (error) {
@@ -78,9 +80,11 @@ export class PhoneWrite {
     const write = this.#master.you?.write;
     // The master then tells whether the write has arrived.
     if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
+    // The field that was wrong has gone.
+    if (this.#error?.field && !this.#master.room?.freeText) this.#error = undefined;
     if (this.#error) return [this.#error.text(texts), 'failed'];
     if (this.#isSending) return [texts.sending, ''];
-    if (!write) return [texts.invitation, ''];
+    if (!write) return [this.#master.room?.freeText ? texts.invitation : texts.choose, ''];
     const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];
     if (write.answer === undefined || (client && isMoving && this.#master.scene?.id === this.#scene))
       return [client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1), ''];
@@ -106,20 +110,31 @@ export class PhoneWrite {
   template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
     const [status, mood] = this.status(language, { isMoving });
-    const field = (/** @type {'key' | 'value'} */ name) =>
-      html`<label
-        >${texts[name]}<input
-          name=${name}
-          aria-invalid=${this.#error?.field === name}
-          aria-describedby="write-status"
-          autocomplete="off"
-          autocapitalize="none"
-          autocorrect="off"
-          spellcheck="false"
-      /></label>`;
+    const { freeText, keys = [], values = [] } = this.#master.room ?? {};
+    const input = (/** @type {'key' | 'value'} */ name) =>
+      html`<input
+        id="write-${name}"
+        name=${name}
+        aria-invalid=${this.#error?.field === name}
+        aria-describedby="write-status"
+        autocomplete="off"
+        autocapitalize="none"
+        autocorrect="off"
+        spellcheck="false"
+      />`;
+    /** @param {'key' | 'value'} name @param {string[]} words */
+    const list = (name, words) => {
+      const first = words[Math.floor(this.#start[name] * words.length)];
+      return html`<select id="write-${name}" name=${name} aria-describedby="write-status">
+        ${words.map((word) => html`<option value=${word} ?selected=${word === first}>${word}</option>`)}
+      </select>`;
+    };
+    /** @param {'key' | 'value'} name @param {string[]} words */
+    const field = (name, words) =>
+      html`<div><label for="write-${name}">${texts[name]}</label>${freeText ? input(name) : list(name, words)}</div>`;
     const submit = onSubmit((_, form) => this.submit(form));
     return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
-      ${field('key')} ${field('value')}
+      ${field('key', keys)} ${field('value', values)}
       <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>
       <p id="write-status" role="status" class=${mood}>${status}</p>
     </form>`;

@@ -66,14 +66,17 @@ export type Command =
   | { do: 'ask' }
   | { do: 'again' }
   | { do: 'skip'; node: string }
-  | { do: 'set'; plays?: boolean; writes?: boolean; teams?: boolean; admits?: boolean }
+  | { do: 'set'; plays?: boolean; writes?: boolean; teams?: boolean; admits?: boolean; 
+/** Switching it off takes the writes with free text out of the queue. */
+freeText?: boolean }
   | { do: 'results' }
   | { do: 'runs' }
-  | { do: 'messages'; client: string; request: number }
+  | { do: 'messages'; run?: string; client: string; request: number }
   | { do: 'stop' }
   | { do: 'apply'; files: Array<File> }
   | { do: 'start'; definition?: string; revision?: number; name?: string }
   | { do: 'remove' }
+  | { do: 'delete'; name: string }
   | { do: 'definition'; name: string; revision?: number }
   | { do: 'link' };
 
@@ -214,6 +217,9 @@ export interface Program {
   /** The text after the last part. */
   end: string;
   parts: Array<Part>;
+  /** What a participant can write without free text. */
+  keys: Array<string>;
+  values: Array<string>;
 }
 
 /** A message of the master. On connecting, a client gets `hello`, and then the latest states in this order. */
@@ -320,6 +326,8 @@ export interface Room {
   plays: boolean;
   /** Whether participants may write keys. */
   writes: boolean;
+  /** Whether they may type keys and values, in place of choosing them from the lists. */
+  freeText: boolean;
   /** Whether participants play the nodes. */
   teams: boolean;
   /** Whether new participants may join. */
@@ -348,6 +356,8 @@ export interface RoomSummary {
   nodes: Array<NodeSummary>;
   steps: Array<InjectedStep>;
   clients: Array<ClientSummary>;
+  /** The parts in their order, and then the cluster of the class. */
+  otherRuns: Array<RunSummary>;
 }
 
 /** Decisions that several nodes have to make at the same time. */
@@ -359,6 +369,15 @@ export interface Round {
 
 /** Whether the teams still decide. */
 export type RoundPhase = 'open' | 'resolved';
+
+/** A run that a room has shown, and that is not on screen now. */
+export interface RunSummary {
+  /** `part-2` or `class`. */
+  name: string;
+  title: string;
+  /** Those that have sent a request. */
+  clients: Array<ClientSummary>;
+}
 
 /** For everybody. It comes before the `Room` that has stopped. */
 export interface Runs {
@@ -429,7 +448,7 @@ export interface Team {
   card: Card;
   /** The round in which the team decides. */
   round?: number;
-  /** It differs from `node` only if that is down, and the other one has no team. */
+  /** It differs from `node` only if that has nothing to decide, and the other one has no team. */
   decidesFor?: string;
   question?: PollQuestion;
   /** What this member has decided. */

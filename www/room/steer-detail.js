@@ -1,4 +1,4 @@
-// The detail view of what is selected in the tree: a room, a client or a request. It has the box that injects a step.
+// The detail view of what is selected in the tree: a room, a run, a client or a request. It has the box that injects a step.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
@@ -47,7 +47,7 @@ export class Detail {
 
   /** @param {Row} row */
   template(row) {
-    const { room, client, request } = row;
+    const { room } = row;
     const { master } = this.#actions;
     const inject = (/** @type {HTMLInputElement} */ field) =>
       this.#actions.run(`step ${room.code}`, async () => {
@@ -56,7 +56,7 @@ export class Detail {
         if (field.value === step) field.value = '';
       });
     return html`<section class="detail" aria-label="Details">
-      ${client && request ? this.#request(row, client, request) : client ? this.#client(room, client) : this.#room(room)}
+      ${this.#subject(row)}
       <form ?hidden=${room.state === 'stopped'} @submit=${onSubmit(inject)}>
         <p class="row">
           <label for="step">Step for ${room.code}</label>
@@ -76,6 +76,16 @@ export class Detail {
         ${room.steps.map(({ number, text }) => html`<li><span class="muted">${number}</span> <code>${text}</code></li>`)}
       </ol>
     </section>`;
+  }
+
+  /** @param {Row} row */
+  #subject(row) {
+    const { room, run, client, request } = row;
+    if (client) return request ? this.#request(row, client, request) : this.#client(row, client);
+    if (!run) return this.#room(room);
+    const requests = run.clients.reduce((sum, { requests }) => sum + requests, 0);
+    return html`<h3>${room.code}, ${run.name}: ${run.title}</h3>
+      <p>This run is not on screen. It had ${formatCount(requests, 'request')} when the room left it.</p>`;
   }
 
   /** @param {RoomSummary} room */
@@ -131,9 +141,9 @@ export class Detail {
       }`;
   }
 
-  /** @param {RoomSummary} room @param {import('./protocol.d.ts').ClientSummary} client */
-  #client(room, { id, requests, answered, mean, deviation, latest }) {
-    return html`<h3>${room.code}: ${clientName(id)}</h3>
+  /** @param {Row} row @param {import('./protocol.d.ts').ClientSummary} client */
+  #client({ room, run }, { id, requests, answered, mean, deviation, latest }) {
+    return html`<h3>${room.code}${run && `, ${run.name}`}: ${clientName(id)}</h3>
       <p>${formatCount(requests, 'request')}, ${answered} answered</p>
       <p>Duration in simulated time: mean ${duration(mean)}, standard deviation ${duration(deviation)}</p>
       ${table(
@@ -171,14 +181,14 @@ export class Detail {
       )}`;
   }
 
-  /** Asks again whenever the room has changed, but only once at a time. @param {Row} row @param {string} client @param {number} request */
-  async #load({ id, room }, client, request) {
+  /** Asks again whenever the run has changed, but only once at a time. @param {Row} row @param {string} client @param {number} request */
+  async #load({ id, room, run }, client, request) {
     const { master, draw } = this.#actions;
-    const state = JSON.stringify([room.now, room.place, room.steps, room.nodes]);
+    const state = JSON.stringify(run ?? [room.now, room.place, room.steps, room.nodes]);
     if (this.#isLoading || !master.isOnline || (this.#history.id === id && this.#history.state === state)) return;
     this.#isLoading = true;
     try {
-      const messages = await master.send({ do: 'messages', room: room.code, client, request });
+      const messages = await master.send({ do: 'messages', room: room.code, run: run?.name, client, request });
       this.#history = { id, state, error: '', messages };
     } catch (error) {
       this.#history = { id, state: master.isOnline ? state : '', error: errorMessage(error), messages: [] };

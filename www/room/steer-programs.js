@@ -61,6 +61,14 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
       body.tabIndex = 0;
       render(html`<pre>${text}</pre>`, body);
     });
+  const remove = (/** @type {string} */ name) =>
+    actions.run('apply', async () => {
+      if (!confirm(`Remove ${name} with all its revisions? Its rooms keep their copy and go on.`)) return undefined;
+      await master.send({ do: 'delete', name });
+      // The button that had the focus has gone.
+      document.getElementById('apply')?.focus();
+      return `${name} is removed.`;
+    });
   const definition = (/** @type {Overview['definitions'][0]} */ { name, kind, state, revisions }) => {
     const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
     return html`<li>
@@ -79,6 +87,7 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
             ),
         )}
       </details>
+      <button class="link" aria-label="Remove ${name}…" @click=${() => remove(name)}>Remove…</button>
     </li>`;
   };
   // An applied definition hides a shipped one with its name.
@@ -105,7 +114,7 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
     <h2>Your definitions</h2>
     ${definitions.length > 0 ? nothing : html`<p class="muted">Apply your own lectures and stories to start them here.</p>`}
     <p class="row">
-      <button @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
+      <button id="apply" @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
       <span class="muted">or drop them on this page</span>
       <input id="files" type="file" multiple hidden @change=${choose} />
     </p>

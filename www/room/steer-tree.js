@@ -9,8 +9,8 @@ import { clientName, commandText } from '../model/names.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./protocol.d.ts').ClientSummary} Client */
-/** `isOld` says that the master no longer lists the request. @typedef {{ room: RoomSummary, client?: Client, request?: Client['latest'][0], isOld?: boolean }} Subject */
-/** `id` is a path: `KQ7M-c1-7`. @typedef {Subject & { id: string, label: string, hint: string, children: Item[] }} Item */
+/** `run` is one that is not on screen. `isOld` says that the master no longer lists the request. @typedef {{ room: RoomSummary, run?: RoomSummary['otherRuns'][0], client?: Client, request?: Client['latest'][0], isOld?: boolean }} Subject */
+/** `id` is a path: `KQ7M-c1-7` or `KQ7M-part-2-c1-7`. @typedef {Subject & { id: string, label: string, hint: string, children: Item[] }} Item */
 /** @typedef {Item & { level: number, place: number, size: number, isOpen: boolean }} Row */
 
 export class Tree {
@@ -47,29 +47,32 @@ export class Tree {
 
   /** @param {RoomSummary} room @returns {Item} */
   #roomItem(room) {
-    const children = room.clients.map((client) => {
-      const id = `${room.code}-${client.id}`;
-      /** @type {Item[]} */
-      const children = client.latest.map((request) => {
-        const [label, hint] = [commandText(request.text), request.answer ?? 'no answer'];
-        return { room, client, request, id: `${id}-${request.number}`, label, hint, children: [] };
-      });
-      // Newer requests do not take away the one that the user is reading.
-      const read = this.selected;
-      const number = read?.request?.number ?? Infinity;
-      if (read && this.#chosen === `${id}-${number}` && number < (client.latest.at(-1)?.number ?? 0)) {
-        children.push({ ...read, room, client, hint: 'earlier', isOld: true });
-      }
-      return {
-        room,
-        client,
-        id,
-        label: clientName(client.id),
-        hint: formatCount(client.requests, 'request'),
-        children,
-      };
+    const runs = room.otherRuns.map((run) => {
+      const id = `${room.code}-${run.name}`;
+      const children = run.clients.map((client) => this.#clientItem(id, { room, run, client }));
+      return { room, run, id, label: run.title, hint: run.name, children };
     });
-    return { room, id: room.code, label: `${room.code} ${room.name}`, hint: room.state, children };
+    const clients = room.clients.map((client) => this.#clientItem(room.code, { room, client }));
+    const [id, label] = [room.code, `${room.code} ${room.name}`];
+    return { room, id, label, hint: room.state, children: [...clients, ...runs] };
+  }
+
+  /** @param {string} parent its ID @param {Subject & { client: Client }} subject @returns {Item} */
+  #clientItem(parent, subject) {
+    const { client } = subject;
+    const id = `${parent}-${client.id}`;
+    /** @type {Item[]} */
+    const children = client.latest.map((request) => {
+      const [label, hint] = [commandText(request.text), request.answer ?? 'no answer'];
+      return { ...subject, request, id: `${id}-${request.number}`, label, hint, children: [] };
+    });
+    // Newer requests do not take away the one that the user is reading.
+    const read = this.selected;
+    const number = read?.request?.number ?? Infinity;
+    if (read && this.#chosen === `${id}-${number}` && number < (client.latest.at(-1)?.number ?? 0)) {
+      children.push({ ...read, ...subject, hint: 'earlier', isOld: true });
+    }
+    return { ...subject, id, label: clientName(client.id), hint: formatCount(client.requests, 'request'), children };
   }
 
   /** Keeps what matches, with all that is above and below it. @param {Item[]} items @returns {Item[]} */

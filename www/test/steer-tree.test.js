@@ -12,7 +12,7 @@ const client = (id, last) => ({
     .map((back) => ({ number: last - back, text: `put ${id}k${last - back}`, answer: 'ok' }))
     .filter(({ number }) => number > 0),
 });
-const room = (code, ...clients) => ({ code, name: 'Monday', state: 'running', clients });
+const room = (code, ...clients) => ({ code, name: 'Monday', state: 'running', clients, otherRuns: [] });
 const ROOMS = [room('AAAA', client('c1', 4), client('c2', 0)), room('BBBB', client('c1', 1))];
 const ids = (tree) => tree.rows.map(({ id }) => id).join(' ');
 
@@ -62,4 +62,14 @@ test('the selected request stays when newer ones and other rooms arrive, until t
   tree.update([room('AAAA', client('c1', 1))]);
   assert.equal(ids(tree), 'AAAA AAAA-c1 AAAA-c1-1');
   assert.equal(tree.selected.id, 'AAAA-c1');
+});
+
+test('a run that has left the screen has its own clients, after those on screen', () => {
+  const run = { name: 'part-1', title: 'One write', clients: [client('c1', 1)] };
+  const tree = new Tree();
+  tree.find('c1k1');
+  tree.select('AAAA-part-1-c1-1');
+  tree.update([{ ...room('AAAA', client('c1', 1)), otherRuns: [run] }]);
+  assert.equal(ids(tree), 'AAAA AAAA-c1 AAAA-c1-1 AAAA-part-1 AAAA-part-1-c1 AAAA-part-1-c1-1');
+  assert.deepEqual([tree.selected.run, tree.selected.level, tree.rows[2].run], [run, 4, undefined]);
 });

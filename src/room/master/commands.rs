@@ -43,6 +43,9 @@ async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>,
             at_master(master, role, move |master| Ok(json!(Started { code: start(master)? }))).await
         }
         Command::Remove => remove(master, role, code).await,
+        Command::Delete { name } => {
+            at_master(master, role, move |master| master.rooms.delete(&name).map(|()| Value::Null)).await
+        }
         Command::Definition { name, revision } => {
             at_master(master, role, move |master| Ok(master.rooms.text(&name, revision)?.into())).await
         }

@@ -11,7 +11,7 @@ use tokio::sync::watch;
 use super::push::{self, Latest};
 use crate::host::output;
 use crate::room::definitions::Definitions;
-use crate::room::wire::{self, Push, RoomState, RoomSummary};
+use crate::room::wire::{self, Push, RoomState, RoomSummary, Source};
 
 /// A further warning replaces the oldest one, since every overview carries all of them.
 const WARNINGS: usize = 20;
@@ -79,7 +79,7 @@ impl Overview {
         let content = &mut *super::lock(&self.content);
         let result = change(content);
         for definition in &mut content.definitions {
-            definition.state = state_of(&definition.name, &content.rooms);
+            definition.state = state_of(definition, &content.rooms);
         }
         let mut latest = self.latest.borrow().clone();
         push::update(&mut latest.messages[0], &Push::Overview(content.clone()));
@@ -89,11 +89,13 @@ impl Overview {
 }
 
 /// The state of an applied definition follows from those of its rooms.
-fn state_of(definition: &str, rooms: &[RoomSummary]) -> RoomState {
-    // A shipped definition of the same name has no revision.
-    let is_its_room = |room: &&RoomSummary| {
-        room.definition.as_ref().is_some_and(|source| source.name == definition && source.revision.is_some())
+fn state_of(definition: &wire::Definition, rooms: &[RoomSummary]) -> RoomState {
+    // A shipped definition of the same name has no revision, and one that was removed had its own.
+    let is_its_source = |source: &Source| {
+        let is_played = |one: &wire::Revision| Some(one.revision) == source.revision && one.id == source.id;
+        source.name == definition.name && definition.revisions.iter().any(is_played)
     };
+    let is_its_room = |room: &&RoomSummary| room.definition.as_ref().is_some_and(is_its_source);
     let has_room = |state: &RoomState| rooms.iter().filter(is_its_room).any(|room| room.state == *state);
     [RoomState::Running, RoomState::Pending, RoomState::Stopped].into_iter().find(has_room).unwrap_or_default()
 }

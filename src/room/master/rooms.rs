@@ -70,6 +70,16 @@ impl Rooms {
         Ok(applied)
     }
 
+    /// Removes a definition. Its rooms have their own copy.
+    pub(super) fn delete(&self, name: &str) -> Result<(), String> {
+        let mut definitions = lock(&self.definitions);
+        let new = definitions.without(name)?;
+        self.store.save_definitions(&new)?;
+        self.overview.set_definitions(&new);
+        *definitions = new;
+        Ok(())
+    }
+
     pub(super) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, String> {
         lock(&self.definitions).text(name, revision)
     }

@@ -89,6 +89,28 @@ fn block(room: RoomHandle) -> std::sync::mpsc::Sender<()> {
 }
 
 #[test]
+fn a_removed_definition_stays_removed_and_its_room_goes_on() {
+    let folder = TempDir::new().unwrap();
+    let apply = |rooms: &Rooms, text: &str| rooms.apply(&[File { name: "mine".into(), text: text.into() }]).unwrap();
+    let (rooms, _) = Rooms::open(folder.path()).unwrap();
+    apply(&rooms, "num_nodes = 3");
+    let room = rooms.find(&rooms.start(Some("mine"), None, None).unwrap()).unwrap();
+    rooms.delete("mine").unwrap();
+    assert!(rooms.start(Some("mine"), None, None).is_err_and(|why| why.contains("no definition `mine`")));
+    runtime().block_on(room.ask(Role::Presenter, |room| open(room, 0))).unwrap();
+    room.end();
+    drop(rooms);
+
+    // The thread of the room holds the folder until it has ended.
+    let reopen = |_| Rooms::open(folder.path()).inspect_err(|_| std::thread::sleep(Duration::from_millis(10))).ok();
+    let (rooms, _) = (0..6000).find_map(reopen).unwrap();
+    assert_eq!((rooms.overview.rooms()[0].nodes.len(), apply(&rooms, "num_nodes = 4").created), (3, 1));
+    let overview = rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
+    let overview: Value = serde_json::from_str(overview.to_text().unwrap()).unwrap();
+    assert_eq!(overview["definitions"][0]["state"], "pending", "the room is that of the removed one");
+}
+
+#[test]
 fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
     let running = Running::start(TIMES);
     let (room, blocked) = (running.room(), block(running.room()));

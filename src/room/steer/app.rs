@@ -4,8 +4,8 @@ use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::tree::{Item, Tree};
-use crate::room::wire::{Command, Overview, Request, RequestMessage, RoomState, RoomSummary, Started};
+use super::tree::{Item, Owner, Tree};
+use crate::room::wire::{Command, Definition, Overview, Request, RequestMessage, RoomState, RoomSummary, Started};
 
 /// In bytes. Text that was pasted by mistake must not become a message for which the master ends the connection.
 const MAX_INPUT: usize = 1_000;
@@ -63,8 +63,9 @@ impl App {
     }
 
     fn history_command(&self) -> Option<Request> {
-        let Item::Request(room, client, number, _) = self.selected()? else { return None };
-        Some(Request::for_room(&room.code, Command::Messages { client: client.id.clone(), request: number }))
+        let Item::Request(Owner { room, run, client }, request, _) = self.selected()? else { return None };
+        let (run, client) = (run.map(|run| run.name.clone()), client.id.clone());
+        Some(Request::for_room(&room.code, Command::Messages { run, client, request }))
     }
 
     /// The messages of the selected request, if they have come.
@@ -91,8 +92,7 @@ impl App {
         match news {
             News::Overview(overview) => {
                 // Other rooms and people who join are no reason for a replay.
-                let old = self.selected().and_then(Item::room);
-                let is_same = old.is_some_and(|old| overview.rooms.iter().any(|new| is_same_moment(new, old)));
+                let is_same = self.selected().is_some_and(|old| overview.rooms.iter().any(|new| is_same_run(old, new)));
                 self.is_history_stale |= self.banner.take().is_some() || !is_same;
                 self.overview = overview;
             }
@@ -213,9 +213,19 @@ impl App {
                 };
                 self.focus = Focus::Confirm(Request::for_room(&code, command), question);
             }
-            ('i' | 'n' | 'b' | 'x', None) => self.notice = Some(Err("Select a room first.".to_string())),
+            ('x', None) => self.offer_to_delete(),
+            ('i' | 'n' | 'b', None) => self.notice = Some(Err("Select a room first.".to_string())),
             _ => {}
         }
+    }
+
+    fn offer_to_delete(&mut self) {
+        let Some(Item::Definition(Definition { name, .. })) = self.selected() else {
+            return self.notice = Some(Err("Select a room or an applied definition first.".to_string()));
+        };
+        let question =
+            format!("Remove the definition {name} with all its revisions? Its rooms keep their copy and go on.");
+        self.focus = Focus::Confirm(Request::new(Command::Delete { name: name.clone() }), question);
     }
 
     fn edit(&mut self, key: KeyEvent) {
@@ -260,8 +270,16 @@ fn name_of(command: &Command) -> &str {
         Command::Back => "back",
         Command::Start { .. } => "start",
         Command::Stop => "stop",
-        Command::Remove => "remove",
+        Command::Remove | Command::Delete { .. } => "remove",
         _ => "the command",
+    }
+}
+
+/// Whether this room has the run of the item, and at the same point.
+fn is_same_run(item: Item<'_>, new: &RoomSummary) -> bool {
+    match item {
+        Item::Request(Owner { room, run: Some(run), .. }, ..) => room.code == new.code && new.other_runs.contains(run),
+        _ => item.room().is_some_and(|room| is_same_moment(room, new)),
     }
 }
 

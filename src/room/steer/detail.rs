@@ -4,7 +4,7 @@ use ratatui::style::Stylize;
 use ratatui::text::Span;
 
 use super::app::App;
-use super::tree::{Item, outcome};
+use super::tree::{Item, count, outcome};
 use crate::room::wire::{ClientSummary, RequestMessage, RequestSummary, RoomState, RoomSummary};
 use crate::types::Time;
 
@@ -18,15 +18,22 @@ pub(super) fn detail(app: &App) -> (String, Vec<Paragraph>) {
         Item::Warnings(all) => ("Warnings".to_string(), all.iter().map(|text| format!("• {text}").yellow()).collect()),
         Item::Group(about) => (app.tree.selected.concat(), vec![about.into()]),
         Item::Room(room) => (format!("Room {}", room.code), describe_room(room)),
-        Item::Client(room, client) => (format!("Client {} of {}", client.id, room.code), describe_client(client)),
-        Item::Request(room, client, number, summary) => {
+        Item::Run(room, run) => {
+            let requests = count(run.clients.iter().map(|client| client.requests).sum(), "request");
+            let about = format!("This run is not on screen. It had {requests} when the room left it.");
+            (format!("Run {} of {}", run.name, room.code), vec![run.title.clone().bold(), about.into()])
+        }
+        Item::Client(owner) => {
+            (format!("Client {} of {}", owner.client.id, owner.place().join(", ")), describe_client(owner.client))
+        }
+        Item::Request(owner, number, summary) => {
             let mut text = summary.map_or_else(Vec::new, |request| describe_request(request, "").into());
             match app.history() {
                 Some(Ok(messages)) => text.extend(messages.iter().flat_map(describe_message)),
                 Some(Err(why)) => text.push(why.clone().red()),
                 None => text.push("Asking the master for its messages…".dim()),
             }
-            (format!("Request {number} of {} in {}", client.id, room.code), text)
+            (format!("Request {number} of {} in {}", owner.client.id, owner.place().join(", ")), text)
         }
         Item::Definition(definition) => {
             let meaning = if definition.state == RoomState::Pending { ": no room has begun to play it" } else { "" };

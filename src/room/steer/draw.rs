@@ -104,10 +104,14 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &mut App, list: &mut ListState, h
 }
 
 fn keys(app: &App) -> String {
-    let room = if app.selected().and_then(Item::room).is_some() { "i inject,n next,b back,x stop," } else { "" };
+    let own = match app.selected() {
+        Some(Item::Definition(_)) => "x remove,",
+        item if item.and_then(Item::room).is_some() => "i inject,n next,b back,x stop,",
+        _ => "",
+    };
     let keys = match app.focus {
-        Focus::Tree => format!("↑↓←→ move,Tab info,{room}s start,/ search,q quit"),
-        Focus::Detail => format!("↑↓ scroll,Tab tree,{room}s start,/ search,q quit"),
+        Focus::Tree => format!("↑↓←→ move,Tab info,{own}s start,/ search,q quit"),
+        Focus::Detail => format!("↑↓ scroll,Tab tree,{own}s start,/ search,q quit"),
         Focus::Search => "↑↓ move,Enter keep,Esc clear".to_string(),
         Focus::Inject(_) => "Enter inject,Ctrl-U clear,Esc close,such as: crash n3".to_string(),
         Focus::Start => "Enter start (without a name: an empty cluster),Esc cancel".to_string(),
@@ -123,7 +127,7 @@ fn draw_tree(frame: &mut Frame<'_>, area: Rect, app: &App, list: &mut ListState,
         let mark = row.is_open.map_or(' ', |is_open| if is_open { '▾' } else { '▸' });
         let line = Line::raw(format!("{}{mark} {}", "  ".repeat(row.path.len() - 1), safe(&row.label)));
         match row.item {
-            Item::Request(_, client, number, _) if client.latest.first().is_some_and(|new| new.number == number) => {
+            Item::Request(owner, number, _) if owner.client.latest.first().is_some_and(|new| new.number == number) => {
                 line.bold()
             }
             Item::Warnings(_) => line.yellow(),

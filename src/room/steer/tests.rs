@@ -186,6 +186,33 @@ fn keys_play_start_and_stop_rooms() {
 }
 
 #[test]
+fn a_part_that_has_ended_keeps_its_clients_and_asks_for_their_messages() {
+    let with_part = |requests| {
+        let mut now = room("KQ7M", requests);
+        now["otherRuns"] = json!([{ "name": "part-1", "title": "One write", "clients": [room("", 2)["clients"][0]] }]);
+        overview(&[now], &[])
+    };
+    let mut app = App::default();
+    app.hear(with_part(6));
+    app.keys(&[Down, Down, Down]).shows(&["Run part-1 of KQ7M", "It had 2 requests", "▸ part-1 · One write"]);
+    app.keys(&[Right, Right]).shows(&["Client c1 of KQ7M, part-1", "2 (2 answered)"]);
+    let command = json!({ "do": "messages", "room": "KQ7M", "run": "part-1", "client": "c1", "request": 2 });
+    assert_eq!(app.keys(&[Right, Right]).shows(&["Request 2 of c1 in KQ7M, part-1"]).sent(), json!([command]));
+    app.hear(reply(command, Ok(json!([]))));
+    app.hear(with_part(7));
+    assert_eq!(app.sent(), json!([]), "the run on screen is no reason to replay another one");
+}
+
+#[test]
+fn an_applied_definition_is_removed_after_a_question() {
+    let mut app = App::with_room();
+    app.keys(&[End]).types("x").shows(&["Select a room or an applied definition first"]);
+    app.keys(&[Up]).shows(&["x remove"]);
+    assert_eq!(app.types("x").shows(&["Remove the definition intro", "Its rooms keep"]).types("n").sent(), json!([]));
+    assert_eq!(app.types("xy").sent(), json!([{ "do": "delete", "name": "intro" }]));
+}
+
+#[test]
 fn without_a_master_there_is_a_banner_and_nothing_is_kept_for_later() {
     let mut app = App::with_room();
     app.hear(News::Lost("No master".to_string()));

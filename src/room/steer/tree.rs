@@ -1,22 +1,41 @@
-//! The tree of rooms, clients and requests, followed by the definitions.
+//! The tree of rooms, clients and requests, followed by the definitions. The clients of a run that is not on screen are
+//! one level deeper, under the name of that run.
 //!
 //! The rows are made anew from each overview. The selection and the open rows are kept by their names, so they stay on the
 //! same thing while rooms and requests come and go.
 
 use std::collections::HashMap;
 
-use crate::room::wire::{ClientSummary, Definition, Overview, RequestSummary, RoomSummary, Shipped};
+use crate::room::wire::{ClientSummary, Definition, Overview, RequestSummary, RoomSummary, RunSummary, Shipped};
 
 /// The names from the root to a row, such as `KQ7M`, `c1`, `3`. They stay when other rows come and go.
 pub(super) type Path = Vec<String>;
+
+/// A client, and where it is.
+#[derive(Clone, Copy)]
+pub(super) struct Owner<'a> {
+    pub room: &'a RoomSummary,
+    /// None for the run on screen.
+    pub run: Option<&'a RunSummary>,
+    pub client: &'a ClientSummary,
+}
+
+impl Owner<'_> {
+    /// The path of its run.
+    pub(super) fn place(self) -> Path {
+        [&self.room.code].into_iter().chain(self.run.map(|run| &run.name)).cloned().collect()
+    }
+}
 
 #[derive(Clone, Copy)]
 pub(super) enum Item<'a> {
     Warnings(&'a [String]),
     Room(&'a RoomSummary),
-    Client(&'a RoomSummary, &'a ClientSummary),
+    /// One that is not on screen.
+    Run(&'a RoomSummary, &'a RunSummary),
+    Client(Owner<'a>),
     /// With its number. A selected request stays when it is no longer among the latest, but has no summary then.
-    Request(&'a RoomSummary, &'a ClientSummary, u64, Option<&'a RequestSummary>),
+    Request(Owner<'a>, u64, Option<&'a RequestSummary>),
     /// A heading, with the text that explains it.
     Group(&'static str),
     Definition(&'a Definition),
@@ -26,7 +45,8 @@ pub(super) enum Item<'a> {
 impl<'a> Item<'a> {
     pub(super) fn room(self) -> Option<&'a RoomSummary> {
         match self {
-            Item::Room(room) | Item::Client(room, _) | Item::Request(room, ..) => Some(room),
+            Item::Room(room) | Item::Run(room, _) => Some(room),
+            Item::Client(owner) | Item::Request(owner, ..) => Some(owner.room),
             _ => None,
         }
     }
@@ -77,8 +97,11 @@ impl Tree {
             roots.push(branch("Warnings", &format!("({})", warnings.len()), Item::Warnings(warnings), vec![]));
         }
         for room in rooms {
-            let clients = room.clients.iter().map(|client| self.client(room, client)).collect();
-            roots.push(branch(&room.code, &format!("{} · {}", room.state, room.name), Item::Room(room), clients));
+            let mut children = self.clients(room, None);
+            children.extend(room.other_runs.iter().map(|run| {
+                branch(&run.name, &format!("· {}", run.title), Item::Run(room, run), self.clients(room, Some(run)))
+            }));
+            roots.push(branch(&room.code, &format!("{} · {}", room.state, room.name), Item::Room(room), children));
         }
         let applied = definitions.iter().map(|one| {
             let rest = format!("{}, {}", one.state, count(one.revisions.len(), "revision"));
@@ -93,20 +116,26 @@ impl Tree {
         roots.into_iter().flat_map(|root| self.flatten(root, &[], &filter, filter.is_empty())).collect()
     }
 
-    fn client<'a>(&self, room: &'a RoomSummary, client: &'a ClientSummary) -> Branch<'a> {
+    fn clients<'a>(&self, room: &'a RoomSummary, run: Option<&'a RunSummary>) -> Vec<Branch<'a>> {
+        let clients = run.map_or(&room.clients, |run| &run.clients);
+        clients.iter().map(|client| self.client(Owner { room, run, client })).collect()
+    }
+
+    fn client<'a>(&self, owner: Owner<'a>) -> Branch<'a> {
+        let client = owner.client;
         let request = |number: u64, summary: Option<&'a RequestSummary>| {
             let rest = summary.map_or("(an earlier request)".to_string(), outcome);
-            branch(&number.to_string(), &rest, Item::Request(room, client, number, summary), vec![])
+            branch(&number.to_string(), &rest, Item::Request(owner, number, summary), vec![])
         };
         let mut requests: Vec<_> = client.latest.iter().map(|one| request(one.number, Some(one))).collect();
-        if let [code, id, number] = &self.selected[..]
-            && (code, id) == (&room.code, &client.id)
+        if let [place @ .., id, number] = &self.selected[..]
+            && (place, id) == (&owner.place()[..], &client.id)
             && let Ok(number) = number.parse()
             && client.latest.last().is_some_and(|oldest| number < oldest.number)
         {
             requests.push(request(number, None));
         }
-        branch(&client.id, &format!("· {}", count(client.requests, "request")), Item::Client(room, client), requests)
+        branch(&client.id, &format!("· {}", count(client.requests, "request")), Item::Client(owner), requests)
     }
 
     /// A match is shown with the rows above it, and with those below it if it is open. `is_shown`: even without a match.

@@ -3,9 +3,10 @@
 use super::*;
 use crate::room::machine::MAX_PARTICIPANTS;
 
+/// With free text, so that each write can have its own key.
 fn open_for_writes() -> Room {
     let mut room = shipped("election");
-    steer(&mut room, json!({ "do": "set", "writes": true }));
+    steer(&mut room, json!({ "do": "set", "writes": true, "freeText": true }));
     room
 }
 
@@ -48,6 +49,97 @@ fn writes_share_nine_clients_in_their_order() {
     assert_eq!(store(&room)[0], ("k0".into(), "new".into()));
     assert_eq!(room.summary()["clients"][0]["answered"], 5);
     assert_eq!(replayed_runs(&mut room).len(), 1);
+}
+
+/// The places of these participants' writes; 0 for one that is not in the queue.
+fn places<const N: usize>(room: &Room, tokens: [&str; N]) -> [u64; N] {
+    tokens.map(|token| room.you(token)["write"]["place"].as_u64().unwrap_or(0))
+}
+
+#[test]
+fn without_free_text_only_the_words_of_the_lists_are_taken() {
+    let mut room = shipped("election");
+    steer(&mut room, json!({ "do": "set", "writes": true }));
+    assert_eq!(room.public()["freeText"], false);
+    let refusal = "the presenter allows no free text: choose the value among 1, 2, 3, 4, 5, 6, 7, 8, 9";
+    assert_eq!(write(&mut room, "a", "Bern", "10"), Err(refusal.into()));
+    assert!(write(&mut room, "a", "bern", "1").is_err_and(|why| why.contains("the key among Bern, ")));
+    assert!(send(&mut room, Sender::Participant("a"), json!({ "do": "set", "freeText": true })).is_err());
+    let program = room.program_message();
+    for (key, value) in program.keys.iter().cycle().zip(program.values) {
+        write(&mut room, value, key, value).expect("words of the lists");
+    }
+    play_on(&mut room);
+    assert_eq!(store(&room).len(), program.keys.len());
+}
+
+#[test]
+fn free_text_that_waits_is_never_sent_once_it_is_off() {
+    let mut room = open_for_writes();
+    for (token, key, value) in [("a", "rude", "1"), ("b", "Oslo", "2"), ("c", "Oslo", "rude"), ("d", "Lima", "4")] {
+        write(&mut room, token, key, value).expect("a write");
+    }
+    let mut of_older_release = json!(room.saved());
+    of_older_release.as_object_mut().and_then(|room| room.remove("free_text")).expect("the switch");
+    of_older_release["writes"].as_object_mut().and_then(|writes| writes.remove("turns")).expect("the turns");
+    let restored = Room::restore(&serde_json::from_value(of_older_release).expect("a saved room")).expect("a room");
+    steer(&mut room, json!({ "do": "set", "freeText": false }));
+    for mut room in [room, restored] {
+        assert_eq!((places(&room, ["a", "b", "c", "d"]), &room.public()["freeText"]), ([0, 1, 0, 2], &json!(false)));
+        assert_eq!(room.you("c")["write"]["answer"], "not sent");
+        write(&mut room, "a", "Bern", "1").expect("another write");
+        play_on(&mut room);
+        assert_eq!(store(&room).len(), 3);
+        assert!(!replayed_runs(&mut room)[0].contains("rude"));
+    }
+}
+
+#[test]
+fn whoever_has_written_less_goes_first_and_a_new_token_gains_nothing() {
+    let mut room = open_for_writes();
+    let tokens = ["twice", "once", "again", "never", "shy"];
+    ["never", "shy", "once"].into_iter().for_each(|token| room.join(token).expect("the room admits"));
+    for token in ["twice", "twice", "once"] {
+        write(&mut room, token, "k", "v").expect("a write");
+        play_on(&mut room);
+    }
+    let expected = [[1, 0, 0, 0, 0], [2, 1, 0, 0, 0], [2, 1, 3, 0, 0], [3, 2, 4, 1, 0], [4, 3, 5, 1, 2]];
+    for (token, expected) in tokens.into_iter().zip(expected) {
+        write(&mut room, token, token, "v").expect("a write");
+        assert_eq!(places(&room, tokens), expected, "after {token}");
+    }
+    room.tick();
+    let clients = tokens.map(|token| room.you(token)["write"]["client"].take());
+    assert_eq!(clients, ["c4", "c3", "c5", "c1", "c2"], "they go out in the order of their places");
+}
+
+#[test]
+fn steer_keeps_the_clients_and_messages_of_runs_that_have_left_the_screen() {
+    let mut room = shipped("replication");
+    let messages = |room: &mut Room, run: Option<&str>| {
+        send(room, Sender::Presenter, json!({ "do": "messages", "run": run, "client": "c1", "request": 1 }))
+    };
+    press(&mut room, "next");
+    while !room.show().expect("a part").is_over() {
+        press(&mut room, "next");
+    }
+    let (client, sent) = (room.summary()["clients"][0].take(), messages(&mut room, None).expect("a request"));
+    assert!(room.summary()["otherRuns"] == json!([]) && sent.as_array().is_some_and(|sent| sent.len() > 2));
+    let check = |room: &mut Room, names: &[&str]| {
+        let runs = room.summary()["otherRuns"].take();
+        assert_eq!(runs.as_array().expect("runs").iter().map(|run| run["name"].clone()).collect::<Vec<_>>(), names);
+        assert_eq!((&runs[0]["clients"][0], messages(room, Some("part-1"))), (&client, Ok(sent.clone())));
+    };
+    press(&mut room, "class");
+    inject(&mut room, "put c1 x 1");
+    check(&mut room, &["part-1"]);
+    steer(&mut room, json!({ "do": "open", "part": 1 }));
+    let restored = Room::restore(&room.saved()).expect("a room");
+    for mut room in [room, restored] {
+        check(&mut room, &["part-1", "class"]);
+        assert!(messages(&mut room, Some("class")).is_ok_and(|sent| sent.to_string().contains("put x 1")));
+        assert!(messages(&mut room, Some("part-2")).is_err_and(|why| why.contains("no run `part-2`")));
+    }
 }
 
 #[test]

@@ -40,14 +40,14 @@ fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<
         11 => json!({ "do": "open", "part": draw(room.scenarios.len() + 1) }),
         12 => json!({ "do": (["class", "return"][draw(2)]) }),
         13 => json!({ "do": "ask" }),
-        14..16 => json!({ "do": "set", (["plays", "writes", "teams"][draw(3)]): draw(3) > 0 }),
+        14..16 => json!({ "do": "set", (["plays", "writes", "teams", "freeText"][draw(4)]): draw(3) > 0 }),
         16 => {
             return Some((
                 participant,
                 json!({ "do": "answer", "poll": id("poll"), "choices": [public["poll"]["choices"][0].as_str().unwrap_or("")] }),
             ));
         }
-        17..19 => return Some((participant, json!({ "do": "write", "key": "k", "value": draw(9).to_string() }))),
+        17..19 => return Some((participant, json!({ "do": "write", "key": "Bern", "value": draw(9).to_string() }))),
         19 => return Some((participant, json!({ "do": "decide", "round": id("round"), "yes": true }))),
         20 => json!({ "do": "skip", "node": public["round"]["decisions"][0]["node"].as_str().unwrap_or("") }),
         _ => return None,
@@ -70,7 +70,7 @@ fn check(room: &Room, context: &str) {
     assert!(public.get("poll").is_none() || public["round"]["phase"] != "open", "{context}");
     assert_eq!(public["poll"].get("graded").is_some(), public["poll"]["phase"] == "revealed", "{context}");
     for write in TOKENS.map(|token| room.you(token)["write"].take()).iter().filter(|write| write["isOk"] == true) {
-        let put = format!("put k {}", write["value"].as_str().expect("a value"));
+        let put = format!("put Bern {}", write["value"].as_str().expect("a value"));
         let rows = room.class.as_ref().expect("the cluster of the class").cluster().requests();
         let mut own = rows.iter().filter(|row| write["client"] == row.client.to_string() && row.answer.is_some());
         assert!(own.any(|row| row.command.to_string() == put), "{context}: {write}");

@@ -41,7 +41,7 @@ pub(crate) enum Command {
         #[serde(skip_serializing_if = "Option::is_none")]
         choices: Option<Vec<String>>,
     },
-    /// Queues a put for the cluster of the class.
+    /// Queues a put for the cluster of the class. Without free text, its words are among those of the `Program`.
     Write { key: String, value: String },
     /// Answers the question of the participant's team.
     Decide { round: u64, yes: bool },
@@ -76,13 +76,22 @@ pub(crate) enum Command {
         teams: Option<bool>,
         #[serde(skip_serializing_if = "Option::is_none")]
         admits: Option<bool>,
+        /// Switching it off takes the writes with free text out of the queue.
+        #[serde(rename = "freeText", skip_serializing_if = "Option::is_none")]
+        free_text: Option<bool>,
     },
     /// Returns the counts of all polls as a CSV text.
     Results,
     /// Returns the [`SavedRun`]s so far. Without the key they come as a push, once the room has stopped.
     Runs,
-    /// Returns the [`RequestMessage`]s of one request of a simulated client.
-    Messages { client: String, request: u64 },
+    /// Returns the [`RequestMessage`]s of one request of a simulated client, in the run on screen or in the one with
+    /// the name `run`.
+    Messages {
+        #[serde(skip_serializing_if = "Option::is_none")]
+        run: Option<String>,
+        client: String,
+        request: u64,
+    },
     /// Ends the room for good.
     Stop,
 
@@ -101,6 +110,8 @@ pub(crate) enum Command {
     },
     /// Forgets the room that the request names, if it has stopped.
     Remove,
+    /// Removes an applied definition with all its revisions, unless a lecture names it. Its rooms go on.
+    Delete { name: String },
     /// Returns the text of a revision.
     Definition {
         name: String,

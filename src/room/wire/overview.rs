@@ -101,6 +101,20 @@ pub(crate) struct RoomSummary {
     pub nodes: Vec<NodeSummary>,
     pub steps: Vec<InjectedStep>,
     pub clients: Vec<ClientSummary>,
+    /// The parts in their order, and then the cluster of the class.
+    #[serde(default, rename = "otherRuns")]
+    pub other_runs: Vec<RunSummary>,
+}
+
+/// A run that a room has shown, and that is not on screen now.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct RunSummary {
+    /// `part-2` or `class`.
+    pub name: String,
+    pub title: String,
+    /// Those that have sent a request.
+    pub clients: Vec<ClientSummary>,
 }
 
 /// A simulated node.

@@ -19,6 +19,9 @@ pub(crate) struct Program {
     /// The text after the last part.
     pub end: String,
     pub parts: Vec<Part>,
+    /// What a participant can write without free text.
+    pub keys: &'static [&'static str],
+    pub values: &'static [&'static str],
 }
 
 /// A part of a lecture.
@@ -76,6 +79,8 @@ pub(crate) struct Room {
     pub plays: bool,
     /// Whether participants may write keys.
     pub writes: bool,
+    /// Whether they may type keys and values, in place of choosing them from the lists.
+    pub free_text: bool,
     /// Whether participants play the nodes.
     pub teams: bool,
     /// Whether new participants may join.

@@ -32,6 +32,7 @@ export const texts = {
     submit: 'Schreiben',
     you: 'du',
     invitation: 'Schreibe ein Wort unter einen Schlüssel. Alle werden beides sehen.',
+    choose: 'Wähle einen Schlüssel und einen Wert. Alle werden beides sehen.',
     problems: {
       empty: (field) => `${field} fehlt: Gib ein Wort ein.`,
       spaces: (field) => `${field} muss ein Wort sein: Lass die Leerzeichen weg.`,
@@ -42,7 +43,7 @@ export const texts = {
     queued: (what, place) => `${what} ist Nummer ${place} in der Warteschlange.`,
     sent: (what, client) => `Du bist Client ${client} und wartest auf die Antwort auf ${what}.`,
     done: (what) => `✓ Der Cluster hat auf ${what} mit OK geantwortet.`,
-    notSent: (what) => `${what} wurde nicht mehr gesendet.`,
+    notSent: (what) => `${what} wurde nicht gesendet, denn Schreiben oder freier Text wurde abgeschaltet.`,
     noAnswer: (what) => `${what} bekam keine Antwort, kann also bestätigt sein oder nicht.`,
     failed: (what, answer) => `Die Antwort auf ${what}: ${answer}`,
   },

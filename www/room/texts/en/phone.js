@@ -33,6 +33,7 @@ export const texts = {
     submit: 'Write',
     you: 'you',
     invitation: 'Write one word under a key. Everybody will see both.',
+    choose: 'Choose a key and a value. Everybody will see both.',
     /** @type {Record<'empty' | 'spaces' | 'hidden' | 'long', About>} */
     problems: {
       empty: (field) => `${field} is missing: type one word.`,
@@ -45,7 +46,7 @@ export const texts = {
     sent: (/** @type {string} */ what, /** @type {string} */ client) =>
       `You are client ${client}, and wait for the answer to ${what}.`,
     /** @type {About} */ done: (what) => `✓ The cluster has answered ${what} with OK.`,
-    /** @type {About} */ notSent: (what) => `${what} was not sent before writing ended.`,
+    /** @type {About} */ notSent: (what) => `${what} was not sent, because writing or free text was switched off.`,
     /** @type {About} */ noAnswer: (what) => `${what} got no answer, so it may be committed or not.`,
     failed: (/** @type {string} */ what, /** @type {string} */ answer) => `The answer to ${what}: ${answer}`,
   },
