@@ -50,7 +50,8 @@ test.describe('while scenes move', () => {
 
     // Each window continues without the other one, and a new one joins.
     for (const each of [page, presenter]) await expect(sentence(each)).toContainText('No server runs');
-    await presenter.close();
+    // After `presenter.close()`, a busy projector can still find the window by its name, and would open no new one.
+    await Promise.all([presenter.waitForEvent('close'), presenter.evaluate(() => void setTimeout(() => close()))]);
     await page.keyboard.press('Escape');
     await expect.poll(async () => (await readView(page, 'nodes'))[0].up).toBe(true);
     const second = await openPresenter(page);
@@ -122,35 +123,103 @@ test("a user's own story asks the audience, and the next step shows the answer",
   await stepScene(page);
   await stepScene(page);
   // The presenter knows the answer before the audience.
-  await expect(presenter.locator('.presenter-question')).toHaveText('Can a client get x now? No. n1 is down.');
+  await expect(presenter.locator('.presenter-question')).toHaveText(
+    /Can a client get x now\?\s*Right answer: No\s+n1 is down\./,
+  );
 
   await page.keyboard.press('Shift+A');
   for (const each of [page, presenter]) {
-    await expect(sentence(each)).toHaveText(/Can a client get x now\?\s*Yes\s*No$/);
-    await expect(each.locator('.choices .right')).toHaveCount(0);
+    await expect(sentence(each)).toHaveText(/Can a client get x now\?\s*Yes\s*No\s*$/);
+    await expect(sentence(each).locator('.right')).toHaveCount(0);
   }
   const letters = await sentence(page).evaluate((element) => parseFloat(getComputedStyle(element).fontSize));
   expect(letters / 800).toBeGreaterThan(0.04);
   await expectAccessible(page, { include: '.stage-page' });
   await presenter.keyboard.press('PageDown');
   for (const each of [page, presenter]) {
-    await expect(each.locator('.choices .right')).toHaveText('No');
+    await expect(sentence(each).locator('.right')).toHaveText('No');
     await expect(sentence(each)).toContainText('n1 is down.');
   }
   await page.keyboard.press('PageDown');
-  for (const each of [page, presenter]) await expect(sentence(each)).toContainText('A client wants to read x');
+  for (const each of [page, presenter]) await expect(sentence(each)).toContainText('A client that wants to read x');
+});
+
+const OWN_QUESTIONS = `[[part]]
+scenario = "election"
+[[part.question]]
+scene = 1
+text = "How many <b>votes</b>?"
+choices = ["Two", "Three"]
+right = "B"
+why = "A majority."
+[[part.question]]
+scene = 1
+text = "Who may vote?"
+choices = ["n1", "n2", "c1"]
+right = ["A", "B"]`;
+
+test('the audience votes twice on a question of the lecturer, and a reload keeps counts and clock', async ({
+  page,
+}) => {
+  await page.route('**/lectures/mine.toml', (route) => route.fulfill({ body: OWN_QUESTIONS }));
+  await page.addInitScript(() => (navigator.wakeLock.request = async (type) => (window.lock = type)));
+  await openPage(page, '?view=stage&lecture=mine');
+  expect(await page.evaluate(() => window.lock)).toBe('screen');
+  const presenter = await openPresenter(page);
+  const count = async (hands) => {
+    for (const [letter, number] of Object.entries(hands))
+      await presenter.getByLabel(letter, { exact: true }).fill(number);
+    await presenter.keyboard.press('Enter');
+  };
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.lecture-part')).toHaveText('Part 1 of 1: Leader election');
+  await stepScene(page);
+  await expect(sentence(page)).toHaveText(/How many <b>votes<\/b>\?\s*A Two\s*B Three\s*$/);
+  await expect(page.locator('.lecture-part')).toHaveText('');
+  await count({ A: '120', B: '80' });
+  await expect(sentence(page).locator('.poll-vote b')).toHaveText(['120', '80']);
+  await presenter.keyboard.press('v');
+  await expect(sentence(page)).toHaveText(/A Two\s*B Three\s*Discuss it with your neighbors/);
+  await count({ A: '30', B: '170' });
+  await expect(sentence(page).locator('.poll-vote b')).toHaveText(['120', '30', '80', '170']);
+  await expectAccessible(presenter, { include: '.presenter' });
+
+  await presenter.clock.setFixedTime(Date.now() + 600_000);
+  await page.close();
+  await presenter.keyboard.press('PageDown');
+  await expect(sentence(presenter).locator('.poll-answer')).toHaveText(/Right answer: B\s+A majority\./);
+  const opened = presenter.context().waitForEvent('page');
+  await presenter.keyboard.press('Shift+P');
+  const projector = await opened;
+  await expect(sentence(projector).locator('.poll-vote b')).toHaveText(['120', '30', '80', '✓ 170']);
+  await presenter.reload();
+  await expect(presenter.locator('.presenter-clock button')).toHaveText(/^1[01]:/);
+  await projector.keyboard.press('PageDown');
+  await expect(sentence(projector)).toContainText('Who may vote?');
+  await projector.keyboard.press('PageUp');
+  await expect(sentence(projector)).toContainText('Five servers');
+  await projector.keyboard.press('n');
+  await expect(sentence(projector)).toContainText('n1');
+  await projector.keyboard.press('g');
+  await projector.getByRole('menuitem', { name: 'Title page' }).click();
+  await expect(card(projector)).toBeVisible();
 });
 
 test('a story shows the answer on its nodes while the next scene plays', async ({ page }) => {
   await openPage(page, '?view=stage&story=election_restriction&scene=4');
+  await page.getByRole('button', { name: 'Why?' }).click();
+  const giveaways = [page.locator('.stage-side'), page.locator('.site-header h1')];
+  for (const each of giveaways) await expect(each).toBeVisible();
   await page.keyboard.press('Shift+A');
   await expect(sentence(page)).toHaveText(/Which servers will vote for n3\?/);
+  for (const each of giveaways) await expect(each).toBeHidden();
   await expect(page.locator('.tick')).toHaveCount(3);
   await page.keyboard.press('PageDown');
   await expect(sentence(page)).toContainText('n2 refuses');
   await expect(page.locator('.tick.right')).toHaveCount(1);
+  for (const each of giveaways) await expect(each).toBeVisible();
   await stepScene(page);
-  await expect(sentence(page)).toContainText('Then n2 asks');
+  await expect(sentence(page)).toContainText('When n2 tries');
 });
 
 test('a lecture can be prepared, and opens from its link', async ({ page, context }) => {
@@ -162,6 +231,11 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await dialog.locator('summary').click();
   await dialog.getByLabel('Sentence 2').fill('My own sentence.');
   await dialog.getByRole('checkbox').first().uncheck();
+  await dialog.getByLabel('Which question').selectOption({ index: 1 });
+  await dialog.getByRole('button', { name: 'Add the question' }).click();
+  const question = await dialog.getByRole('textbox', { name: 'Question 1' }).inputValue();
+  await dialog.getByLabel('Choice A', { exact: true }).fill('My own choice');
+  await dialog.getByLabel('When to ask').selectOption('2');
   await expectAccessible(page, { include: 'dialog[open]' });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']).catch(() => {});
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
@@ -173,6 +247,8 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await expect(card(other)).toContainText('My lecture');
   await other.keyboard.press('PageDown');
   await expect(sentence(other)).toHaveText(/My own sentence\./);
+  await stepScene(other);
+  for (const text of [question, 'A My own choice']) await expect(sentence(other)).toContainText(text);
   // Another lecture takes the place of this one.
   await chooseInBar(other, 'Prepare a lecture');
   await other.getByLabel('Title', { exact: true }).fill('Another one');

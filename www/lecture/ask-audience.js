@@ -1,61 +1,47 @@
-// A question to the audience, large on the projector. The audience raises hands, and the next step shows the answer.
+// A question to an audience without phones: it raises hands, and the next step shows the answer.
 
-import { html } from 'lit-html';
-import { choiceLabel, reasonFor } from '../story/quiz.js';
-import { ENGLISH } from '../texts/languages.js';
-import { lectureTexts } from './texts/lecture.js';
+import { pollAnswer, pollOf } from './poll.js';
 
-/** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
-/** @typedef {import('../story/controls.js').StageAnswer} StageAnswer */
-/** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
-/** @typedef {GradedQuestion['choices'][number]} Choice */
-/** @typedef {import('../texts/languages.js').Language} Language */
+/** @import { PollQuestion as Question } from '../model/types.js' */
+/** @import { StoryPlayer } from '../story/player.js' */
+/** @import { Poll } from './poll.js' */
 
-/** The names of the right choices: `n1, n3`. @param {GradedQuestion} question @param {Language} language */
-export const rightNames = ({ choices }, { tag, texts }) =>
-  choices
-    .filter(({ is_right: isRight }) => isRight)
-    .map(({ id }) => choiceLabel(id, texts.quiz))
-    .join(', ') || lectureTexts(tag).audience.none;
+/** The poll on a stage. @param {StoryPlayer} stage */
+export const pollOn = (stage) => /** @type {{ poll?: Poll } | undefined} */ (stage.answer)?.poll;
 
-/** The longest reason says most: `n1 votes for n3` explains less than why n2 refuses. @param {GradedQuestion} question @param {Language['translate']} translate */
-export function reasonOf(question, translate) {
-  const lengths = question.choices.map(({ reason }) => reason.length);
-  return reasonFor(question, lengths.indexOf(Math.max(...lengths)), translate);
+/** @param {StoryPlayer} stage @param {Poll} poll @param {string} [reason] */
+function show(stage, poll, reason) {
+  const { kind, choices, graded, phase, votes } = poll;
+  const tickOf = (/** @type {number} */ at) => (graded?.choices[at].is_right ? 'right' : 'open');
+  const ticks = new Map(kind === 'nodes' ? choices.map((id, at) => [id, tickOf(at)]) : []);
+  const isInFigure = kind === 'nodes' && (phase === 'open' || votes.length === 0);
+  stage.showAnswer(Object.assign(pollAnswer(poll, stage.language, { reason, isInFigure }), { ticks, poll }));
 }
 
-/** The answer, for the presenter. @param {GradedQuestion} question @param {Language} [language] */
-export const answerText = (question, language = ENGLISH) =>
-  `${rightNames(question, language)}. ${reasonOf(question, language.translate)}`;
-
-/** The audience chooses nodes in the figure, and everything else below the question. @param {GradedQuestion} question @param {Language['texts']} texts @param {string} [reason] once the answer is visible @returns {StageAnswer} */
-function show({ text, kind, choices }, texts, reason) {
-  const tickOf = (/** @type {Choice} */ { is_right: isRight }) => (reason && isRight ? 'right' : 'open');
-  const isInFigure = kind === 'nodes';
-  const row = html`<span class="choices"
-    >${choices.map((choice) => html`<span class=${tickOf(choice)}>${choiceLabel(choice.id, texts.quiz)}</span>`)}</span
-  >`;
-  return {
-    title: text,
-    lines: [...(isInFigure ? [] : [row]), ...(reason ? [reason] : [])],
-    ticks: new Map(isInFigure ? choices.map((choice) => [choice.id, tickOf(choice)]) : []),
-    question: reason ? 'answered' : 'open',
-  };
-}
-
-/** Asks the audience the question of the current scene. If it is visible already, shows its answer. @param {StoryPlayer} stage */
-export async function askAudience(stage) {
-  const question = await stage.question();
-  if (!question) return;
-  const { texts, translate } = stage.language;
-  const isAsked = stage.answer?.question === 'open';
-  if (!isAsked) {
+/** Asks a question. If it is visible already, shows its answer. @param {StoryPlayer} stage @param {Question} question */
+export async function askAudience(stage, question) {
+  const poll = pollOn(stage);
+  if (!poll || poll.graded) {
     // The audience must see the moment that the question is about.
     stage.finishMotion();
-    return stage.showAnswer(show(question, texts));
+    return show(stage, pollOf(question));
   }
   // The next scene shows what happens, and its sentence says why.
-  if (!question.is_now) await stage.nextScene();
-  const reason = question.is_now ? reasonOf(question, translate) : stage.scenes.current?.sentence;
-  stage.showAnswer(show(question, texts, reason));
+  const isLater = question.is_now === false;
+  if (isLater) await stage.nextScene();
+  return show(stage, { ...poll, phase: 'revealed', graded: question }, isLater ? stage.scene.sentence : undefined);
+}
+
+/** @param {StoryPlayer} stage */
+export function voteAgain(stage) {
+  const poll = pollOn(stage);
+  if (poll) show(stage, { ...poll, phase: 'open', vote: 2 });
+}
+
+/** Shows the hands that the presenter has counted. A second count corrects the first. @param {StoryPlayer} stage @param {number[]} counts */
+export function showCounts(stage, counts) {
+  const poll = pollOn(stage);
+  if (!poll) return;
+  const earlier = poll.phase === 'closed' ? poll.votes.slice(0, -1) : poll.votes;
+  show(stage, { ...poll, phase: 'closed', votes: [...earlier, { counts }] });
 }

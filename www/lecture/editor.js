@@ -1,4 +1,4 @@
-// The dialog "Prepare a lecture": choose stories and scenes, order them, write own sentences and notes, save, make a link.
+// The dialog "Prepare a lecture": choose stories and scenes, order them, write own sentences, notes and questions, save, make a link.
 
 import { html, nothing, render } from 'lit-html';
 import { encodeLink } from '../app/share-link.js';
@@ -16,6 +16,7 @@ import { saveFile } from '../ui/save-file.js';
 import { MAX_PARTS, writeLecture } from './lecture-file.js';
 import { fetchStories, isNewerLecture } from './load-lecture.js';
 import { fetchLecture } from './present.js';
+import { fetchLessons, questionsTemplate } from './question-editor.js';
 import { tellRun } from './told-run.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -43,6 +44,7 @@ class LectureEditor {
   #app;
   #body;
   #stories;
+  #lessons;
   /** @type {LectureFile} */
   #lecture;
   /** The scenes of each part, in the order of the parts. @type {Story[]} */
@@ -52,11 +54,12 @@ class LectureEditor {
   /** Whether a newer version has stored the lecture of the last time. Then this one is not stored. */
   #isLocked = false;
 
-  /** @param {App} app @param {HTMLElement} body @param {string} example @param {ListedScenario[]} stories */
-  constructor(app, body, example, stories) {
+  /** @param {App} app @param {HTMLElement} body @param {string} example @param {{ stories: ListedScenario[], lessons: import('./question-editor.js').Lesson[] }} offers */
+  constructor(app, body, example, { stories, lessons }) {
     this.#app = app;
     this.#body = body;
     this.#stories = stories;
+    this.#lessons = lessons;
     this.#lecture = app.session.wasm.read_lecture(example);
   }
 
@@ -245,12 +248,16 @@ class LectureEditor {
     return html`<li>
       <details>
         <summary>
-          ${title} <span class="muted">${words.scenesOf(scenes.length - part.skip.length, scenes.length)}</span>
+          ${title}
+          <span class="muted"
+            >${words.scenesOf(scenes.length - part.skip.length, scenes.length)}${words.questions(part.question?.length ?? 0)}</span
+          >
         </summary>
         <label class="part-title">${words.partTitle} <input .value=${title} @change=${rename} /></label>
         <ul>
           ${scenes.map((scene) => this.#sceneTemplate(part, scene))}
         </ul>
+        ${questionsTemplate(part, scenes, this.#lessons, (change) => this.#change(change))}
       </details>
       ${button('lower', words.up, () => this.#move(at, at - 1), { isPossible: at > 0 })}
       ${button('higher', words.down, () => this.#move(at, at + 1), { isPossible: at + 1 < this.#parts.length })}
@@ -302,16 +309,16 @@ class LectureEditor {
  * @param {string} [story] a scenario file that becomes its last part
  */
 export async function openLectureEditor(host, app, story) {
-  const [response, example] = await Promise.all([fetchShipped('index.json'), fetchLecture(FIRST_LECTURE)]);
+  const [response, example, lessons] = await Promise.all([
+    fetchShipped('index.json'),
+    fetchLecture(FIRST_LECTURE),
+    fetchLessons(),
+  ]);
   /** @type {ListedScenario[]} */
   const all = await response.json();
   const body = openDialog(host, words.edit, 'lecture');
-  const editor = new LectureEditor(
-    app,
-    body,
-    example,
-    all.filter(({ scenes = 0 }) => scenes > 0),
-  );
+  const stories = all.filter(({ scenes = 0 }) => scenes > 0);
+  const editor = new LectureEditor(app, body, example, { stories, lessons });
   await editor.open(readPreference('lecture'));
   if (story !== undefined) await editor.add({ text: story });
 }

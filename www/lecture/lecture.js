@@ -4,12 +4,14 @@
 // common list; see shared-steps.js. Each window has its own simulation and computes the same states.
 
 import { randomId } from '../ui/random-id.js';
-import { askAudience } from './ask-audience.js';
+import { askAudience, pollOn, showCounts, voteAgain } from './ask-audience.js';
+import { isUnanswered } from './poll.js';
 import { SharedSteps } from './shared-steps.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
 /** @typedef {import('../story/controls.js').StageAnswer} StageAnswer */
+/** @typedef {import('../model/types.js').PollQuestion} Question */
 
 /**
  * A lecture with the texts of its scenarios: it needs no network after the start.
@@ -18,8 +20,8 @@ import { SharedSteps } from './shared-steps.js';
  * @property {string} title
  * @property {string} subtitle
  * @property {string} end
- * @property {{ title: string, sentence: string, text: string, story?: string }[]} parts each with its
- *   first sentence, and the name of its shipped story if the part has the same scenes
+ * @property {{ title: string, text: string, story?: string, questions?: Question[] }[]} parts each with
+ *   the name of its shipped story if the part has the same scenes
  * @property {string[]} [warnings] what looks like a mistake in its file
  */
 
@@ -32,10 +34,10 @@ import { SharedSteps } from './shared-steps.js';
 
 /**
  * `end` shows the end of the current scene at once. `answer` shows an answer in place of the sentence, or none. `ask` asks the
- * audience, and then shows the answer.
+ * audience, and then shows the answer. In between, `count` shows the result of a vote, and `again` starts the second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
- *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' }} LectureStep
+ *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' | 'again' } | { do: 'count', counts: number[] }} LectureStep
  */
 
 /** A number above that of any scene. */
@@ -53,12 +55,12 @@ export class Lecture {
   #hasChanged = false;
   /** The state after the last step. The user can leave it in the Lab. */
   #lastHash = '';
-  /** The question of that state. @type {import('../model/types.js').GradedQuestion | undefined} */
-  #question;
+  /** The questions of that state. @type {Question[]} */
+  #questions = [];
+  /** How many of them have had their answers. */
+  #answered = 0;
   /** @type {Set<() => void>} */
   #listeners = new Set();
-  /** @type {(signal: any) => void} */
-  onSignal = () => {};
   /** Gets what `resume` needs to come back to this place. @type {(steps: LectureStep[]) => void} */
   onPlace = () => {};
 
@@ -74,7 +76,6 @@ export class Lecture {
         apply: (step, how) => this.#apply(step, how),
         startsAnew: (step) => step.do === 'open',
         hash: () => this.#hash,
-        onSignal: (signal) => this.onSignal(signal),
         onChange: (steps) => this.onPlace(steps),
       },
       randomId(),
@@ -86,7 +87,7 @@ export class Lecture {
       if (this.#isApplying) return;
       this.#hasChanged = true;
       this.#lastHash = this.#hash;
-      this.#question = undefined;
+      this.#questions = [];
       this.#steps.record({ do: 'change', step });
     };
   }
@@ -140,16 +141,41 @@ export class Lecture {
 
   /** The question that the audience can get after this scene. */
   get question() {
-    return this.#hash === this.#lastHash ? this.#question : undefined;
+    return this.#hash === this.#lastHash ? this.#questions[this.#answered] : undefined;
+  }
+
+  /** Whether the next step asks. The lecturer's own questions are a part of the lecture, while those of a story are an offer. */
+  get asksNext() {
+    return this.question?.after !== undefined && !isUnanswered(pollOn(this.#stage));
+  }
+
+  /** @returns {import('./actions.js').Talk | undefined} */
+  get talk() {
+    if (!this.#place) return undefined;
+    const { lecture, part } = this.#place;
+    const place = !this.isPage ? 'part' : part < 0 ? 'title' : 'end';
+    const [isChanged, hasQuestion] = [this.isInterrupted, this.question !== undefined];
+    return { ...lecture, place, part, isChanged, hasQuestion, poll: pollOn(this.#stage) };
+  }
+
+  /** @param {import('./actions.js').TalkCommand} command */
+  async command(command) {
+    if (!this.#place || this.#isApplying) return;
+    if (command.do === 'open') await this.#open({ lecture: this.#place.lecture, part: command.part, scene: 1 });
+    else if (command.do === 'next') await this.#goOn();
+    else if (command.do === 'back') await this.back();
+    else if (command.do === 'return') this.close();
+    else if (command.do === 'again') await this.#step({ do: 'again' });
+    else if (this.question) await this.#step({ do: 'ask' });
+  }
+
+  /** Shows how many hands were raised for each choice. @param {number[]} counts */
+  showCounts(counts) {
+    return this.#step({ do: 'count', counts });
   }
 
   get #hash() {
     return `${this.#place?.part} ${this.isPage ? '' : this.#app.session.view.hash}`;
-  }
-
-  /** Sends something to the other windows that is no step. @param {unknown} signal */
-  signal(signal) {
-    this.#steps.signal(signal);
   }
 
   /** @param {Omit<OpenStep, 'do'>} place */
@@ -162,18 +188,23 @@ export class Lecture {
     return this.#place?.text === undefined ? Math.max(1, this.#scenes.scriptedNumber) : this.#place.scene;
   }
 
-  /** What the next step shows. Opens the next part at the end of a story, and returns from an answer. */
+  /** The forward key finishes what is open, and then goes on. */
   async next() {
-    const place = this.#place;
-    if (!place || this.#isApplying) return;
-    const { lecture, part } = place;
-    const { answer } = this.#stage;
-    if (answer?.question === 'open') return this.askAudience();
-    if (answer && !answer.question) return this.showAnswer();
-    if (!this.isPage && this.#stage.isMoving) return this.#steps.perform({ do: 'end' });
+    if (this.#isApplying) return;
+    const { answer, isMoving } = this.#stage;
+    if (answer && !answer.question) await this.showAnswer();
+    else if (!this.isPage && isMoving) await this.#steps.perform({ do: 'end' });
+    else if (this.question && (answer?.question === 'open' || this.asksNext)) await this.#step({ do: 'ask' });
+    else await this.#goOn();
+  }
+
+  /** Plays the next scene. Opens the next part at the end of a story, and returns from an answer. */
+  async #goOn() {
+    if (!this.#place) return;
+    const { lecture, part, text } = this.#place;
     const isOver = this.isPage || (this.#stage.isOver && this.#scenes.isScripted);
     if (!isOver) await this.#step({ do: 'next' });
-    else if (place.text !== undefined) await this.returnToLecture();
+    else if (text !== undefined) await this.returnToLecture();
     else if (part < lecture.parts.length) await this.#open({ lecture, part: part + 1, scene: 1 });
   }
 
@@ -190,11 +221,6 @@ export class Lecture {
     if (!this.isPage && this.#scenes.number > 1) await this.#step({ do: 'back' });
     else if (place.text !== undefined) await this.returnToLecture();
     else if (part >= 0) await this.#open({ lecture, part: part - 1, scene: LAST_SCENE });
-  }
-
-  /** Asks the audience the question of this scene, or shows its answer. */
-  async askAudience() {
-    if (this.question && !this.#isApplying) await this.#step({ do: 'ask' });
   }
 
   /** Shows an answer in all windows, or the sentence again. @param {StageAnswer} [answer] */
@@ -248,21 +274,45 @@ export class Lecture {
   async #apply(step, { isReplay }) {
     this.#isApplying = true;
     if (step.do === 'change') this.#hasChanged = false;
+    const [question, scene] = [this.#questions[this.#answered], this.#scenes.current];
     try {
       if (step.do === 'open') await this.#show(step);
       else if (step.do === 'change') this.#app.apply('caption', step.step);
       await this.#stage.whenReady();
       if (step.do === 'next') await this.#stage.nextScene();
       else if (step.do === 'back') await this.#stage.previousScene();
-      else if (step.do === 'answer') this.#stage.showAnswer(step.answer);
-      else if (step.do === 'ask') await askAudience(this.#stage);
+      else if (step.do === 'answer') this.#replaceAnswer(step.answer);
+      else if (step.do === 'ask' && question) await this.#ask(question);
+      else if (step.do === 'again') voteAgain(this.#stage);
+      else if (step.do === 'count') showCounts(this.#stage, step.counts);
       if (isReplay || step.do === 'end') this.#stage.finishMotion();
-      this.#question = this.isPage ? undefined : await this.#stage.question();
+      if (step.do === 'open' || this.#scenes.current !== scene) this.#answered = 0;
+      this.#questions = this.isPage ? [] : await this.#findQuestions();
     } finally {
       this.#isApplying = false;
       this.#lastHash = this.#hash;
       for (const listener of this.#listeners) listener();
     }
+  }
+
+  /** @param {Question} question */
+  async #ask(question) {
+    await askAudience(this.#stage, question);
+    if (pollOn(this.#stage)?.graded) this.#answered += 1;
+  }
+
+  /** A question whose answer is taken back can be asked again. @param {StageAnswer} [answer] */
+  #replaceAnswer(answer) {
+    if (pollOn(this.#stage)?.graded) this.#answered = Math.max(0, this.#answered - 1);
+    this.#stage.showAnswer(answer);
+  }
+
+  /** Those of the lecturer come first, because the answer to the story's question may be the next scene. */
+  async #findQuestions() {
+    const ofStory = await this.#stage.question();
+    const { questions = [] } = (!this.isInterrupted && this.lecture?.parts[this.#place?.part ?? -1]) || {};
+    const own = questions.filter(({ after }) => (after ? after === this.#scenes.scriptedNumber : this.#stage.isOver));
+    return ofStory ? [...own, ofStory] : own;
   }
 
   /** @param {OpenStep} place */

@@ -43,5 +43,7 @@ export async function loadLecture(text, wasm, fetchStory) {
   // A lecturer in front of a class can do without one part.
   const errors = parts.flatMap(({ error }) => error ?? []);
   if (errors.length === parts.length) throw new Error(errors[0]);
-  return { title: file.title, subtitle: file.subtitle, end: file.end, parts, warnings: [...errors, ...warnings] };
+  const { title, subtitle, end } = file;
+  const withQuestions = parts.map((part, at) => ({ ...part, questions: file.part[at].question }));
+  return { title, subtitle, end, parts: withQuestions, warnings: [...errors, ...warnings] };
 }

@@ -5,33 +5,22 @@
 
 import { html, render } from 'lit-html';
 import { fetchShipped } from '../app/shipped-scenarios.js';
-import { FORMATS, isNewer } from '../model/formats.js';
 import { LECTURES } from '../model/lectures.js';
 import { lectureTexts } from './texts/lecture.js';
 import { pageTexts } from '../texts/page.js';
 import { pageUrl, replaceOptions } from '../ui/address.js';
-import { toggleBlackScreen } from '../ui/projector.js';
 import { randomId } from '../ui/random-id.js';
+import { joinGroups, stepActions, windowActions } from './actions.js';
 import { Lecture } from './lecture.js';
 import { loadLecture } from './load-lecture.js';
-import { Pen } from './pen.js';
-import { PresenterPanel } from './presenter.js';
-import { fitProjector, openChannel } from './windows.js';
+import { isUnanswered } from './poll.js';
+import { handsForm, partText } from './presenter.js';
+import { TalkWindow, openChannel, stored, storedFor } from './windows.js';
 
 export { isNewerLecture } from './load-lecture.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
-
-/**
- * What windows tell each other besides steps.
- *
- * @typedef {object} Signal
- * @property {import('./pen.js').PenSignal} [pen]
- * @property {[width: number, height: number]} [size] of the projector's page
- * @property {true} [asksForSize]
- * @property {boolean} [isBlack]
- */
 
 /** The lecture of this window. Another one takes its place, in all windows. @type {Lecture | undefined} */
 let current;
@@ -39,21 +28,14 @@ let current;
 /** The text of a shipped lecture. @param {string} name */
 export const fetchLecture = async (name) => (await fetchShipped(`../lectures/${name}.toml`)).text();
 
-/** A window that shows a lecture. */
+/** A window that shows a lecture without a room. */
 class LectureWindow {
-  #app;
   #page;
-  #id;
   #isPresenter;
   /** The title page, or the last one. */
   #card = document.createElement('div');
   #partTitle = document.createElement('h2');
-  #isBlack = false;
-  /** @type {[width: number, height: number]} */
-  #projectorSize = [1280, 720];
-  #pen;
-  /** @type {PresenterPanel | undefined} */
-  #panel;
+  #window;
   #language;
   #stage;
   lecture;
@@ -65,78 +47,75 @@ class LectureWindow {
    * @param {{ id: string, isPresenter: boolean }} options windows with the same ID show the same lecture
    */
   constructor(app, stage, page, { id, isPresenter }) {
-    this.#app = app;
     this.#page = page;
     this.#language = stage.language;
     this.#stage = stage;
-    this.#id = id;
     this.#isPresenter = isPresenter;
     this.#card.className = 'lecture-card';
     this.#partTitle.className = 'lecture-part';
     page.append(this.#card, this.#partTitle);
-    document.documentElement.dataset.lecture = isPresenter ? 'presenter' : 'projector';
     const channel = openChannel(id);
     const lecture = (this.lecture = new Lecture(app, stage, channel ?? NO_CHANNEL));
-    this.#pen = new Pen(page, (pen) => this.#send({ pen }), app.signal);
-    lecture.onSignal = (signal) => this.#receive(signal);
-    lecture.onPlace = (steps) => {
-      // A reload reads the lecture file again, which its author may have changed.
-      const stripped = steps.map((step) => ({ ...step, lecture: undefined }));
-      stored('lecture-place', JSON.stringify({ format: FORMATS.lecture, id, steps: stripped }));
+    const say = (/** @type {string} */ text) => app.setFeedback('caption', text);
+    /** @type {import('./windows.js').Host<import('./actions.js').TalkCommand>} */
+    const host = {
+      language: stage.language,
+      shown: () => this.#shown,
+      step: (direction) => (direction === '→' ? stage.next() : stage.back()),
+      send: (command) => app.load(() => lecture.command(command)),
+      locals: {
+        'qr-code': () => app.show('qr-code'),
+        questions: () => app.show('questions'),
+        ...(!channel && { presenter: () => say(lectureTexts(stage.language.tag).needsStorage) }),
+      },
+      say,
+      other: { [isPresenter ? 'projector' : 'presenter']: id },
     };
+    this.#window = new TalkWindow(page, { id, isPresenter, signal: app.signal }, host);
+    // A reload reads the lecture file again, which its author may have changed.
+    lecture.onPlace = (steps) =>
+      storedFor('lecture-place', id, { steps: steps.map((step) => ({ ...step, lecture: undefined })) });
     lecture.subscribe(() => this.#update());
-    app.addPanel('pen', () => this.#pen.takeNextTool());
-    app.addPanel('black-screen', () => this.#setBlack(!this.#isBlack));
-    app.addPanel('presenter', () =>
-      channel
-        ? this.#openOther(isPresenter ? 'projector' : 'presenter')
-        : stage.setError(lectureTexts(this.#language.tag).needsStorage),
-    );
-    if (isPresenter) {
-      const { tag } = this.#language;
-      const buttons = /** @type {const} */ ([
-        [pageTexts(tag).questions, 'questions'],
-        [lectureTexts(tag).pen, 'pen'],
-        [lectureTexts(tag).black, 'black-screen'],
-        [lectureTexts(tag).openProjector, 'presenter'],
-      ]);
-      const actions = buttons.map(([label, panel]) => ({ label, run: () => app.show(panel) }));
-      this.#panel = new PresenterPanel(page, lecture, stage, actions, app.signal);
-      this.#send({ asksForSize: true });
-      this.#fit(this.#projectorSize);
-      addEventListener('resize', () => this.#fit(this.#projectorSize), { signal: app.signal });
-    } else {
-      const sendSize = () => this.#send({ size: [this.#page.offsetWidth, this.#page.offsetHeight] });
-      addEventListener('resize', sendSize, { signal: app.signal });
-      sendSize();
-    }
+    // For the menu, and for the keys in the Lab.
+    for (const local of /** @type {const} */ (['pen', 'black-screen', 'presenter']))
+      app.addPanel(local, () => this.#window.run({ local }));
   }
 
-  /** @param {Signal} signal */
-  #send(signal) {
-    this.lecture.signal(signal);
-  }
-
-  /** @param {Signal} signal */
-  #receive({ pen, size, asksForSize, isBlack }) {
-    if (pen) this.#pen.show(pen);
-    if (size && this.#isPresenter) this.#fit(size);
-    if (asksForSize && !this.#isPresenter) this.#send({ size: [this.#page.offsetWidth, this.#page.offsetHeight] });
-    if (isBlack !== undefined) this.#showBlack(isBlack);
+  /** @returns {import('./windows.js').Shown<import('./actions.js').TalkCommand> | undefined} */
+  get #shown() {
+    const { talk, scenes, question, isPage, asksNext } = this.lecture;
+    if (!talk || !this.#stage.isVisible) return undefined;
+    const { poll } = talk;
+    const { tag, texts, translate } = this.#language;
+    const { audience, start } = lectureTexts(tag);
+    const next = isPage ? undefined : scenes.nextSentence;
+    const isAsked = poll && isUnanswered(poll);
+    return {
+      talk,
+      notes: {
+        notes: isPage ? [] : (scenes.current?.notes ?? []),
+        next: next && translate(next, scenes.nextEvent),
+        question,
+        votes: poll?.votes ?? [],
+      },
+      actions: joinGroups([
+        [...stepActions(talk, tag), { label: pageTexts(tag).questions, key: '/', local: 'questions' }],
+        windowActions({ maySteer: true, isPresenter: this.#isPresenter }, tag),
+      ]),
+      forward: isAsked ? audience.reveal : asksNext ? audience.ask : talk.place === 'title' ? start : texts.next,
+      tools: isAsked ? handsForm(poll, (counts) => this.lecture.showCounts(counts), this.#language) : undefined,
+    };
   }
 
   #update() {
-    const { lecture, isPage, place } = this.lecture;
-    this.#pen.clear();
+    const { lecture, isPage, talk } = this.lecture;
+    this.#window.pen.clear();
+    this.#window.render();
     this.#page.toggleAttribute('data-card', isPage);
-    const isTitle = (place?.part ?? -1) < 0;
-    const { tag, translate } = this.#language;
-    const part = place && place.text === undefined ? lecture?.parts[place.part] : undefined;
-    this.#partTitle.hidden = !part;
-    if (part && place && lecture)
-      this.#partTitle.textContent = lectureTexts(tag)
-        .partOf(place.part + 1, lecture.parts.length, translate(part.title))
-        .replace(/: $/, '');
+    const isTitle = talk?.place === 'title';
+    const { translate } = this.#language;
+    this.#partTitle.textContent = talk && !isUnanswered(talk.poll) ? partText(talk, this.#language) : '';
+    this.#partTitle.hidden = !this.#partTitle.textContent;
     render(
       !isPage || !lecture
         ? ''
@@ -178,62 +157,10 @@ class LectureWindow {
       return html`<a href=${url.href}>${lectureTexts(tag).other(translate(title))}</a>`;
     });
   }
-
-  /** @param {boolean} isBlack */
-  #setBlack(isBlack) {
-    this.#showBlack(isBlack);
-    this.#send({ isBlack });
-  }
-
-  /** @param {boolean} isBlack */
-  #showBlack(isBlack) {
-    if (isBlack === this.#isBlack) return;
-    this.#isBlack = isBlack;
-    if (!this.#panel) return toggleBlackScreen(() => this.#setBlack(false));
-    this.#panel.isBlack = isBlack;
-    this.#panel.render();
-  }
-
-  /** Opens the window of the presenter, or that of the projector if it was closed. @param {string} role */
-  #openOther(role) {
-    const url = pageUrl();
-    url.searchParams.set(role, this.#id);
-    const other = open(url, `raft-playground-${role}`, 'popup,width=1100,height=700');
-    if (!other) this.#app.setFeedback('caption', lectureTexts(this.#language.tag).blocked);
-  }
-
-  /** @param {[width: number, height: number]} size */
-  #fit(size) {
-    this.#projectorSize = size;
-    fitProjector(size);
-  }
 }
 
 /** For a window that can reach no other. @type {import('./shared-steps.js').Channel} */
 const NO_CHANNEL = { postMessage() {}, close() {}, onmessage: null };
-
-/** The lecture file of this tab, or the place in it. @param {'lecture' | 'lecture-place'} name @param {string} [text] takes its place */
-function stored(name, text) {
-  try {
-    if (text !== undefined) sessionStorage.setItem(`raft-playground.${name}`, text);
-    return sessionStorage.getItem(`raft-playground.${name}`) ?? undefined;
-  } catch {
-    // The storage is forbidden or full. After a reload, the lecture can still come from the other window.
-    return undefined;
-  }
-}
-
-/** The steps that led to this tab's place before a reload. @param {string} id @returns {import('./lecture.js').LectureStep[] | undefined} */
-function storedSteps(id) {
-  try {
-    const place = JSON.parse(stored('lecture-place') ?? '');
-    return place.id === id && !isNewer('lecture', place.format) && place.steps[0].do === 'open'
-      ? place.steps
-      : undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 /**
  * Lets a reload open this lecture and join the other window, whatever the address has opened before.
@@ -280,8 +207,8 @@ export async function openLecture(app, stage, page, { name, text, warning, prese
   const hasJoined = known ? await lecture.join(file ? 500 : 10_000) : false;
   if (!hasJoined && !file) throw new Error(lectureTexts(stage.language.tag).noOtherWindow);
   if (!hasJoined && file) {
-    const steps = storedSteps(id);
-    await (steps ? lecture.resume(file, steps) : lecture.start(file));
+    const steps = storedFor('lecture-place', id)?.steps;
+    await (steps?.[0]?.do === 'open' ? lecture.resume(file, steps) : lecture.start(file));
   }
   return lecture;
 }

@@ -1,109 +1,96 @@
-// The presenter's window: a small copy of the projector, the next sentence, the notes and a clock.
+// The presenter's window, with a room or without: what comes next, the notes, the question with its answer, and all actions.
 
-import { html, nothing, render } from 'lit-html';
+import { html, nothing } from 'lit-html';
+import { button } from '../story/controls.js';
+import { choiceLabel } from '../story/quiz.js';
+import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
 import { lectureTexts } from './texts/lecture.js';
-import { keyLabel } from '../ui/keys.js';
-import { answerText } from './ask-audience.js';
-import { clockTemplate } from './windows.js';
 
-/** @typedef {import('./lecture.js').Lecture} Lecture */
-/** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
+/** @import { Language } from '../texts/languages.js' */
+/** @import { Action, Talk } from './actions.js' */
 
-export class PresenterPanel {
-  #host = document.createElement('aside');
-  #lecture;
-  #stage;
-  #actions;
-  /** When the lecture began. @type {number | undefined} */
-  #start;
-  isBlack = false;
+/**
+ * What only the presenter may know.
+ *
+ * @typedef {object} Notes
+ * @property {string[]} notes
+ * @property {string} [next] the sentence of the next scene
+ * @property {import('../model/types.js').PollQuestion | null} [question] the one after this scene
+ * @property {import('./poll.js').Vote[]} votes also while the class votes
+ */
 
-  /**
-   * @param {HTMLElement} page
-   * @param {Lecture} lecture
-   * @param {StoryPlayer} stage
-   * @param {{ label: string, run: () => void }[]} actions buttons besides "back" and "next"
-   * @param {AbortSignal} signal
-   */
-  constructor(page, lecture, stage, actions, signal) {
-    this.#lecture = lecture;
-    this.#stage = stage;
-    this.#actions = actions;
-    this.#host.className = 'presenter';
-    page.after(this.#host);
-    lecture.subscribe(() => {
-      // Time counts from the first step after the title page.
-      if (!lecture.isPage) this.#start ??= Date.now();
-      this.render();
-    });
-    const timer = setInterval(() => this.render(), 1000);
-    signal.addEventListener('abort', () => clearInterval(timer));
-    this.render();
-  }
+/** `Part 2 of 9: Who leads?` @param {Talk} talk @param {Language} language */
+export function partText({ place, part, parts, isChanged }, { tag, translate }) {
+  if (place !== 'part') return '';
+  if (isChanged) return lectureTexts(tag).isChanged;
+  return lectureTexts(tag)
+    .partOf(part + 1, parts.length, translate(parts[part].title))
+    .replace(/: $/, '');
+}
 
-  /** What the next step shows. */
-  get #next() {
-    const { place, lecture, isPage, isInterrupted } = this.#lecture;
-    if (!place || !lecture) return '';
-    const { tag, translate } = this.#stage.language;
-    if (this.#stage.answer?.question === 'open') return lectureTexts(tag).audience.reveal;
-    const next = isPage ? undefined : this.#lecture.scenes.nextSentence;
-    if (next !== undefined) return translate(next, this.#lecture.scenes.nextEvent);
-    if (isInterrupted) return lectureTexts(tag).answerGoesOn;
-    const part = lecture.parts[place.part + 1];
-    return part ? `${translate(part.title)}: ${translate(part.sentence)}` : translate(lecture.end);
-  }
+/** @param {Talk} talk @param {string | undefined} sentence of the next scene @param {Language} language */
+export function nextText({ place, part, parts, isChanged, end }, sentence, { tag, translate }) {
+  if (place === 'end') return '';
+  if (sentence !== undefined) return translate(sentence);
+  if (isChanged || place === 'class') return lectureTexts(tag).answerGoesOn;
+  return translate(parts[place === 'title' ? 0 : part + 1]?.title ?? end);
+}
 
-  render() {
-    const { lecture, place, isInterrupted, isPage, question } = this.#lecture;
-    const { tag, texts, translate } = this.#stage.language;
-    const words = lectureTexts(tag);
-    const notes = isPage ? [] : (this.#lecture.scenes.current?.notes ?? []);
-    const part = lecture?.parts[place?.part ?? -1];
-    render(
-      html`<h2>${words.next}</h2>
-        <p class="presenter-next">${this.#next}</p>
-        <h2>${words.notes}</h2>
-        <div class="presenter-notes">
-          ${notes.length > 0 ? notes.map((note) => html`<p>${translate(note)}</p>`) : words.noNotes}
-        </div>
-        ${
-          question
-            ? html`<h2>${words.audience.question}</h2>
-                <p class="presenter-question">
-                  <strong>${translate(question.text)}</strong> ${answerText(question, this.#stage.language)}
-                </p>
-                <p>
-                  <button type="button" @click=${() => this.#lecture.askAudience()}>
-                    ${this.#stage.answer?.question === 'open' ? words.audience.reveal : words.audience.ask}
-                    <kbd>${keyLabel('ask-audience')}</kbd>
-                  </button>
-                </p>`
-            : nothing
-        }
-        <p class="presenter-place">
-          ${part && place && lecture ? words.partOf(place.part + 1, lecture.parts.length, translate(part.title)) : translate(lecture?.title ?? '')}
-        </p>
-        ${clockTemplate(this.#start, () => this.#resetClock(), tag)}
-        <div class="presenter-actions">
-          <button type="button" @click=${() => this.#stage.back()}>${texts.back}</button>
-          <button type="button" class="primary" @click=${() => this.#stage.next()}>${texts.next}</button>
-          ${
-            isInterrupted
-              ? html`<button type="button" @click=${() => this.#lecture.returnToLecture()}>
-                  ${words.backToLecture}
-                </button>`
-              : nothing
-          }
-          ${this.#actions.map(({ label, run }) => html`<button type="button" @click=${run}>${label}</button>`)}
-        </div>
-        ${this.isBlack ? html`<p role="status">${words.isBlack}</p>` : nothing}`,
-      this.#host,
-    );
-  }
+/** @param {Talk} talk @param {Notes} secrets @param {Language} language */
+export function notesTemplate(talk, { notes, next, question: coming, votes }, language) {
+  const { tag, translate } = language;
+  const words = lectureTexts(tag);
+  const question = talk.poll?.graded ?? coming;
+  const poll = question && { ...pollOf(question), votes, graded: question };
+  return html`<p class="presenter-place">${partText(talk, language) || translate(talk.title)}</p>
+    <h2>${words.next}</h2>
+    <p class="presenter-next">${nextText(talk, next, language)}</p>
+    <h2>${words.notes}</h2>
+    <div class="presenter-notes">
+      ${notes.length > 0 ? notes.map((note) => html`<p>${translate(note)}</p>`) : words.noNotes}
+    </div>
+    ${
+      poll
+        ? html`<h2>${words.audience.question}</h2>
+            <div class="presenter-question">
+              <strong>${questionText(poll, language)}</strong>
+              ${poll.labels || votes.length > 0 ? choicesTemplate(poll, language) : nothing}
+              ${answerTemplate(question, votes, language)}
+            </div>`
+        : nothing
+    }`;
+}
 
-  #resetClock() {
-    this.#start = Date.now();
-    this.render();
-  }
+/** How long the lecture has taken, and the time of day. @param {number | undefined} start @param {() => void} reset @param {string} tag of a language */
+export function clockTemplate(start, reset, tag) {
+  const minutes = start === undefined ? 0 : (Date.now() - start) / 60_000;
+  const clock = `${Math.floor(minutes)}:${String(Math.floor((minutes % 1) * 60)).padStart(2, '0')}`;
+  return html`<p class="presenter-clock">
+    ${button(clock, reset, lectureTexts(tag).resetClock)}
+    <span>${new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' })}</span>
+  </p>`;
+}
+
+/** @template Command @param {Action<Command>} action @param {(action: Action<Command>) => unknown} run */
+export const actionButton = (action, run) =>
+  html`<button type="button" aria-pressed=${action.isOn ?? nothing} @click=${() => run(action)}>
+    ${action.label}${action.key ? html` <kbd aria-hidden="true">${action.key}</kbd>` : nothing}
+  </button>`;
+
+/** Where no phones count the answers, the presenter can. @param {import('./poll.js').Poll} poll @param {(counts: number[]) => unknown} show @param {Language} language */
+export function handsForm({ choices }, show, { tag, texts }) {
+  const words = lectureTexts(tag).audience;
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
+    show(new FormData(form).getAll('hands').map(Number));
+    form.reset();
+    // The next key is a shortcut again.
+    /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
+  };
+  const field = (/** @type {string} */ id) =>
+    html`<label>${choiceLabel(id, texts.quiz)} <input name="hands" type="number" min="0" max="9999" /></label>`;
+  return html`<form class="presenter-step" aria-label=${words.hands} @submit=${submit}>
+    ${choices.map(field)} <button>${words.hands}</button>
+  </form>`;
 }

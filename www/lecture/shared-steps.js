@@ -13,7 +13,6 @@
  * @property {(step: Step, how: { isReplay: boolean }) => Promise<void>} apply
  * @property {(step: Step) => boolean} startsAnew whether the step leads to the same state from anywhere
  * @property {() => string} hash of the current state
- * @property {(signal: any) => void} onSignal gets what other windows sent with `signal`
  * @property {(steps: Step[]) => void} [onChange] gets the steps that lead to the current state
  */
 
@@ -21,8 +20,7 @@
  * @template Step
  * @typedef {{ kind: 'step', from: string, number: number, step: Step, hash: string }
  *   | { kind: 'ask', from: string }
- *   | { kind: 'all', from: string, to: string, first: number, steps: Step[], hash: string }
- *   | { kind: 'signal', from: string, signal: unknown }} Message
+ *   | { kind: 'all', from: string, to: string, first: number, steps: Step[], hash: string }} Message
  */
 
 /** @typedef {Pick<BroadcastChannel, 'postMessage' | 'close'> & { onmessage: ((event: MessageEvent) => void) | null }} Channel */
@@ -89,11 +87,6 @@ export class SharedSteps {
     return this.#enqueue(async () => this.#announce(step));
   }
 
-  /** Sends something that changes no state, such as the place of the pointer. @param {unknown} signal */
-  signal(signal) {
-    this.#post({ kind: 'signal', from: this.#name, signal });
-  }
-
   close() {
     this.#channel.onmessage = null;
     this.#channel.close();
@@ -131,8 +124,6 @@ export class SharedSteps {
   /** @param {Message<Step>} message */
   #receive(message) {
     switch (message.kind) {
-      case 'signal':
-        return this.#follower.onSignal(message.signal);
       case 'ask':
         return this.#enqueue(async () => this.#answer(message.from));
       case 'step':

@@ -231,9 +231,10 @@ export class Views {
       import('../lecture/ask-audience.js').then(withTexts),
       loadLateStyles(),
     ]);
-    if (this.#current !== 'stage' || !(await this.#stage.question()))
-      this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
-    else await (this.#lecture ? this.#lecture.askAudience() : askAudience(this.#stage));
+    // A lecture takes this key itself.
+    const question = this.#current === 'stage' && (await this.#stage.question());
+    if (question) await askAudience(this.#stage, question);
+    else this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
   }
 
   /** The name of the shipped story that is visible, if the user has changed nothing. */

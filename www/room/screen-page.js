@@ -1,8 +1,9 @@
-// What the audience sees around the figure: the way in, the answers, and a line that says where the room is.
+// What the audience sees around the figure: the way in, and a line that says where the room is.
 
 import { html, nothing } from 'lit-html';
 import { plainText } from '../texts/languages.js';
-import { lectureTexts } from '../lecture/texts/lecture.js';
+import { isUnanswered } from '../lecture/poll.js';
+import { partText } from '../lecture/presenter.js';
 import { pageTexts } from '../texts/page.js';
 import { screenTexts } from './texts/screen.js';
 import { roomTexts } from './texts/room.js';
@@ -53,24 +54,21 @@ export function joinTemplate(site, room, joined, language) {
   </section>`;
 }
 
-/** `Part 2 of 9: Who leads?` @param {Room} room @param {Language} language */
-export function placeText({ place, part, parts, isChanged }, { tag, translate }) {
-  if (place === 'class') return roomTexts(tag).class;
-  if (place !== 'part') return '';
-  if (isChanged) return screenTexts(tag).isChanged;
-  const title = translate(parts[part].title);
-  return parts.length > 1 ? lectureTexts(tag).partOf(part + 1, parts.length, title) : title;
+/** Where the room is. A title could give an answer away, so during a question latecomers get the address instead. @param {Room} room @param {string} site @param {Language} language */
+export function placeText(room, site, language) {
+  if (isUnanswered(room.poll)) return `${joinAddress(site, room.code).start}${room.code}`;
+  return room.place === 'class' ? roomTexts(language.tag).class : partText(room, language);
 }
 
 /** What the class does now, or is about to do, in two lines at most. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
 export function statusText({ poll, round, writes, teams, plays, hasQuestion }, tally, tag) {
   const words = screenTexts(tag);
   const { joined = 0, queued = 0, answered: soFar = 0 } = tally ?? {};
-  const answered = poll?.answered ?? soFar;
+  const { answered = soFar, none = 0 } = poll?.votes.at(-1) ?? {};
   const pace = plays ? words.plays : round?.phase === 'resolved' ? words.waits : hasQuestion && words.hasQuestion;
   // Some have answered and left. And a team that decides has no form for a write.
   const lines = poll
-    ? [words.answered(answered, Math.max(answered, joined)), poll.none && words.choseNone(poll.none)]
+    ? [words.answered(answered, Math.max(answered, joined)), none > 0 && words.choseNone(none)]
     : [pace, teams && words.teams, writes && (!round || queued > 0) && words.queued(queued)];
   return lines.filter(Boolean).slice(0, 2).join('\n');
 }
@@ -78,4 +76,12 @@ export function statusText({ poll, round, writes, teams, plays, hasQuestion }, t
 /** @param {string} failure in English @param {string | undefined} invariant the one that is broken @param {Language} language */
 export function failureText(failure, invariant, { translate }) {
   return plainText(translate(failure, invariant ? { kind: 'broken', values: { invariant } } : undefined));
+}
+
+/** Makes the letters of a card smaller until a long text fits. @param {HTMLElement} card */
+export function fitCard(card) {
+  for (let percent = 100; percent >= 50; percent -= 5) {
+    card.style.fontSize = `${percent}%`;
+    if (card.scrollHeight <= card.clientHeight && card.scrollWidth <= card.clientWidth) return;
+  }
 }

@@ -1,13 +1,8 @@
-// The answers of a class as bars: above the nodes for a question about nodes, else beside the figure.
+// The answers to a question about nodes, as bars above the nodes.
 
-import { html, nothing } from 'lit-html';
 import { fitSize, round, smallSize, textAt, textWidth } from '../stage/text.js';
-import { choiceLabel } from '../story/quiz.js';
-import { reasonOf, rightNames } from '../lecture/ask-audience.js';
-import { screenTexts } from './texts/screen.js';
 
 /** @typedef {import('./protocol.js').Poll} Poll */
-/** @typedef {import('../texts/languages.js').Language} Language */
 /** `share` is 1 for the most frequent answer. @typedef {{ id: string, count: number, share: number, isRight: boolean }} Bar */
 
 /** The size of the number above a bar, in the units of the stage. */
@@ -27,11 +22,10 @@ export function barsOf(choices, counts, graded) {
 
 /** The `paintMore` of a look. @param {Bar[]} bars @param {string} ofYou @returns {(canvas: import('../stage/canvas.js').Canvas) => void} */
 export const paintBars = (bars, ofYou) => (canvas) => {
-  const { u, radius, headY, top, columnWidth } = canvas.layout;
+  const { u, radius, headY, columnWidth } = canvas.layout;
   // All bars begin above the place of a crown, so that they can be compared, and stay there when a node wins.
   const base = headY - radius - 9 * u;
-  // The question has only the upper half of the room above the sky; see room-screen.css.
-  const room = canvas.units(base - top / 2) - COUNT_SIZE - 2;
+  const room = canvas.units(base) - COUNT_SIZE - 2;
   const width = canvas.units(columnWidth);
   const half = round(Math.min(5.5, width / 3.4));
   const small = smallSize(canvas.pen);
@@ -58,31 +52,3 @@ export const paintBars = (bars, ofYou) => (canvas) => {
     canvas.add({ ...mark, key: `count ${bar.id}`, layer: 'hints', draw: () => words });
   }
 };
-
-/** @param {Bar[]} bars @param {Poll['kind']} kind @param {Language} language */
-export const barsTemplate = (bars, kind, { tag, texts }) =>
-  html`<ul class="poll-bars">
-    ${bars.map(
-      ({ id, count, share, isRight }) =>
-        html`<li class=${isRight ? 'right' : nothing}>
-          <span>${kind === 'entries' ? screenTexts(tag).entry(id) : choiceLabel(id, texts.quiz)}</span>
-          <svg aria-hidden="true"><rect x="1%" y="8%" width="${1 + 97 * share}%" height="84%" rx="3" /></svg>
-          <b>${isRight ? '✓ ' : ''}${count}</b>
-        </li>`,
-    )}
-  </ul>`;
-
-/** @param {NonNullable<Poll['graded']>} graded @param {Language} language @param {string} [reason] */
-export const answerTemplate = (graded, language, reason = reasonOf(graded, language.translate)) =>
-  html`<p class="poll-answer">
-    <strong>${screenTexts(language.tag).right} ${rightNames(graded, language)}</strong>
-    ${reason}
-  </p>`;
-
-/** Makes the letters of a card smaller until a long text or many bars fit. @param {HTMLElement} card */
-export function fitCard(card) {
-  for (let percent = 100; percent >= 50; percent -= 5) {
-    card.style.fontSize = `${percent}%`;
-    if (card.scrollHeight <= card.clientHeight && card.scrollWidth <= card.clientWidth) return;
-  }
-}

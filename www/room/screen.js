@@ -4,11 +4,8 @@
 //   screen.html?code=KQ7M&view=notes    the presenter's window
 //
 // Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a poll, is a
-// command to the master, and shows only when the master has answered. What concerns only the projector, such as the pen, the black
-// screen and the size of the code, goes directly from one window to the other, as in a lecture (lecture/windows.js).
-//
-// screen-actions.js lists what a presenter can do in each state of the room. Keys, buttons and the menu all read that list, so
-// they cannot disagree.
+// command to the master, and shows only when the master has answered. The keys, the presenter's panel and what concerns only the
+// projector are those of every lecture; see lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../model/format.js';
@@ -16,64 +13,49 @@ import { thingLabel } from '../model/labels.js';
 import { stepForGroups } from '../model/partitions.js';
 import { displayName } from '../model/selectors.js';
 import { actionsFor } from '../model/thing-actions.js';
-import { button, fitSentence } from '../story/controls.js';
-import { Pen } from '../lecture/pen.js';
-import { clockTemplate, fitProjector, openChannel } from '../lecture/windows.js';
+import { button, fitSentence, layOutAnswer } from '../story/controls.js';
+import { keyName } from '../lecture/actions.js';
+import { pollAnswer } from '../lecture/poll.js';
+import { TalkWindow } from '../lecture/windows.js';
 import { loadLanguage, plainText } from '../texts/languages.js';
-import { lectureTexts } from '../lecture/texts/lecture.js';
-import { pageTexts } from '../texts/page.js';
 import { screenTexts } from './texts/screen.js';
 import { actionBar } from '../ui/action-bar.js';
 import { closeDialog, openDialog } from '../ui/dialog.js';
 import { focusContextOf } from '../ui/keyboard.js';
-import { shortcutKey } from '../ui/keys.js';
 import { isMenuOpen, openMenu } from '../ui/menu.js';
-import { pageUrl } from '../ui/address.js';
-import { readPreference } from '../ui/preferences.js';
-import { toggleBlackScreen, toggleFullScreen, recedeWhenIdle } from '../ui/projector.js';
+import { recedeWhenIdle } from '../ui/projector.js';
 import { saveFile } from '../ui/save-file.js';
 import { applyTheme } from '../ui/theme.js';
 import { Connection } from './connection.js';
 import { RoomStage } from './room-stage.js';
 import { roundTemplate } from './round.js';
-import { forwardAction, keyName, partActions, screenActions } from './screen-actions.js';
-import { actionButton, notesTemplate, stepForm } from './screen-notes.js';
-import { failureText, isPage, joinTemplate, placeText, statusText, titleOf } from './screen-page.js';
-import { answerTemplate, barsOf, barsTemplate, fitCard, paintBars } from './screen-poll.js';
+import { forwardAction, screenActions } from './screen-actions.js';
+import { failureText, fitCard, isPage, joinTemplate, placeText, statusText, titleOf } from './screen-page.js';
+import { barsOf, paintBars } from './screen-poll.js';
+import { stepForm } from './screen-step.js';
 import { takeHome } from './take-home.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
-/** @typedef {import('./screen-actions.js').ScreenAction} ScreenAction */
+/** @typedef {import('./protocol.js').Command} Command */
 /** @typedef {import('../stage/stage.js').Thing} Thing */
 /** @typedef {import('../texts/languages.js').Language} Language */
 /** @typedef {'large' | 'small' | 'hidden'} CodeSize */
-/** What the windows of one browser tell each other. @typedef {import('../lecture/present.js').Signal & { codeSize?: CodeSize, finishes?: true }} Signal */
 
 /** How long a refusal stays, in milliseconds. */
 const NOTICE = 6000;
 /** A hasty press must neither end the room nor close a poll without answers. So both ignore the forward key this long. */
 const CONFIRM_DELAY = 1000;
-/** The share of the presenter's window that the projector's page may take, above the tools. */
-const COPY_HEIGHT = 0.62;
 
 class RoomScreen {
   #page = /** @type {HTMLElement} */ (document.querySelector('.stage-page'));
   #overlay = document.createElement('div');
-  #panel = document.createElement('aside');
-  #code;
   #language;
   #isPresenter;
   #master;
   #stage;
-  #pen;
-  #channel;
+  #window;
   /** Until the room moves between a page and a scene. @type {CodeSize | undefined} */
   #chosenSize;
-  #isBlack = false;
-  /** @type {[width: number, height: number]} */
-  #projectorSize = [1280, 720];
-  /** @type {number | undefined} */
-  #start;
   #notice = { text: '', timer: 0 };
   /** @type {{ key: string, look: import('../stage/animation.js').Look }} */
   #bars = { key: '', look: {} };
@@ -87,26 +69,65 @@ class RoomScreen {
 
   /** @param {string} code @param {Language} language @param {{ isPresenter: boolean }} window */
   constructor(code, language, { isPresenter }) {
-    this.#code = code;
     this.#language = language;
     this.#isPresenter = isPresenter;
     this.#master = new Connection({ code, as: 'presenter', onChange: () => this.#update() });
     this.#stage = new RoomStage(this.#page, { language, handlers: this.#handlers(), onChange: () => this.#render() });
     this.#page.append(this.#overlay);
-    this.#pen = new Pen(this.#page, (pen) => this.#tell({ pen }), new AbortController().signal);
-    this.#channel = openChannel(`room ${code}`);
-    this.#channel?.addEventListener('message', ({ data }) => this.#receive(data));
-    document.documentElement.dataset.lecture = isPresenter ? 'presenter' : 'projector';
-    addEventListener('keydown', (event) => this.#handleKey(event));
+    const { signal } = new AbortController();
+    this.#window = new TalkWindow(this.#page, { id: `room ${code}`, isPresenter, signal }, this.#host(code));
     addEventListener('click', (event) => this.#handleClick(event));
-    addEventListener('resize', () => this.#resize());
-    this.#resize();
-    if (isPresenter) {
-      this.#panel.className = 'presenter';
-      this.#page.after(this.#panel);
-      this.#tell({ asksForSize: true });
-      setInterval(() => this.#render(), 1000);
-    } else recedeWhenIdle();
+    addEventListener('resize', () => this.#render());
+    if (!isPresenter) recedeWhenIdle();
+  }
+
+  /** @param {string} code @returns {import('../lecture/windows.js').Host<Command>} */
+  #host(code) {
+    const { tag, translate } = this.#language;
+    return {
+      language: this.#language,
+      shown: () => this.#forWindow,
+      step: (direction) => (direction === '→' ? this.#forward() : this.#send({ do: 'back' })),
+      send: (command) => this.#send(command),
+      locals: {
+        stop: () => this.#confirmStop(),
+        home: () => render(takeHome(this.#master, translate), openDialog(document.body, screenTexts(tag).home, 'home')),
+        results: async () => {
+          const reply = await this.#send({ do: 'results' });
+          if (reply) saveFile(`answers-${code}.csv`, String(reply.result));
+        },
+        'qr-code': () => this.#window.share({ codeSize: this.#nextCodeSize }),
+        help: () => this.#window.openMenu(code, this.#forWindow?.actions ?? []),
+      },
+      say: (text) => this.#say(text),
+      other: this.#isPresenter ? { code } : { code, view: 'notes' },
+      receive: (/** @type {{ codeSize?: CodeSize, finishes?: true }} */ { codeSize = this.#chosenSize, finishes }) => {
+        if (finishes) this.#stage.finish();
+        this.#chosenSize = codeSize;
+        this.#render();
+      },
+      state: () => ({ codeSize: this.#chosenSize }),
+    };
+  }
+
+  /** @returns {import('../lecture/windows.js').Shown<Command> | undefined} */
+  get #forWindow() {
+    const { room, notes } = this.#master;
+    if (!room) return undefined;
+    const [maySteer, { tag }] = [this.#maySteer, this.#language];
+    const runs = maySteer && room.state !== 'stopped';
+    const form = runs ? stepForm((step) => this.#send({ do: 'step', step }), tag) : nothing;
+    return {
+      talk: room,
+      notes: runs ? notes : undefined,
+      actions: screenActions(room, { maySteer, isPresenter: this.#isPresenter }, tag),
+      forward: maySteer ? this.#forwardAction(room)?.label : undefined,
+      tools: html`${this.#noticeTemplate} ${maySteer ? form : screenTexts(tag).watches}`,
+    };
+  }
+
+  get #noticeTemplate() {
+    return html`<p class="room-notice" role="alert">${this.#notice.text}</p>`;
   }
 
   get #maySteer() {
@@ -118,9 +139,16 @@ class RoomScreen {
     return this.#chosenSize ?? (this.#shown && isPage(this.#shown) ? 'large' : 'small');
   }
 
+  /** @returns {CodeSize} */
+  get #nextCodeSize() {
+    if (this.#codeSize === 'hidden') return this.#shown && isPage(this.#shown) ? 'large' : 'small';
+    return this.#codeSize === 'small' ? 'large' : 'hidden';
+  }
+
   /** @param {Room} room */
-  #actions(room) {
-    return screenActions(room, { maySteer: this.#maySteer, isPresenter: this.#isPresenter }, this.#language.tag);
+  #forwardAction(room) {
+    const { notes, tally } = this.#master;
+    return forwardAction(room, notes?.question?.after !== undefined || Boolean(tally?.joined), this.#language);
   }
 
   /** @returns {import('../stage/stage.js').StageHandlers} */
@@ -149,36 +177,6 @@ class RoomScreen {
     if (chosen && chosen.step) this.#send({ do: 'step', step: chosen.step });
   }
 
-  /** @param {string} title @param {ScreenAction[]} actions */
-  async #openMenu(title, actions) {
-    const items = actions.map((each) => ({ ...each, label: each.isOn ? `✓ ${each.label}` : each.label }));
-    this.#run(await openMenu(document.body, { x: innerWidth, y: innerHeight }, title, items));
-  }
-
-  /** @param {KeyboardEvent} event */
-  #handleKey(event) {
-    const { room } = this.#master;
-    const focus = focusContextOf(event.target);
-    const key = shortcutKey(event, focus, readPreference('keys') !== 'off');
-    // The remote control also works while the box for a step has the focus.
-    const isRemote = event.key.startsWith('Page') && !focus.isModal;
-    const name = keyName(isRemote ? event.key.toLowerCase() : (key ?? ''), { hasShift: event.shiftKey });
-    if (!room || !name || event.repeat || event.defaultPrevented) return;
-    const action = this.#actions(room).find((each) => each.key === name);
-    const field = /** @type {HTMLInputElement} */ (event.target);
-    if (name === 'Esc') field.blur();
-    // From a step that is half typed, Esc only takes the focus.
-    if (name === 'Esc' && field.value) return;
-    if (name === '→') this.#forward();
-    else if (name === '←') this.#send({ do: 'back' });
-    else if (name === '?') this.#openMenu(room.code, this.#actions(room));
-    else if (action) this.#run(action);
-    else if (name === 'Shift A' && room.poll) this.#send({ do: 'ask' });
-    else if (name === 'Shift A') this.#say(pageTexts(this.#language.tag).noQuestion);
-    else return;
-    event.preventDefault();
-  }
-
   /** A click on a node opens its menu. A control gives the focus back, so that the next key is a shortcut again. @param {MouseEvent} event */
   #handleClick({ target, detail, clientX: x, clientY: y }) {
     const { isText, isModal } = focusContextOf(document.activeElement);
@@ -195,45 +193,19 @@ class RoomScreen {
     const press = () => {
       const { room, tally } = this.#master;
       if (!room) return undefined;
-      if (this.#stage.isMoving && !isPage(room)) return this.#share({ finishes: true });
+      if (this.#stage.isMoving && !isPage(room)) return this.#window.share({ finishes: true });
       if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
       if (room.poll?.phase === 'open' && !tally?.answered && now - this.#askedAt < CONFIRM_DELAY) return undefined;
-      const action = forwardAction(room, tally?.joined ?? 0, this.#language);
-      if (action?.command?.do === 'ask') this.#askedAt = now;
-      return this.#run(action);
+      const action = this.#forwardAction(room);
+      return this.#window.run(action);
     };
     this.#lastForward = this.#lastForward.then(press, press);
   }
 
-  /** @type {import('./screen-notes.js').Run} */
-  #run = async (action) => {
-    const { room } = this.#master;
-    if (action?.command) return (await this.#send(action.command)) !== undefined;
-    if (!action?.local || !room) return false;
-    const words = screenTexts(this.#language.tag);
-    const sizes = /** @type {const} */ ({ small: 'large', large: 'hidden', hidden: isPage(room) ? 'large' : 'small' });
-    const local = {
-      parts: () => this.#openMenu(action.label, partActions(room, this.#language)),
-      stop: () => this.#confirmStop(),
-      home: () =>
-        render(takeHome(this.#master, this.#language.translate), openDialog(document.body, words.home, 'home')),
-      results: async () => {
-        const reply = await this.#send({ do: 'results' });
-        if (reply) saveFile(`answers-${room.code}.csv`, String(reply.result));
-      },
-      'qr-code': () => this.#share({ codeSize: sizes[this.#codeSize] }),
-      'black-screen': () => this.#share({ isBlack: !this.#isBlack }),
-      pen: () => this.#pen.takeNextTool(),
-      'full-screen': () => toggleFullScreen().catch(() => this.#say(words.noFullScreen)),
-      presenter: () => this.#openOther(),
-    };
-    local[action.local]();
-    return true;
-  };
-
-  /** Shows a refusal, and returns nothing then. @param {import('./protocol.js').Command} command */
+  /** Shows a refusal, and returns nothing then. @param {Command} command */
   async #send(command) {
     if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
+    if (command.do === 'ask' || command.do === 'again') this.#askedAt = performance.now();
     try {
       const result = await this.#master.send(command);
       this.#say('');
@@ -272,52 +244,14 @@ class RoomScreen {
     );
   }
 
-  #openOther() {
-    const url = pageUrl();
-    url.searchParams.set('code', this.#code);
-    if (!this.#isPresenter) url.searchParams.set('view', 'notes');
-    const name = `raft-playground-room-${this.#isPresenter ? 'projector' : 'notes'}`;
-    if (!open(url, name, 'popup,width=1200,height=760')) this.#say(lectureTexts(this.#language.tag).blocked);
-  }
-
-  #resize() {
-    if (this.#isPresenter) fitProjector(this.#projectorSize, COPY_HEIGHT);
-    else this.#tell({ size: [innerWidth, innerHeight], codeSize: this.#chosenSize, isBlack: this.#isBlack });
-    this.#render();
-  }
-
-  /** To the other window. @param {Signal} signal */
-  #tell(signal) {
-    this.#channel?.postMessage(signal);
-  }
-
-  /** To both windows. @param {Signal} signal */
-  #share(signal) {
-    this.#tell(signal);
-    this.#receive(signal);
-  }
-
-  /** @param {Signal} signal */
-  #receive({ pen, size, asksForSize, isBlack = this.#isBlack, codeSize, finishes }) {
-    if (pen) return this.#pen.show(pen);
-    if (finishes) this.#stage.finish();
-    if (isBlack !== this.#isBlack && !this.#isPresenter) toggleBlackScreen(() => this.#share({ isBlack: false }));
-    this.#isBlack = isBlack;
-    // A projector that was loaded again has forgotten the choice.
-    if (codeSize || size) this.#chosenSize = codeSize;
-    this.#projectorSize = size ?? this.#projectorSize;
-    if (this.#isPresenter ? size : asksForSize) this.#resize();
-    else this.#render();
-  }
-
   /** Draws the scene, with bars above its nodes. @param {Room} room @returns the answer, once the scene has shown it */
   #showScene(room) {
     const { scene } = this.#master;
     const { poll } = room;
     // Whether the scene moves is known only once it is on the stage.
     this.#stage.show(scene, room, { look: this.#bars.look });
-    const graded = this.#stage.isMoving && !poll?.graded?.is_now ? undefined : poll?.graded;
-    const bars = poll?.kind === 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
+    const graded = this.#stage.isMoving && poll?.graded?.is_now === false ? undefined : poll?.graded;
+    const bars = poll?.kind === 'nodes' ? barsOf(poll.choices, poll.votes.at(-1)?.counts, graded) : [];
     const key = JSON.stringify(bars);
     if (key !== this.#bars.key) {
       this.#bars = { key, look: { paintMore: paintBars(bars, screenTexts(this.#language.tag).ofYou) } };
@@ -337,26 +271,25 @@ class RoomScreen {
     const { room, hello, tally } = this.#master;
     if (!room || !hello) return;
     const language = this.#language;
-    const { tag, texts, translate } = language;
+    const { tag, texts } = language;
     const { poll, round, failure } = room;
     if (this.#shown && isPage(room) !== isPage(this.#shown)) this.#chosenSize = undefined;
-    if (room.scene !== this.#shown?.scene) this.#pen.clear();
-    if (!isPage(room)) this.#start ??= Date.now();
+    if (room.scene !== this.#shown?.scene) this.#window.pen.clear();
     this.#shown = room;
     document.title = `${titleOf(room, language)} – ${room.code}`;
 
     const graded = this.#showScene(room);
-    const bars = poll && poll.kind !== 'nodes' ? barsOf(poll.choices, poll.counts, graded) : [];
     // A scene that shows the answer also says why.
-    const reason = graded?.is_now ? undefined : this.#stage.sentence || undefined;
-    const hasPanel = graded !== undefined || bars.length > 0;
+    const reason = (graded?.is_now === false && this.#stage.sentence) || undefined;
+    const isInFigure = poll?.kind === 'nodes' && poll.votes.length < 2;
+    const answer = poll && pollAnswer({ ...poll, graded }, language, { reason, isInFigure });
+    const isCard = isPage(room) || this.#codeSize === 'large';
     Object.assign(this.#page.dataset, { code: this.#codeSize, poll: poll?.phase ?? '', kind: poll?.kind ?? '' });
-    this.#page.toggleAttribute('data-card', isPage(room) || this.#codeSize === 'large');
-    this.#page.toggleAttribute('data-result', hasPanel);
+    this.#page.toggleAttribute('data-card', isCard);
     this.#page.toggleAttribute('data-failed', Boolean(failure));
     this.#page.toggleAttribute('data-round', Boolean(round) && !poll);
 
-    const forward = forwardAction(room, tally?.joined ?? 0, language);
+    const forward = this.#forwardAction(room);
     const time =
       forward && this.#maySteer
         ? {
@@ -367,61 +300,25 @@ class RoomScreen {
             togglePlay: () => this.#forward(),
           }
         : undefined;
-    const openMore = () => this.#openMenu(room.code, this.#actions(room));
-    const notice = html`<p class="room-notice" role="alert">${this.#notice.text}</p>`;
+    const question = layOutAnswer(this.#page, answer, language);
     render(
-      html`${poll ? html`<h2 class="sentence poll-question">${translate(poll.text)}</h2>` : nothing}
+      html`${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
         ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#master, language)}</div>` : nothing}
-        <div class="room-side">
-          ${joinTemplate(hello.url ?? '', room, tally?.joined ?? 0, language)}
-          ${
-            poll && hasPanel
-              ? html`<section class="poll-result" aria-live="polite">
-                  ${bars.length > 0 ? barsTemplate(bars, poll.kind, language) : nothing}
-                  ${graded ? answerTemplate(graded, language, reason) : nothing}
-                </section>`
-              : nothing
-          }
-        </div>
+        <div class="room-side">${joinTemplate(hello.url ?? '', room, tally?.joined ?? 0, language)}</div>
         ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
         <div class="room-footer">
-          <p class="room-place">${isPage(room) ? '' : placeText(room, language)}</p>
+          <p class="room-place">${isPage(room) ? '' : placeText(room, hello.url ?? '', language)}</p>
           <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>
           <small>${this.#maySteer ? nothing : screenTexts(tag).watches}</small>
-          ${actionBar({ actions: [], time, tools: [], openMenu: openMore }, texts)}
+          ${actionBar({ actions: [], time, tools: [], openMenu: () => this.#window.run({ local: 'help' }) }, texts)}
         </div>
-        ${this.#isPresenter ? nothing : notice}`,
+        ${this.#isPresenter ? nothing : this.#noticeTemplate}`,
       this.#overlay,
     );
     const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (this.#overlay.querySelector(name));
     fitCard(find('.join header'));
-    if (poll) fitSentence(find('.poll-question'));
-    if (hasPanel) fitCard(find('.poll-result'));
-    const steps = time
-      ? [button(texts.back, time.back), button(time.invitation, time.togglePlay, undefined, 'primary')]
-      : nothing;
-    if (this.#isPresenter) this.#renderPanel(room, steps, notice);
-  }
-
-  /** @param {Room} room @param {unknown} steps the buttons for back and forward @param {unknown} notice */
-  #renderPanel(room, steps, notice) {
-    const { tag } = this.#language;
-    const resetClock = () => {
-      this.#start = Date.now();
-      this.#render();
-    };
-    render(
-      html`<h1 class="visually-hidden">${document.title}</h1>
-        ${this.#maySteer ? notesTemplate(room, this.#master.notes, this.#language) : screenTexts(tag).watches}
-        ${clockTemplate(this.#start, resetClock, tag)}
-        <div class="presenter-actions">${steps}</div>
-        <div class="presenter-tools">
-          ${notice} ${this.#isBlack ? html`<p role="status">${lectureTexts(tag).isBlack}</p>` : nothing}
-          ${this.#maySteer && room.state !== 'stopped' ? stepForm(this.#run, tag) : nothing}
-          <div class="presenter-actions">${this.#actions(room).map((action) => actionButton(action, this.#run))}</div>
-        </div>`,
-      this.#panel,
-    );
+    if (poll) fitSentence(find('.poll'));
+    this.#window.render();
   }
 }
 

@@ -9,10 +9,11 @@ import { ENGLISH, plainText } from '../texts/languages.js';
  * Something in place of the sentence: an answer to the audience, or a question to it.
  *
  * @typedef {object} StageAnswer
- * @property {string} title
+ * @property {string | import('lit-html').TemplateResult} title only a string is translated
  * @property {(string | import('lit-html').TemplateResult)[]} lines
  * @property {Map<string, import('../stage/shapes.js').Tick>} [ticks] marks on the nodes
  * @property {'open' | 'answered'} [question] of a question to the audience: whether its answer is visible
+ * @property {boolean} [coversFigure]
  */
 
 /** So many letters of an answer fit into a row. */
@@ -29,7 +30,8 @@ export const taskTitle = (state, text, isSolved, counts) =>
 /** Makes room for an answer, or takes the room back. @param {HTMLElement} root @param {StageAnswer | undefined} answer @param {Language} language */
 export function layOutAnswer(root, answer, { texts, translate }) {
   root.toggleAttribute('data-answer', answer !== undefined);
-  root.classList.toggle('asks', answer?.question !== undefined);
+  root.toggleAttribute('data-covered', Boolean(answer?.coversFigure));
+  root.dataset.question = answer?.question ?? '';
   if (!answer) return undefined;
   const { title, lines } = answer;
   const rows = lines.reduce(
@@ -37,7 +39,7 @@ export function layOutAnswer(root, answer, { texts, translate }) {
     1,
   );
   root.style.setProperty('--answer-rows', String(rows));
-  return html`<strong>${translate(title)}</strong>${lines.map(
+  return html`<strong>${typeof title === 'string' ? translate(title) : title}</strong>${lines.map(
       (line) =>
         html`<span class="answer-line"
           >${typeof line === 'string' ? plainText(translate(line), texts.quotes) : line}</span
@@ -82,7 +84,6 @@ const SMALLEST = 11;
 /** Makes the letters of a sentence smaller until it fits into its room above the figure. @param {HTMLElement} sentence */
 export function fitSentence(sentence) {
   sentence.style.removeProperty('font-size');
-  if (sentence.closest('[data-answer]')) return;
   const { fontSize, minHeight } = getComputedStyle(sentence);
   const isTooHigh = () => parseFloat(minHeight) > 0 && sentence.offsetHeight > parseFloat(minHeight) + 1;
   for (let size = parseFloat(fontSize); size > SMALLEST && isTooHigh();) {

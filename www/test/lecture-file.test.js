@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { LECTURES } from '../model/lectures.js';
 import { writeLecture } from '../lecture/lecture-file.js';
 import { isNewerLecture, loadLecture } from '../lecture/load-lecture.js';
+import { copyQuestion } from '../lecture/question-editor.js';
 import { applyPart, wasm } from './packages.js';
 
 /** @param {string} path */
@@ -177,5 +178,25 @@ test('the page reads a lecture as the master does', async () => {
         : { title: part.title, script: scriptOf(part).join(' | ') },
     );
     assert.deepEqual({ ...rest, parts: shown }, { title: '', subtitle: '', end: '', warnings: [], ...expected }, text);
+  }
+});
+
+test('a lecture can ask every question of the lessons, in both languages, and the editor writes it back as it was', async () => {
+  for (const path of ['learn/questions.json', 'learn/de/questions.json']) {
+    const originals = JSON.parse(read(`../dist/${path}`)).flatMap(({ questions }) => questions);
+    assert.ok(originals.length > 15, path);
+    const question = originals.map(copyQuestion);
+    question[0].scene = '2';
+    const part = { scenario: 'election', skip: [], say: {}, note: {}, question };
+    const text = writeLecture({ title: '', subtitle: '', end: '', part: [part] });
+    const { parts, warnings } = await load(text);
+    assert.deepEqual(warnings, []);
+    const asked = parts[0].questions.map(({ text, choices }) => ({
+      text,
+      choices: choices.map(({ label, is_right: isRight, reason }) => ({ text: label, isRight, why: reason })),
+    }));
+    assert.deepEqual(asked, originals);
+    assert.deepEqual([parts[0].questions[0].after, parts[0].questions[1].after], [2, 0]);
+    assert.equal(writeLecture(wasm.read_lecture(text)), text);
   }
 });

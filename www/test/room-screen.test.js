@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { forwardAction, keyName, partActions, screenActions } from '../room/screen-actions.js';
-import { nextText } from '../room/screen-notes.js';
+import { keyName, partActions } from '../lecture/actions.js';
+import { nextText } from '../lecture/presenter.js';
+import { forwardAction, screenActions } from '../room/screen-actions.js';
 import { failureText, joinAddress, placeText, statusText, titleOf } from '../room/screen-page.js';
 import { barsOf, paintBars } from '../room/screen-poll.js';
 import { animate } from '../stage/animation.js';
@@ -22,13 +23,13 @@ const room = (special = {}) => ({
 });
 
 test('the forward key alone asks, closes, reveals, goes on, and offers to end the room', () => {
-  const forward = (special, joined = 80) => {
-    const action = forwardAction(room(special), joined, ENGLISH);
+  const forward = (special, wantsQuestion = true) => {
+    const action = forwardAction(room(special), wantsQuestion, ENGLISH);
     return action && `${action.command?.do ?? action.local}: ${action.label}`;
   };
   assert.equal(forward({ place: 'title' }), 'next: Start');
-  assert.equal(forward({ hasQuestion: true }), 'ask: Ask the room');
-  assert.equal(forward({ hasQuestion: true }, 0), 'next: Next');
+  assert.equal(forward({ hasQuestion: true }), 'ask: Ask the audience');
+  assert.equal(forward({ hasQuestion: true }, false), 'next: Next');
   assert.equal(forward({ hasQuestion: true, poll: { phase: 'open' } }), 'next: Close the question');
   assert.equal(forward({ hasQuestion: true, poll: { phase: 'closed' } }), 'next: Show the answer');
   assert.equal(forward({ hasQuestion: true, poll: { phase: 'revealed' } }), 'next: Next');
@@ -47,6 +48,17 @@ test('each action has a key of its own, and a screen without the key sends nothi
   assert.deepEqual(commandOf('escape'), { do: 'return' });
   assert.deepEqual(commandOf('w'), { do: 'set', writes: false });
   assert.deepEqual(commandOf(' '), { do: 'set', plays: true });
+  const again = (poll) => actions({ poll }).find(({ key }) => key === 'V')?.command.do;
+  const polls = [
+    ['open', 1],
+    ['closed', 1],
+    ['revealed', 1],
+    ['closed', 2],
+  ];
+  assert.deepEqual(
+    polls.map(([phase, vote]) => again({ phase, vote })),
+    ['again', 'again', undefined, undefined],
+  );
   assert.deepEqual([keyName('.'), keyName(';', { hasShift: true }), keyName('pagedown')], ['B', ';', '→']);
   const names = (list) => list.map(({ local }) => local).join(' ');
   assert.equal(names(actions({}, false)), 'qr-code black-screen pen full-screen');
@@ -70,11 +82,17 @@ test('the address is as short as a browser allows', () => {
 
 test('the lines below the figure say where the room is, and what the class does', () => {
   const tally = { joined: 84, answered: 71, queued: 3 };
-  assert.equal(statusText(room({ poll: {} }), tally, 'en'), '71 of 84 answered');
-  assert.equal(statusText(room({ poll: { answered: 90 } }), tally, 'en'), '90 of 90 answered');
+  assert.equal(statusText(room({ poll: { votes: [] } }), tally, 'en'), '71 of 84 answered');
+  assert.equal(
+    statusText(room({ poll: { votes: [{ answered: 5 }, { answered: 90 }] } }), tally, 'en'),
+    '90 of 90 answered',
+  );
   assert.equal(statusText(room({ hasQuestion: true }), tally, 'en'), 'This scene has a question');
   assert.equal(statusText(room({ writes: true }), tally, german.tag), '3 Anfragen warten');
-  assert.equal(statusText(room({ poll: { answered: 9, none: 2 } }), tally, 'en'), '9 of 84 answered\n2 chose none');
+  assert.equal(
+    statusText(room({ poll: { votes: [{ answered: 9, none: 2 }] } }), tally, 'en'),
+    '9 of 84 answered\n2 chose none',
+  );
   assert.equal(statusText(room({ plays: true }), tally, 'en'), 'Scenes play by themselves');
   assert.equal(
     statusText(room({ teams: true, writes: true, round: { phase: 'resolved' } }), tally, 'en'),
@@ -82,8 +100,14 @@ test('the lines below the figure say where the room is, and what the class does'
   );
   assert.equal(statusText(room({ writes: true, round: {} }), { queued: 0 }, 'en'), '');
   assert.equal(titleOf(room({ parts: [], name: 'class' }), ENGLISH), 'The cluster of the class');
-  assert.equal(placeText(room({ part: 1 }), ENGLISH), 'Part 2 of 2: Two');
-  assert.equal(placeText(room({ isChanged: true }), ENGLISH), 'Outside the script');
+  const place = (special) => placeText(room({ code: 'KQ7M', ...special }), 'https://raft.example/', ENGLISH);
+  assert.equal(place({ part: 1 }), 'Part 2 of 2: Two');
+  assert.equal(place({ isChanged: true }), 'Outside the script');
+  assert.deepEqual(
+    ['open', 'closed', 'revealed'].map((phase) => place({ poll: { phase } })),
+    ['raft.example/KQ7M', 'raft.example/KQ7M', 'Part 1 of 2: One'],
+    'a title can give the answer away',
+  );
   assert.equal(nextText(room(), undefined, ENGLISH), 'Two');
   assert.equal(nextText(room({ part: 1 }), undefined, ENGLISH), 'Questions?');
 });
@@ -103,7 +127,7 @@ test('bars need counts, and are right only once the answer may be seen', () => {
   assert.equal(barsOf(['yes', 'no'], [1, 2, 3], graded).length, 3, 'the notes may still be those of another poll');
 });
 
-test('bars stand above their nodes in proportion, below the question, and a right one has a tick', () => {
+test('bars stand above their nodes in proportion, and a right one has a tick', () => {
   for (const size of [3, 9]) {
     const frames = record(`num_nodes = ${size}\nscript = '''\ntimeout n1\nsettle\n'''`).at(-1);
     const animation = animate(frames, {});
@@ -119,7 +143,7 @@ test('bars stand above their nodes in proportion, below the question, and a righ
     const height = (id) => mark(`bar ${id}`).draw()[0][1].height;
     assert.equal(place('bar n3')[0], place('node n3')[0]);
     assert.ok(Math.abs(height('n1') / height('n3') - 2) < 0.01);
-    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= layout.top / 2 + 5 * layout.u);
+    assert.ok(place('bar n1')[1] - height('n1') * layout.u >= 5 * layout.u);
     assert.deepEqual([mark('count n1').draw()[0][2], mark('count n3').draw()[0][2]], ['✓200', '100']);
   }
 });

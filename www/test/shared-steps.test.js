@@ -39,15 +39,12 @@ class Network {
 function openWindow(network, name) {
   const window = {
     text: '',
-    /** @type {unknown[]} */
-    signals: [],
     apply: async (/** @type {string} */ step) => {
       await new Promise((done) => setImmediate(done));
       window.text = step === 'reset' ? '' : window.text + step;
     },
     startsAnew: (/** @type {string} */ step) => step === 'reset',
     hash: () => window.text,
-    onSignal: (/** @type {unknown} */ signal) => window.signals.push(signal),
   };
   return Object.assign(window, { steps: new SharedSteps(network.open(), window, name) });
 }
@@ -72,9 +69,6 @@ test('a step in one window happens in both', async () => {
   await a.steps.perform('z');
   await network.settle();
   assert.deepEqual([a.text, b.text], ['xyz', 'xyz']);
-  a.steps.signal('pointer');
-  await network.settle();
-  assert.deepEqual(b.signals, ['pointer']);
 });
 
 test('after steps at the same time, both windows have the same list', async () => {

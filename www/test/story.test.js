@@ -12,7 +12,7 @@ import { RecordedScenes } from '../story/recorded-scenes.js';
 import { unpackRecording } from '../story/recording.js';
 import { SceneSource } from '../story/source.js';
 import { suggestChanges } from '../story/suggestions.js';
-import { answerText } from '../lecture/ask-audience.js';
+import { reasonOf, rightNames } from '../lecture/poll.js';
 import { ENGLISH } from '../texts/languages.js';
 import { applyPart, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -60,7 +60,7 @@ for (const { name, text } of shippedScenarios.filter((scenario) => /^ask /m.test
       for (const quiz of [right, wrong]) quiz.check();
       assert.match(right.feedback(ENGLISH), /^Right\. \S/);
       assert.match(wrong.feedback(ENGLISH), /^Not quite\. \S/);
-      assert.match(answerText(question), /^[\w, ]+\. /);
+      assert.match(`${rightNames(question)}. ${reasonOf(question)}`, /^[\w, ]+\. \S/);
       for (const at of question.choices.keys()) assert.doesNotMatch(reasonFor(question, at, ENGLISH.translate), /`/);
     }
   });

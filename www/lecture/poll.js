@@ -1,0 +1,122 @@
+// A question to the class as the projector shows it, with a room or without: its choices, each vote, and the answer.
+
+import { html, nothing } from 'lit-html';
+import { choiceLabel, reasonFor } from '../story/quiz.js';
+import { ENGLISH } from '../texts/languages.js';
+import { lectureTexts } from './texts/lecture.js';
+
+/** @import { PollQuestion as Question } from '../model/types.js' */
+/** @import { Language } from '../texts/languages.js' */
+
+/**
+ * @typedef {object} Vote
+ * @property {number[]} counts for each choice, how many chose it
+ * @property {number} [answered]
+ * @property {number} [right] how many chose all right choices and no other
+ */
+
+/**
+ * What the class may know of a question. In a room, the master sends this.
+ *
+ * @typedef {object} Poll
+ * @property {'open' | 'closed' | 'revealed'} phase
+ * @property {string} text
+ * @property {Question['kind']} kind
+ * @property {string[]} choices
+ * @property {string[]} [labels] of the choices, if the question is the lecturer's own
+ * @property {boolean} coversFigure
+ * @property {number} vote 1, or 2 after a discussion
+ * @property {Vote[]} votes the results, of which the class sees none while it votes
+ * @property {Question | null} [graded] once the answer may be seen
+ */
+
+/** The first vote on a question. @param {Question} question @returns {Poll} */
+export const pollOf = ({ text, kind, choices, after }) => ({
+  phase: 'open',
+  text,
+  kind,
+  choices: choices.map(({ id }) => id),
+  labels: after === undefined ? undefined : choices.map(({ label = '' }) => label),
+  coversFigure: after === 0,
+  vote: 1,
+  votes: [],
+});
+
+/** Whether titles and rules must stay hidden, because they can give the answer away. @param {Poll} [poll] */
+export const isUnanswered = (poll) => poll !== undefined && poll.phase !== 'revealed';
+
+/** A lecturer's own words stay as they are. @param {Poll} poll @param {Language} language */
+export const questionText = ({ text, labels }, { translate }) => (labels ? text : translate(text));
+
+/** The names of the right choices: `n1, n3`. @param {Question} question @param {Language} [language] */
+export const rightNames = ({ choices }, { tag, texts } = ENGLISH) =>
+  choices
+    .filter(({ is_right: isRight }) => isRight)
+    .map(({ id }) => choiceLabel(id, texts.quiz))
+    .join(', ') || lectureTexts(tag).audience.none;
+
+/** @param {Question} question @param {Language} [language] */
+export function reasonOf(question, { translate } = ENGLISH) {
+  const { choices, after } = question;
+  if (after !== undefined) return [...new Set(choices.flatMap((each) => (each.is_right ? each.reason : [])))].join(' ');
+  // The longest reason says most: `n1 votes for n3` explains less than why n2 refuses.
+  const lengths = choices.map(({ reason }) => reason.length);
+  return reasonFor(question, lengths.indexOf(Math.max(...lengths)), translate);
+}
+
+/** The choices, each with a bar for each vote. @param {Poll} poll @param {Language} language */
+export function choicesTemplate({ kind, choices, labels, votes, graded }, { tag, texts }) {
+  const words = lectureTexts(tag).audience;
+  const most = Math.max(1, ...votes.flatMap(({ counts }) => counts));
+  const bar = (/** @type {number} */ count, /** @type {number} */ vote, /** @type {string} */ tick) =>
+    html`<span class=${vote + 1 < votes.length ? 'poll-vote earlier' : 'poll-vote'}>
+      ${votes.length > 1 ? html`<small>${words.votes[vote]}</small>` : nothing}
+      <span><i .style=${`width: ${(100 * count) / most}%`}></i></span> <b>${tick}${count}</b>
+    </span>`;
+  const choice = (/** @type {string} */ id, /** @type {number} */ at) => {
+    const isRight = graded?.choices[at]?.is_right ?? false;
+    const name = kind === 'entries' ? words.entry(id) : choiceLabel(id, texts.quiz);
+    const tick = (/** @type {number} */ vote) => (isRight && vote + 1 === votes.length ? '✓ ' : '');
+    return html`<li class=${isRight ? 'right' : nothing}>
+      <span class="poll-choice"><b>${name}</b> ${labels?.[at]}</span>
+      ${votes.map(({ counts }, vote) => bar(counts[at] ?? 0, vote, tick(vote)))}
+    </li>`;
+  };
+  return html`<ul class="poll-bars">
+    ${choices.map(choice)}
+  </ul>`;
+}
+
+/** @param {Question} graded @param {Vote[]} votes @param {Language} language @param {string} [reason] */
+export function answerTemplate(graded, votes, language, reason = reasonOf(graded, language)) {
+  const words = lectureTexts(language.tag).audience;
+  const shares = votes.flatMap(({ right = 0, answered }) => (answered ? words.share(right, answered) : []));
+  return html`<span class="poll-answer">
+    <b>${words.right} ${rightNames(graded, language)}</b> ${reason}
+    ${shares.length > 0 ? html`<small>${words.wereRight(shares)}</small>` : nothing}
+  </span>`;
+}
+
+/**
+ * What stands in place of the sentence.
+ *
+ * @param {Poll} poll
+ * @param {Language} language
+ * @param {{ reason?: string, isInFigure?: boolean }} how `isInFigure`: the nodes show the choices and their counts
+ * @returns {import('../story/controls.js').StageAnswer}
+ */
+export function pollAnswer(poll, language, { reason, isInFigure }) {
+  const { graded, votes, phase } = poll;
+  const words = lectureTexts(language.tag).audience;
+  const hints = [poll.vote === 2 && words.discuss, poll.kind === 'several' && words.several].filter(Boolean);
+  return {
+    title: html`${questionText(poll, language)}`,
+    lines: [
+      isInFigure ? [] : choicesTemplate(phase === 'open' ? { ...poll, votes: [] } : poll, language),
+      graded ? answerTemplate(graded, votes, language, reason) : [],
+      phase === 'open' && hints.length > 0 ? html`<span class="poll-hint">${hints.join(' ')}</span>` : [],
+    ].flat(),
+    question: graded ? 'answered' : 'open',
+    coversFigure: poll.coversFigure,
+  };
+}
