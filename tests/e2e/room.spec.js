@@ -125,14 +125,14 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
 
   await test.step('phones follow, and catch up after a late start or without a network', async () => {
     await button(projector, 'Start').click();
-    await expectScene([projector, ann, bob], /^Five servers must agree/);
+    await expectScene([projector, ann, bob], /^Five servers have to agree/);
     bob.network.cut();
     await expect(banner(bob)).toContainText('The connection is lost');
     await press('PageDown');
     await expectScene([projector, ann], /^n1 is the first/);
     await press('PageDown');
     await expectScene([projector, ann], /^n1 votes for itself/);
-    await expect(bob.locator('p.sentence')).toHaveText(/^Five servers must agree/);
+    await expect(bob.locator('p.sentence')).toHaveText(/^Five servers have to agree/);
     bob.network.restore();
     await eve.goto(eve.network.site + code);
     await expectScene(all, /^n1 votes for itself/);
@@ -203,7 +203,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await forAll(all, (page) => expect(banner(page)).toBeEmpty());
     await expect(projector.locator('.poll-bars li')).toHaveText([/Yes\s+1/, /No\s+✓ 2/]);
     await press('PageDown');
-    await expectScene(all, /^n3 votes for n1, too/);
+    await expectScene(all, /^The vote of n3 makes three/);
   });
 
   const presenter = await master.presenter(code);
