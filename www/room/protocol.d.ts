@@ -153,7 +153,7 @@ export interface Notes {
   notes: Array<string>;
   /** The sentence of the next scene, or the title of the next part. */
   next?: string;
-  question?: Question;
+  question?: PollQuestion;
   /** Of the current poll, also while it is open. */
   votes: Array<Vote>;
 }
@@ -450,7 +450,7 @@ export interface Team {
   round?: number;
   /** It differs from `node` only if that has nothing to decide, and the other one has no team. */
   decidesFor?: string;
-  question?: PollQuestion;
+  question?: Question;
   /** What this member has decided. */
   yes?: boolean;
 }
