@@ -1,6 +1,6 @@
 //! `raft-playground exercise`: prints an exercise, exports many as a quiz, or checks them.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use rayon::prelude::*;
@@ -8,7 +8,6 @@ use rayon::prelude::*;
 use crate::exercise::export::{Pool, moodle, qti};
 use crate::exercise::{AnswerForm, AnyExercise, AnyKind, AnyQuestion, ExerciseKind, ExerciseNode, MAX_LEVEL, solver};
 use crate::host::output::Outputs;
-use crate::host::source;
 use crate::sim::Refused;
 use clap::{ArgGroup, Args};
 
@@ -70,7 +69,7 @@ pub(crate) struct ExerciseCommand {
     moodle: Option<PathBuf>,
     /// Export variants with their answers as a zip file of QTI 1.2, for Canvas
     #[arg(long, value_name = "FILE", group = "export")]
-    qti: Option<String>,
+    qti: Option<PathBuf>,
     /// Export so many different variants of each kind and level
     #[arg(long, value_name = "N", default_value_t = 30, requires = "export", conflicts_with_all = ["answer", "json", "check"])]
     count: usize,
@@ -127,10 +126,9 @@ impl ExerciseCommand {
             )));
         }
         let mut outputs = Outputs::default();
-        let moodle_file = outputs.optional(&self.moodle)?;
-        if let Some(name) = &self.qti
-            && outputs.file(Path::new(name))?.run_command().is_none()
-        {
+        let (moodle_file, qti_file) = (outputs.optional(&self.moodle)?, outputs.optional(&self.qti)?);
+        if let Some((path, _)) = self.qti.as_ref().zip(qti_file.as_ref()).filter(|(_, file)| !file.is_regular()) {
+            let name = path.display();
             return Err(Refused(format!("`--qti {name}` names no regular file: expected a name such as quiz.zip")));
         }
 
@@ -139,10 +137,8 @@ impl ExerciseCommand {
         if let Some(file) = moodle_file {
             file.write(&moodle::xml(&pools))?;
         }
-        if let Some(name) = &self.qti {
-            // An `OutputFile` takes only text.
-            source::write_files(Path::new("."), [(name.as_str(), qti::zip(&pools).as_slice())])
-                .map_err(|error| Refused(format!("{name} cannot be written: {error}")))?;
+        if let Some(file) = qti_file {
+            file.write_bytes(&qti::zip(&pools))?;
         }
         for Pool { name, variants, last_seed } in &pools {
             let (found, first_seed) = (variants.len(), self.seed);

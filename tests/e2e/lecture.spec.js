@@ -208,7 +208,7 @@ test('the audience votes twice on a question of the lecturer, and a reload keeps
 test('a story shows the answer on its nodes while the next scene plays', async ({ page }) => {
   await openPage(page, '?view=stage&story=election_restriction&scene=4');
   await page.getByRole('button', { name: 'Why?' }).click();
-  const giveaways = [page.locator('.stage-side'), page.locator('.site-header h1')];
+  const giveaways = [page.locator('.stage-side'), page.locator('.site-header[lang=en] h1')];
   for (const each of giveaways) await expect(each).toBeVisible();
   await page.keyboard.press('Shift+A');
   await expect(sentence(page)).toHaveText(/Which servers will vote for n3\?/);
@@ -235,6 +235,7 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await dialog.getByRole('button', { name: 'Add the question' }).click();
   const question = await dialog.getByRole('textbox', { name: 'Question 1' }).inputValue();
   await dialog.getByLabel('Choice A', { exact: true }).fill('My own choice');
+  await page.keyboard.press('Tab');
   await dialog.getByLabel('When to ask').selectOption('2');
   await expectAccessible(page, { include: 'dialog[open]' });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']).catch(() => {});

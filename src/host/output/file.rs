@@ -156,12 +156,26 @@ impl Sink {
 impl OutputFile {
     /// The command that plays this file; none if it cannot be read again.
     pub(crate) fn run_command(&self) -> Option<String> {
-        matches!(self.sink, Sink::Regular { .. }).then(|| format!("{} run {}", program(), quoted_path(&self.path)))
+        self.is_regular().then(|| format!("{} run {}", program(), quoted_path(&self.path)))
     }
 
     /// Writes the whole file.
     pub(crate) fn write(mut self, text: &str) -> Result<(), Refused> {
         self.append(text);
+        self.finish()
+    }
+
+    /// Whether it is a regular file, or will be one.
+    pub(crate) fn is_regular(&self) -> bool {
+        matches!(self.sink, Sink::Regular { .. })
+    }
+
+    /// Writes a whole file that is no text. Only a regular file takes that, since anything else may be a terminal.
+    pub(crate) fn write_bytes(mut self, bytes: &[u8]) -> Result<(), Refused> {
+        self.error = match &mut self.sink {
+            Sink::Regular { pending, .. } => pending.write_all(bytes).err(),
+            _ => Some(ErrorKind::Unsupported.into()),
+        };
         self.finish()
     }
 
