@@ -181,7 +181,7 @@ test('a task holds time still until the reader lets it run', async ({ page }) =>
 
 test('the focus stays among the buttons around a question, and a long sentence keeps to its room', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const long = 'This sentence of a user goes on and on. '.repeat(6);
+  const long = 'This sentence of a user goes on and on. '.repeat(6) + 'W'.repeat(129);
   await openDocument(
     page,
     `<raft-playground scenario="election" scene="3" questions></raft-playground>
@@ -199,7 +199,8 @@ test('the focus stays among the buttons around a question, and a long sentence k
   await expect(button('Next')).toBeFocused();
 
   await other.scrollIntoViewIfNeeded();
-  await expect(sentence(other)).toContainText(long.trim());
+  await expect(sentence(other)).toContainText(long);
   const overflow = (box) => box.offsetHeight - parseFloat(getComputedStyle(box).minHeight);
   await expect.poll(() => sentence(other).evaluate(overflow)).toBeLessThanOrEqual(1);
+  expect(await sentence(other).evaluate((box) => box.scrollWidth - box.clientWidth)).toBeLessThanOrEqual(1);
 });

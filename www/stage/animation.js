@@ -62,6 +62,7 @@ import { trackTimer } from './timers.js';
  * @property {Track<number>} committed
  * @property {StoredEntry[]} entries
  * @property {Flight[]} flights
+ * @property {boolean} isCrowded whether so many clients wait at once that nobody could read their messages
  */
 
 /**
@@ -103,6 +104,8 @@ const TIMEOUT = 1000;
 const FULL_COUNT = 600;
 /** From one round of heartbeats to the next: in a steady cluster, and in a story. */
 const [STEADY_BEAT, BEAT] = [2000, 1400];
+/** More clients that wait at once are a crowd. */
+const MAX_WAITING = 4;
 
 /** The last change of a track up to a time. @template T @param {Track<T>} track @param {number} time */
 export function changeAt(track, time) {
@@ -403,9 +406,13 @@ class Director {
       timers: new Map([...this.#nodes.keys()].map((id) => [id, trackTimer(id, this.#steps, total)])),
       clients: new Map([...this.#clients].filter(isInSight)),
       ...{ network: this.#network, committed: this.#committed, entries, flights },
+      isCrowded: this.#steps.some(hasCrowd),
     };
   }
 }
+
+/** @param {{ frame: Frame }} step */
+const hasCrowd = ({ frame }) => frame.clients.filter(({ request, answer }) => request && !answer).length > MAX_WAITING;
 
 /** A count after a message. @param {Count} count @param {FrameMessage} message */
 const withYes = (count, { kind, from }) =>

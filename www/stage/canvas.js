@@ -2,7 +2,7 @@
 
 import { SLIDE, changeAt } from './animation.js';
 import { clamp, ease, mix } from './curves.js';
-import { columnCenters } from './layout.js';
+import { columnCenters, scrollRows } from './layout.js';
 import { round } from './text.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
@@ -18,12 +18,15 @@ export class Canvas {
   nodes = new Map();
   /** The room that the clients and their requests take. @type {import('./routes.js').Box[]} */
   clientBoxes = [];
+  /** The messages that no other may cover. @type {{ box: import('./routes.js').Box, label: string }[]} */
+  messages = [];
 
   /** @param {Animation} animation @param {number} time on the clock of the animation @param {Layout} layout @param {import('./picture.js').PictureOptions} options */
   constructor(animation, time, layout, options) {
     this.animation = animation;
     this.time = time;
-    this.layout = layout;
+    this.sceneLayout = layout;
+    this.layout = scrollRows(layout, animation, time);
     this.options = options;
     /** @type {import('./text.js').Pen} */
     this.pen = { epochWord: options.epochWord, translate: options.translate, min: layout.minText };

@@ -36,7 +36,7 @@ export function groundLevel(entries, firstRow, time) {
  */
 export function groundOutline(layout, columns, openness) {
   const { width, height, floor, rowHeight, firstRow, u, columnWidth, blockWidth } = layout;
-  const y = (/** @type {number} */ level) => floor - rowHeight * (level - firstRow + 1);
+  const y = (/** @type {number} */ level) => floor - rowHeight * Math.max(0, level - firstRow + 1);
   // It goes on beyond the picture, which a page may show.
   const [edge, bottom] = [width, Math.max(height + 20, floor + 12 * u)];
   /** @type {Point[]} */

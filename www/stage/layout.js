@@ -1,8 +1,10 @@
 // Where things are on the stage, for a size in pixels.
 //
 // Each node is a column. Its head is in the sky, its log grows from the ground. `u` is the unit of length: about a hundredth
-// of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing jumps.
+// of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing jumps; only
+// the rows of long logs scroll.
 
+import { progress } from './curves.js';
 import { NO_OP, twoLines } from './log-shapes.js';
 import { smallSize, textWidth } from './text.js';
 
@@ -20,7 +22,8 @@ import { smallSize, textWidth } from './text.js';
  * @property {number} rowHeight
  * @property {number} floor the lower edge of the first row
  * @property {number} top where the sky begins, below the sentence
- * @property {number} firstRow the index of the lowest entry that is shown
+ * @property {number} rows how many are shown
+ * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of sight
  * @property {number} canyonWidth
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} numbersX the middle of the numbers of the rows
@@ -41,8 +44,12 @@ const MIN_TEXT = 11.1;
 const [SKY, LOW_SKY] = [25, 19];
 /** The height in units of all that stands above the logs, and of a row in a long log of epochs. */
 const [ABOVE_LOGS, BARE_ROW] = [48, 5.5];
+/** A log that cannot be seen whole anyway has rows of at least so many units, which the back of a hall can read. */
+const LONG_LOG_ROW = 4.4;
 /** With narrower columns, in units, the word on the ground leaves its room beside the logs to them. */
 const MIN_COLUMN = 24;
+/** Milliseconds in which the logs sink by one row. The new entry takes longer to fall into it. */
+const SCROLL = 250;
 
 /**
  * The size of the stage, with the room for the sentence above and for the buttons below.
@@ -95,7 +102,7 @@ export function layoutStage(size) {
   const u = Math.min(unit, columnWidth / 16.4);
   const radius = Math.min(7.4 * u, columnWidth / 2 - 1.85 * u);
   const pen = { min: Math.max(2.2, MIN_TEXT / u) };
-  const minRow = (1.15 * pen.min + 0.9) * u;
+  const minRow = Math.max(1.15 * pen.min + 0.9, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
   const statusHeight = (isJoint ? 9.6 + 3 * smallSize(pen) : 8 + 2 * smallSize(pen)) * u;
   const room = space - 2 * radius - statusHeight;
   const [easy, most] = [room - SKY * u, room - LOW_SKY * u];
@@ -112,7 +119,7 @@ export function layoutStage(size) {
   const blockWidth = Math.min(columnWidth - 1.8 * u, Math.max(columnWidth * 0.84, 18 * u), 27.5 * u);
   return {
     ...{ width, height, isTall, u, columnWidth, radius, rowHeight, floor, top, canyonWidth, blockWidth },
-    ...{ statusHeight, minRow, isBare, word, minText: pen.min },
+    ...{ rows, statusHeight, minRow, isBare, word, minText: pen.min },
     shaftWidth: Math.min(blockWidth + 2 * u, columnWidth - 0.7 * u),
     numbersX: margin - numbersWidth / 2,
     headY: Math.min(headY, top + (headY - top) * 0.9 + 4 * u),
@@ -140,6 +147,19 @@ export function layoutScene(frames, { entries, network }, room) {
     isJoint: frames.some(({ nodes }) => nodes.some(({ counts }) => counts.length > 1)),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
   });
+}
+
+/**
+ * The layout at a time. The rows follow the longest log, since a scene can add more entries than there are rows.
+ *
+ * @param {Layout} layout of the scene
+ * @param {import('./animation.js').Animation} animation
+ * @param {number} time
+ * @returns {Layout}
+ */
+export function scrollRows(layout, { entries }, time) {
+  const tops = entries.map(({ entry, from }) => (from <= time ? entry.index - 1 + progress(time, from, SCROLL) : 0));
+  return { ...layout, firstRow: Math.max(layout.rows, ...tops) - layout.rows + 1 };
 }
 
 /** The upper edge of the row of an entry. @param {Layout} layout @param {number} index */

@@ -18,11 +18,12 @@ export function paintLogs(canvas) {
   const { animation, time, layout } = canvas;
   const { since, now, before } = canvas.network;
   const groups = now.groups.length > 1 ? now.groups : before.groups;
+  const lowest = Math.floor(layout.firstRow);
   const columns = [...canvas.nodes.values()].map((node) => {
-    const log = animation.entries.filter((stored) => stored.node === node.id && stored.entry.index >= layout.firstRow);
+    const log = animation.entries.filter((stored) => stored.node === node.id && stored.entry.index >= lowest);
     const { x = 0, y = 0 } = canvas.heads.get(node.id) ?? {};
     const group = groups.findIndex((ids) => ids.includes(node.id));
-    return { x, y, node, log, group, level: groundLevel(log, layout.firstRow, time) };
+    return { x, y, node, log, group, level: groundLevel(log, lowest, time) };
   });
   for (const column of columns) paintColumn(canvas, column);
   columns.sort((a, b) => a.x - b.x);
@@ -64,17 +65,21 @@ function paintGroundWord(canvas, level) {
   });
 }
 
+/** A row fades while it sinks below the floor. @param {Canvas['layout']} layout @param {number} index */
+const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
+
 /** @param {Canvas} canvas @param {Column[]} columns from left to right */
 function paintRowNumbers(canvas, columns) {
   const { layout, time, pen } = canvas;
   const { rowHeight, firstRow, numbersX } = layout;
   const indexes = columns.flatMap(({ log }) => log.map(({ from, entry }) => (from <= time ? entry.index : 0)));
   const [size, width] = [Math.min(3.6, canvas.units(rowHeight * 0.8)), canvas.units(2 * numbersX)];
-  for (let index = Math.max(0, ...indexes); index >= firstRow; index--) {
+  for (let index = Math.max(0, ...indexes); index > firstRow - 1; index--) {
     const name = index <= columns[0].level + 0.5 ? 'row-number covered' : 'row-number';
     canvas.add({
       key: `row ${index}`,
       layer: 'ground',
+      opacity: rowOpacity(layout, index),
       transform: canvas.at(numbersX, rowY(layout, index) + rowHeight / 2),
       content: `${size} ${width} ${name}`,
       draw: () => label(name, [String(index), ''], 0, 0, size, width, pen),
@@ -96,15 +101,36 @@ function paintColumn(canvas, column) {
       draw: () => [['rect', { class: 'shaft', x: -width / 2, y: 0, width, height, rx: round(Math.min(5, width / 5)) }]],
     });
   }
+  const marksBefore = canvas.marks.length;
   for (const stored of log) {
     if (stored.from > time || stored.fusedAt + FUSE <= time) continue;
     if (stored.isSnapshot) paintSnapshot(canvas, column, stored);
     else if (stored.until <= time) paintOverwritten(canvas, column, stored);
     else paintEntry(canvas, column, stored);
   }
+  paintIncoming(canvas, column);
+  if (canvas.marks.length === marksBefore && node.last > 0) paintLogEnd(canvas, column);
+}
+
+/** A log that ends below the rows would look empty, so it says which entries it has. @param {Canvas} canvas @param {Column} column */
+function paintLogEnd(canvas, { x, node: { id, last } }) {
+  const { layout, pen } = canvas;
+  const width = canvas.units(layout.blockWidth);
+  canvas.add({
+    key: `end ${id}`,
+    layer: 'entries',
+    transform: canvas.at(x, layout.floor - layout.rowHeight / 2),
+    content: `${last} ${width}`,
+    draw: () => label('row-number', [`↓ ${last > 1 ? '1–' : ''}${last}`, `↓${last}`], 0, 0, 3.6, width, pen),
+  });
+}
+
+/** A snapshot of which only parts have arrived. @param {Canvas} canvas @param {Column} column */
+function paintIncoming(canvas, { x, node }) {
+  const { layout } = canvas;
   const { incoming, last } = node;
   const rows = incoming ? incoming.index - Math.max(last, layout.firstRow - 1) : 0;
-  if (!incoming || rows <= 0) return;
+  if (!incoming || rows < 1) return;
   const details = [[`${incoming.percent}%`, '']];
   const size = /** @type {const} */ ([canvas.units(layout.blockWidth), canvas.units(rows * layout.rowHeight)]);
   canvas.add({
@@ -134,12 +160,13 @@ function paintSnapshot(canvas, { x, node }, stored) {
   const { entry, from, until } = stored;
   if (until <= time) return;
   const top = rowY(layout, entry.index);
-  const [width, height] = [canvas.units(layout.blockWidth), canvas.units(layout.floor - top)];
+  const width = canvas.units(layout.blockWidth);
+  const height = canvas.units(Math.max(layout.rowHeight, layout.floor - top));
   canvas.add({
     key: keyOf(stored),
     layer: 'entries',
     classes: classesOf(node, stored),
-    opacity: round(progress(time, from, FUSE)),
+    opacity: round(progress(time, from, FUSE) * rowOpacity(layout, entry.index)),
     transform: canvas.at(x, top),
     content: `${entry.text} ${width} ${height}`,
     draw: () =>
@@ -171,6 +198,7 @@ function paintEntry(canvas, { x, y, node, level }, stored) {
       key,
       classes,
       layer: 'entries',
+      opacity: rowOpacity(layout, entry.index),
       transform: canvas.at(x, mix(y, rowY(layout, entry.index), fall * fall), mix(0.5, 1, fall)),
       content: `${entry.text} ${entry.epoch.text} ${width} ${height} ${isRefused} ${bare?.labels} ${entry.retry?.isSkipped}`,
       draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),

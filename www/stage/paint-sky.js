@@ -4,7 +4,7 @@ import { epochClass } from '../model/epoch-colors.js';
 import { LANDING, changeAt } from './animation.js';
 import { between, clamp, curvePath, ease, mix, pointAt, split } from './curves.js';
 import { drawMessage, drawPill } from './message-shapes.js';
-import { REST_SHARES, clientPlace, restsOf, routeOf } from './routes.js';
+import { REST_SHARES, clientPlace, halfSize, overlap, restsOf, routeOf } from './routes.js';
 import { countY, discX, drawClient } from './shapes.js';
 import { round, say, smallSize } from './text.js';
 
@@ -17,6 +17,8 @@ import { round, say, smallSize } from './text.js';
 const LOST_PATH_FADES = 700;
 /** With more messages at a time than this, they are small and have no words. */
 const MAX_LARGE_MESSAGES = 16;
+/** The scale of a message without words. */
+const SMALL = 0.6;
 /** More cut links than this would fill the sky. */
 const MAX_CUTS = 8;
 
@@ -28,7 +30,8 @@ export function paintSky(canvas) {
   const active = animation.flights.filter(
     ({ from, end, isWaiting, isLost }) => from <= time && (isWaiting || isLost || time < end + LANDING),
   );
-  const isBusy = active.filter(({ isLost, end }) => !isLost || time < end + LANDING).length > MAX_LARGE_MESSAGES;
+  const flying = active.filter(({ isLost, end }) => !isLost || time < end + LANDING);
+  const isBusy = animation.isCrowded || flying.length > MAX_LARGE_MESSAGES;
   for (const flight of options.isStill ? animation.flights : active) {
     const curve = routeOf(canvas, flight.message, flight.isLost);
     if (!curve) continue;
@@ -151,10 +154,10 @@ function paintFlight(canvas, flight, route, isBusy) {
   const landed = isWaiting ? 0 : clamp((time - end) / LANDING);
   if (!isBusy)
     paintPath(canvas, message.id, curve, share, 1 - (isLost ? clamp((time - end) / LOST_PATH_FADES) : landed));
-  const hasNoPlace = (isResumed && flown === 0 && !first) || (isWaiting && flown > 0 && !last);
-  const isSmall = isBusy || hasNoPlace;
   let place = pointAt(curve, share);
-  let scale = (isResumed ? 1 : Math.min(1, 0.25 + flown * 4)) * (isSmall ? 0.6 : 1);
+  let scale = isResumed ? 1 : Math.min(1, 0.25 + flown * 4);
+  let hasNoPlace = (isResumed && flown === 0 && !first) || (isWaiting && flown > 0 && !last);
+  if (isBusy || hasNoPlace) scale *= SMALL;
   if (isLost) scale *= 1 - 0.4 * landed;
   else if (landed > 0) {
     const target = isCounted ? discOf(canvas, flight) : canvas.heads.get(message.to);
@@ -162,6 +165,12 @@ function paintFlight(canvas, flight, route, isBusy) {
     scale = isCounted ? mix(scale, 0.52, landed) : scale * (1 - landed);
   }
   if (landed === 1) return;
+  if (!claimRoom(canvas, drawMessage(message, canvas.pen, isBusy || hasNoPlace), place, scale)) {
+    if (canvas.animation.isCrowded) return;
+    hasNoPlace = true;
+    scale *= SMALL;
+  }
+  const isSmall = isBusy || hasNoPlace;
   const angle = isLost ? round(40 * (share - from) ** 2) : 0;
   canvas.add({
     key: `message ${message.id}${hasNoPlace ? ' behind' : ''}`,
@@ -173,6 +182,24 @@ function paintFlight(canvas, flight, route, isBusy) {
     content: `${message.kind} ${message.text} ${message.epoch?.text} ${isSmall}`,
     draw: () => drawMessage(message, canvas.pen, isSmall),
   });
+}
+
+/**
+ * Older messages come first. A label must not cover another one, and in a crowd no message may cover any other.
+ *
+ * @param {Canvas} canvas @param {import('./text.js').Shape[]} shapes @param {import('./curves.js').Point} place @param {number} scale
+ * @returns {boolean} whether the room was free
+ */
+function claimRoom({ animation, layout, messages }, shapes, { x, y }, scale) {
+  const [dx, dy] = halfSize(shapes, scale * layout.u);
+  /** @type {Box} */
+  const box = [x, y, dx, dy];
+  const label = shapes.map(([, , text]) => text).join('');
+  if (!label && !animation.isCrowded) return true;
+  // The copies of one message leave a node together, and then part.
+  if (messages.some((other) => (!label || other.label !== label) && overlap(other.box, box))) return false;
+  messages.push({ box, label });
+  return true;
 }
 
 /** Where a counted yes lands: on the next free disc, or in a band in the column of the voter. @param {Canvas} canvas @param {Flight} flight */

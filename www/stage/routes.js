@@ -12,6 +12,13 @@ import { smallSize } from './text.js';
 /** Where a message may rest, as shares of its way, the best first. */
 export const REST_SHARES = [0.55, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2];
 
+/** @param {Box} a @param {Box} b */
+export const overlap = (a, b) => Math.abs(a[0] - b[0]) < a[2] + b[2] && Math.abs(a[1] - b[1]) < a[3] + b[3];
+
+/** Half of the width and of the height of a message. @param {import('./text.js').Shape[]} shapes @param {number} scale pixels for each unit */
+export const halfSize = ([[, { r, width, height }]], scale) =>
+  [width, height].map((length) => Number(r ?? Number(length) / 2) * scale);
+
 /**
  * Clients stand side by side at the top. `name` is the room for the name below a client, and `note` that for its request on
  * its right, both in units.
@@ -44,12 +51,16 @@ export function clientPlace({ animation: { clients }, layout: { u, top, width, h
  */
 export function routeOf(canvas, { from, to, kind }, isLost = false) {
   const { u, radius, headY, top, columnWidth, canyonWidth, isTall, floor } = canvas.layout;
+  // A crowd stays below the clients, whose names it would hide for the whole scene.
+  const clients = canvas.animation.isCrowded ? (7 + smallSize(canvas.pen)) * u : 0;
   const a = canvas.heads.get(from);
   const b = canvas.heads.get(to);
   if (!a || !b) {
     const [head, place] = [a ?? b, clientPlace(canvas, a ? to : from)];
     if (!head || !place) return undefined;
-    const start = { x: place.x + (place.name / 2 + 0.5) * u, y: place.y + 5 * u };
+    const start = clients
+      ? { x: place.x, y: place.y + clients }
+      : { x: place.x + (place.name / 2 + 0.5) * u, y: place.y + 5 * u };
     const side = head.x > start.x ? -1 : 1;
     const end = { x: head.x + side * 0.74 * (radius + 2.4 * u), y: head.y - 0.67 * (radius + 2.4 * u) };
     const bend = { x: end.x + side * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
@@ -70,7 +81,7 @@ export function routeOf(canvas, { from, to, kind }, isLost = false) {
     const y = start.y - 14 * u;
     return [start, { x: start.x + side * 5 * u, y }, { x: x - side * 3 * u, y }, { x, y: floor - 4 * u }];
   }
-  const highest = headY - radius - top - 5 * u;
+  const highest = Math.max(u, headY - radius - top - 5 * u - clients);
   const lane = side > 0 && kind !== 'ping' ? 1 : 0.72;
   // A wide question to a neighbor must clear the crown.
   const least = kind === 'ask' ? 11 : 6;
@@ -96,7 +107,7 @@ const known = new WeakMap();
  * @param {Canvas} canvas
  * @param {(canvas: Canvas) => Box[]} findTaken what else is in the sky
  */
-export function restsOf({ animation, layout, options }, findTaken) {
+export function restsOf({ animation, sceneLayout: layout, options }, findTaken) {
   const { epochWord } = options;
   let found = known.get(layout);
   if (found?.animation !== animation || found.epochWord !== epochWord) {
@@ -123,11 +134,10 @@ function findRests(canvas, flights, taken) {
   for (const flight of flights) {
     const curve = routeOf(canvas, flight.message);
     if (!curve) continue;
-    const [[, outline]] = drawMessage(flight.message, canvas.pen);
-    const [dx, dy] = [outline.width, outline.height].map((length) => Number(outline.r ?? Number(length) / 2) * u);
+    const [dx, dy] = halfSize(drawMessage(flight.message, canvas.pen), u);
     for (const share of REST_SHARES) {
       const { x, y } = pointAt(curve, share);
-      const isFree = taken.every((box) => Math.abs(box[0] - x) >= box[2] + dx || Math.abs(box[1] - y) >= box[3] + dy);
+      const isFree = !taken.some((box) => overlap(box, [x, y, dx, dy]));
       if (!isFree || x < dx || x + dx > width || y - dy < top) continue;
       taken.push([x, y, dx + u / 2, dy + u / 2]);
       rests.set(flight, share);

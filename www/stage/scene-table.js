@@ -48,10 +48,13 @@ class Describer {
   }
 
   /** @param {FrameNode} node */
-  logOf({ snapshot, incoming, entries }) {
+  logOf({ snapshot, incoming, entries, first, last }) {
     const { words } = this;
+    // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
+    const lastUnknown = entries.length > 0 ? entries[0].index - 1 : last;
     const parts = [
       ...(snapshot ? [`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`] : []),
+      ...(lastUnknown >= first ? [words.earlier(lastUnknown)] : []),
       ...entries.map((entry) => this.entryText(entry)),
       ...(incoming ? [words.incoming(incoming.percent)] : []),
     ];

@@ -8,45 +8,17 @@ import { test } from 'node:test';
 import { MAX_DURATION, animate } from '../stage/animation.js';
 import { layoutScene } from '../stage/layout.js';
 import { LAYERS, drawPicture } from '../stage/picture.js';
-import { textWidth } from '../stage/text.js';
 import { ENGLISH, loadLanguage } from '../texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
+import { ROOMS, boxOf, contains, outlineOf, overlaps } from './stage-boxes.js';
 import { record } from './stage-runs.js';
 
-/** With the room that styles/stage.css and element.css give to the sentence and the buttons. */
-const ROOMS = {
-  projector: { width: 1920, height: 1080, top: 119, bottom: 97 },
-  laptop: { width: 1280, height: 664, top: 73, bottom: 76 },
-  phone: { width: 390, height: 844, top: 135, bottom: 143 },
-  'figure on a laptop': { width: 688, height: 387, top: 43, bottom: 35 },
-  'figure on a phone': { width: 360, height: 450, top: 72, bottom: 88 },
-};
 /** A reader's action can end a scene anywhere, so long scenes are also cut into parts of so many steps. */
 const PART = 19;
 
 /** Shares of a scene at which the marks that rest are checked, in the sizes with the least room. */
 const INSIDE = [0.3, 0.5, 0.7];
 const isSmall = ({ width }) => width < 1000;
-
-/** The box of a shape in pixels. @returns {{ left: number, right: number, top: number, bottom: number }} */
-function boxOf([tag, attributes, text], [x0, y0, scale]) {
-  const { x = 0, y = 0, cx = 0, cy = 0, r = 0, width = 0, height = 0, 'font-size': size, class: name } = attributes;
-  let edges = tag === 'rect' ? [x, x + width, y, y + height] : [cx - r, cx + r, cy - r, cy + r];
-  if (tag === 'text') {
-    const length = textWidth(text, size);
-    const left = x - length * (name.endsWith('start') ? 0 : name.endsWith('end') ? 1 : 0.5);
-    edges = [left, left + length, y - 0.76 * size, y + (/[gjpqy_,]/.test(text) ? 0.21 : 0.02) * size];
-  }
-  const [left, right, top, bottom] = edges.map((edge, i) => (i < 2 ? x0 : y0) + edge * scale);
-  return { left, right, top, bottom };
-}
-
-/** Rounding may cost this much, in pixels. */
-const SLACK = 0.5;
-const overlaps = (a, b) =>
-  Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
-  Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
-const contains = (a, b) => Math.min(b.left - a.left, a.right - b.right, b.top - a.top, a.bottom - b.bottom) > -SLACK;
 
 /** What is wrong with the texts of a picture. @param {import('../stage/picture.js').Picture} picture */
 function findFaults({ marks }, { width, height, top, bottom }) {
@@ -90,7 +62,6 @@ function restingMarks({ marks }, stills) {
 
 /** Messages that touch a crown or each other. */
 function findCrowded({ marks }) {
-  const outlineOf = ({ transform, draw }) => boxOf(draw()[0], transform.match(/-?[\d.]+/g).map(Number));
   const messages = marks.filter(({ layer }) => layer === 'messages');
   const crowns = marks.flatMap(({ key, transform, draw, layer }) => {
     const [, crown] = (layer === 'heads' && draw().find(([, each]) => each.class.startsWith('crown'))) || [];
@@ -133,6 +104,7 @@ test('in every shipped scenario, scenes last at most five seconds and all their 
       for (const frames of [scene, ...cuts]) {
         const animation = animate(frames);
         assert.ok(animation.duration <= MAX_DURATION, name);
+        if (/^say /m.test(text)) assert.ok(!animation.isCrowded, `the messages of the story ${name} have no words`);
         for (const [size, room] of Object.entries(ROOMS)) {
           const layout = layoutScene(frames, animation, room);
           const drawAt = (share, { translate }) =>

@@ -18,6 +18,7 @@ export const texts = {
   outside: 'kein Mitglied',
   snapshot: (range) => `Snapshot der Einträge ${range}`,
   incoming: (percent) => `${percent} % eines Snapshots sind angekommen`,
+  earlier: (index) => `Einträge bis ${index}`,
   empty: 'leer',
   nothing: 'nichts',
   newNode: 'dieser Server',

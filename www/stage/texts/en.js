@@ -18,6 +18,7 @@ export const texts = {
   outside: 'not a member',
   snapshot: (/** @type {string} */ range) => `snapshot of entries ${range}`,
   incoming: (/** @type {number} */ percent) => `${percent}% of a snapshot has arrived`,
+  earlier: (/** @type {number} */ index) => `entries up to ${index}`,
   empty: 'empty',
   nothing: 'nothing',
   newNode: 'this server',

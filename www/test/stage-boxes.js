@@ -1,0 +1,36 @@
+// Sizes of the stage, and the room that its shapes take, for the tests of the stage.
+
+import { textWidth } from '../stage/text.js';
+
+/** With the room that styles/stage.css and element.css give to the sentence and the buttons. */
+export const ROOMS = {
+  projector: { width: 1920, height: 1080, top: 119, bottom: 97 },
+  laptop: { width: 1280, height: 664, top: 73, bottom: 76 },
+  phone: { width: 390, height: 844, top: 135, bottom: 143 },
+  'figure on a laptop': { width: 688, height: 387, top: 43, bottom: 35 },
+  'figure on a phone': { width: 360, height: 450, top: 72, bottom: 88 },
+};
+
+/** The box of a shape in pixels. @returns {{ left: number, right: number, top: number, bottom: number }} */
+export function boxOf([tag, attributes, text], [x0, y0, scale]) {
+  const { x = 0, y = 0, cx = 0, cy = 0, r = 0, width = 0, height = 0, 'font-size': size, class: name } = attributes;
+  let edges = tag === 'rect' ? [x, x + width, y, y + height] : [cx - r, cx + r, cy - r, cy + r];
+  if (tag === 'text') {
+    const length = textWidth(text, size);
+    const left = x - length * (name.endsWith('start') ? 0 : name.endsWith('end') ? 1 : 0.5);
+    edges = [left, left + length, y - 0.76 * size, y + (/[gjpqy_,]/.test(text) ? 0.21 : 0.02) * size];
+  }
+  const [left, right, top, bottom] = edges.map((edge, i) => (i < 2 ? x0 : y0) + edge * scale);
+  return { left, right, top, bottom };
+}
+
+/** Rounding may cost this much, in pixels. */
+const SLACK = 0.5;
+export const overlaps = (a, b) =>
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
+  Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
+export const contains = (a, b) =>
+  Math.min(b.left - a.left, a.right - b.right, b.top - a.top, a.bottom - b.bottom) > -SLACK;
+
+/** The box of the first shape of a mark. */
+export const outlineOf = ({ transform, draw }) => boxOf(draw()[0], transform.match(/-?[\d.]+/g).map(Number));
