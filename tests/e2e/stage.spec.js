@@ -162,6 +162,30 @@ test('a node has a menu and shows what it knows, and the stage prints light and 
   await expect(page.locator('.stage')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
 });
 
+test('a node that is dragged away is cut off, and one that was only clicked stays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const release = await holdFiles(page, '**/drag-*.js');
+  const arrive = await openEarly(page, '');
+  await arrive();
+  const head = node(page, 'n2');
+  await head.click();
+  await page.keyboard.press('Escape');
+  const loaded = page.waitForResponse('**/drag-*.js');
+  release();
+  await (await loaded).finished();
+  const { x, y, width, height } = await head.boundingBox();
+  const moveDown = (pixels) => page.mouse.move(x + width / 2, y + height / 2 + pixels, { steps: 5 });
+  await moveDown(250);
+  await expect(head).toHaveCSS('translate', 'none');
+
+  await moveDown(0);
+  await page.mouse.down();
+  await moveDown(250);
+  await expect(head).not.toHaveCSS('translate', 'none');
+  await page.mouse.up();
+  await expect(page.locator('.in-words')).toContainText(/The network is split: n1, n3.* \| n2\./);
+});
+
 test('a task holds time still until the reader lets it run', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '?view=stage&story=task_figure_8');

@@ -62,7 +62,7 @@ import { trackTimer } from './timers.js';
  * @property {Track<number>} committed
  * @property {StoredEntry[]} entries
  * @property {Flight[]} flights
- * @property {boolean} isCrowded whether so many clients wait at once that nobody could read their messages
+ * @property {boolean} isCrowded whether one of its frames is
  */
 
 /**
@@ -104,8 +104,6 @@ const TIMEOUT = 1000;
 const FULL_COUNT = 600;
 /** From one round of heartbeats to the next: in a steady cluster, and in a story. */
 const [STEADY_BEAT, BEAT] = [2000, 1400];
-/** More clients that wait at once are a crowd. */
-const MAX_WAITING = 4;
 
 /** The last change of a track up to a time. @template T @param {Track<T>} track @param {number} time */
 export function changeAt(track, time) {
@@ -406,13 +404,10 @@ class Director {
       timers: new Map([...this.#nodes.keys()].map((id) => [id, trackTimer(id, this.#steps, total)])),
       clients: new Map([...this.#clients].filter(isInSight)),
       ...{ network: this.#network, committed: this.#committed, entries, flights },
-      isCrowded: this.#steps.some(hasCrowd),
+      isCrowded: this.#steps.some(({ frame }) => frame.isCrowded),
     };
   }
 }
-
-/** @param {{ frame: Frame }} step */
-const hasCrowd = ({ frame }) => frame.clients.filter(({ request, answer }) => request && !answer).length > MAX_WAITING;
 
 /** A count after a message. @param {Count} count @param {FrameMessage} message */
 const withYes = (count, { kind, from }) =>

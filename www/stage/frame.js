@@ -88,7 +88,11 @@ import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/memb
  * @property {FrameMessage[]} messages
  * @property {string[]} cuts directions of links: `n1->n3`
  * @property {number[]} [rules] the rules that fired in this step
+ * @property {boolean} [isCrowded] whether so many clients wait that nobody could read their messages
  */
+
+/** More clients that wait at once are a crowd. */
+const MAX_WAITING = 4;
 
 /** @param {View} view @returns {Frame} */
 export function frameOf(view) {
@@ -104,6 +108,7 @@ export function frameOf(view) {
     messages: view.messages.map(frameMessage),
     cuts,
     ...(view.rules?.length && { rules: view.rules }),
+    ...(view.clients.filter(({ running }) => running).length > MAX_WAITING && { isCrowded: true }),
   };
 }
 

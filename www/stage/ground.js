@@ -2,6 +2,7 @@
 
 import { DROP, RISE } from './animation.js';
 import { clamp, ease, mix, progress, roundedPath } from './curves.js';
+import { rowY } from './layout.js';
 
 /** @typedef {import('./animation.js').StoredEntry} StoredEntry */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -35,8 +36,8 @@ export function groundLevel(entries, firstRow, time) {
  * @param {number} openness of the canyons, from 0 to 1
  */
 export function groundOutline(layout, columns, openness) {
-  const { width, height, floor, rowHeight, firstRow, u, columnWidth, blockWidth } = layout;
-  const y = (/** @type {number} */ level) => floor - rowHeight * Math.max(0, level - firstRow + 1);
+  const { width, height, floor, u, columnWidth, blockWidth } = layout;
+  const y = (/** @type {number} */ level) => Math.min(floor, rowY(layout, level));
   // It goes on beyond the picture, which a page may show.
   const [edge, bottom] = [width, Math.max(height + 20, floor + 12 * u)];
   /** @type {Point[]} */

@@ -67,9 +67,8 @@ const SCROLL = 250;
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  */
 
-/** The unit that the height allows, and the place of the word on the ground. @param {Room & Content} size @param {boolean} isBare */
-function scaleOf({ width, height, top, bottom, nodes, lastEntry }, isBare) {
-  const isTall = height > width;
+/** The unit that the height allows, and the place of the word on the ground. @param {Room & Content} size @param {boolean} isBare @param {boolean} isTall */
+function scaleOf({ width, height, top, bottom, nodes, lastEntry }, isBare, isTall) {
   const space = height - bottom - top;
   // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
   const units = isBare ? ABOVE_LOGS + BARE_ROW * Math.min(lastEntry, MAX_ROWS) : 80;
@@ -91,7 +90,7 @@ export function layoutStage(size) {
   const { width, height, top, bottom, nodes, lastEntry, overwritten = 0, partitions = 1, isJoint = false } = size;
   const isTall = height > width;
   const isBare = Boolean(size.isBare) && lastEntry > MAX_TALL_ROWS;
-  const { unit, word, wordMargin } = scaleOf(size, isBare);
+  const { unit, word, wordMargin } = scaleOf(size, isBare, isTall);
   const floor = height - bottom - (word.isBelow ? 1.7 * word.size : 0);
   const space = floor - top;
   const canyons = Math.max(0, partitions - 1);
@@ -155,11 +154,12 @@ export function layoutScene(frames, { entries, network }, room) {
  * @param {Layout} layout of the scene
  * @param {import('./animation.js').Animation} animation
  * @param {number} time
- * @returns {Layout}
+ * @returns {Layout & { topRow: number }} with the highest index so far, which is a fraction while that entry arrives
  */
 export function scrollRows(layout, { entries }, time) {
   const tops = entries.map(({ entry, from }) => (from <= time ? entry.index - 1 + progress(time, from, SCROLL) : 0));
-  return { ...layout, firstRow: Math.max(layout.rows, ...tops) - layout.rows + 1 };
+  const topRow = Math.max(0, ...tops);
+  return { ...layout, topRow, firstRow: Math.max(1, topRow - layout.rows + 1) };
 }
 
 /** The upper edge of the row of an entry. @param {Layout} layout @param {number} index */

@@ -46,7 +46,7 @@ export function drawMessage({ kind, text, labels = [text], epoch }, pen, isWordl
     return centered(drawEntry({ text: shown.text, epoch }, width, height, pen), height);
   }
   // What a client has read stands in quotes, and is not translated.
-  const texts = text ? labels.map((each) => say(pen, each).replaceAll('"', '')) : ['?'];
+  const texts = labels.map((each) => say(pen, each).replaceAll('"', '') || '?');
   return drawPill(`${style}-pill`, `${style}-text`, texts, 12 * small, pen);
 }
 

@@ -30,7 +30,7 @@ function paintLabels(canvas) {
     canvas.add({ key: `hint ${word}`, layer: 'hints', opacity, transform, content: text, draw });
   };
   const { nodes, timers } = animation.frames[0].value;
-  const top = Math.max(...animation.entries.map(({ entry, from }) => (from <= time ? entry.index : 0)));
+  const top = Math.ceil(layout.topRow);
   if (top >= layout.firstRow) add('log', numbersX, rowY(layout, top) - 1.6 * u);
   const timed = canvas.heads.get(nodes.filter(({ id }) => timers[id]).at(-1)?.id ?? '');
   if (timed) add('election timer', timed.x + radius + (layout.isTall ? -2 : 1) * u, timed.y - radius - 3.4 * u);

@@ -70,11 +70,10 @@ const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
 
 /** @param {Canvas} canvas @param {Column[]} columns from left to right */
 function paintRowNumbers(canvas, columns) {
-  const { layout, time, pen } = canvas;
-  const { rowHeight, firstRow, numbersX } = layout;
-  const indexes = columns.flatMap(({ log }) => log.map(({ from, entry }) => (from <= time ? entry.index : 0)));
+  const { layout, pen } = canvas;
+  const { rowHeight, firstRow, numbersX, topRow } = layout;
   const [size, width] = [Math.min(3.6, canvas.units(rowHeight * 0.8)), canvas.units(2 * numbersX)];
-  for (let index = Math.max(0, ...indexes); index > firstRow - 1; index--) {
+  for (let index = Math.ceil(topRow); index > firstRow - 1; index--) {
     const name = index <= columns[0].level + 0.5 ? 'row-number covered' : 'row-number';
     canvas.add({
       key: `row ${index}`,
@@ -121,7 +120,7 @@ function paintLogEnd(canvas, { x, node: { id, last } }) {
     layer: 'entries',
     transform: canvas.at(x, layout.floor - layout.rowHeight / 2),
     content: `${last} ${width}`,
-    draw: () => label('row-number', [`↓ ${last > 1 ? '1–' : ''}${last}`, `↓${last}`], 0, 0, 3.6, width, pen),
+    draw: () => label('row-number', [last > 1 ? `↓ 1–${last}` : '↓ 1', `↓${last}`], 0, 0, 3.6, width, pen),
   });
 }
 

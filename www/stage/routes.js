@@ -137,8 +137,8 @@ function findRests(canvas, flights, taken) {
     const [dx, dy] = halfSize(drawMessage(flight.message, canvas.pen), u);
     for (const share of REST_SHARES) {
       const { x, y } = pointAt(curve, share);
-      const isFree = !taken.some((box) => overlap(box, [x, y, dx, dy]));
-      if (!isFree || x < dx || x + dx > width || y - dy < top) continue;
+      const isTaken = taken.some((box) => overlap(box, [x, y, dx, dy]));
+      if (isTaken || x < dx || x + dx > width || y - dy < top) continue;
       taken.push([x, y, dx + u / 2, dy + u / 2]);
       rests.set(flight, share);
       break;

@@ -88,8 +88,8 @@ export function drawClient(names, width, pen) {
 
 /** A box to tick on a node, for a question. @param {Tick} tick @returns {Shape[]} */
 export function drawTick(tick) {
-  const signs = { open: '', chosen: 'M-1.3 0L-0.3 1.1L1.4 -1.1', missed: 'M-1.3 0L-0.3 1.1L1.4 -1.1' };
-  const d = { ...signs, right: signs.chosen, wrong: 'M-1.1 -1.1L1.1 1.1M1.1 -1.1L-1.1 1.1' }[tick];
+  const sign = tick === 'wrong' ? 'M-1.1 -1.1L1.1 1.1M1.1 -1.1L-1.1 1.1' : 'M-1.3 0L-0.3 1.1L1.4 -1.1';
+  const d = tick === 'open' ? '' : sign;
   return [
     ['rect', { class: 'box', x: -2.2, y: -2.2, width: 4.4, height: 4.4, rx: 0.9 }],
     ['path', { class: 'sign', d }],
