@@ -18,7 +18,7 @@ export class Canvas {
   nodes = new Map();
   /** The room that the clients and their requests take. @type {import('./routes.js').Box[]} */
   clientBoxes = [];
-  /** The messages that no other may cover. @type {{ box: import('./routes.js').Box, label: string }[]} */
+  /** The messages that no other may cover. @type {[box: import('./routes.js').Box, label: string][]} */
   messages = [];
 
   /** @param {Animation} animation @param {number} time on the clock of the animation @param {Layout} layout @param {import('./picture.js').PictureOptions} options */

@@ -15,15 +15,6 @@ export const progress = (time, start, duration) => (start === -Infinity ? 1 : ea
 /** @param {Point} a @param {Point} b @param {number} share @returns {Point} */
 export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, b.y, share) });
 
-/** @param {Curve} curve @param {number} t the share of the way @returns {Point} */
-export function pointAt([a, b, c, d], t) {
-  const s = 1 - t;
-  return {
-    x: s * s * (s * a.x + 3 * t * b.x) + t * t * (3 * s * c.x + t * d.x),
-    y: s * s * (s * a.y + 3 * t * b.y) + t * t * (3 * s * c.y + t * d.y),
-  };
-}
-
 /** Cuts a curve in two: the part behind a message, and the part ahead. @param {Curve} curve @param {number} share @returns {[Curve, Curve]} */
 export function split([a, b, c, d], share) {
   const ab = between(a, b, share);
@@ -37,6 +28,9 @@ export function split([a, b, c, d], share) {
     [middle, right, cd, d],
   ];
 }
+
+/** @param {Curve} curve @param {number} share of the way @returns {Point} */
+export const pointAt = (curve, share) => split(curve, share)[1][0];
 
 /** @param {Point} point */
 const pair = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;

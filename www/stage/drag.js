@@ -30,7 +30,8 @@ export function groupsAfterDrop(groups, id, { x, y }, { columnWidth, headY, u },
     ? others.map((group) => (group === target ? [...group, id].sort(byNumber) : group))
     : [...others, [id]];
   after.sort(([a], [b]) => byNumber(a, b));
-  return after.join(' ') === [...groups].sort(([a], [b]) => byNumber(a, b)).join(' ') ? groups : after;
+  const isSame = after.every((group) => groups.some((old) => `${old}` === `${group}`));
+  return isSame ? groups : after;
 }
 
 const byNumber = (/** @type {string} */ a, /** @type {string} */ b) => Number(a.slice(1)) - Number(b.slice(1));

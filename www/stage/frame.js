@@ -256,15 +256,16 @@ function quorumOf({ facts, quorums }, voters) {
 function countsOf({ id, node }) {
   // The view has the new voters first.
   const groups = [...node.quorums].reverse();
-  if (node.mark === 'seeking' && node.tally) {
-    const { voters, granted, refused, needed } = node.tally;
-    if (node.quorums.length < 2) return [{ voters, granted, refused, needed }];
-    return groups.map((ids) => ({
+  const countGroups = (/** @type {string[]} */ granted, /** @type {string[]} */ refused) =>
+    groups.map((ids) => ({
       voters: ids,
       granted: ids.filter((voter) => granted.includes(voter)),
       refused: ids.filter((voter) => refused.includes(voter)),
       needed: quorumOf(node, ids),
     }));
+  if (node.mark === 'seeking' && node.tally) {
+    const { voters, granted, refused, needed } = node.tally;
+    return groups.length < 2 ? [{ voters, granted, refused, needed }] : countGroups(granted, refused);
   }
   if (node.mark !== 'crown') return [];
   const own = node.slots.filter(({ epoch }) => epoch.number === node.epoch?.number);
@@ -273,12 +274,7 @@ function countsOf({ id, node }) {
   if (!next) return [];
   const stored = node.peers.filter(({ matched }) => matched >= next.index).map((peer) => peer.node);
   if ((node.durable ?? node.last_slot) >= next.index) stored.push(id);
-  return groups.map((ids) => ({
-    voters: ids,
-    granted: ids.filter((voter) => stored.includes(voter)),
-    refused: [],
-    needed: quorumOf(node, ids),
-  }));
+  return countGroups(stored, []);
 }
 
 /** @param {ClientCard} client @returns {FrameClient} */

@@ -197,8 +197,8 @@ function claimRoom({ animation, layout, messages }, shapes, { x, y }, scale) {
   const label = shapes.map(([, , text]) => text).join('');
   if (!label && !animation.isCrowded) return true;
   // The copies of one message leave a node together, and then part.
-  if (messages.some((other) => (!label || other.label !== label) && overlap(other.box, box))) return false;
-  messages.push({ box, label });
+  if (messages.some(([other, text]) => (!label || text !== label) && overlap(other, box))) return false;
+  messages.push([box, label]);
   return true;
 }
 

@@ -51,7 +51,7 @@ class Describer {
   logOf({ snapshot, incoming, entries, first, last }) {
     const { words } = this;
     // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
-    const lastUnknown = entries.length > 0 ? entries[0].index - 1 : last;
+    const lastUnknown = entries[0] ? entries[0].index - 1 : last;
     const parts = [
       ...(snapshot ? [`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`] : []),
       ...(lastUnknown >= first ? [words.earlier(lastUnknown)] : []),
