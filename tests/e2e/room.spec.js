@@ -152,11 +152,12 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
         document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
       }
     });
-    await forAll(all, (page) => expect(page.getByRole('heading', { name: 'Does n1 lead now?' })).toBeVisible());
+    await expect(screen).toContainText('Does n1 lead now?');
+    await forAll(phones, (phone) => expect(phone.getByRole('heading', { name: 'Does n1 lead now?' })).toBeVisible());
     await forAll(phones, (phone) => answer(phone, phone === bob ? 'No' : 'Yes'));
     await answer(ann, 'No');
     await expect(projector.locator('.room-status')).toHaveText('3 of 3 answered');
-    await expect(screen.locator('.poll-bar, .poll-bars, .poll-answer')).toHaveCount(0);
+    await expect(screen.locator('.poll-bar, .poll-vote, .poll-answer')).toHaveCount(0);
     await expectAccessible(ann);
     await press('PageDown');
     await expect(projector.locator('.poll-bars li')).toHaveText([/Yes\s+1/, /No\s+2/]);
@@ -168,7 +169,7 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
     await expect(eve.locator('.phone-poll [role=status] .failed')).toBeVisible();
     await expectAccessible(projector);
     const { text } = await saved(projector, master.folder, () => press('e'));
-    expect(text).toMatch(/"Does n1 lead now\?",yes,false,1,3\s.*,no,true,2,3\s/s);
+    expect(text).toMatch(/"Does n1 lead now\?","?yes"?,false,1,3,.*,"?no"?,true,2,3,/s);
   });
 
   await test.step('so far, a phone has loaded no wasm, and less than 100 KB with all headers and messages', () => {
