@@ -77,8 +77,8 @@ pub(crate) struct SavedRoom {
     pub(super) steps: Vec<(u64, String)>,
     pub(super) plays: bool,
     pub(super) takes_writes: bool,
-    /// Whether a write may have other words than the listed ones.
-    #[serde(default)]
+    /// Whether a write may have other words than the listed ones. A room of a release without lists goes on as it was.
+    #[serde(default = "before_lists")]
     pub(super) free_text: bool,
     pub(super) admits: bool,
     /// In the order in which they came.
@@ -86,6 +86,10 @@ pub(crate) struct SavedRoom {
     pub(super) polls: Polls,
     pub(super) writes: Writes,
     pub(super) teams: Option<Teams>,
+}
+
+fn before_lists() -> bool {
+    true
 }
 
 pub(crate) struct Room {
@@ -128,8 +132,6 @@ impl Room {
             questions: Vec::new(),
             online: BTreeMap::new(),
         };
-        // A release without the lists may have left free text in the queue.
-        room.set_free_text(saved.free_text);
         room.draw()?;
         Ok(room)
     }
@@ -246,7 +248,10 @@ impl Room {
             }
             Command::Set { plays, writes, teams, admits, free_text } => {
                 self.set_activities(writes, teams)?;
-                self.set_free_text(free_text.unwrap_or(self.saved.free_text));
+                self.saved.free_text = free_text.unwrap_or(self.saved.free_text);
+                if free_text == Some(false) {
+                    self.saved.writes.withdraw_free_text();
+                }
                 self.saved.plays = plays.unwrap_or(self.saved.plays);
                 self.saved.admits = admits.unwrap_or(self.saved.admits);
             }
@@ -277,13 +282,6 @@ impl Room {
         }
         self.saved.takes_writes = writes.unwrap_or(self.saved.takes_writes);
         Ok(())
-    }
-
-    fn set_free_text(&mut self, is_allowed: bool) {
-        self.saved.free_text = is_allowed;
-        if !is_allowed {
-            self.saved.writes.withdraw_free_text();
-        }
     }
 
     fn teams(&mut self) -> Result<&mut Teams, String> {

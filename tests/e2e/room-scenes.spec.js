@@ -80,7 +80,7 @@ test('the master says something about each consequence of a step', async () => {
 
 test('the scene of a write begins with the request, and not with its answer', async () => {
   const presenter = await start();
-  await presenter.send({ do: 'set', writes: true });
+  await presenter.send({ do: 'set', writes: true, freeText: true });
   const student = await Client.open(master.port, 'participant.ann', presenter.latest.room.code);
   await student.send({ do: 'write', key: 'x', value: '1' });
   await expect.poll(() => student.latest.you.write.answer, { timeout: 60_000 }).toBeDefined();

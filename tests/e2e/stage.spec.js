@@ -164,15 +164,11 @@ test('a node has a menu and shows what it knows, and the stage prints light and 
 
 test('a node that is dragged away is cut off, and one that was only clicked stays', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const release = await holdFiles(page, '**/drag-*.js');
   const arrive = await openEarly(page, '');
   await arrive();
   const head = node(page, 'n2');
   await head.click();
   await page.keyboard.press('Escape');
-  const loaded = page.waitForResponse('**/drag-*.js');
-  release();
-  await (await loaded).finished();
   const { x, y, width, height } = await head.boundingBox();
   const moveDown = (pixels) => page.mouse.move(x + width / 2, y + height / 2 + pixels, { steps: 5 });
   await moveDown(250);

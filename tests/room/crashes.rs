@@ -74,7 +74,7 @@ fn kill_repeatedly(kills: u64, counts: &mut BTreeMap<&str, usize>) {
     let mut master = Master::start(&[]);
     let [story, asking] = [(); 2].map(|()| master.start_room(Some("election")));
     let [steering, writing] = [(); 2].map(|()| master.start_room(None));
-    master.presenter(&writing).ok(json!({ "do": "set", "writes": true }));
+    master.presenter(&writing).ok(json!({ "do": "set", "writes": true, "freeText": true }));
     let mut presenter = master.presenter(&story);
     let mut play = |number| {
         presenter.ok(turn(number));

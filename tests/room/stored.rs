@@ -67,7 +67,7 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
         let mut presenter = master.presenter(code("lecture"));
         let first_choice = &presenter.latest["room"]["poll"]["choices"][0];
         assert_eq!(master.participant(code("lecture"), "anna").latest["you"]["answer"][0], *first_choice);
-        assert_eq!(next(&mut presenter)["poll"]["counts"][0], 2);
+        assert_eq!(next(&mut presenter)["poll"]["votes"][0]["counts"][0], 2);
         assert_eq!(next(&mut presenter)["poll"]["phase"], "revealed");
         assert!(next(&mut presenter)["number"].as_u64() > expected["rooms"]["lecture"]["place"][3].as_u64());
 
@@ -115,7 +115,7 @@ fn write_the_state_of_this_format() {
     presenter.ok(json!({ "do": "stop" }));
 
     let (mut presenter, [mut anna, mut ben]) = start("class", None);
-    presenter.ok(json!({ "do": "set", "writes": true }));
+    presenter.ok(json!({ "do": "set", "writes": true, "freeText": true }));
     anna.ok(json!({ "do": "write", "key": "anna", "value": "1" }));
     anna.wait_for("you", |you| you["write"]["isOk"] == true);
     presenter.ok(json!({ "do": "set", "teams": true }));

@@ -502,4 +502,4 @@ export interface Scene {
 }
 
 /** What the command `set` changes. */
-export type Switches = Pick<Room, 'plays' | 'writes' | 'teams' | 'admits'>;
+export type Switches = Pick<Room, 'plays' | 'writes' | 'teams' | 'admits' | 'freeText'>;

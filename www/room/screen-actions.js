@@ -57,7 +57,15 @@ export function screenActions(room, { maySteer, isPresenter }, tag) {
       ...(runs ? stepActions(room, tag) : []),
       runs && room.place !== 'class' && { label: roomTexts(tag).class, key: 'C', command: { do: 'class' } },
     ],
-    runs ? [toggle('writes', 'W'), toggle('teams', 'T'), toggle('plays', 'Space'), toggle('admits', 'J')] : [],
+    runs
+      ? [
+          toggle('writes', 'W'),
+          toggle('freeText', 'Shift W'),
+          toggle('teams', 'T'),
+          toggle('plays', 'Space'),
+          toggle('admits', 'J'),
+        ]
+      : [],
     windowActions({ maySteer, isPresenter }, tag),
     [
       maySteer && { label: words.results, key: 'E', local: 'results' },

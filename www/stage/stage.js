@@ -16,7 +16,8 @@ import { detectLongPress } from '../ui/long-press.js';
 import { watchSize } from '../ui/resize.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../ui/svg.js';
 import { animate, changeAt } from './animation.js';
-import { columnCenters, layoutScene } from './layout.js';
+import { groupsAfterDrop, listenToDrags } from './drag.js';
+import { layoutScene } from './layout.js';
 import { LAYERS, drawPicture } from './picture.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
@@ -184,19 +185,15 @@ export class Stage {
       this.#openMenu(event.target, event.button === 2 ? { x: event.clientX, y: event.clientY } : undefined);
     });
     host.addEventListener('keydown', (event) => this.#handleKey(event));
-    host.addEventListener('pointerdown', (event) => this.#drag(event).catch(() => {}));
-  }
-
-  /** If the code does not arrive, the node stays where it is. @param {PointerEvent} press */
-  async #drag(press) {
-    const { key = '', thing } = this.#markAt(press.target) ?? {};
-    const head = this.#renderer.elementOf(key);
-    if (press.button !== 0 || !head || thing?.kind !== 'node' || !this.#handlers.onPartition) return;
-    const { followDrag, groupsAfterDrop } = await import('./drag.js');
-    followDrag(this.#svg, head, press, (place) => {
-      if (!this.#animation || !this.#layout) return;
+    const headAt = (/** @type {EventTarget | null} */ target) => {
+      const mark = this.#handlers.onPartition ? this.#markAt(target) : undefined;
+      return mark?.thing?.kind === 'node' ? this.#renderer.elementOf(mark.key) : undefined;
+    };
+    listenToDrags(this.#svg, headAt, (head, place) => {
+      const thing = this.#markAt(head)?.thing;
+      if (thing?.kind !== 'node' || !this.#animation || !this.#layout) return;
       const { groups } = changeAt(this.#animation.network, this.#time * this.#animation.pace).value;
-      const after = groupsAfterDrop(groups, thing.id, place, this.#layout, columnCenters(this.#layout, groups));
+      const after = groupsAfterDrop(groups, thing.id, place, this.#layout);
       if (after !== groups) this.#handlers.onPartition?.(after);
     });
   }

@@ -20,6 +20,7 @@ const NEWER_IN_SCRIPTS = {
   'new CSSStyleSheet': 'the same',
   '.replaceSync': 'the same',
   '.captureStackTrace': 'fflate calls it only if it exists',
+  '.wakeLock': 'without it, a lecture does not keep the screen awake',
   CompressionStream: 'app/share-link.js says that it is missing',
   DecompressionStream: 'the same',
 };
@@ -29,7 +30,7 @@ const OTHER_MEANINGS = /^\.([a-z]+|isVisible|fullScreen)$/;
 
 const NEWER_IN_STYLES = {
   'color-mix()': 'tools/styles.mjs adds a plain color',
-  ':has': 'only shares out the room between panels',
+  ':has': 'only shares out the room between panels, and hides the header’s title during a question',
   '@container': 'only adapts small figures and timelines',
   container: 'the same',
   'container-type': 'the same',

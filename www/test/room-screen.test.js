@@ -47,6 +47,7 @@ test('each action has a key of its own, and a screen without the key sends nothi
   assert.deepEqual(commandOf('a', true), { do: 'ask' });
   assert.deepEqual(commandOf('escape'), { do: 'return' });
   assert.deepEqual(commandOf('w'), { do: 'set', writes: false });
+  assert.deepEqual(commandOf('w', true), { do: 'set', freeText: true });
   assert.deepEqual(commandOf(' '), { do: 'set', plays: true });
   const again = (poll) => actions({ poll }).find(({ key }) => key === 'V')?.command.do;
   const polls = [

@@ -93,9 +93,8 @@ test('a node that is dragged away from the others is cut off, and connected agai
   const layout = layoutStage({ width: 1280, height: 720, top: 80, bottom: 65, nodes: 5, lastEntry: 3, partitions: 2 });
   const all = [['n1', 'n2', 'n3', 'n4', 'n5']];
   const drop = (/** @type {string[][]} */ groups, /** @type {string} */ id, dx = 0, dy = 0) => {
-    const centers = columnCenters(layout, groups);
-    const x = (centers.get(id) ?? 0) + dx * layout.columnWidth;
-    return groupsAfterDrop(groups, id, { x, y: layout.headY + dy * layout.height }, layout, centers);
+    const x = (columnCenters(layout, groups).get(id) ?? 0) + dx * layout.columnWidth;
+    return groupsAfterDrop(groups, id, { x, y: layout.headY + dy * layout.height }, layout);
   };
   assert.equal(drop(all, 'n3', 0.2), all, 'a short way changes nothing');
   assert.equal(drop(all, 'n3', 1), all, 'it is still among the others');

@@ -83,8 +83,9 @@ fn free_text_that_waits_is_never_sent_once_it_is_off() {
     of_older_release.as_object_mut().and_then(|room| room.remove("free_text")).expect("the switch");
     of_older_release["writes"].as_object_mut().and_then(|writes| writes.remove("turns")).expect("the turns");
     let restored = Room::restore(&serde_json::from_value(of_older_release).expect("a saved room")).expect("a room");
-    steer(&mut room, json!({ "do": "set", "freeText": false }));
     for mut room in [room, restored] {
+        assert_eq!(places(&room, ["a", "b", "c", "d"]), [1, 2, 3, 4]);
+        steer(&mut room, json!({ "do": "set", "freeText": false }));
         assert_eq!((places(&room, ["a", "b", "c", "d"]), &room.public()["freeText"]), ([0, 1, 0, 2], &json!(false)));
         assert_eq!(room.you("c")["write"]["answer"], "not sent");
         write(&mut room, "a", "Bern", "1").expect("another write");

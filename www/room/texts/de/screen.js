@@ -21,6 +21,7 @@ export const texts = {
   close: 'Die Frage schließen',
   resolve: 'Zeigen, was Raft tut',
   writes: 'Studierende schreiben Werte',
+  freeText: 'Studierende dürfen freien Text schreiben',
   teams: 'Studierende spielen die Server',
   plays: 'Szenen laufen von selbst',
   admits: 'Neue können beitreten',

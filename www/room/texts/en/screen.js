@@ -20,6 +20,7 @@ export const texts = {
   close: 'Close the question',
   resolve: 'Show what Raft does',
   writes: 'Students write keys',
+  freeText: 'Students may type any word',
   teams: 'Students play the servers',
   plays: 'Scenes play by themselves',
   admits: 'New students can join',
