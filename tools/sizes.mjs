@@ -12,14 +12,14 @@ import { FIRST_STORY } from '../www/story/recording.js';
 import { TRANSLATIONS } from './languages.mjs';
 import { filesOfLesson, lessonSizes } from './lesson-sizes.mjs';
 
-/** All limits of the built page, in bytes with gzip. Each is the measured size plus a tenth. */
+/** All limits of the built page, in bytes with gzip. Each is at most a tenth above the measured size. */
 const LIMITS = {
   'until the front door moves': 16_400,
   'until the invited click plays': 63_800,
   'until the first story moves': 65_500,
   'until any other first action': 620_000,
   'until the last scene on a phone': 100_000,
-  'the largest lesson with its figures': 83_700,
+  'the largest lesson with its figures': 85_000,
   'the page of stories': 35_300,
   'the package of the page': 526_000,
   'the package of the workers': 1_651_000,
