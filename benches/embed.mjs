@@ -29,7 +29,7 @@ async function measure(browser, url, count) {
       sizes.push(response.body().then((body) => gzipSync(body).length));
   });
   const script =
-    count > 0 ? '<script type="module" src="/raft-playground.js"></script>' : '<p class="sentence">n1 takes</p>';
+    count > 0 ? '<script type="module" src="/raft-playground.js"></script>' : '<p class="sentence">n1 appends</p>';
   const body = `<!doctype html><link rel="icon" href="data:," />
     <style>raft-playground { width: 32rem; height: 18rem }</style>${FIGURE.repeat(count)}${script}`;
   await page.route('**/document.html', (route) => route.fulfill({ contentType: 'text/html', body }));

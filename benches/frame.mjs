@@ -34,11 +34,11 @@ try {
   console.error(`${FRAMES} frames each, at least ${inFlight} messages in flight`);
   report('draw', draw);
   report('view', view);
-  // As many as a view contains. The stage does not show heartbeats and their answers.
+  // As many as a view contains. The stage leaves out heartbeats, and in such a crowd each message that would cover another.
   await page.evaluate(fillNetwork, 300);
   await page.keyboard.press('w');
   const messages = page.locator('.stage-figure .message');
-  await messages.nth(100).waitFor({ state: 'attached' });
+  await messages.first().waitFor({ state: 'attached' });
   console.error(`the stage shows ${await messages.count()} messages`);
   report('stage', await page.evaluate(measureStage, IS_SMOKE));
 } finally {

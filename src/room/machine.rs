@@ -241,6 +241,7 @@ impl Room {
             Command::Return => self.return_to_lecture()?,
             Command::Step { step } => self.inject(&step)?,
             Command::Ask => self.ask()?,
+            Command::Pass => self.pass()?,
             Command::Again => self.saved.polls.vote_again()?,
             Command::Skip { node } => {
                 self.teams()?.skip(&node)?;

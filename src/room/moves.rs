@@ -108,6 +108,11 @@ impl Room {
         }
     }
 
+    pub(super) fn pass(&mut self) -> Result<(), String> {
+        self.saved.polls.dismiss();
+        self.play()
+    }
+
     pub(super) fn next(&mut self) -> Result<(), String> {
         let Some(poll) = &mut self.saved.polls.current else { return self.play() };
         let goes_on = match poll.phase {
@@ -166,7 +171,7 @@ impl Room {
     }
 
     pub(super) fn back(&mut self) -> Result<(), String> {
-        if self.saved.polls.take_back() {
+        if self.saved.polls.take_back()? {
             return Ok(());
         }
         if self.show_mut().is_some_and(Show::take_back) {

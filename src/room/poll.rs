@@ -11,12 +11,13 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::picture::without_nulls;
-use super::results::{Results, cell};
+use super::results::{Results, cell, quoted};
 pub(super) use super::wire::PollPhase as Phase;
 use super::wire::{self, Vote};
 
 /// The counts of all polls are a part of the file that each command saves, so their number needs a bound.
 const MAX_POLLS: usize = 500;
+const SECOND_VOTE_STAYS: &str = "the first vote cannot be opened again: go forward, or press N to leave this question";
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Poll {
@@ -139,7 +140,7 @@ impl Poll {
         let start = format!("{},{},{}", self.id, cell(&self.part), cell(&question.text));
         let end = format!("{answered},{},{}", self.vote_number(), right.unwrap_or(0));
         let row = |(Choice { id, label, is_right }, count): (&Choice, usize)| {
-            let choice = label.as_ref().map_or(id.clone(), |label| cell(&format!("{id}) {label}")));
+            let choice = label.as_ref().map_or(id.clone(), |label| quoted(&format!("{id}) {label}")));
             format!("{start},{choice},{is_right},{count},{end}\r\n")
         };
         let is_right = question.choices.iter().all(|choice| !choice.is_right);
@@ -200,14 +201,17 @@ impl Polls {
         self.results.rows.extend(self.current.take().map(|poll| poll.rows()));
     }
 
-    /// Opens a closed poll again, and dismisses any other. Returns whether there was one.
-    pub(super) fn take_back(&mut self) -> bool {
-        match &mut self.current {
-            None => return false,
-            Some(poll) if poll.phase == Phase::Closed => poll.phase = Phase::Open,
-            Some(_) => self.dismiss(),
+    /// Takes a poll back by one phase, and dismisses one that has none to go back to. Returns whether there was a poll.
+    pub(super) fn take_back(&mut self) -> Result<bool, String> {
+        let Some(poll) = &mut self.current else { return Ok(false) };
+        match poll.phase {
+            Phase::Revealed if poll.is_now() => poll.phase = Phase::Closed,
+            Phase::Closed => poll.phase = Phase::Open,
+            // One stray press would cost the comparison.
+            Phase::Open if poll.first.is_some() => return Err(SECOND_VOTE_STAYS.to_string()),
+            _ => self.dismiss(),
         }
-        true
+        Ok(true)
     }
 
     pub(super) fn answer(&mut self, token: &str, id: u64, choices: Option<Vec<String>>) -> Result<(), String> {

@@ -29,7 +29,12 @@ pub(super) fn cell(text: &str) -> String {
     let may_be_in_number = |word: &str| word.len() <= 2 || MONTHS.split(' ').any(|month| word.starts_with(month));
     let is_number = text.contains(char::is_numeric) && lower.split(|c: char| !c.is_alphabetic()).all(may_be_in_number);
     let guard = if is_number || text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-    format!("\"{guard}{}\"", text.replace('"', "\"\"").replace(char::is_control, " "))
+    quoted(&format!("{guard}{text}"))
+}
+
+/// A field for a text that no spreadsheet would change.
+pub(super) fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('"', "\"\"").replace(char::is_control, " "))
 }
 
 #[cfg(test)]

@@ -169,7 +169,6 @@ test('the audience votes twice on a question of the lecturer, and a reload keeps
   const count = async (hands) => {
     for (const [letter, number] of Object.entries(hands))
       await presenter.getByLabel(letter, { exact: true }).fill(number);
-    await presenter.keyboard.press('Enter');
   };
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lecture-part')).toHaveText('Part 1 of 1: Leader election');
@@ -177,10 +176,12 @@ test('the audience votes twice on a question of the lecturer, and a reload keeps
   await expect(sentence(page)).toHaveText(/How many <b>votes<\/b>\?\s*A Two\s*B Three\s*$/);
   await expect(page.locator('.lecture-part')).toHaveText('');
   await count({ A: '120', B: '80' });
-  await expect(sentence(page).locator('.poll-vote b')).toHaveText(['120', '80']);
-  await presenter.keyboard.press('v');
+  await expect(presenter.locator('.presenter .poll-vote b')).toHaveText(['120', '✓ 80']);
+  await expect(sentence(page).locator('.poll-vote')).toHaveCount(0);
+  await presenter.getByRole('button', { name: 'Discuss, and vote again' }).click();
   await expect(sentence(page)).toHaveText(/A Two\s*B Three\s*Discuss it with your neighbors/);
   await count({ A: '30', B: '170' });
+  await presenter.keyboard.press('Enter');
   await expect(sentence(page).locator('.poll-vote b')).toHaveText(['120', '30', '80', '170']);
   await expectAccessible(presenter, { include: '.presenter' });
 
@@ -194,12 +195,13 @@ test('the audience votes twice on a question of the lecturer, and a reload keeps
   await expect(sentence(projector).locator('.poll-vote b')).toHaveText(['120', '30', '80', '✓ 170']);
   await presenter.reload();
   await expect(presenter.locator('.presenter-clock button')).toHaveText(/^1[01]:/);
-  await projector.keyboard.press('PageDown');
+  await stepScene(projector, 'PageUp');
+  await expect(sentence(projector).locator('.poll-vote b')).toHaveText(['120', '30', '80', '170']);
+  await stepScene(projector);
+  await stepScene(projector);
   await expect(sentence(projector)).toContainText('Who may vote?');
-  await projector.keyboard.press('PageUp');
-  await expect(sentence(projector)).toContainText('Five servers');
   await projector.keyboard.press('n');
-  await expect(sentence(projector)).toContainText('n1');
+  await expect(sentence(projector)).toContainText('n1 is the first');
   await projector.keyboard.press('g');
   await projector.getByRole('menuitem', { name: 'Title page' }).click();
   await expect(card(projector)).toBeVisible();
@@ -233,11 +235,18 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await dialog.getByRole('checkbox').first().uncheck();
   await dialog.getByLabel('Which question').selectOption({ index: 1 });
   await dialog.getByRole('button', { name: 'Add the question' }).click();
+  await expect(dialog.getByRole('textbox', { name: 'Question 1' })).toBeFocused();
   const question = await dialog.getByRole('textbox', { name: 'Question 1' }).inputValue();
   await dialog.getByLabel('Choice A', { exact: true }).fill('My own choice');
   await page.keyboard.press('Tab');
   await dialog.getByLabel('When to ask').selectOption('2');
   await expectAccessible(page, { include: 'dialog[open]' });
+  await dialog
+    .getByRole('button', { name: /^Start over/ })
+    .first()
+    .click();
+  await dialog.getByRole('button', { name: 'Back to my own lecture' }).click();
+  await expect(remove).toHaveCount(1);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']).catch(() => {});
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
   await expect(dialog.getByRole('status')).toHaveText('Copied.');

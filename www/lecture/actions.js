@@ -1,5 +1,6 @@
 // What a presenter can do, with a room or without: one list for the keys, the menu and the buttons.
 
+import { isUnanswered } from './poll.js';
 import { lectureTexts } from './texts/lecture.js';
 
 /** @import { Language } from '../texts/languages.js' */
@@ -18,7 +19,7 @@ import { lectureTexts } from './texts/lecture.js';
  * @property {import('./poll.js').Poll} [poll]
  */
 
-/** What both a master and a lecture without one understand. @typedef {{ do: 'next' | 'back' | 'ask' | 'again' | 'return' } | { do: 'open', part: number }} TalkCommand */
+/** What both a master and a lecture without one understand. @typedef {{ do: 'ask' | 'again' | 'pass' | 'return' } | { do: 'open', part: number }} TalkCommand */
 
 /**
  * @template [Command=TalkCommand]
@@ -38,7 +39,7 @@ export function stepActions({ hasQuestion, poll, parts, place, isChanged }, tag)
   const isAway = isChanged || (place === 'class' && hasParts);
   return [
     asks && { label: audience.ask, key: 'Shift A', command: { do: 'ask' } },
-    asks && { label: audience.pass, key: 'N', command: { do: 'next' } },
+    (asks || isUnanswered(poll)) && { label: audience.pass, key: 'N', command: { do: 'pass' } },
     poll?.vote === 1 && poll.phase !== 'revealed' && { label: audience.again, key: 'V', command: { do: 'again' } },
     isAway && { label: backToLecture, key: 'Esc', command: { do: 'return' } },
     hasParts && { label: goTo, key: 'G', local: 'parts' },

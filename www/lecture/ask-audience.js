@@ -4,7 +4,8 @@ import { pollAnswer, pollOf } from './poll.js';
 
 /** @import { PollQuestion as Question } from '../model/types.js' */
 /** @import { StoryPlayer } from '../story/player.js' */
-/** @import { Poll } from './poll.js' */
+
+/** `hands` has what the presenter has counted in each vote. @typedef {import('./poll.js').Poll & { hands?: (number[] | undefined)[] }} Poll */
 
 /** The poll on a stage. @param {StoryPlayer} stage */
 export const pollOn = (stage) => /** @type {{ poll?: Poll } | undefined} */ (stage.answer)?.poll;
@@ -38,10 +39,21 @@ export function voteAgain(stage) {
   if (poll) show(stage, { ...poll, phase: 'open', vote: 2 });
 }
 
-/** Shows the hands that the presenter has counted. A second count corrects the first. @param {StoryPlayer} stage @param {number[]} counts */
-export function showCounts(stage, counts) {
+/** Notes the hands of this vote. @param {StoryPlayer} stage @param {number[]} counts @param {boolean} isShown whether the class sees them at once */
+export function countHands(stage, counts, isShown) {
   const poll = pollOn(stage);
   if (!poll) return;
-  const earlier = poll.phase === 'closed' ? poll.votes.slice(0, -1) : poll.votes;
-  show(stage, { ...poll, phase: 'closed', votes: [...earlier, { counts }] });
+  const hands = [...(poll.hands ?? [])];
+  hands[poll.vote - 1] = counts;
+  const votes = hands.flatMap((each) => (each ? { counts: each } : []));
+  show(stage, { ...poll, phase: isShown ? 'closed' : poll.phase, hands, votes });
+}
+
+/** Takes a poll back by one stage, and keeps its counts. @param {StoryPlayer} stage @returns {boolean} whether there was an earlier one */
+export function takeBack(stage) {
+  const poll = pollOn(stage);
+  if (!poll || poll.graded?.is_now === false || (poll.phase === 'open' && poll.vote === 1)) return false;
+  const phase = poll.graded && poll.votes.length > 0 ? 'closed' : 'open';
+  show(stage, { ...poll, phase, vote: poll.phase === 'open' ? 1 : poll.vote, graded: undefined });
+  return true;
 }

@@ -53,6 +53,8 @@ class LectureEditor {
   #result = '';
   /** Whether a newer version has stored the lecture of the last time. Then this one is not stored. */
   #isLocked = false;
+  /** The lecture that a shipped one has replaced, until the next change. @type {LectureFile | undefined} */
+  #replaced;
 
   /** @param {App} app @param {HTMLElement} body @param {string} example @param {{ stories: ListedScenario[], lessons: import('./question-editor.js').Lesson[] }} offers */
   constructor(app, body, example, { stories, lessons }) {
@@ -98,6 +100,7 @@ class LectureEditor {
   #change(change) {
     change();
     this.#result = '';
+    this.#replaced = undefined;
     this.#store(this.#text);
     this.draw();
   }
@@ -204,6 +207,7 @@ class LectureEditor {
                 ${words.startFrom(title)}
               </button>`,
           )}
+          ${this.#replaced ? html`<button type="button" @click=${() => this.#app.load(() => this.#undoStart())}>${words.undo}</button>` : nothing}
           <span role="status">${this.#result}</span>
         </div>`,
       this.#body,
@@ -214,7 +218,15 @@ class LectureEditor {
   async #startFrom(name) {
     const text = await fetchLecture(name);
     this.#store(name === FIRST_LECTURE ? undefined : text);
+    this.#replaced ??= this.#lecture;
     this.#lecture = this.#app.session.wasm.read_lecture(text);
+    await this.#loadParts();
+  }
+
+  async #undoStart() {
+    this.#lecture = this.#replaced ?? this.#lecture;
+    this.#replaced = undefined;
+    this.#store(this.#text);
     await this.#loadParts();
   }
 

@@ -4,7 +4,7 @@
 // common list; see shared-steps.js. Each window has its own simulation and computes the same states.
 
 import { randomId } from '../ui/random-id.js';
-import { askAudience, pollOn, showCounts, voteAgain } from './ask-audience.js';
+import { askAudience, countHands, pollOn, takeBack, voteAgain } from './ask-audience.js';
 import { isUnanswered } from './poll.js';
 import { SharedSteps } from './shared-steps.js';
 
@@ -34,10 +34,10 @@ import { SharedSteps } from './shared-steps.js';
 
 /**
  * `end` shows the end of the current scene at once. `answer` shows an answer in place of the sentence, or none. `ask` asks the
- * audience, and then shows the answer. In between, `count` shows the result of a vote, and `again` starts the second one.
+ * audience, and then shows the answer. In between, `count` notes the result of a vote, and `again` starts the second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
- *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' | 'again' } | { do: 'count', counts: number[] }} LectureStep
+ *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' | 'again' } | { do: 'count', counts: number[], isShown: boolean }} LectureStep
  */
 
 /** A number above that of any scene. */
@@ -160,18 +160,18 @@ export class Lecture {
 
   /** @param {import('./actions.js').TalkCommand} command */
   async command(command) {
-    if (!this.#place || this.#isApplying) return;
+    await this.#steps.whenApplied();
+    if (!this.#place) return;
     if (command.do === 'open') await this.#open({ lecture: this.#place.lecture, part: command.part, scene: 1 });
-    else if (command.do === 'next') await this.#goOn();
-    else if (command.do === 'back') await this.back();
+    else if (command.do === 'pass') await this.#goOn();
     else if (command.do === 'return') this.close();
     else if (command.do === 'again') await this.#step({ do: 'again' });
     else if (this.question) await this.#step({ do: 'ask' });
   }
 
-  /** Shows how many hands were raised for each choice. @param {number[]} counts */
-  showCounts(counts) {
-    return this.#step({ do: 'count', counts });
+  /** @param {number[]} counts how many hands were raised for each choice @param {boolean} isShown at once */
+  countHands(counts, isShown) {
+    return this.#step({ do: 'count', counts, isShown });
   }
 
   get #hash() {
@@ -284,7 +284,7 @@ export class Lecture {
       else if (step.do === 'answer') this.#replaceAnswer(step.answer);
       else if (step.do === 'ask' && question) await this.#ask(question);
       else if (step.do === 'again') voteAgain(this.#stage);
-      else if (step.do === 'count') showCounts(this.#stage, step.counts);
+      else if (step.do === 'count') countHands(this.#stage, step.counts, step.isShown);
       if (isReplay || step.do === 'end') this.#stage.finishMotion();
       if (step.do === 'open' || this.#scenes.current !== scene) this.#answered = 0;
       this.#questions = this.isPage ? [] : await this.#findQuestions();
@@ -304,7 +304,7 @@ export class Lecture {
   /** A question whose answer is taken back can be asked again. @param {StageAnswer} [answer] */
   #replaceAnswer(answer) {
     if (pollOn(this.#stage)?.graded) this.#answered = Math.max(0, this.#answered - 1);
-    this.#stage.showAnswer(answer);
+    if (answer || !takeBack(this.#stage)) this.#stage.showAnswer(answer);
   }
 
   /** Those of the lecturer come first, because the answer to the story's question may be the next scene. */

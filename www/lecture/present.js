@@ -103,7 +103,7 @@ class LectureWindow {
         windowActions({ maySteer: true, isPresenter: this.#isPresenter }, tag),
       ]),
       forward: isAsked ? audience.reveal : asksNext ? audience.ask : talk.place === 'title' ? start : texts.next,
-      tools: isAsked ? handsForm(poll, (counts) => this.lecture.showCounts(counts), this.#language) : undefined,
+      tools: isAsked ? handsForm(poll, (...hands) => this.lecture.countHands(...hands), this.#language) : undefined,
     };
   }
 
@@ -114,7 +114,8 @@ class LectureWindow {
     this.#page.toggleAttribute('data-card', isPage);
     const isTitle = talk?.place === 'title';
     const { translate } = this.#language;
-    this.#partTitle.textContent = talk && !isUnanswered(talk.poll) ? partText(talk, this.#language) : '';
+    // A title can give an answer away, and beside one it has no room.
+    this.#partTitle.textContent = talk && !this.#stage.answer ? partText(talk, this.#language) : '';
     this.#partTitle.hidden = !this.#partTitle.textContent;
     render(
       !isPage || !lecture

@@ -1,6 +1,7 @@
 // The presenter's window, with a room or without: what comes next, the notes, the question with its answer, and all actions.
 
 import { html, nothing } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { button } from '../story/controls.js';
 import { choiceLabel } from '../story/quiz.js';
 import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
@@ -77,20 +78,33 @@ export const actionButton = (action, run) =>
     ${action.label}${action.key ? html` <kbd aria-hidden="true">${action.key}</kbd>` : nothing}
   </button>`;
 
-/** Where no phones count the answers, the presenter can. @param {import('./poll.js').Poll} poll @param {(counts: number[]) => unknown} show @param {Language} language */
-export function handsForm({ choices }, show, { tag, texts }) {
+/**
+ * Where no phones count the answers, the presenter can. Each digit is noted at once, since the next key may come from a remote control.
+ *
+ * @param {import('./poll.js').Poll} poll
+ * @param {(counts: number[], isShown: boolean) => unknown} note
+ * @param {Language} language
+ */
+export function handsForm({ text, vote, choices }, note, { tag, texts }) {
   const words = lectureTexts(tag).audience;
-  const submit = (/** @type {SubmitEvent} */ event) => {
+  const read = (/** @type {Event} */ event) => {
+    const typed = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).getAll('hands');
+    note(
+      typed.map((count) => Math.max(0, Math.round(Number(count)))),
+      event.type === 'submit',
+    );
+  };
+  const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
-    show(new FormData(form).getAll('hands').map(Number));
-    form.reset();
+    read(event);
     // The next key is a shortcut again.
     /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
   };
   const field = (/** @type {string} */ id) =>
     html`<label>${choiceLabel(id, texts.quiz)} <input name="hands" type="number" min="0" max="9999" /></label>`;
-  return html`<form class="presenter-step" aria-label=${words.hands} @submit=${submit}>
+  const form = html`<form class="presenter-step" aria-label=${words.hands} @input=${read} @submit=${submit}>
     ${choices.map(field)} <button>${words.hands}</button>
   </form>`;
+  // Each vote begins with empty fields.
+  return keyed(`${vote} ${text}`, form);
 }

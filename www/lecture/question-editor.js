@@ -41,7 +41,16 @@ export const copyQuestion = ({ text, choices }) => ({
 const onChange = (write, change) => (/** @type {Event} */ event) =>
   change(() => write(/** @type {HTMLInputElement} */ (event.currentTarget).value.trim()));
 
-/** @param {string} label @param {() => unknown} remove @param {boolean} [isPossible] */
+/** Makes a change that adds or removes controls, and gives the focus to the last field that matches. @param {Change} change @param {() => unknown} edit @param {string} around the fields @param {string} field */
+const andFocus = (change, edit, around, field) => (/** @type {Event} */ event) => {
+  const group = /** @type {Element} */ (event.currentTarget).closest(around);
+  change(edit);
+  const found = /** @type {HTMLElement | undefined} */ ([...(group?.querySelectorAll(field) ?? [])].pop());
+  found?.focus();
+  if (found instanceof HTMLInputElement) found.select();
+};
+
+/** @param {string} label @param {(event: Event) => unknown} remove @param {boolean} [isPossible] */
 const removeButton = (label, remove, isPossible = true) =>
   html`<button
     type="button"
@@ -70,6 +79,7 @@ function choiceTemplate(choices, at, change) {
       ${letter}
     </label>
     <input
+      class="choice"
       aria-label=${words.choice(letter)}
       .value=${live(choice.label)}
       @change=${onChange((value) => (choice.label = value || choice.label), change)}
@@ -80,7 +90,11 @@ function choiceTemplate(choices, at, change) {
       .value=${live(choice.reason)}
       @change=${onChange((value) => (choice.reason = value), change)}
     />
-    ${removeButton(words.removeChoice(letter), () => change(() => choices.splice(at, 1)), choices.length > 2 && !isOnlyRight)}
+    ${removeButton(
+      words.removeChoice(letter),
+      andFocus(change, () => choices.splice(at, 1), 'fieldset', '.choice'),
+      choices.length > 2 && !isOnlyRight,
+    )}
   </li>`;
 }
 
@@ -94,17 +108,25 @@ function questionTemplate(questions, at, scenes, change) {
     <legend>${words.question(at + 1)}</legend>
     <div class="row">
       <input
+        class="question"
         aria-label=${words.question(at + 1)}
         .value=${live(question.text)}
         @change=${onChange((value) => (question.text = value || question.text), change)}
       />
-      ${removeButton(words.removeQuestion, () => change(() => questions.splice(at, 1)))}
+      ${removeButton(
+        words.removeQuestion,
+        andFocus(change, () => questions.splice(at, 1), 'details', 'select'),
+      )}
     </div>
     <ul>
       ${choices.map((_, index) => choiceTemplate(choices, index, change))}
     </ul>
     <div class="row">
-      <button type="button" ?disabled=${choices.length >= MAX_CHOICES} @click=${() => change(addChoice)}>
+      <button
+        type="button"
+        ?disabled=${choices.length >= MAX_CHOICES}
+        @click=${andFocus(change, addChoice, 'fieldset', '.choice')}
+      >
         ${words.addChoice}
       </button>
       <select aria-label=${words.when} @change=${onChange((value) => (question.scene = value), change)}>
@@ -121,7 +143,7 @@ export function questionsTemplate(part, scenes, lessons, change) {
   const add = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const chosen = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('question');
-    change(() => questions.push(copyQuestion(offered[Number(chosen)])));
+    andFocus(change, () => questions.push(copyQuestion(offered[Number(chosen)])), 'details', '.question')(event);
   };
   const group = (/** @type {Lesson} */ { title, questions: own }) =>
     own.length === 0

@@ -34,7 +34,7 @@ export class SharedSteps {
   #steps = [];
   /** The number of the first step in the list, from 1. */
   #first = 1;
-  /** Resolves when all steps so far have been applied. @type {Promise<unknown>} */
+  /** @type {Promise<unknown>} */
   #work = Promise.resolve();
   /** @type {((hasAnswer: boolean) => void) | undefined} */
   #onAnswer;
@@ -80,6 +80,11 @@ export class SharedSteps {
       await this.#follower.apply(step, { isReplay });
       this.#announce(step);
     });
+  }
+
+  /** Resolves when all steps so far have been applied. */
+  whenApplied() {
+    return this.#work;
   }
 
   /** Tells other windows about a step that this one has applied already. @param {Step} step */

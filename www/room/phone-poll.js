@@ -45,7 +45,8 @@ export class PhonePoll {
     const unknown = choices.map((id) => ({ id, is_right: false, reason: '' }));
     const quiz = new Quiz(graded ?? { kind, text, choices: unknown });
     for (const id of this.chosen ?? []) quiz.toggle(id);
-    if (graded) quiz.check();
+    if (!graded) return quiz;
+    quiz.check();
     quiz.toggle(this.#explained);
     return quiz;
   }

@@ -156,7 +156,7 @@ function update() {
   const canWrite = isActive && room.writes && !room.poll && !master?.you?.team?.question;
   const other = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
   figure.hidden = covering !== undefined || !master?.scene || Boolean(room?.poll?.coversFigure);
-  figure.classList.toggle('asks', room?.poll !== undefined && room.poll.phase !== 'revealed');
+  figure.classList.toggle('asks', room?.poll !== undefined && (!room.poll.graded || 'labels' in room.poll));
   stage.show(master?.scene, room, { look: write?.look(language) });
   stage.setTicks(poll?.ticks);
   document.title = code ? `${texts.room(code)} · Raft Playground` : 'Raft Playground';

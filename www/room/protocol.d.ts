@@ -65,6 +65,7 @@ export type Command =
   | { do: 'step'; step: string }
   | { do: 'ask' }
   | { do: 'again' }
+  | { do: 'pass' }
   | { do: 'skip'; node: string }
   | { do: 'set'; plays?: boolean; writes?: boolean; teams?: boolean; admits?: boolean; 
 /** Switching it off takes the writes with free text out of the queue. */

@@ -262,8 +262,8 @@ fn only_the_presenter_steers() {
     room.join("a").expect("the room admits");
     let version = room.version();
     for name in [
-        "next", "back", "open", "class", "return", "step", "ask", "again", "skip", "set", "results", "messages",
-        "stop", "runs",
+        "next", "back", "open", "class", "return", "step", "ask", "again", "pass", "skip", "set", "results",
+        "messages", "stop", "runs",
     ] {
         let command = json!({ "do": name, "part": 0, "step": "crash n1", "node": "n1", "client": "c1", "request": 1 });
         for sender in [Sender::Participant("a"), Sender::Screen] {

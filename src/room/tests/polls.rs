@@ -98,8 +98,26 @@ fn the_class_votes_twice_and_then_sees_both_results() {
     assert_eq!((&room.public()["poll"]["votes"], &scene(&room)["sentence"]), (&votes, &json!("One.")));
     let csv = press(&mut room, "results");
     let rows: Vec<&str> = csv.as_str().expect("a text").lines().collect();
-    assert_eq!(rows[1], r#"1,"'3.10","Größe?","'A) 1/2",false,1,3,1,1"#);
+    assert_eq!(rows[1], r#"1,"'3.10","Größe?","A) 1/2",false,1,3,1,1"#);
     assert_eq!((rows[5], rows.len()), (r#"2,"'3.10","Größe?","B) Three",true,2,2,2,2"#, 7));
+}
+
+#[test]
+fn back_loses_no_vote_and_pass_shows_no_answer() {
+    let mut room = room();
+    press(&mut room, "ask");
+    vote(&mut room, &["A"]);
+    press(&mut room, "again");
+    vote(&mut room, &["B"]);
+    let phases = ["next", "next", "back", "back"].map(|command| {
+        press(&mut room, command);
+        room.public()["poll"]["phase"].clone()
+    });
+    assert_eq!(phases, ["closed", "revealed", "closed", "open"]);
+    assert!(send(&mut room, Sender::Presenter, json!({ "do": "back" })).is_err_and(|why| why.contains("press N")));
+    assert_eq!([0, 1].map(|vote| room.notes()["votes"][vote]["counts"].clone()), [json!([1, 0, 0]), json!([0, 1, 0])]);
+    press(&mut room, "pass");
+    assert_eq!((room.public().get("poll"), &scene(&room)["sentence"]), (None, &json!("Two.")));
 }
 
 #[test]

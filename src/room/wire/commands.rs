@@ -50,7 +50,7 @@ pub(crate) enum Command {
     /// The one key of a remote control: closes an open poll, reveals a closed one, resolves a round, or plays the next
     /// scene.
     Next,
-    /// Also opens a closed poll again, with its answers.
+    /// Also hides the solution of a poll, and opens a closed one again with its answers.
     Back,
     /// Part -1 is the title page, and the one after the last is the end.
     Open { part: isize },
@@ -64,6 +64,8 @@ pub(crate) enum Command {
     Ask,
     /// Ends the first vote on a question, and opens the second.
     Again,
+    /// Goes on without the questions of this scene, even if one is open.
+    Pass,
     /// Lets a round end without the team of this node.
     Skip { node: String },
     /// Changes these switches of the room.

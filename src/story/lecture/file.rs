@@ -167,7 +167,7 @@ fn advice(typed: &str, names: &[&str]) -> String {
     let key = typed.to_ascii_lowercase();
     let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
     if belongs_to(&PART_KEYS) && names.contains(&"right") {
-        "move it above [[part.question]].".to_string()
+        if key == "question" { "its words belong in `text`." } else { "move it above [[part.question]]." }.to_string()
     } else if belongs_to(&LECTURE_KEYS[..4]) {
         "move it above the first [[part]].".to_string()
     } else if belongs_to(&["say", "note"]) {

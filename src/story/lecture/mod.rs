@@ -15,10 +15,10 @@
 //!
 //! [[part.question]]
 //! scene = 3                 # after this scene, or else at the end of the part
-//! text = "How many votes does n2 need?"
-//! choices = ["Two", "Three", "All five"]
+//! text = "Can n3 win this term, too?"
+//! choices = ["Yes", "No"]
 //! right = "B"
-//! why = "Three of five are a majority."
+//! why = "Each server votes once in a term."
 //! ```
 //!
 //! A lecture is read in two stages, because the page must fetch the stories that it names in between.

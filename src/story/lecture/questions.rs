@@ -77,9 +77,7 @@ fn read_question(
     };
     let text = read_text(source, text, "`text`")?;
     let (labels, reasons) = (texts(choices, "each choice")?, texts(why, "each reason")?);
-    // Only letters, as on the projector: among the choices 2, 3 and 4, `right = 3` could mean two of them.
-    let right = texts(right, "`right`")?.join(",").to_ascii_uppercase();
-    let right: Vec<&str> = right.split(',').map(str::trim).collect();
+    let right: Vec<String> = texts(right, "`right`")?.iter().flat_map(|typed| letters_of(typed, &labels)).collect();
     let is_blank = |text: &String| text.trim().is_empty();
     if is_blank(&text) {
         return wrong("it needs a `text`, such as text = \"Who leads?\".");
@@ -87,7 +85,7 @@ fn read_question(
         return wrong("it needs 2 to 8 `choices` that are not empty, such as choices = [\"Yes\", \"No\"].");
     }
     let letters = &LETTERS[..labels.len()];
-    if !right.iter().all(|letter| letters.contains(letter)) {
+    if right.is_empty() || !right.iter().all(|letter| letters.contains(&letter.as_str())) {
         let last = letters[letters.len() - 1];
         return wrong(&format!(
             "`right` needs the letter of each right choice, from A to {last}, as in right = \"B\"."
@@ -98,13 +96,21 @@ fn read_question(
     let choice = |(at, label)| LectureChoice {
         id: String::from(LETTERS[at]),
         label,
-        is_right: right.contains(&LETTERS[at]),
+        is_right: right.iter().any(|letter| letter == LETTERS[at]),
         reason: reasons.get(at).or(reasons.first()).cloned().unwrap_or_default(),
     };
     let choices: Vec<_> = labels.into_iter().enumerate().map(choice).collect();
     let kind = if choices.iter().filter(|choice| choice.is_right).count() == 1 { "one" } else { "several" };
     let scene = read_scene(&scene.map_or(Some(String::new()), scalar).unwrap_or("?".into()));
     Ok(LectureQuestion { text, kind: kind.to_string(), choices, scene, after: 0 })
+}
+
+/// `A, C`, or the words of a choice. A number stays as it is: among the choices 2, 3 and 4, `3` could mean two of them.
+fn letters_of(typed: &str, labels: &[String]) -> Vec<String> {
+    let letters: Vec<String> = typed.split(',').map(|letter| letter.trim().to_ascii_uppercase()).collect();
+    let is_words = typed.contains(char::is_alphabetic) && letters.iter().any(|letter| letter.len() > 1);
+    let named = labels.iter().zip(LETTERS).find(|(label, _)| is_words && label.eq_ignore_ascii_case(typed));
+    named.map_or(letters, |(_, letter)| vec![letter.to_string()])
 }
 
 #[cfg(test)]
@@ -121,7 +127,7 @@ mod tests {
 
     #[test]
     fn a_question_has_lettered_choices_and_one_reason_or_one_for_each() {
-        let several = QUESTION.replace("'b'", "'A, c'") + "why = ['One.', 'Two.', 'Three.']";
+        let several = QUESTION.replace("'b'", "['A, a', 'all']") + "why = ['One.', 'Two.', 'Three.']";
         let lecture = parse(&[format!("{QUESTION}why = 'So.'"), several]);
         let told = lecture.parts[0].questions.iter().map(|question| {
             let choices =

@@ -51,5 +51,6 @@ export const texts = {
   save: 'Save as a file',
   copyLink: 'Copy a link',
   locked: 'A newer version of this page stored your last lecture, so it stays as it is: save this one as a file.',
+  undo: 'Back to my own lecture',
   startFrom: (/** @type {string} */ title) => `Start over from “${title}”`,
 };
