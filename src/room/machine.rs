@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::definitions::Program;
-use super::other_runs::{CLASS_NAME, clients_of_parts, part_name};
+use super::left_runs::{CLASS_NAME, clients_of_parts, part_name};
 use super::picture::Picture;
 use super::poll::Polls;
 use super::show::{CLASS_TITLE, SavedShow, Show};

@@ -42,13 +42,14 @@
 //! | `show.rs`, `picture.rs` | one run in scenes; the views of the scene on screen |
 //! | `poll.rs`, `results.rs`, `writes.rs` | polls; their counts as a file; the queue of the participants' writes |
 //! | `teams.rs`, `teams/`, `decisions.rs` | seats and rounds; which decisions a round asks; what a node knows and has to decide |
-//! | `requests.rs`, `other_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
+//! | `requests.rs`, `other_runs.rs`, `left_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
 //! | `master/` | the command `master`, which serves rooms |
 //! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a master, and their connection |
 
 mod decisions;
 mod definitions;
+mod left_runs;
 mod machine;
 mod moves;
 mod other_runs;

@@ -1,39 +1,12 @@
 //! The runs of a room that are not on screen, whose clients and requests `steer` still shows: the parts that were left,
 //! the part that waits for the cluster of the class, and that cluster while the lecture goes on.
-//!
-//! A part that was left is stored only as its saved run. The summaries of its clients stay in memory, and its messages
-//! come from a replay.
 
-use std::collections::BTreeMap;
-
+use super::left_runs::{CLASS_NAME, part_name, replay};
 use super::machine::Room;
 use super::requests;
 use super::show::CLASS_TITLE;
-use super::wire::{ClientSummary, RequestMessage, RunSummary};
+use super::wire::{RequestMessage, RunSummary};
 use crate::playground::Playground;
-use crate::scenario::{Run, Scenario};
-
-/// The name of the run of the cluster of the class.
-pub(super) const CLASS_NAME: &str = "class";
-
-/// The name of the run of the part with this index.
-pub(super) fn part_name(part: usize) -> String {
-    format!("part-{}", part + 1)
-}
-
-fn replay(text: &str) -> Result<Playground, String> {
-    let failed = |why: String| format!("the stored run of this part does not replay: {why}");
-    let scenario = Scenario::parse(text).map_err(|why| failed(why.to_string()))?;
-    let mut run = Run::new(&scenario).map_err(|why| failed(why.0))?;
-    run.record();
-    run.open().map_err(|why| failed(why.to_string()))?;
-    Ok(run.into_cluster())
-}
-
-/// The clients of the parts that were left. A part that no longer replays has none, which must not cost the room.
-pub(super) fn clients_of_parts(left: &BTreeMap<usize, String>) -> BTreeMap<usize, Vec<ClientSummary>> {
-    left.iter().filter_map(|(part, text)| Some((*part, requests::clients(&replay(text).ok()?)))).collect()
-}
 
 impl Room {
     /// Only those with a request, and only their clients that have sent one, since every overview carries them.

@@ -108,8 +108,10 @@ test(
         );
     };
     const before = await readPlaces();
-    await runFor(page, 2000);
+    await runFor(page, 4000);
     expect(await readView(page, 'last_slot')).toBeGreaterThan(12);
+    // The count of events stands beside the buttons, and gets a fourth digit.
+    expect(await readView(page, 'steps')).toBeGreaterThan(1200);
     for (const keys of [['Space'], ['Shift+ArrowLeft', 'r', 'v']]) {
       await press(page, ...keys);
       expect(await readPlaces()).toEqual(before);

@@ -18,7 +18,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, locale: 'en-US' };
 
 const test = base.extend({
   /** A master, with the address `site`. Each `connect` gives a device its own way there. */
-  hall: async ({ pageErrors }, use) => {
+  hall: async ({ context, pageErrors }, use) => {
     // Browsers report each connection that fails.
     pageErrors.allow(/ws:\/\/class\.test/);
     const networks = [];
@@ -33,6 +33,8 @@ const test = base.extend({
     try {
       await use({ master: await master.start(), site, connect, run });
     } finally {
+      // A page that still loads a file would report the end of its network.
+      await forAll(context.pages(), (page) => page.close());
       for (const network of networks) network.close();
       await master.remove();
     }

@@ -99,7 +99,7 @@ test('the zip works on a local server, and says so when it is opened from a fold
 });
 
 test('the page of a room says that it needs a master, and is not stored for later', async ({ page, pageErrors }) => {
-  pageErrors.allow(/WebSocket/);
+  pageErrors.allow(/WebSocket|api\/ping/);
   await page.goto(`${url}room/`);
   await page.getByLabel('Enter the code').fill(' kq 7m');
   await page.keyboard.press('Enter');

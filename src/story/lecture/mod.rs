@@ -34,6 +34,7 @@ mod edit;
 mod file;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod for_page;
+mod keys;
 mod questions;
 mod values;
 

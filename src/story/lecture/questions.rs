@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::Remark;
-use super::file::{read_keys, read_scene, read_text};
+use super::keys::{read_keys, read_scene, read_text};
 use super::values::{Value, items, scalar};
 
 /// The IDs of the choices. A projector has no room for more.

@@ -1,0 +1,74 @@
+//! Reads the keys of one table of a lecture file, and says where a misplaced one belongs.
+
+use toml::de::DeValue;
+
+use super::Remark;
+use super::values::{Value, entries};
+use crate::types::{did_you_mean, excerpt};
+
+/// The title page shows the warnings, and has no room for more.
+const MAX_UNKNOWN_KEYS: usize = 5;
+pub(super) const LECTURE_KEYS: [&str; 5] = ["format", "title", "subtitle", "end", "part"];
+pub(super) const PART_KEYS: [&str; 7] = ["scenario", "text", "title", "skip", "say", "note", "question"];
+
+/// The values of the known keys of a table, in any letter case.
+pub(super) fn read_keys<'v, 'a, const N: usize>(
+    table: &'v Value<'a>,
+    names: [&str; N],
+    place: &str,
+    warnings: &mut Vec<Remark>,
+) -> [Option<&'v Value<'a>>; N] {
+    let mut known = names.map(|name| table.get_ref().get(name));
+    for (typed, value) in entries(table) {
+        match names.iter().position(|name| name.eq_ignore_ascii_case(&typed)) {
+            Some(at) if names[at] == typed || known[at].is_none() => known[at] = Some(value),
+            _ if warnings.len() < MAX_UNKNOWN_KEYS => {
+                let why = format!("`{}` in {place} is ignored: {}", excerpt(&typed), advice(&typed, &names));
+                warnings.push((value.span(), why));
+            }
+            _ => {}
+        }
+    }
+    known
+}
+
+/// What to do about a key that a table with these `names` does not have.
+fn advice(typed: &str, names: &[&str]) -> String {
+    let key = typed.to_ascii_lowercase();
+    let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
+    if belongs_to(&PART_KEYS) && names.contains(&"right") {
+        if key == "question" { "its words belong in `text`." } else { "move it above [[part.question]]." }.to_string()
+    } else if belongs_to(&LECTURE_KEYS[..4]) {
+        "move it above the first [[part]].".to_string()
+    } else if belongs_to(&["say", "note"]) {
+        format!("it belongs below a [[part]], as {key} = {{ 3 = \"…\" }} or as [part.{key}].")
+    } else if belongs_to(&["question"]) {
+        "write [[part.question]] below a [[part]].".to_string()
+    } else if belongs_to(&PART_KEYS) {
+        "move it below a [[part]].".to_string()
+    } else {
+        let end = Some(did_you_mean(typed, names)).filter(|end| !end.is_empty()).unwrap_or(".".into());
+        format!("expected {}{end}", names.join(", "))
+    }
+}
+
+/// A number or a date is the text that was typed: the course `6.5840` is not `6.584`.
+pub(super) fn read_text(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<String, Remark> {
+    let Some(value) = value else { return Ok(String::new()) };
+    match value.get_ref() {
+        DeValue::String(text) => Ok(text.to_string()),
+        DeValue::Array(_) | DeValue::Table(_) => {
+            Err((value.span(), format!("{name} must be a text in quotation marks.")))
+        }
+        _ => Ok(source[value.span()].to_string()),
+    }
+}
+
+/// ` 02A` as `2a`.
+pub(super) fn read_scene(typed: &str) -> String {
+    let mut scene = typed.trim();
+    while let [b'0', b'0'..=b'9', ..] = scene.as_bytes() {
+        scene = &scene[1..];
+    }
+    scene.to_lowercase()
+}
