@@ -200,9 +200,16 @@ test('the audience votes twice on a question of the lecturer, and a reload keeps
   await stepScene(projector);
   await stepScene(projector);
   await expect(sentence(projector)).toContainText('Who may vote?');
+  await stepScene(projector);
+  await expect(sentence(projector)).toContainText('Right answer: A, B');
+  await projector.keyboard.press('Escape');
+  await expect(sentence(projector)).toContainText('Five servers');
+  await projector.keyboard.press('Shift+A');
+  await expect(sentence(projector)).toContainText('Who may vote?');
   await projector.keyboard.press('n');
   await expect(sentence(projector)).toContainText('n1 is the first');
-  await projector.keyboard.press('g');
+  await projector.keyboard.press('?');
+  await projector.getByRole('menuitem', { name: /^Go to a part/ }).click();
   await projector.getByRole('menuitem', { name: 'Title page' }).click();
   await expect(card(projector)).toBeVisible();
 });

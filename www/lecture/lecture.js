@@ -37,7 +37,7 @@ import { SharedSteps } from './shared-steps.js';
  * audience, and then shows the answer. In between, `count` notes the result of a vote, and `again` starts the second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
- *   | { do: 'answer', answer?: StageAnswer } | { do: 'ask' | 'again' } | { do: 'count', counts: number[], isShown: boolean }} LectureStep
+ *   | { do: 'answer', answer?: StageAnswer, isBack?: boolean } | { do: 'ask' | 'again' } | { do: 'count', counts: number[], isShown: boolean }} LectureStep
  */
 
 /** A number above that of any scene. */
@@ -217,7 +217,7 @@ export class Lecture {
     const place = this.#place;
     if (!place || this.#isApplying) return;
     const { lecture, part } = place;
-    if (this.#stage.answer) return this.showAnswer();
+    if (this.#stage.answer) return this.#steps.perform({ do: 'answer', isBack: true });
     if (!this.isPage && this.#scenes.number > 1) await this.#step({ do: 'back' });
     else if (place.text !== undefined) await this.returnToLecture();
     else if (part >= 0) await this.#open({ lecture, part: part - 1, scene: LAST_SCENE });
@@ -281,7 +281,7 @@ export class Lecture {
       await this.#stage.whenReady();
       if (step.do === 'next') await this.#stage.nextScene();
       else if (step.do === 'back') await this.#stage.previousScene();
-      else if (step.do === 'answer') this.#replaceAnswer(step.answer);
+      else if (step.do === 'answer') this.#replaceAnswer(step);
       else if (step.do === 'ask' && question) await this.#ask(question);
       else if (step.do === 'again') voteAgain(this.#stage);
       else if (step.do === 'count') countHands(this.#stage, step.counts, step.isShown);
@@ -301,10 +301,10 @@ export class Lecture {
     if (pollOn(this.#stage)?.graded) this.#answered += 1;
   }
 
-  /** A question whose answer is taken back can be asked again. @param {StageAnswer} [answer] */
-  #replaceAnswer(answer) {
+  /** A question whose answer is taken back can be asked again. @param {{ answer?: StageAnswer, isBack?: boolean }} step with `isBack`, a poll goes back only by one stage */
+  #replaceAnswer({ answer, isBack }) {
     if (pollOn(this.#stage)?.graded) this.#answered = Math.max(0, this.#answered - 1);
-    if (answer || !takeBack(this.#stage)) this.#stage.showAnswer(answer);
+    if (!isBack || !takeBack(this.#stage)) this.#stage.showAnswer(answer);
   }
 
   /** Those of the lecturer come first, because the answer to the story's question may be the next scene. */

@@ -145,10 +145,11 @@ export class TalkWindow {
     if (action?.command) return this.#host.send(action.command);
     const { language, say, locals } = this.#host;
     const words = lectureTexts(language.tag);
-    const talk = this.#host.shown()?.talk;
+    const { talk, actions = [] } = this.#host.shown() ?? {};
     /** @type {Record<string, () => unknown>} */
     const all = {
-      parts: () => talk && this.openMenu(words.goTo, partActions(talk, language)),
+      help: () => this.#openMenu(words.allKeys, actions),
+      parts: () => talk && this.#openMenu(words.goTo, partActions(talk, language)),
       'black-screen': () => this.#share({ isBlack: !this.#isBlack }),
       pen: () => this.pen.takeNextTool(),
       'full-screen': () => toggleFullScreen().catch(() => say(words.noFullScreen)),
@@ -159,7 +160,7 @@ export class TalkWindow {
   }
 
   /** @param {string} title @param {Action<Command | TalkCommand>[]} actions */
-  async openMenu(title, actions) {
+  async #openMenu(title, actions) {
     const items = actions.map((each) => ({ ...each, label: each.isOn ? `✓ ${each.label}` : each.label }));
     const chosen = await openMenu(document.body, { x: innerWidth, y: innerHeight }, title, items);
     this.run(items.find((item) => item === chosen));
@@ -217,12 +218,12 @@ export class TalkWindow {
 
   /** @param {string} name of a key @param {Talk} talk @param {Action<Command>[]} actions */
   #meaningOf(name, talk, actions) {
-    const { step, send, say, language, locals } = this.#host;
+    const { step, send, say, language } = this.#host;
     const action = actions.find(({ key }) => key === name);
     if (action) return () => this.run(action);
     if (name === '→' || name === '←') return () => step(name);
     if (name === 'Shift A') return () => (talk.poll ? send({ do: 'ask' }) : say(pageTexts(language.tag).noQuestion));
-    return name === '?' ? locals.help : undefined;
+    return name === '?' ? () => this.run({ local: 'help' }) : undefined;
   }
 
   /** Opens the window of the presenter, or that of the projector if it was closed. */

@@ -97,7 +97,6 @@ class RoomScreen {
           if (reply) saveFile(`answers-${code}.csv`, String(reply.result));
         },
         'qr-code': () => this.#window.share({ codeSize: this.#nextCodeSize }),
-        help: () => this.#window.openMenu(code, this.#forWindow?.actions ?? []),
       },
       say: (text) => this.#say(text),
       other: this.#isPresenter ? { code } : { code, view: 'notes' },
