@@ -25,7 +25,7 @@ test('a phone follows the lecture, answers a poll, and decides for its node', as
   await phone.click('.phone-choices button:last-of-type');
   await phone.waitFor(() => document.querySelector('.phone-poll .ok'));
   await presenter.send({ do: 'next' });
-  assert.deepEqual(presenter.latest.room.poll.counts, [0, 1]);
+  assert.deepEqual(presenter.latest.room.poll.votes[0].counts, [0, 1]);
 
   await presenter.send({ do: 'class' });
   await presenter.send({ do: 'set', teams: true });
