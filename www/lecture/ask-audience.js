@@ -49,7 +49,7 @@ export function countHands(stage, counts, isShown) {
   show(stage, { ...poll, phase: isShown ? 'closed' : poll.phase, hands, votes });
 }
 
-/** Takes a poll back by one stage, and keeps its counts. @param {StoryPlayer} stage @returns {boolean} whether there was an earlier one */
+/** Takes a poll back by one phase, and keeps its counts. @param {StoryPlayer} stage @returns {boolean} whether there was an earlier one */
 export function takeBack(stage) {
   const poll = pollOn(stage);
   if (!poll || poll.graded?.is_now === false || (poll.phase === 'open' && poll.vote === 1)) return false;

@@ -301,7 +301,7 @@ export class Lecture {
     if (pollOn(this.#stage)?.graded) this.#answered += 1;
   }
 
-  /** A question whose answer is taken back can be asked again. @param {{ answer?: StageAnswer, isBack?: boolean }} step with `isBack`, a poll goes back only by one stage */
+  /** A question whose answer is taken back can be asked again. @param {{ answer?: StageAnswer, isBack?: boolean }} step with `isBack`, a poll goes back only by one phase */
   #replaceAnswer({ answer, isBack }) {
     if (pollOn(this.#stage)?.graded) this.#answered = Math.max(0, this.#answered - 1);
     if (!isBack || !takeBack(this.#stage)) this.#stage.showAnswer(answer);
