@@ -3,7 +3,7 @@
 /** Fields with a few fixed words, which programs compare. Their values are listed too. */
 const WORDS = ['verdict', 'status', 'weight', 'op', 'lost.why', 'name', 'breaks', 'needs', 'model', 'format', 'code'];
 /** Objects whose keys are data, such as the names of nodes. */
-const MAPS = ['changed', 'orders', 'with', 'state.match', 'peers', 'addresses'];
+const MAPS = ['changed', 'orders', 'keys', 'judged', 'with', 'state.match', 'peers', 'addresses'];
 
 /**
  * The fields of a value, such as `nodes.timers.due` and `weight=detail`.

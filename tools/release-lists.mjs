@@ -32,6 +32,7 @@ loss = "5%"
 all = "2ms"
 `,
   'election.toml': `length = "1s"\nscript = "at 500ms put c1 a val_1"\n`,
+  'no-majority.toml': `num_nodes = 3\nlength = "1s"\nscript = "crash n1\\ncrash n2"\n`,
   'paxos.toml': `protocol = "multi_paxos"\nlength = "1s"\nscript = "at 500ms put c1 a val_1"\n`,
   'bug.toml': `num_nodes = 1
 num_clients = 1
@@ -60,6 +61,16 @@ settle
 {:process 1, :type :invoke, :f :get, :key "a", :value nil}
 {:process 1, :type :ok, :f :get, :key "a", :value "x"}
 `,
+  'initial.edn': `{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 0}\n`,
+  // n1 leads term 2 without an election, so `test` has a finding at the first message.
+  'usurper.sh': `read -r init
+node=$(echo "$init" | sed 's/.*"dest":"\\([^"]*\\)".*/\\1/')
+id=$(echo "$init" | sed 's/.*"msg_id":\\([0-9]*\\).*/\\1/')
+send() { echo "{\\"src\\":\\"$node\\",\\"dest\\":\\"$1\\",\\"body\\":{$2}}"; }
+send c0 '"type":"init_ok","in_reply_to":'"$id"
+[ "$node" = n1 ] && send n2 '"term":2,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":0'
+while read -r message; do :; done
+`,
 };
 
 /** Everything that writes JSON: into the file `out.jsonl` if the command names it, otherwise to standard output. */
@@ -75,10 +86,14 @@ const COMMANDS = [
   ...['register', 'kv'].map((model) => `check register.edn --model ${model} --json`),
   'check stale.jsonl --model create --json',
   ...['register.json', 'jepsen.log', 'porcupine.txt'].map((file) => `check ${file} --json`),
+  'check initial.edn --json',
+  'check initial.edn --initial 0 --time-limit 60s --json',
+  'test --json --only calm -- sh usurper.sh',
   'list --json',
   'watch --set traffic=true --json --all --metrics',
   'why election.toml entry 2 --json',
   'why election.toml leader --json',
+  'why no-majority.toml leader --json',
   'explore --set num_nodes=3 --set bug=ignore_voted_for --terms 1 --requests 0 --threads 1 --json',
   'swarm --bug no_sessions --seeds 1..4 --for 10s --keep-going --json',
   'shrink bug.toml --json',
