@@ -13,3 +13,4 @@ mod log;
 mod members;
 mod peers;
 mod proxy;
+mod released;

@@ -2,7 +2,7 @@
 
 import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
-import { openPage, readView, stepScene, waitUntilReady } from './page.js';
+import { openPage, readSession, readView, stepScene, waitUntilReady } from './page.js';
 
 async function store(page, values) {
   await page.goto('/learn/');
@@ -83,6 +83,31 @@ test('a link to a scene of each release shows this scene, also after a reload', 
     expect(await readView(page, 'hash')).toBe(hash);
   }
 });
+
+const DIALOGS = { sessions: '.sessions-dialog', open: '.share-dialog', 'lecture-editor': '.lecture-dialog' };
+const readSceneId = (page) => page.evaluate(() => window.raftPlayground?.stage.scenes?.id);
+
+/** What the page must show for each parameter of a URL. */
+const EFFECTS = {
+  view: (page, name) => expect(page.locator('html')).toHaveAttribute('data-view', name),
+  picture: (page, name) => expect(page.locator('.lab')).toHaveAttribute('data-picture', name),
+  tab: (page, name) => expect(page.getByRole('tab', { selected: true })).toHaveId(new RegExp(`-tab-${name}$`)),
+  story: (page, name) => expect(page).toHaveTitle(new RegExp(name, 'i')),
+  scene: (page, id) => expect.poll(() => readSceneId(page)).toBe(id),
+  bug: (page, name) => expect.poll(() => readSession(page, 'settings')).toMatchObject({ bug: name }),
+  show: (page, name) => expect(page.locator(DIALOGS[name])).toBeVisible(),
+  q: (page, query) => expect(page.getByRole('searchbox')).toHaveValue(query),
+};
+
+for (const { release, text } of releasedFiles('addresses.txt')) {
+  test(`each parameter in the URLs of ${release} has its effect`, async ({ page }) => {
+    for (const address of text.trim().split('\n')) {
+      await page.goto(address);
+      const { searchParams } = new URL(address, 'http://page/');
+      for (const [name, value] of searchParams) await EFFECTS[name](page, value);
+    }
+  });
+}
 
 test('links, lectures and stored values of a newer version are refused', async ({ page }) => {
   await openPage(page, '?story=partition&format=2&scene=3&lang=de');

@@ -1,4 +1,5 @@
-//! The state of each format in `tests/released/state-N/` opens whole, and its rooms go on.
+//! Stored states open whole, and their rooms go on: that of each format in `tests/released/state-N/`, and that of each
+//! release in `tests/released/RELEASE/master/`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -43,6 +44,18 @@ fn summary(master: &Master) -> Value {
     json!({ "ids": ids, "rooms": rooms.collect::<Value>() })
 }
 
+/// Starts a master on a copy of this state, and checks it against the stored summary, which it also returns.
+fn open_copy(folder: &Path) -> (Master, Value) {
+    let mut master = Master::prepare();
+    copy_state(folder, &master.path("state"));
+    master.launch(&[]);
+    assert_eq!(master.warnings(), "");
+    assert_eq!(master.key, fs::read_to_string(folder.join("presenter.key")).unwrap().trim());
+    let expected: Value = serde_json::from_slice(&fs::read(folder.join("summary.json")).unwrap()).unwrap();
+    assert_eq!(summary(&master), expected);
+    (master, expected)
+}
+
 fn next(presenter: &mut Client) -> Value {
     presenter.ok(json!({ "do": "next" }));
     presenter.latest["room"].clone()
@@ -54,13 +67,7 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
     let folders: Vec<PathBuf> = folders.take_while(|folder| folder.exists()).collect();
     assert!(!folders.is_empty());
     for folder in folders {
-        let mut master = Master::prepare();
-        copy_state(&folder, &master.path("state"));
-        master.launch(&[]);
-        assert_eq!(master.warnings(), "");
-        assert_eq!(master.key, fs::read_to_string(folder.join("presenter.key")).unwrap().trim());
-        let expected: Value = serde_json::from_slice(&fs::read(folder.join("summary.json")).unwrap()).unwrap();
-        assert_eq!(summary(&master), expected);
+        let (master, expected) = open_copy(&folder);
         assert_eq!(master.overview().ok(json!({ "do": "definition", "name": "mine", "revision": 1 })), STORY);
         let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
 
@@ -83,6 +90,66 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
         assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
         master.start_room(Some("talk"));
     }
+}
+
+/// `tests/released/6cf05d4b/README.md` describes the rooms.
+#[test]
+fn the_state_of_each_release_opens_whole_and_its_rooms_go_on() {
+    let folders = fs::read_dir(released()).unwrap().map(|release| release.unwrap().path().join("master"));
+    let folders: Vec<PathBuf> = folders.filter(|folder| folder.exists()).collect();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        let (master, expected) = open_copy(&folder);
+        let code = |name: &str| expected["rooms"][name]["code"].as_str().unwrap();
+        let results = fs::read_to_string(folder.join("results.csv")).unwrap();
+        finish_second_vote(&master, code("lecture"), &results);
+        continue_class(&master, code("class"));
+        assert_eq!(master.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
+        master.start_room(Some("talk"));
+    }
+}
+
+/// The class has discussed the lecturer's second question, and only Cleo has yet to vote again.
+fn finish_second_vote(master: &Master, code: &str, stored_results: &str) {
+    let mut presenter = master.presenter(code);
+    let poll = presenter.latest["room"]["poll"].clone();
+    assert_eq!(poll["text"], "Which sets are majorities of five?");
+    assert_eq!(poll["labels"], json!(["n1 n2 n3", "n4 n5", "n2 n3 n4 n5"]));
+    assert_eq!(poll["vote"], 2);
+
+    // Later releases may append columns.
+    let results = presenter.ok(json!({ "do": "results" }));
+    let rows: Vec<&str> = results.as_str().unwrap().lines().collect();
+    assert_eq!(rows.len(), stored_results.lines().count());
+    for (row, stored) in rows.iter().zip(stored_results.lines()) {
+        assert!(row.starts_with(stored), "expected {stored}, not {row}");
+    }
+
+    assert_eq!(master.participant(code, "ben").latest["you"]["answer"], json!(["A", "C"]));
+    master.participant(code, "cleo").ok(json!({ "do": "answer", "poll": poll["id"], "choices": ["C"] }));
+    assert_eq!(next(&mut presenter)["poll"]["phase"], "closed");
+    let revealed = next(&mut presenter);
+    let votes = &revealed["poll"]["votes"];
+    assert_eq!([&votes[0]["counts"], &votes[1]["counts"]], [&json!([2, 1, 1]), &json!([2, 0, 3])]);
+    assert_eq!([&votes[0]["right"], &votes[1]["right"]], [1, 2]);
+    assert_eq!(revealed["poll"]["graded"]["choices"][1]["reason"], "Two are too few.");
+    assert_eq!(next(&mut presenter)["number"], 3);
+}
+
+/// The teams are deciding on a vote, and Anna's second write waits for them.
+fn continue_class(master: &Master, code: &str) {
+    let mut presenter = master.presenter(code);
+    assert_eq!(presenter.latest["room"]["freeText"], false);
+    assert!(presenter.latest["scene"]["narration"]["saying"]["kind"].is_string());
+
+    let mut ben = master.participant(code, "ben");
+    assert_eq!(ben.latest["you"]["team"]["yes"], true);
+    // Ben has not written yet, so he goes first.
+    let program = &presenter.latest["program"];
+    ben.ok(json!({ "do": "write", "key": program["keys"][0], "value": program["values"][0] }));
+    assert_eq!(ben.latest["you"]["write"]["place"], 1);
+    assert_eq!(master.participant(code, "anna").latest["you"]["write"]["place"], 2);
+    assert_eq!(next(&mut presenter)["round"]["phase"], "resolved");
 }
 
 #[test]

@@ -3,7 +3,8 @@
 //
 // The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of the
 // story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come from
-// today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later.
+// today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The lecturer's
+// questions are listed without their position `after`, which changes when a story gets more scenes.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -60,11 +61,18 @@ for (const file of files) {
     const { parts, warnings, ...texts } = await load(read(path));
     assert.deepEqual([texts, warnings, parts.length], [ownTexts, [], shown.length]);
     for (const [at, part] of parse(read(path)).part.entries()) {
-      const { title = parts[at].title, scenes } = shown[at];
+      const { title = parts[at].title, scenes, questions = [] } = shown[at];
       assert.deepEqual(
         { part: at + 1, title: parts[at].title, scenes: [...scenesOf(parts[at].text).values()] },
         { part: at + 1, title, scenes: expectedScenes(release, part, scenes) },
       );
+      const asked = (parts[at].questions ?? []).map(({ text, kind, choices, scene }) => ({
+        text,
+        kind,
+        choices,
+        scene,
+      }));
+      assert.deepEqual(asked, questions, `the questions of part ${at + 1}`);
     }
   });
 }

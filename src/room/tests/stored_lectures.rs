@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::room::definitions::{Definitions, Program};
 use crate::room::wire::File;
 use crate::scenario::{self, Scenario, ScriptAction};
-use crate::story::lecture::{Lecture, Story};
+use crate::story::lecture::{Lecture, LectureQuestion, Story};
 
 #[derive(Clone, PartialEq, Debug)]
 struct Scene {
@@ -60,6 +60,10 @@ fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<Scene> {
     expected
 }
 
+fn describe_question(LectureQuestion { text, kind, choices, scene, .. }: &LectureQuestion) -> Value {
+    json!({ "text": text, "kind": kind, "choices": choices, "scene": scene })
+}
+
 fn read_json(path: &Path) -> Value {
     serde_json::from_slice(&fs::read(path).unwrap()).unwrap()
 }
@@ -90,6 +94,8 @@ fn the_lectures_of_each_release_show_what_they_showed() {
                 let scenes: Vec<Scene> = scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
                 assert_eq!(scenes, expected_scenes(split, &part.story, &shown["scenes"]), "{place}");
                 assert!(shown.get("title").is_none_or(|title| *title == parts[at].title), "{place}");
+                let questions: Vec<Value> = parts[at].questions.iter().map(describe_question).collect();
+                assert_eq!(questions, shown["questions"].as_array().cloned().unwrap_or_default(), "{place}");
             }
             count += 1;
         }

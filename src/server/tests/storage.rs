@@ -1,5 +1,6 @@
 //! Crashes at every operation, and damage at every byte.
 
+use std::fs;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -209,4 +210,23 @@ fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
     assert_eq!(memory.state().syncs, folder(0).state().syncs + 3, "the log and its mark, once for all quiet moments");
     assert!(folder(6).read("wal").unwrap().len() < memory.read("wal").unwrap().len() * 2 / 3);
     assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "synced", "wal"]);
+}
+
+/// No route shows the floor, so `tests/cluster/released.rs` checks everything else in these folders.
+#[test]
+fn a_joined_node_of_each_release_keeps_its_floor() {
+    let releases = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).unwrap();
+    let folders = releases.map(|release| release.unwrap().path().join("node"));
+    let folders: Vec<_> = folders.filter(|folder| folder.exists()).collect();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        let memory = Memory::new("", usize::MAX);
+        for name in ["has-wal", "snapshot", "synced", "wal"] {
+            memory.create(name).unwrap().write_all(&fs::read(folder.join(name)).unwrap()).unwrap();
+        }
+        let (storage, warning) = memory.open(NodeId(2), 0).unwrap();
+        assert_eq!(warning, None);
+        // The node joined in term 1, when entry 3 was the last committed one.
+        assert_eq!(serde_json::json!(storage.facts.floor), serde_json::json!([1, 3]), "{folder:?}");
+    }
 }

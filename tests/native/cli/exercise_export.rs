@@ -245,6 +245,48 @@ fn qti_gives_full_marks_for_the_right_answer_only() {
     assert_eq!(pools, all_pools());
 }
 
+/// A lecturer may look up a question years after the import. Its wording may change, but its choices and grading may not.
+#[test]
+fn the_names_in_the_quizzes_of_each_release_reproduce_their_questions() {
+    let releases = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")).expect("the folder");
+    let folders = releases.map(|release| release.expect("an entry").path().join("quizzes"));
+    let folders: Vec<_> = folders.filter(|folder| folder.exists()).collect();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        assert_moodle_is_reproduced(&fs::read_to_string(folder.join("moodle.xml")).expect("the export"));
+        assert_qti_is_reproduced(&fs::read(folder.join("qti.zip")).expect("the export"));
+    }
+}
+
+fn assert_moodle_is_reproduced(xml: &str) {
+    let document = Document::parse(xml).expect("XML");
+    let mut nodes = all(document.root(), "question");
+    nodes.retain(|node| node.attribute("type") == Some("multichoice"));
+    assert!(!nodes.is_empty());
+    for node in nodes {
+        let name = text(first(node, "name"));
+        let stored = all(node, "answer").into_iter().map(|answer| (text(answer), fraction(answer) > 0));
+        let today = named(&name).0.choices.into_iter().map(|choice| (choice.id, choice.is_right));
+        assert_eq!(today.collect::<Vec<_>>(), stored.collect::<Vec<_>>(), "{name}");
+    }
+}
+
+fn assert_qti_is_reproduced(zip: &[u8]) {
+    let xml = unzip(zip, "quiz.xml");
+    let document = Document::parse(&xml).expect("XML");
+    let items = all(document.root(), "item");
+    assert!(!items.is_empty());
+    for item in items {
+        let name = item.attribute("title").expect("a title");
+        let choices = named(name).0.choices;
+        let labels: Vec<String> = choices.iter().map(|choice| choice.id.clone()).collect();
+        assert_eq!(labels, texts(item, "response_label"), "{name}");
+        let right: Vec<usize> = (0..choices.len()).filter(|place| choices[*place].is_right).collect();
+        let (score, _) = process(item, &right);
+        assert_eq!(score, "100", "{name}");
+    }
+}
+
 #[test]
 fn repeated_and_ambiguous_exercises_are_left_out_and_a_shortage_is_reported() {
     let folder = empty_folder("export_repeats");
