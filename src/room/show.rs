@@ -39,7 +39,7 @@ pub(super) struct Scene {
     /// Without a sentence, the `Narration` of [`crate::story`] as the pages get it.
     #[serde(default)]
     pub(super) narration: Option<Value>,
-    /// A scene that release 0.1.3 has stored has no narration. It tells the events after the one with this number.
+    /// A scene from before release 0.1.3 has no narration. It tells the events after the one with this number.
     pub(super) told: Option<u64>,
     pub(super) notes: Vec<String>,
     ask: Option<String>,
