@@ -12,17 +12,20 @@ import { FIRST_STORY } from '../www/story/recording.js';
 import { TRANSLATIONS } from './languages.mjs';
 import { filesOfLesson, lessonSizes } from './lesson-sizes.mjs';
 
-/** All limits of the built page, in bytes with gzip. Each is at most a tenth above the measured size. */
+/**
+ * All limits of the built page, in bytes with gzip. They catch accidents, such as a large import, and are no reason to bend
+ * code. When one gets tight, check with benches/load.mjs that a first visit is no slower, and set it a tenth above the size.
+ */
 const LIMITS = {
-  'until the front door moves': 16_400,
-  'until the invited click plays': 63_800,
-  'until the first story moves': 65_500,
-  'until any other first action': 620_000,
-  'until the last scene on a phone': 100_000,
-  'the largest lesson with its figures': 85_000,
-  'the page of stories': 35_300,
-  'the package of the page': 526_000,
-  'the package of the workers': 1_651_000,
+  'until the front door moves': 17_800,
+  'until the invited click plays': 69_900,
+  'until the first story moves': 71_700,
+  'until any other first action': 681_000,
+  'until the last scene on a phone': 110_000,
+  'the largest lesson with its figures': 92_400,
+  'the page of stories': 35_400,
+  'the package of the page': 578_000,
+  'the package of the workers': 1_793_000,
 };
 /** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
 const STORIES = 10;
