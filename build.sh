@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds, serves, tests and measures the Raft Playground. `./build.sh help` lists the commands.
-# tools/install.sh installs missing tools and has their versions. tools/test.sh has the stages of the tests,
-# tools/fuzz.sh the fuzzing and tools/bench.sh the benchmarks.
+# tools/install.sh installs missing tools and pins their versions. tools/test.sh runs the stages that tools/test-stages.sh
+# defines, tools/fuzz.sh the fuzzers and tools/bench.sh the benchmarks.
 # `serve` and `build` also run on macOS, which has bash 3.2 and lacks GNU's tools, such as sha256sum and flock.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -16,10 +16,13 @@ usage: ./build.sh COMMAND
   crate, npm       pack the crate, with the page, in target/package/; pack the npm package in target/
   site [folder] [--url https://...]
                    make the page ready for a host, in target/site/; see docs/hosting.md
-  test [STAGE...]  run all checks and tests, two stages at a time; or only these stages, one after another:
-                     fmt workflows shellcheck go python shell native clippy clippy-wasm doc wasm-firefox wasm-chrome
-                     wasm-node build sizes tsc eslint prettier unit webkit crates smoke e2e
-                   and only by name, before a release:
+  test             run the Rust tests, the wasm tests in Firefox, the JavaScript unit tests and a short browser tour:
+                     native build-local unit tour wasm-firefox
+  test all         run those against the published page, and also the linters, the packaging tests and all browser tests:
+                     build sizes crates smoke e2e webkit wasm-chrome wasm-node shell
+                     clippy clippy-wasm doc fmt tsc eslint prettier shellcheck workflows go python
+  test rest        after `test`, run the remaining stages of `test all`, and `unit` again, against the published page
+  test STAGE...    run these stages one after another, with their full output. Four more run only by name, before a release:
                      hosts    follows the recipes in docs/embedding/ with the tools that they are for
                      git      installs the last commit with `cargo install --git`, and serves the page from it
                      faults   injects 1,000 faults into a cluster of real nodes, and checks the clients' history
@@ -33,7 +36,7 @@ usage: ./build.sh COMMAND
   package [TAG]    make and check what a release publishes, but publish nothing: the crate, an archive with the program
                    for this system in target/archives/, the npm package and the site. TAG must fit the version.
   release PART     publish the `crate` or the `npm` package, unless this version is published. With --dry-run, only check it.
-  setup            install everything that the tests need
+  setup            install everything that `test all` needs
   env              print the environment for a shell: eval "$(./build.sh env)"; wasm-pack test --headless --firefox
   help             print this text
 
@@ -54,6 +57,12 @@ die() {
 . tools/install.sh
 # shellcheck source=tools/install-browsers.sh
 . tools/install-browsers.sh
+# shellcheck source=tools/processes.sh
+. tools/processes.sh
+# shellcheck source=tools/dependency-cache.sh
+. tools/dependency-cache.sh
+# shellcheck source=tools/test-stages.sh
+. tools/test-stages.sh
 # shellcheck source=tools/test.sh
 . tools/test.sh
 # shellcheck source=tools/fuzz.sh
@@ -158,7 +167,7 @@ build() {
 }
 
 site() {
-  need_npm all
+  need_npm test
   need_browsers chromium
   build
   node tools/site.mjs "$@"
@@ -166,9 +175,20 @@ site() {
 
 # ---------------------------------------------------------------------------------------------- releases
 
+crate_file() { echo "$TARGET_DIR/package/raft-playground-$(print_version).crate"; }
+
 pack_crate() {
   build
   cargo package --locked --allow-dirty --no-verify
+}
+
+# cargo does not check this, so otherwise the upload would be the first step to fail, after the npm package is published.
+check_crate_size() {
+  local limit=$((10 * 1024 * 1024)) size
+  size=$(($(wc -c <"$(crate_file)")))
+  [ "$size" -le "$limit" ] ||
+    die "$(crate_file) has $size bytes, but crates.io accepts at most 10 MiB ($limit): remove files from \`include\` in Cargo.toml."
+  note "The crate has $size bytes, and crates.io accepts $limit."
 }
 
 # Makes the archive for this system from the packed crate, and tries it.
@@ -232,9 +252,10 @@ package() {
   [ "${1:-v$version}" = "v$version" ] || die "The tag $1 does not fit the version in Cargo.toml, $version."
   say "crate"
   pack_crate
+  check_crate_size
   # The examples of the documentation, as programs that depend on the packed crate.
   unpacked=$(mktemp -d)
-  tar --extract --file "$TARGET_DIR/package/raft-playground-$version.crate" --directory "$unpacked"
+  tar --extract --file "$(crate_file)" --directory "$unpacked"
   cargo test --locked --doc --manifest-path "$unpacked/raft-playground-$version/Cargo.toml" --target-dir "$TARGET_DIR"
   rm -r "$unpacked"
   say "archive"
@@ -295,6 +316,7 @@ env)
   printf 'export PATH=%q:"$PATH"\n' "$TOOLS_PATH"
   printf 'export HOME=%q CARGO_HOME=%q RUSTUP_HOME=%q\n' "$HOME" "$CARGO_HOME" "$RUSTUP_HOME"
   ! has_chromium || printf 'export CHROMIUM_BIN=%q\n' "$CHROMIUM_BIN"
+  ! has_headless-shell || printf 'export HEADLESS_SHELL_BIN=%q\n' "$HEADLESS_SHELL_BIN"
   ! has_firefox || printf 'export FIREFOX_BIN=%q\n' "$FIREFOX_BIN"
   ;;
 *) unknown "\"$command\" is not a command" ;;

@@ -18,6 +18,11 @@ function findFreePort() {
 process.env.E2E_PORT ??= String(await findFreePort());
 const url = `http://127.0.0.1:${process.env.E2E_PORT}/`;
 
+// tools/install-browsers.sh finds it. The full Chromium also works, but is slower.
+const { launchOptions } = browsers.chromium;
+const executablePath = process.env.HEADLESS_SHELL_BIN ?? launchOptions.executablePath;
+const headlessShell = { ...browsers.chromium, launchOptions: { ...launchOptions, executablePath } };
+
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.js',
@@ -43,7 +48,9 @@ export default defineConfig({
   // Every test runs in Chromium. Firefox, where a click takes twice as long, runs those whose outcome can depend
   // on the browser: layout, focus, keys, pointer, files, storage and workers.
   projects: [
-    { name: 'chromium', use: browsers.chromium },
+    { name: 'chromium', use: headlessShell },
     { name: 'firefox', use: browsers.firefox, grep: /@firefox/ },
+    // `./build.sh test` installs only Firefox.
+    { name: 'tour', testDir: 'tour', use: browsers.firefox },
   ],
 });

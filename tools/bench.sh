@@ -21,7 +21,7 @@ run_benchmarks() {
   # All that may be missing comes first, because the benchmarks take twenty minutes.
   [ "$(uname)" = Linux ] || die "The benchmarks read the memory of processes from /proc, so they need Linux."
   need_rust
-  need_npm all
+  need_npm test
   need_browsers chromium firefox
   need_etcd
   build

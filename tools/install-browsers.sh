@@ -26,6 +26,14 @@ has_firefox() {
   [ "${major:-0}" -ge "$FIREFOX_AT_LEAST" ] && export FIREFOX_BIN=${FIREFOX_BIN:-$path}
 }
 
+# The headless shell is Chromium's engine without the browser around it, and Playwright's own default. It needs much less CPU
+# time for each test, so the stage e2e uses it, unless the user has chosen a Chromium.
+HEADLESS_SHELL_BIN=${HEADLESS_SHELL_BIN:-${CHROMIUM_BIN:-}}
+has_headless-shell() {
+  local path
+  path=${HEADLESS_SHELL_BIN:-$(find_command chrome-headless-shell chromium-headless-shell)} && export HEADLESS_SHELL_BIN=$path
+}
+
 has_chromedriver() { find_command chromedriver >/dev/null; }
 
 # WebKit has a window, so it also needs Xvfb, a screen in memory.
@@ -51,15 +59,19 @@ unpack_download() (
   [ -d "$1" ] || mv .all "$1"
 )
 
-# Chrome for Testing and its driver, which starts the browser that is in its own folder.
-download_chromium() {
-  local folder=$CACHE/chrome-$CHROME_VERSION system=linux64 url
+# download_chrome_for_testing PROGRAM...: puts them into one folder, which is named after the first.
+download_chrome_for_testing() {
+  local folder=$CACHE/$1-$CHROME_VERSION system=linux64 url program archives=()
   [ "$(uname -m)" != aarch64 ] || system=linux-arm64
   url=https://storage.googleapis.com/chrome-for-testing-public/$CHROME_VERSION/$system
-  installing "Chrome for Testing $CHROME_VERSION (Google)" unpack_download "$folder" "$url"/{chrome,chromedriver}-"$system".zip ||
+  for program in "$@"; do archives+=("$url/$program-$system.zip"); done
+  installing "$1 $CHROME_VERSION (Google's Chrome for Testing)" unpack_download "$folder" "${archives[@]}" ||
     die "Chrome could not be downloaded from $url/: install Chromium and chromedriver yourself, not as snaps."
 }
+# The driver starts the browser that is in its own folder.
+download_chromium() { download_chrome_for_testing chrome chromedriver; }
 download_chromedriver() { download_chromium; }
+download_headless-shell() { download_chrome_for_testing chrome-headless-shell; }
 
 download_firefox() {
   local url=https://ftp.mozilla.org/pub/firefox/releases/$FIREFOX_VERSION
@@ -74,12 +86,13 @@ print_packages() {
   case $1 in
   chromium) apt_has chromium && echo chromium ;;
   chromedriver) apt_has chromium-driver && echo chromium-driver ;;
+  headless-shell) apt_has chromium-headless-shell && echo chromium-headless-shell ;;
   firefox) apt_has firefox-esr "$FIREFOX_AT_LEAST" && echo "firefox-esr (>= $FIREFOX_AT_LEAST)" ;;
   webkit) echo 'webkit2gtk-driver | webkitgtk-webdriver, xvfb' ;;
   esac || echo "$libraries"
 }
 
-# need_browsers chromium|chromedriver|firefox|webkit...: takes them from apt-get, or else from their makers.
+# need_browsers chromium|chromedriver|headless-shell|firefox|webkit...: takes them from apt-get, or else from their makers.
 need_browsers() {
   local name missing='' packages=(fonts-dejavu-core)
   for name in "$@"; do "has_$name" || missing+=${missing:+ }$name; done

@@ -27,7 +27,7 @@ readonly CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/raft-playground
 TOOLS_PATH=$CACHE/wasm-bindgen-$WASM_BINDGEN_VERSION/bin:$CACHE/wasm-pack-$WASM_PACK_VERSION/bin
 TOOLS_PATH=$TOOLS_PATH:$CACHE/geckodriver-$GECKODRIVER_VERSION/bin:$CACHE/actionlint-$ACTIONLINT_VERSION/bin
 TOOLS_PATH=$TOOLS_PATH:$CACHE/mdbook-v$MDBOOK_VERSION/bin:$CACHE/ruff-$RUFF_VERSION/bin:$CACHE/mypy-$MYPY_VERSION/bin
-TOOLS_PATH=$TOOLS_PATH:$CACHE/chrome-$CHROME_VERSION:$CACHE/firefox-$FIREFOX_VERSION
+TOOLS_PATH=$TOOLS_PATH:$CACHE/chrome-$CHROME_VERSION:$CACHE/chrome-headless-shell-$CHROME_VERSION:$CACHE/firefox-$FIREFOX_VERSION
 TOOLS_PATH=$TOOLS_PATH:$PWD/node_modules/.bin
 readonly TOOLS_PATH
 export PATH=$TOOLS_PATH:$PATH
@@ -161,18 +161,22 @@ need_node() {
   [ "$major" -ge "$NODE_AT_LEAST" ] || die "Node $(node --version) is too old: $NODE_AT_LEAST or later is needed."
 }
 
-# need_npm serve|all: installs the npm packages that build the page, or also those that test it.
+# need_npm serve|test|all: installs the npm packages that build the page. `test` adds those that test it, and `all` also the
+# linters, which are the workspace tools/linters/.
 need_npm() {
   need_node
-  local want stamp=node_modules/.installed have='' packages=--include=dev
-  want=$(cat package-lock.json .npmrc | cksum)
-  [ -f "$stamp" ] && have=$(<"$stamp")
-  [ "$have" = "$want all" ] && return
-  [ "$have $1" = "$want serve serve" ] && return
-  [ "$1" = serve ] && packages=--omit=dev
-  installing "npm's packages (${1/serve/those that build the page})" npm ci "$packages" ||
+  local selection includes purpose
+  case $1 in
+  serve) selection=(--omit=dev) includes='serve' purpose='building the page' ;;
+  test) selection=(--include=dev --workspaces=false) includes='serve test' purpose='tests' ;;
+  all) selection=(--include=dev) includes='serve test all' purpose='tests and linters' ;;
+  esac
+  local stamp=node_modules/.installed checksum
+  checksum=$(cat package-lock.json .npmrc | cksum)
+  grep -qsE "^$checksum.* $1( |$)" "$stamp" && return
+  installing "npm packages for $purpose" npm ci "${selection[@]}" ||
     die "npm could not install the packages of package-lock.json: is its registry reachable?"
-  echo "$want $1" >"$stamp"
+  echo "$checksum $includes" >"$stamp"
 }
 
 need_download_tools() {
@@ -251,31 +255,51 @@ need_documentation_tools() {
     die "pip could not install MkDocs and Sphinx: is PyPI reachable?"
 }
 
-# Installs everything that the tests need. apt-get and npm download in the background while cargo compiles.
-need_everything() {
-  need_rust
-  need_node
-  need_download_tools
-  need_tmux
-  need_shellcheck
-  need_go
-  need_python
-  # Not in the background, where another apt-get runs.
-  need_venv
-  # One of the packages that clippy checks builds libFuzzer.
-  need_command c++ g++
-  local need job jobs=()
-  for need in 'need_browsers chromium chromedriver firefox webkit' 'need_npm all' need_wasm_bindgen need_python_linters; do
-    $need &
+# install_in_parallel COMMAND...: lets apt-get and npm download while cargo compiles. Only one command may use apt-get,
+# and only one rustup or conda-forge.
+install_in_parallel() {
+  local command job jobs=()
+  for command in "$@"; do
+    $command &
     jobs+=($!)
   done
-  need_component fmt rustfmt
-  need_component clippy clippy
-  need_actionlint
-  need_geckodriver
-  need_wasm_pack
   for job in "${jobs[@]}"; do
     wait "$job" || exit 1
   done
-  note "installed everything in $SECONDS s"
+}
+
+need_runtimes() {
+  need_rust
+  need_node
+  need_tmux
+  need_go
+  need_python
+}
+
+need_wasm_test_runners() {
+  need_geckodriver
+  need_wasm_pack
+}
+
+# Installs what `./build.sh test` needs, which is one browser and no linter.
+need_test_tools() {
+  need_runtimes
+  install_in_parallel 'need_browsers firefox' 'need_npm test' need_wasm_bindgen need_wasm_test_runners
+  note "all tools are ready after $SECONDS s"
+}
+
+# Installs what `./build.sh test all` needs.
+need_everything() {
+  need_runtimes
+  need_download_tools
+  need_shellcheck
+  need_venv
+  # One of the packages that clippy checks builds libFuzzer.
+  need_command c++ g++
+  need_component fmt rustfmt
+  need_component clippy clippy
+  need_actionlint
+  install_in_parallel 'need_browsers chromium chromedriver headless-shell firefox webkit' 'need_npm all' \
+    need_wasm_bindgen need_wasm_test_runners need_python_linters
+  note "all tools are ready after $SECONDS s"
 }

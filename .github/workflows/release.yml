@@ -20,7 +20,7 @@ jobs:
       # In a container the files belong to another user, and git refuses to read such a repository.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh package "$GITHUB_REF_NAME"
-      - run: ./build.sh test
+      - run: ./build.sh test all
       - run: ./build.sh test hosts git
 
   programs:

@@ -21,7 +21,7 @@ jobs:
           node-version: 24
       # In a container the files belong to another user, and git refuses to read such a repository.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: ./build.sh test
+      - run: ./build.sh test all
 
   site:
     needs: test

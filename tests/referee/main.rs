@@ -1,6 +1,6 @@
 //! `raft-playground test` with real processes. The rules themselves are tested in `src/referee/tests/`.
 //!
-//! These tests wait for election timeouts, so they have a program of their own, in which no simulation takes the cores.
+//! These tests wait for election timeouts, so they have a program of their own, which can get priority over simulations.
 #![cfg(unix)]
 
 mod common;

@@ -26,7 +26,7 @@ const TOOLS = {
 test('serve and build need only the tools of POSIX, only build makes the wasm small, and a second build reuses the first', async (t) => {
   const system = new System(t);
   for (const name of ['apt-get', 'apt-cache', 'readlink', 'xz']) rmSync(join(system.home, 'bin', name));
-  for (const path of execFileSync('bash', ['-c', 'type -P cksum gzip wc'], { encoding: 'utf8' }).trim().split('\n'))
+  for (const path of execFileSync('bash', ['-c', 'type -P cksum gzip'], { encoding: 'utf8' }).trim().split('\n'))
     symlinkSync(path, join(system.home, 'bin', path.split('/').at(-1)));
   system.write('bin', TOOLS);
   const others = [
@@ -54,10 +54,9 @@ test('serve and build need only the tools of POSIX, only build makes the wasm sm
 test('the scripts use nothing that came with bash 4', () => {
   const newer =
     /\b(mapfile|readarray|coproc|globstar|lastpipe)\b|\b(declare|local) -\w*[Anlug]|\$\{\w+(,|\^|@|\[-)|\|&|&>>|;&|\[ -v |\{\w+\}[<>]/;
-  // Bash 3.2 must parse all scripts, but `wait -n` is only in tools/test.sh, which it does not run.
   for (const file of SCRIPTS) {
     const text = readFileSync(file, 'utf8');
     assert.doesNotMatch(text, newer, file);
-    if (file !== 'tools/test.sh') assert.doesNotMatch(text, /wait -n/, file);
+    assert.doesNotMatch(text, /wait -n/, file);
   }
 });

@@ -16,6 +16,7 @@ const DEBIAN = {
   'firefox-esr': firefox(153),
   chromium: { chromium: '' },
   'chromium-driver': { chromedriver: '' },
+  'chromium-headless-shell': { 'chromium-headless-shell': '' },
   'webkit2gtk-driver': { WebKitWebDriver: '' },
 };
 const UBUNTU = {
@@ -31,7 +32,7 @@ function offerDownloads(system) {
   const web = join(system.home, 'web');
   system.write('web/firefox', firefox(153));
   execFileSync('tar', ['-cJf', `firefox-${FIREFOX_VERSION}.tar.xz`, 'firefox'], { cwd: web });
-  for (const name of ['chrome', 'chromedriver']) {
+  for (const name of ['chrome', 'chromedriver', 'chrome-headless-shell']) {
     const program = [Buffer.from('#!/bin/sh\n'), { os: 3, attrs: 0o100755 * 2 ** 16 }];
     const files = { [name]: program, ABOUT: Buffer.from(name) };
     writeFileSync(join(web, `${name}-linux64.zip`), zipSync({ [`${name}-linux64`]: files }));
@@ -63,6 +64,14 @@ for (const [version, packages] of Object.entries(UBUNTU)) {
     assert.equal((await system.run(NEED_ALL)).stderr, '');
   });
 }
+
+test('the headless shell comes from apt-get or from its maker, unless the user has chosen a Chromium', async (t) => {
+  const need = 'need_browsers headless-shell; echo "$HEADLESS_SHELL_BIN"';
+  assert.equal((await new System(t, DEBIAN).run(need)).stdout, '~/bin/chromium-headless-shell\n');
+  const ubuntu = offerDownloads(new System(t, UBUNTU['22.04']));
+  assert.match((await ubuntu.run(need)).stdout, /^~\/.cache\S+\/chrome-headless-shell\n$/);
+  assert.equal((await ubuntu.run(need, { CHROMIUM_BIN: '/opt/chrome' })).stdout, '/opt/chrome\n');
+});
 
 test('a Firefox that is too old gives way to a download', async (t) => {
   const system = offerDownloads(new System(t, DEBIAN));

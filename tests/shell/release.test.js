@@ -1,7 +1,7 @@
 // `./build.sh release npm` with the real npm and a registry on this computer, and `./build.sh package` without its builds.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -36,13 +36,16 @@ test('a version is published once, and after that a release and its dry run stil
 const [, VERSION] = /^version = "(.*)"/m.exec(readFileSync('Cargo.toml', 'utf8'));
 
 /** Runs `package` in this repository. What would take minutes only prints its command. */
-function runPackage(t, tag) {
+function runPackage(t, tag, crateSize = 1000) {
   const system = new System(t, { 'musl-tools': { 'musl-gcc': '' } });
   const printing = (name) => [name, `echo ${name} "$@"`];
   const rustc = 'echo x86_64-unknown-linux-gnu';
   system.write('bin', { ...Object.fromEntries(['node', 'npm', 'rustup'].map(printing)), cc: '', chromium: '', rustc });
   system.write('bin', { cargo: 'echo cargo "$@"; [ "$1" != info ]' });
-  return system.run(`build() { :; }; need_npm() { :; }; tar() { :; }; package ${tag}`);
+  mkdirSync(join(system.home, 'package'));
+  writeFileSync(join(system.home, `package/raft-playground-${VERSION}.crate`), Buffer.alloc(crateSize));
+  const commands = `build() { :; }; need_npm() { :; }; tar() { :; }; package ${tag}`;
+  return system.run(commands, { CARGO_TARGET_DIR: system.home });
 }
 
 test('package accepts the version and the changelog, and makes every part with a script that exists', async (t) => {
@@ -56,4 +59,12 @@ test('package accepts the version and the changelog, and makes every part with a
 
 test('package refuses the tag of another version', async (t) => {
   assert.match((await runPackage(t, 'v0.1.0')).stderr, /The tag v0.1.0 does not fit/);
+});
+
+test('package fails if the crate is larger than the 10 MiB that crates.io accepts', async (t) => {
+  const limit = 10 * 2 ** 20;
+  assert.equal((await runPackage(t, '', limit)).status, 0);
+  const { status, stderr } = await runPackage(t, '', limit + 1);
+  assert.equal(status, 1);
+  assert.match(stderr, /has 10485761 bytes, but crates.io accepts at most 10 MiB/);
 });

@@ -1,0 +1,146 @@
+// Which stages `./build.sh test` runs, what it installs for them, and how it reports them.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { System } from './system.js';
+
+const ONLY_BY_NAME = ['faults', 'git', 'hosts', 'simulation'];
+const DEFINED = [...readFileSync('tools/test-stages.sh', 'utf8').matchAll(/^stage_(\S+)\(\)/gm)].map(
+  ([, name]) => name,
+);
+
+async function listStages(t, argument) {
+  const { stdout } = await new System(t).run(`choose_stages ${argument}; echo "\${STAGES[@]}"`);
+  return stdout.trim().split(' ').sort();
+}
+
+test('`test all` runs every stage, except those that run only by name and the local build', async (t) => {
+  const expected = DEFINED.filter((name) => ![...ONLY_BY_NAME, 'build-local'].includes(name));
+  assert.deepEqual(await listStages(t, 'all'), expected.sort());
+});
+
+test('`test` and `test rest` together run the stages of `test all`, and repeat only unit', async (t) => {
+  const first = await listStages(t, '');
+  const rest = await listStages(t, 'rest');
+  const all = await listStages(t, 'all');
+  assert.deepEqual(first, ['build-local', 'native', 'tour', 'unit', 'wasm-firefox']);
+  assert.deepEqual([...first, ...rest].sort(), [...all, 'build-local', 'unit'].sort());
+});
+
+test('the help names every stage', async (t) => {
+  const { stdout } = await new System(t).run('usage');
+  const words = stdout.split(/\s+/);
+  assert.deepEqual(
+    DEFINED.filter((name) => !words.includes(name)),
+    [],
+  );
+});
+
+test('CI and the hosted workflows run all stages', () => {
+  assert.match(readFileSync('.ci/run', 'utf8'), /^\.\/build.sh test\n\.\/build.sh test rest$/m);
+  for (const workflow of ['test', 'release'])
+    assert.match(readFileSync(`.github/workflows/${workflow}.yml`, 'utf8'), /run: \.\/build.sh test all$/m);
+});
+
+test('`test` installs one browser and no linter', async (t) => {
+  const system = new System(t, {
+    'firefox-esr': { firefox: 'echo Mozilla Firefox 153.1esr' },
+    'fonts-dejavu-core': {},
+    'golang-go': { go: 'echo go1.19.8' },
+    python3: { python3: '' },
+    tmux: { tmux: '' },
+  });
+  system.write('bin', { cargo: '', cc: '', rustc: '', rustup: 'echo "$3" >>~/added' });
+  const recorders = 'need_node() { :; }; need_npm() { echo "npm $1" >>~/added; }; need_tool() { echo "$1" >>~/added; }';
+  const { status, stderr } = await system.run(`${recorders}; need_test_tools`);
+  assert.equal(status, 0, stderr);
+  assert.deepEqual(system.list('installed'), ['firefox-esr', 'fonts-dejavu-core', 'golang-go', 'python3', 'tmux']);
+  assert.deepEqual(system.list('added'), [
+    'geckodriver',
+    'npm test',
+    'wasm-bindgen',
+    'wasm-pack',
+    'wasm32-unknown-unknown',
+  ]);
+});
+
+test('npm installs the linters only on demand, and never goes back to fewer packages', async (t) => {
+  const system = new System(t);
+  system.write('bin', { node: 'echo v20.0.0', npm: 'mkdir -p node_modules; echo "$*" >>~/calls', cksum: 'echo 1 2' });
+  const needs = ['serve', 'test', 'serve', 'test', 'all', 'test', 'serve'].map((name) => `need_npm ${name}`);
+  await system.run(`cd; : >package-lock.json >.npmrc; ${needs.join('; ')}`);
+  assert.equal(
+    readFileSync(join(system.home, 'calls'), 'utf8'),
+    'ci --omit=dev\nci --include=dev --workspaces=false\nci --include=dev\n',
+  );
+});
+
+/** Runs `./build.sh test` in a copy of the scripts, in which these functions replace the real ones and nothing is installed. */
+function runWithStages(t, functions, ...args) {
+  const { home } = new System(t);
+  const scripts = readdirSync('tools').filter((name) => name.endsWith('.sh'));
+  for (const file of ['Cargo.lock', ...scripts.map((name) => `tools/${name}`)]) cpSync(file, join(home, file));
+  const replacements = `
+    need_test_tools() { :; }; need_npm() { :; }; restore_dependencies() { :; }; save_dependencies() { :; }
+    passes() { echo 'test result: ok. 2 passed; 0 failed'; echo 'ℹ pass 3'; echo '  4 passed (1s)'; }
+    stage_native() { passes; }; stage_wasm-firefox() { passes; }; stage_unit() { passes; }; stage_tour() { passes; }
+    stage_build-local() { :; }
+    SECONDS_BETWEEN_REPORTS=0
+    ${functions}\n`;
+  // After all definitions, and before the script reads its arguments.
+  const script = readFileSync('build.sh', 'utf8').replace(/^(?=command=)/m, () => replacements);
+  writeFileSync(join(home, 'build.sh'), script);
+  const options = { cwd: home, env: { PATH: process.env.PATH, HOME: home }, timeout: 120_000 };
+  return new Promise((done) => {
+    // Both streams go to one file, in which the stages can look for a report.
+    execFile('bash', ['-c', 'bash build.sh test "$@" >output 2>&1', '', ...args], options, (error) =>
+      done({ status: error ? error.code : 0, output: readFileSync(join(home, 'output'), 'utf8') }),
+    );
+  });
+}
+
+test('a run reports the progress of two stages at once, and adds up their tests', async (t) => {
+  const stages = `
+    await_report() { until grep -q "$1" output; do sleep 0.1; done; }
+    stage_native() { echo 'test a ... ok'; await_report 'build-local: Compiling'; passes; }
+    stage_build-local() { echo '   Compiling'; await_report 'native: 1 tests have passed'; }`;
+  const { status, output } = await runWithStages(t, stages);
+  assert.equal(status, 0, output);
+  assert.match(output, /\n11 passed, 0 failed\n$/);
+});
+
+test('the table starts with the stage whose processes have used the most CPU time', async (t) => {
+  const spin = `node -e 'while (process.cpuUsage().user < 1.1e6);'`;
+  const { output } = await runWithStages(t, `stage_tour() { guard 100 ${spin}; passes; }`);
+  assert.match(output, /CPU seconds\ntour +4 +0 +\d+ +[1-9]\d*\n/);
+});
+
+test('a failure ends the other stage, and prints its log and the command that repeats it', async (t) => {
+  const stages = 'stage_native() { sleep 600; }; stage_unit() { echo "the reason"; false; echo "goes on"; }';
+  const { status, output } = await runWithStages(t, stages);
+  assert.equal(status, 1, output);
+  assert.match(output, /the reason\n.*"unit" failed .*: \.\/build.sh test build-local unit\n/s);
+  assert.doesNotMatch(output, /goes on|all stages passed/);
+});
+
+test('the last stage can fail the run, and so can a stage that runs no tests', async (t) => {
+  const { status, output } = await runWithStages(t, 'stage_tour() { :; }');
+  assert.equal(status, 1, output);
+  assert.match(output, /"tour" ran no tests/);
+});
+
+test('named stages share a build of the page, which is the published one unless build-local comes first', async (t) => {
+  const stages = `build_page() { echo "builds $1"; }; stage_build-local() { need_page local; }
+    stage_unit() { need_page "$TEST_PAGE"; passes; }`;
+  const builds = async (...args) => (await runWithStages(t, stages, ...args)).output.match(/(?<=builds )\w+/g);
+  assert.deepEqual(await builds('unit', 'build'), ['published']);
+  assert.deepEqual(await builds('build-local', 'unit', 'build'), ['local', 'published']);
+});
+
+test('an unknown stage is rejected, and so is `all` among stages', async (t) => {
+  const system = new System(t);
+  assert.match((await system.run('choose_stages unit units')).stderr, /"units" is not a stage/);
+  assert.match((await system.run('choose_stages all unit')).stderr, /test all takes no further arguments/);
+});

@@ -1,0 +1,103 @@
+# shellcheck shell=bash
+# Keeps compiled dependencies beside the tools, so that a new clone compiles only our own code. The cache only saves time:
+# cargo checks every restored file as it checks its own, and compiles what is missing or does not fit.
+#
+# Our own packages are never cached. cargo judges them by file times, so it could take another clone's build for this one's.
+# For the same reason, clones cannot simply share cargo's `build-dir`.
+
+# Our target directories, below $TARGET_DIR. Each is saved and restored whole, because a library only works with the very
+# builds of its dependencies that it was compiled against.
+readonly CACHED_TARGETS=(. fast raft crates)
+readonly CACHED_PROFILES=(debug wasm wasm-fast wasm-local)
+readonly DAYS_TO_KEEP_UNUSED=7
+
+# Prints the cache directory for this compiler, these flags and these versions of the dependencies.
+dependency_cache() {
+  local key
+  key=$({
+    rustc -vV
+    echo "${RUSTFLAGS-unset}"
+    cat Cargo.lock .cargo/config.toml
+    sed -n '/^\[profile/,$p' Cargo.toml
+  } | cksum)
+  echo "$CACHE/dependencies/${key%% *}"
+}
+
+# archive_of TARGET: its file in the cache.
+archive_of() { echo "$(dependency_cache)/${1/./main}.tar"; }
+
+# list_profiles TARGET: prints the directories of its profiles in which cargo has compiled something, relative to TARGET.
+list_profiles() {
+  local profile
+  for profile in "${CACHED_PROFILES[@]}" "${CACHED_PROFILES[@]/#/$WASM_TARGET/}"; do
+    if [ -d "$TARGET_DIR/$1/$profile/.fingerprint" ]; then echo "$profile"; fi
+  done
+}
+
+# list_fingerprints TARGET: prints PROFILE/.fingerprint/NAME-HASH for each compiled unit of a package from a registry.
+list_fingerprints() {
+  local packages profile
+  packages=$(awk -F '"' '/^name = / { name = $2 } /^source = "registry/ { print name }' Cargo.lock | paste -s -d '|')
+  for profile in $(list_profiles "$1"); do
+    # cargo writes this file only when the unit is complete.
+    (cd "$TARGET_DIR/$1" && find "$profile/.fingerprint" -name '*.json')
+  done | sed -nE "s#(.*/($packages)-[0-9a-f]{16})/.*#\1#p" | sort -u
+}
+
+# write_archive TARGET FILE: the fingerprints come last, so that cargo trusts nothing that was restored in part.
+write_archive() (
+  local fingerprints fingerprint profile hash files=()
+  fingerprints=$(list_fingerprints "$1")
+  cd "$TARGET_DIR/$1" || exit
+  shopt -s nullglob
+  for fingerprint in $fingerprints; do
+    profile=${fingerprint%/.fingerprint/*}
+    hash=${fingerprint##*-}
+    files+=("$profile"/{deps,build}/*-"$hash"*)
+  done
+  # cargo compares file times, and only this format keeps their fractions of a second.
+  printf '%s\n' "${files[@]}" "$fingerprints" | tar --create --format=posix --file "$2" --files-from -
+)
+
+# has_uncached_units TARGET
+has_uncached_units() {
+  local cached
+  cached=$(tar --list --file "$(archive_of "$1")" 2>/dev/null | sed 's#/$##') || true
+  [ -n "$(comm -23 <(list_fingerprints "$1") <(sort <<<"$cached"))" ]
+}
+
+# Fills each target directory in which cargo has compiled nothing yet.
+restore_dependencies() {
+  local target archive
+  command -v rustc >/dev/null || return 0
+  for target in "${CACHED_TARGETS[@]}"; do
+    archive=$(archive_of "$target")
+    [ -f "$archive" ] || continue
+    # Marks it as in use.
+    touch "$archive" 2>/dev/null || true
+    [ -z "$(list_profiles "$target")" ] || continue
+    note "restoring compiled dependencies from $archive"
+    mkdir -p "$TARGET_DIR/$target"
+    if ! tar --extract --no-same-owner --file "$archive" --directory "$TARGET_DIR/$target"; then
+      note "that file is damaged, so cargo compiles the dependencies instead"
+      rm -f "$archive" || true
+    fi
+  done
+}
+
+# Saves each target directory that has something new. A full or read-only disk is no reason to fail the tests.
+save_dependencies() {
+  local target archive
+  for target in "${CACHED_TARGETS[@]}"; do
+    has_uncached_units "$target" || continue
+    archive=$(archive_of "$target")
+    # Renaming is atomic, so another clone can restore or save at the same time.
+    if mkdir -p "${archive%/*}" && write_archive "$target" "$archive.$$" && mv "$archive.$$" "$archive"; then
+      note "saved compiled dependencies for other clones in $archive"
+    else
+      note "could not save compiled dependencies in $archive, so other clones compile their own"
+      rm -f "$archive.$$" 2>/dev/null || true
+    fi
+  done
+  find "$CACHE/dependencies" -mindepth 1 \( -type f -mtime "+$DAYS_TO_KEEP_UNUSED" -o -type d -empty \) -delete 2>/dev/null || true
+}
