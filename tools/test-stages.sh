@@ -150,7 +150,7 @@ stage_native() {
   done
   cargo test --locked "${waiting[@]}" >"$TEST_RUN/waiting.log" 2>&1 &
   job=$!
-  nice cargo test --locked "${computing[@]}" && cargo test --locked --doc || status=$?
+  nice -n 5 cargo test --locked "${computing[@]}" && cargo test --locked --doc || status=$?
   wait "$job" || status=$?
   cat "$TEST_RUN/waiting.log"
   return "$status"

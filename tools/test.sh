@@ -127,15 +127,19 @@ work_through_stages() {
   done
 }
 
-# describe_activity STAGE: prints how many tests a running stage has passed, or else the last line of its log.
+# describe_activity STAGE: prints how many tests a running stage has passed, or else what its log says that it is doing.
 describe_activity() {
-  local log=$LOGS/$1.log passed
+  local log=$LOGS/$1.log passed last
   # The marks of cargo, Node and Playwright.
   passed=$(grep -csE '^test .* ok$|^ *(✔|✓) ' "$log") || true
+  last=$(tail -n 1 "$log" 2>/dev/null | sed 's/^[ -]*//' | cut -c 1-80) || true
   if [ "${passed:-0}" != 0 ]; then
-    echo "$passed tests have passed"
+    echo "$passed passed so far"
+  elif [[ $last =~ ^(Compiling|Checking) ]]; then
+    # cargo names the crate that it started last, which is rarely the one that takes minutes.
+    echo "compiling Rust"
   else
-    tail -n 1 "$log" | sed 's/^[ -]*//' | cut -c 1-80
+    echo "${last:-running}"
   fi
 }
 

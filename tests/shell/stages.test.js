@@ -104,8 +104,8 @@ function runWithStages(t, functions, ...args) {
 test('a run reports the progress of two stages at once, and adds up their tests', async (t) => {
   const stages = `
     await_report() { until grep -q "$1" output; do sleep 0.1; done; }
-    stage_native() { echo 'test a ... ok'; await_report 'build-local: Compiling'; passes; }
-    stage_build-local() { echo '   Compiling'; await_report 'native: 1 tests have passed'; }`;
+    stage_native() { echo 'test a ... ok'; await_report 'build-local: compiling Rust'; passes; }
+    stage_build-local() { echo '   Compiling'; await_report 'native: 1 passed so far'; }`;
   const { status, output } = await runWithStages(t, stages);
   assert.equal(status, 0, output);
   assert.match(output, /\n11 passed, 0 failed\n$/);
