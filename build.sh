@@ -182,7 +182,7 @@ pack_crate() {
   cargo package --locked --allow-dirty --no-verify
 }
 
-# cargo does not check this, so otherwise the upload would be the first step to fail, after the npm package is published.
+# cargo does not check this, so otherwise the upload would fail when other parts of the release are already published.
 check_crate_size() {
   local limit=$((10 * 1024 * 1024)) size
   size=$(($(wc -c <"$(crate_file)")))

@@ -144,14 +144,16 @@ stage_native() {
   touch "$TEST_RUN/program"
   # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
   # their simulations would delay the heartbeats.
-  local waiting=(--test cluster --test referee --test room) computing=(--lib) name job status=0
+  local waiting=(--test cluster --test referee --test room) computing=(--lib) name status=0
   for name in $(list_test_targets); do
     is_in "$name" "${waiting[@]}" || computing+=(--test "$name")
   done
   cargo test --locked "${waiting[@]}" >"$TEST_RUN/waiting.log" 2>&1 &
-  job=$!
-  nice -n 5 cargo test --locked "${computing[@]}" && cargo test --locked --doc || status=$?
-  wait "$job" || status=$?
+  # A failure in the foreground ends them, so that its message is the last thing in the log.
+  trap 'end_tree $(jobs -rp) 2>/dev/null' EXIT
+  nice -n 5 cargo test --locked "${computing[@]}"
+  cargo test --locked --doc
+  wait $! || status=$?
   cat "$TEST_RUN/waiting.log"
   return "$status"
 }

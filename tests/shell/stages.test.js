@@ -1,6 +1,6 @@
 // Which stages `./build.sh test` runs, what it installs for them, and how it reports them.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -137,6 +137,30 @@ test('named stages share a build of the page, which is the published one unless 
   const builds = async (...args) => (await runWithStages(t, stages, ...args)).output.match(/(?<=builds )\w+/g);
   assert.deepEqual(await builds('unit', 'build'), ['published']);
   assert.deepEqual(await builds('build-local', 'unit', 'build'), ['local', 'published']);
+});
+
+/** Runs the stage native with this script in place of cargo. */
+async function runNative(t, cargo) {
+  const system = new System(t);
+  system.write('bin', { cargo });
+  const script = 'need_tmux() { :; }; need_go() { :; }; need_python() { :; }; TEST_RUN=~; stage_native';
+  return system.run(script, { PATH: `${system.home}/bin:${process.env.PATH}` });
+}
+
+test('native runs each test target that cargo knows exactly once', async (t) => {
+  const { packages } = JSON.parse(execFileSync('cargo', ['metadata', '--no-deps', '--format-version=1']));
+  const { targets } = packages.find(({ name }) => name === 'raft-playground');
+  const flagOf = ({ kind, name }) => (kind.includes('rlib') ? '--lib' : `--${kind[0]} ${name}`);
+  const expected = ['--doc', ...targets.filter((target) => target.test).map(flagOf)];
+  const { stdout } = await runNative(t, 'echo "$@"');
+  assert.deepEqual(stdout.match(/--(doc|lib|test \w+)/g).sort(), expected.sort());
+});
+
+test('native fails if any of its groups of tests fails', async (t) => {
+  for (const failing of ['referee', '--lib', '--doc']) {
+    const { status, stdout } = await runNative(t, `[[ $* != *${failing}* ]] || { echo broken; exit 101; }`);
+    assert.deepEqual([status, stdout], [101, 'broken\n'], failing);
+  }
 });
 
 test('an unknown stage is rejected, and so is `all` among stages', async (t) => {
