@@ -298,7 +298,12 @@ dev)
   need_npm serve
   exec node tools/dev.mjs "$@"
   ;;
-test) run_tests "$@" ;;
+test)
+  case ${1:-} in
+  -h | --help) usage ;;
+  *) run_tests "$@" ;;
+  esac
+  ;;
 --stage) "stage_$1" ;;
 fuzz) run_fuzzers "$@" ;;
 bench) run_benchmarks ;;

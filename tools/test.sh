@@ -137,7 +137,9 @@ describe_activity() {
     echo "$passed passed so far"
   elif [[ $last =~ ^(Compiling|Checking) ]]; then
     # cargo names the crate that it started last, which is rarely the one that takes minutes.
-    echo "compiling Rust"
+    echo "compiling Rust, which takes minutes in a new clone"
+  elif [[ $last = "Blocking waiting for file lock"* ]]; then
+    echo "waiting for another stage to finish compiling"
   else
     echo "${last:-running}"
   fi
