@@ -59,7 +59,7 @@ write_archive() (
   printf '%s\n' "${files[@]}" "$fingerprints" | tar --create --format=posix --file "$2" --files-from -
 )
 
-# has_uncached_units TARGET
+# has_uncached_units TARGET: whether cargo has compiled a dependency there that the cache lacks.
 has_uncached_units() {
   local cached
   cached=$(tar --list --file "$(archive_of "$1")" 2>/dev/null | sed 's#/$##') || true
@@ -73,7 +73,7 @@ restore_dependencies() {
   for target in "${CACHED_TARGETS[@]}"; do
     archive=$(archive_of "$target")
     [ -f "$archive" ] || continue
-    # Marks it as in use.
+    # save_dependencies removes archives by their age.
     touch "$archive" 2>/dev/null || true
     [ -z "$(list_profiles "$target")" ] || continue
     note "restoring compiled dependencies from $archive"
@@ -99,5 +99,6 @@ save_dependencies() {
       rm -f "$archive.$$" 2>/dev/null || true
     fi
   done
+  # Each change of Cargo.lock or of the compiler leaves gigabytes behind that nothing will use again.
   find "$CACHE/dependencies" -mindepth 1 \( -type f -mtime "+$DAYS_TO_KEEP_UNUSED" -o -type d -empty \) -delete 2>/dev/null || true
 }

@@ -2,11 +2,12 @@
 # `./build.sh test`: chooses the stages, runs them, and reports their progress and results.
 
 readonly LOGS=target/test-logs
+# Not readonly, because tests shorten it.
 SECONDS_BETWEEN_REPORTS=20
 
 # Two workers share a list, because many steps use only one core. The expensive stages start first, so that the cheap ones
 # fill the gaps at the end. e2e is the exception: it keeps two cores busy alone, and its browsers should not have to share.
-# wasm-firefox would wait for cargo's lock while native compiles.
+# wasm-firefox starts late too, because it would wait for cargo's lock while native compiles.
 readonly DEFAULT_STAGES=(native build-local unit tour wasm-firefox)
 readonly ALL_STAGES=(
   native build crates wasm-firefox clippy clippy-wasm unit doc smoke webkit wasm-chrome wasm-node
@@ -166,7 +167,7 @@ run_in_parallel() {
   while [ -n "$(jobs -rp)" ]; do
     sleep 0.5
     for worker in "${workers[@]}"; do
-      # The status of a worker that has ended.
+      # If a worker has failed, `wait` fails too, and `set -e` ends the run.
       kill -0 "$worker" 2>/dev/null || wait "$worker"
     done
     if [ "$SECONDS" -ge "$next_report" ]; then
