@@ -11,7 +11,11 @@ import { IS_SMOKE } from './smoke.mjs';
 const ROUNDS = IS_SMOKE ? 1 : 3;
 const MILLISECONDS = IS_SMOKE ? 100 : 3000;
 
-/** @param {import('@playwright/test').Browser} browser @param {string} url @param {boolean} hasOneCore */
+/**
+ * @param {import('@playwright/test').Browser} browser
+ * @param {string} url
+ * @param {boolean} hasOneCore
+ */
 async function measure(browser, url, hasOneCore) {
   const page = await browser.newPage();
   if (hasOneCore) await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));

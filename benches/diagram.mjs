@@ -62,7 +62,12 @@ async function measure({ end, frames, jumps }) {
       callback(wall);
       spent += performance.now() - start;
     });
-  /** The times of the frames in which something was drawn. @param {number} count @param {() => void} [act] before each */
+  /**
+   * The times of the frames in which something was drawn.
+   *
+   * @param {number} count
+   * @param {() => void} [act] before each
+   */
   const time = async (count, act) => {
     const times = [];
     for (let i = 0; i < count; i += 1) {

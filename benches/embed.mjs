@@ -1,10 +1,10 @@
-// What figures cost the document that contains them: bytes, requests, and the work of the main thread until they are visible,
-// until a live cluster runs, and while they play.
+// What figures cost the document that contains them: bytes, requests, and the work of the main thread until they are
+// visible, until a live cluster runs, and while they play.
 //
 //   node benches/embed.mjs [folder of the built page]
 //
-// The work is processor time, so other programs do not change it much. An empty document's share is subtracted. Each number is
-// the median of several documents.
+// The work is processor time, so other programs do not change it much. An empty document's share is subtracted. Each
+// number is the median of several documents.
 import { gzipSync } from 'node:zlib';
 import { staticServer } from '../tools/serve.mjs';
 import { visit } from '../tools/visit.mjs';
@@ -18,7 +18,11 @@ const COUNTS = IS_SMOKE ? [1] : [1, 5];
 /** @param {number[]} values */
 const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
-/** @param {import('@playwright/test').Browser} browser @param {string} url @param {number} count of figures in one document */
+/**
+ * @param {import('@playwright/test').Browser} browser
+ * @param {string} url
+ * @param {number} count of figures in one document
+ */
 async function measure(browser, url, count) {
   const page = await browser.newPage({ viewport: { width: 1600, height: 1500 } });
   /** @type {Promise<number>[]} */

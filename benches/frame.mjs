@@ -34,7 +34,8 @@ try {
   console.error(`${FRAMES} frames each, at least ${inFlight} messages in flight`);
   report('draw', draw);
   report('view', view);
-  // As many as a view contains. The stage leaves out heartbeats, and in such a crowd each message that would cover another.
+  // As many as a view contains. The stage leaves out heartbeats, and in such a crowd each message that would cover
+  // another.
   await page.evaluate(fillNetwork, 300);
   await page.keyboard.press('w');
   const messages = page.locator('.stage-figure .message');
@@ -46,7 +47,10 @@ try {
   server.close();
 }
 
-/** @param {string} kind @param {number[]} times in milliseconds */
+/**
+ * @param {string} kind
+ * @param {number[]} times in milliseconds
+ */
 function report(kind, times) {
   const sorted = times.sort((a, b) => a - b);
   for (const [suffix, share] of /** @type {const} */ ([
@@ -61,7 +65,11 @@ function report(kind, times) {
   }
 }
 
-/** Runs in the page. It makes the network slower until so many messages are in flight. @param {number} count */
+/**
+ * Runs in the page. It makes the network slower until so many messages are in flight.
+ *
+ * @param {number} count
+ */
 function fillNetwork(count) {
   const { session } = /** @type {any} */ (window).raftPlayground;
   const advance = (/** @type {number} */ millis) => session.runUntil(session.view.now + millis * 1000);
@@ -112,7 +120,12 @@ async function measure(frames) {
   return { inFlight, ...times };
 }
 
-/** Runs in the page, and plays the next scene. @param {boolean} onlyStarts @returns {Promise<number[]>} */
+/**
+ * Runs in the page, and plays the next scene.
+ *
+ * @param {boolean} onlyStarts
+ * @returns {Promise<number[]>}
+ */
 async function measureStage(onlyStarts) {
   /** @type {number[]} */
   const times = [];

@@ -2,8 +2,9 @@
 //
 //   node benches/growth.mjs [program]
 //
-// Each command runs three times at each of two sizes. Prints the medians of the seconds and of the peak resident memory,
-// and their ratios: the smaller run is the peer of the larger one. Memory is read from /proc, so this needs Linux.
+// Each command runs three times at each of two sizes. Prints the medians of the seconds and of the peak resident
+// memory, and their ratios: the smaller run is the peer of the larger one. Memory is read from /proc, so this needs
+// Linux.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,19 +17,32 @@ const DIVISOR = IS_SMOKE ? 200 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
-/** @param {string} name @param {string[]} lines @returns {string} the path */
+/**
+ * @param {string} name
+ * @param {string[]} lines
+ * @returns {string} the path
+ */
 function save(name, lines) {
   writeFileSync(join(folder, name), `${lines.join('\n')}\n`);
   return join(folder, name);
 }
 
-/** Each line writes a new key, so the log and the stores grow, too. @param {number} size */
+/**
+ * Each line writes a new key, so the log and the stores grow, too.
+ *
+ * @param {number} size
+ */
 function script(size) {
   const lines = Array.from({ length: size }, (_, i) => `at ${1000 + 100 * i}ms put c1 key${i} v`);
   return save('script.toml', ['num_nodes = 3', "script = '''", ...lines, "'''"]);
 }
 
-/** Requests about one key, each of which overlaps the next. @param {number} size @param {boolean} endsStale */
+/**
+ * Requests about one key, each of which overlaps the next.
+ *
+ * @param {number} size
+ * @param {boolean} endsStale
+ */
 function history(size, endsStale) {
   const requests = Array.from({ length: size }, (_, i) => {
     const [op, value] = [['put', 'get', 'delete'][i % 3], `v${Math.floor(i / 3)}`];

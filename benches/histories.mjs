@@ -34,7 +34,13 @@ const STORES = [
  *   return?: number, result?: { ok: boolean, value?: string } }} Request
  */
 
-/** Carries out a request. @param {Map<string, string>} state @param {Request} request @param {string} model */
+/**
+ * Carries out a request.
+ *
+ * @param {Map<string, string>} state
+ * @param {Request} request
+ * @param {string} model
+ */
 function apply(state, { op, key, value = '', from }, model) {
   const old = state.get(key);
   if (op === 'get' || op === 'read') return { ok: old !== undefined, value: old };
@@ -44,13 +50,23 @@ function apply(state, { op, key, value = '', from }, model) {
   return { ok };
 }
 
-/** @param {Request} request @param {string} type @param {number} time */
+/**
+ * @param {Request} request
+ * @param {string} type
+ * @param {number} time
+ */
 function event({ client, op, key, value, from, result }, type, time) {
   const inner = op === 'cas' ? `[${from ?? 'nil'} ${value}]` : (value ?? result?.value ?? 'nil');
   return `{:index ${time}, :time ${time}000, :type :${type}, :process ${client}, :f :${op}, :value [${key} ${inner}]}`;
 }
 
-/** Writes the file. @param {typeof LOADS[0]} load @param {typeof STORES[0]} store @param {boolean} isStale */
+/**
+ * Writes the file.
+ *
+ * @param {typeof LOADS[0]} load
+ * @param {typeof STORES[0]} store
+ * @param {boolean} isStale
+ */
 function generate({ clients, keys }, { model, ops, values, asEvents }, isStale) {
   let seed = 1;
   const random = (/** @type {number} */ below) => (seed = (seed * 48271) % 2147483647) % below;
@@ -64,7 +80,10 @@ function generate({ clients, keys }, { model, ops, values, asEvents }, isStale) 
   const flush = () => appendFileSync(FILE, `${lines.splice(0).join('\n')}\n`);
   /** @param {Request} request */
   const start = (request) => asEvents && lines.push(event(request, 'invoke', time));
-  /** @param {Request} request @param {boolean} isLost */
+  /**
+   * @param {Request} request
+   * @param {boolean} isLost
+   */
   const finish = (request, isLost) => {
     const type = isLost ? 'info' : request.result?.ok || request.op === 'read' ? 'ok' : 'fail';
     const end = isLost ? { result: undefined } : { return: time };
@@ -116,7 +135,10 @@ function generate({ clients, keys }, { model, ops, values, asEvents }, isStale) 
   flush();
 }
 
-/** @param {string} model @returns {Promise<string>} */
+/**
+ * @param {string} model
+ * @returns {Promise<string>}
+ */
 function measure(model) {
   const start = performance.now();
   const child = spawn(PROGRAM, ['check', FILE, '--model', model], { timeout: 120_000, killSignal: 'SIGKILL' });

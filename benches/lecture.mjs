@@ -1,5 +1,5 @@
-// Presents the ten-minute lecture with the keys of a remote control: how many presses each part needs, how long its figures
-// move, and how large the smallest texts are on an old projector.
+// Presents the ten-minute lecture with the keys of a remote control: how many presses each part needs, how long its
+// figures move, and how large the smallest texts are on an old projector.
 //
 //   node benches/lecture.mjs dist
 import { staticServer } from '../tools/serve.mjs';

@@ -1,5 +1,6 @@
-// How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the leader, and
-// until another one is elected; and, in a visit of its own, until a first action that needs the simulation has happened.
+// How long a first visit takes on a slow phone: until the picture moves, until the invited click has crashed the
+// leader, and until another one is elected; and, in a visit of its own, until a first action that needs the simulation
+// has happened.
 //
 //   node benches/load.mjs [folder of the built page] [visits] [fast]
 //
@@ -36,7 +37,11 @@ const server = createServer(async (request, response) => {
   return response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? '', 'content-encoding': 'gzip' }).end(body);
 });
 
-/** Runs in the page, and sets `window.costs` when the last goal is on screen. @param {'crash' | 'write'} action */
+/**
+ * Runs in the page, and sets `window.costs` when the last goal is on screen.
+ *
+ * @param {'crash' | 'write'} action
+ */
 function pursue(action) {
   const find = (/** @type {string} */ selector) =>
     [...document.querySelectorAll(selector)].find((element) => element.getBoundingClientRect().width > 0);
@@ -77,7 +82,12 @@ function pursue(action) {
   requestAnimationFrame(look);
 }
 
-/** @param {import('@playwright/test').Browser} browser @param {string} url @param {'crash' | 'write'} action @returns {Promise<Record<Goal, Cost>>} */
+/**
+ * @param {import('@playwright/test').Browser} browser
+ * @param {string} url
+ * @param {'crash' | 'write'} action
+ * @returns {Promise<Record<Goal, Cost>>}
+ */
 async function measure(browser, url, action) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
   if (IS_SLOW) {

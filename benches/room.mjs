@@ -2,10 +2,11 @@
 //
 //   node benches/room.mjs [program] [participants] [writes]
 //
-// A time runs from sending the command until the last participant has the whole scene, so it includes the simulation and the
-// save to disk. All participants live in this process. They only note when a message arrives, but they do so one after
-// the other, and that stays in each time. The peer shows how much it is: a bare `ws` server that sends the same messages to
-// the same participants, and neither simulates nor saves. Memory is read from /proc, so this needs Linux.
+// A time runs from sending the command until the last participant has the whole scene, so it includes the simulation
+// and the save to disk. All participants live in this process. They only note when a message arrives, but they do so
+// one after the other, and that stays in each time. The peer shows how much it is: a bare `ws` server that sends the
+// same messages to the same participants, and neither simulates nor saves. Memory is read from /proc, so this needs
+// Linux.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -26,10 +27,17 @@ const STALL = 19_000;
 const [ROUNDS_OF_ANSWERS, FLOOD] = [IS_SMOKE ? 1 : 20, 1000];
 
 /** @typedef {import('ws').WebSocket} WebSocket */
-/** The messages that a participant got for one step. @typedef {{ data: Buffer, isBinary: boolean }[]} Messages */
+/**
+ * The messages that a participant got for one step.
+ *
+ * @typedef {{ data: Buffer, isBinary: boolean }[]} Messages
+ */
 /** @typedef {{ scene: number, messages: Messages }} Step */
 
-/** @param {() => boolean} isDone @param {string} what */
+/**
+ * @param {() => boolean} isDone
+ * @param {string} what
+ */
 async function until(isDone, what) {
   const start = performance.now();
   while (!isDone()) {
@@ -45,7 +53,10 @@ class Hall {
   messages = [];
   bytes = 0;
 
-  /** @param {number} port @param {string} [code] */
+  /**
+   * @param {number} port
+   * @param {string} [code]
+   */
   async fill(port, code) {
     for (let at = 0; at < PARTICIPANTS; at++) {
       const socket = openSocket(port, `participant.p${at}`, code);
@@ -90,7 +101,11 @@ class Hall {
     return { scene, messages: this.messages, time: last - start };
   }
 
-  /** All answer at once, in each round with another choice. @param {{ id: number, choices: string[] }} poll */
+  /**
+   * All answer at once, in each round with another choice.
+   *
+   * @param {{ id: number, choices: string[] }} poll
+   */
   async answer({ id, choices }, before = async () => {}) {
     const times = [];
     for (let round = 0; round < ROUNDS_OF_ANSWERS; round++) {
@@ -113,7 +128,10 @@ class Hall {
   }
 }
 
-/** One participant that never reads, and one that floods the master just before each command, and comes back if it is dropped. */
+/**
+ * One participant that never reads, and one that floods the master just before each command, and comes back if it is
+ * dropped.
+ */
 class Trouble {
   dropped = 0;
   /** @type {Client | undefined} */
@@ -122,7 +140,10 @@ class Trouble {
   #stalled;
   #stalledAt = -Infinity;
 
-  /** @param {number} port @param {string} code */
+  /**
+   * @param {number} port
+   * @param {string} code
+   */
   constructor(port, code) {
     this.join = (/** @type {string} */ token) => Client.open(port, `participant.${token}`, code);
   }
@@ -144,7 +165,13 @@ class Trouble {
   }
 }
 
-/** Plays a lecture to its end, or injects writes into the cluster of the class. @param {Master} master @param {string | undefined} lecture @param {boolean} hasTrouble */
+/**
+ * Plays a lecture to its end, or injects writes into the cluster of the class.
+ *
+ * @param {Master} master
+ * @param {string | undefined} lecture
+ * @param {boolean} hasTrouble
+ */
 async function playRoom(master, lecture, hasTrouble) {
   const overview = await master.presenter();
   const { code } = await overview.send({ do: 'start', definition: lecture });
@@ -183,7 +210,10 @@ async function playRoom(master, lecture, hasTrouble) {
   return { steps, answers, entries, bytes: hall.bytes - bytesOfAnswers, dropped: trouble.dropped };
 }
 
-/** @param {Master} master @param {string} code */
+/**
+ * @param {Master} master
+ * @param {string} code
+ */
 async function longestLog(master, code) {
   const { latest, socket } = await master.presenter();
   socket.terminate();
@@ -231,14 +261,20 @@ async function playPeer(steps) {
 const peakMemory = (/** @type {number | undefined} */ pid) =>
   `${(Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024).toFixed(0)} MB`;
 
-/** @param {string} name @param {number[]} times */
+/**
+ * @param {string} name
+ * @param {number[]} times
+ */
 function report(name, times) {
   const sorted = [...times].sort((a, b) => a - b);
   const cells = [0.5, 0.99, 1].map((share) => sorted[Math.ceil(share * sorted.length) - 1].toFixed(1).padStart(9));
   console.log(`${name.padEnd(58)}${String(times.length).padStart(6)}${cells.join('')}`);
 }
 
-/** @param {Master} master @param {boolean} hasTrouble */
+/**
+ * @param {Master} master
+ * @param {boolean} hasTrouble
+ */
 async function playAll(master, hasTrouble) {
   const rooms = [];
   for (const name of ['ten_minutes', 'in_practice', undefined]) rooms.push(await playRoom(master, name, hasTrouble));

@@ -19,7 +19,10 @@ const MAX_STATES = IS_SMOKE ? 1000 : 10_000_000;
 const LARGE = `explore --set num_nodes=3 --terms 3 --requests 2 --log 2 --crashes 1 --max-states ${MAX_STATES}`;
 const SWARM = `swarm --seeds 1..${IS_SMOKE ? 4 : 301}`;
 
-/** @param {string} program @param {string} command */
+/**
+ * @param {string} program
+ * @param {string} command
+ */
 async function run(program, command) {
   const costs = await measure(program, [...command.split(' '), '--json'], 0, { stdout: 'pipe', interval: 50 });
   const result = JSON.parse(costs.output);
@@ -29,7 +32,11 @@ async function run(program, command) {
 
 /** @typedef {Awaited<ReturnType<typeof run>>} Run */
 
-/** Runs all commands with both programs in turn. @param {string[]} commands */
+/**
+ * Runs all commands with both programs in turn.
+ *
+ * @param {string[]} commands
+ */
 async function takeTurns(commands) {
   /** @type {Run[][][]} by command and program */
   const runs = commands.map(() => [[], []]);
@@ -41,7 +48,13 @@ async function takeTurns(commands) {
   return runs;
 }
 
-/** Prints a figure of both programs, and returns it. @param {string} name @param {Run[][]} runs @param {(run: Run) => number} of */
+/**
+ * Prints a figure of both programs, and returns it.
+ *
+ * @param {string} name
+ * @param {Run[][]} runs
+ * @param {(run: Run) => number} of
+ */
 function compare(name, runs, of) {
   const [own, peer] = runs.map((side) => median(side.map(of)));
   console.log(`${name}: ours ${own.toFixed(0)}, older ${peer.toFixed(0)}, ratio ${(own / peer).toFixed(2)}`);

@@ -2,8 +2,9 @@
 //
 //   node benches/seek.mjs [folder of the built page] [chromium | firefox]
 //
-// benches/travel.rs measures the same natively. The peers are the limits that the project has set for time travel. A seek
-// goes to a random event of the hour and reads its view. The memory is the growth of the wasm memory, which never shrinks.
+// benches/travel.rs measures the same natively. The peers are the limits that the project has set for time travel. A
+// seek goes to a random event of the hour and reads its view. The memory is the growth of the wasm memory, which never
+// shrinks.
 import { chromium, firefox } from '@playwright/test';
 import { browsers } from '../tools/browsers.js';
 import { staticServer } from '../tools/serve.mjs';
@@ -39,7 +40,11 @@ try {
   server.close();
 }
 
-/** @param {string} metric @param {number} ours @param {number} peer */
+/**
+ * @param {string} metric
+ * @param {number} ours
+ * @param {number} peer
+ */
 function report(metric, ours, peer) {
   console.log(`bench ${metric} ours=${ours.toFixed(2)} peer=${peer} ratio=${(ours / peer).toFixed(2)}`);
 }

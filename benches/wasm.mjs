@@ -1,4 +1,5 @@
-// Compares a wasm package in Node with the native build: simulated events, explored states or the steps of a swarm per second.
+// Compares a wasm package in Node with the native build: simulated events, explored states or the steps of a swarm per
+// second.
 //
 //   node benches/wasm.mjs events|explore FOLDER            FOLDER is a package, such as www/pkg/fast
 //   node benches/wasm.mjs swarm FOLDER PROGRAM [PROTOCOL]  PROGRAM is the command line, built with --release
@@ -16,7 +17,10 @@ const EVENTS = IS_SMOKE ? 1000 : 1_000_000;
 const STATES = IS_SMOKE ? 1000 : 150_000;
 const [kind, folder, program, protocol = 'raft'] = process.argv.slice(2);
 
-/** @param {() => number} run returns how much it has done @returns {number} per second */
+/**
+ * @param {() => number} run returns how much it has done
+ * @returns {number} per second
+ */
 function measure(run) {
   const start = performance.now();
   const done = run();
@@ -24,11 +28,22 @@ function measure(run) {
   return (done * 1000) / (performance.now() - start);
 }
 
-/** Shows the output only if the command fails. @param {string} command @param {string[]} args @param {object} env */
+/**
+ * Shows the output only if the command fails.
+ *
+ * @param {string} command
+ * @param {string[]} args
+ * @param {object} env
+ */
 const execute = (command, args, env) =>
   execFileSync(command, args, { encoding: 'utf8', env: { ...process.env, ...env }, stdio: 'pipe' });
 
-/** @param {string} bench @param {string} name @param {object} env @returns {number} per second */
+/**
+ * @param {string} bench
+ * @param {string} name
+ * @param {object} env
+ * @returns {number} per second
+ */
 function cargoBench(bench, name, env) {
   const text = execute('cargo', ['bench', '--locked', '--quiet', '--bench', bench, '--', name], env);
   const found = text.match(new RegExp(`^bench ${name} \\S+ ours=([0-9.e+]+)`, 'm'));
@@ -36,7 +51,11 @@ function cargoBench(bench, name, env) {
   return Number(found[1]);
 }
 
-/** The search of the page, in the slices of its worker. @returns {number} its steps */
+/**
+ * The search of the page, in the slices of its worker.
+ *
+ * @returns {number} its steps
+ */
 function swarmInWasm() {
   const fuzzer = new playground.Fuzzer({ protocol }, 1);
   while (fuzzer.status().seeds < SEEDS) {
@@ -47,7 +66,11 @@ function swarmInWasm() {
   return steps;
 }
 
-/** The same seeds, with faults that last as long as in the page. @returns {number} their steps */
+/**
+ * The same seeds, with faults that last as long as in the page.
+ *
+ * @returns {number} their steps
+ */
 function swarmNatively() {
   const args = ['swarm', '--protocol', protocol, '--seeds', `1..${SEEDS + 1}`, '--for', '20s', '--json'];
   return JSON.parse(execute(program, args, { RAYON_NUM_THREADS: '1' })).steps;

@@ -1,10 +1,10 @@
-// How long "Why?" takes in Chromium, with the package of the page: each question that the stage offers at the end of each
-// scene of each shipped story, and one that uses the whole budget of the experiments.
+// How long "Why?" takes in Chromium, with the package of the page: each question that the stage offers at the end of
+// each scene of each shipped story, and one that uses the whole budget of the experiments.
 //
 //   node benches/why.mjs [folder of the built page] [repeats]
 //
-// A time is the shortest of some repeats. Each has a run of its own, because a run keeps what its first answer has recorded.
-// The peer is the limit that the project has set for shipped stories.
+// A time is the shortest of some repeats. Each has a run of its own, because a run keeps what its first answer has
+// recorded. The peer is the limit that the project has set for shipped stories.
 import { chromium } from '@playwright/test';
 import { browsers } from '../tools/browsers.js';
 import { staticServer } from '../tools/serve.mjs';
@@ -18,7 +18,11 @@ import { wasm } from '../www/test/packages.js';
 import { shippedScenarios } from '../www/test/shipped-scenarios.js';
 import { IS_SMOKE } from './smoke.mjs';
 
-/** `text` is a scenario that opens at the moment of the question. @typedef {{ name: string, text: string, question: string }} Case */
+/**
+ * `text` is a scenario that opens at the moment of the question.
+ *
+ * @typedef {{ name: string, text: string, question: string }} Case
+ */
 
 const LIMIT = 200;
 const REPEATS = IS_SMOKE ? 1 : Number(process.argv[3] ?? 3);
@@ -29,7 +33,10 @@ const WHOLE_BUDGET = {
   question: 'node n9',
 };
 
-/** @param {{ name: string, text: string }} story @returns {Promise<Case[]>} */
+/**
+ * @param {{ name: string, text: string }} story
+ * @returns {Promise<Case[]>}
+ */
 async function listCases({ name, text }) {
   const session = new Session(wasm, {});
   const app = new App(session, new Player(session, false));
@@ -71,7 +78,11 @@ try {
   server.close();
 }
 
-/** Runs in the page. @param {{ cases: Case[], repeats: number }} options */
+/**
+ * Runs in the page.
+ *
+ * @param {{ cases: Case[], repeats: number }} options
+ */
 function measure({ cases, repeats }) {
   const Playground = /** @type {any} */ (window).raftPlayground.wasm.coreClass();
   return cases.map(({ name, text, question }) => {

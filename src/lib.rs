@@ -1,8 +1,8 @@
 //! A simulated Raft cluster with a key-value store: run it, break it, and check that it keeps its guarantees.
 //!
-//! The crate has a complete implementation of [Raft](raft) and, for comparison, of [other protocols](protocols). They run
-//! in a simulated world with a network, disks, clocks and clients. The same code runs in a web page (as WebAssembly), on
-//! the command line and in tests.
+//! The crate has a complete implementation of [Raft](raft) and, for comparison, of [other protocols](protocols). They
+//! run in a simulated world with a network, disks, clocks and clients. The same code runs in a web page (as
+//! WebAssembly), on the command line and in tests.
 //!
 //! | to | start at |
 //! | --- | --- |
@@ -19,8 +19,8 @@
 //! # What you can rely on
 //!
 //! Everything that happens is a *step*: a message arrives, a timer runs out, a node crashes, a client sends a request.
-//! Every step has a text, such as `crash n3` or `deliver n1->n3#17`. So a run is completely described by its settings, a
-//! seed and a few lines of text. This is what scenario files, shared links and bug reports contain.
+//! Every step has a text, such as `crash n3` or `deliver n1->n3#17`. So a run is completely described by its settings,
+//! a seed and a few lines of text. This is what scenario files, shared links and bug reports contain.
 //!
 //! - **Deterministic.** The same settings and steps give the same run, on every platform. Time is virtual, and every
 //!   random number comes from the seed. [`Playground::hash`](playground::Playground::hash) shows whether two runs are
@@ -59,7 +59,8 @@
 //! # Ok::<(), raft_playground::sim::Refused>(())
 //! ```
 
-// The unit tests run only natively, so `wasm-pack test` need not compile the crate twice. Its tests are in tests/wasm_*.
+// The unit tests run only natively, so `wasm-pack test` need not compile the crate twice. Its tests are in
+// tests/wasm_*.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 #[doc(hidden)]
@@ -135,8 +136,8 @@ pub mod fuzz_node {
     }
 }
 
-/// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page it
-/// returns at once, and the page calls the simulation.
+/// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page
+/// it returns at once, and the page calls the simulation.
 #[cfg(feature = "cli")]
 pub fn main() -> std::process::ExitCode {
     #[cfg(not(target_arch = "wasm32"))]

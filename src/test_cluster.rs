@@ -24,9 +24,9 @@
 //! cluster.expect("waits c1");
 //! ```
 //!
-//! All functions panic with one clear text if something is wrong, so tests need no other checks. The text has a scenario
-//! that shows the failure, and the commands that replay it. The scenario is also written to `target/failures/`, with the
-//! name of the test.
+//! All functions panic with one clear text if something is wrong, so tests need no other checks. The text has a
+//! scenario that shows the failure, and the commands that replay it. The scenario is also written to
+//! `target/failures/`, with the name of the test.
 //!
 //! A check that gives up does not fail the test, but writes a warning to standard error, even if the test passes. All
 //! other [gaps](Gap) are in the output of the test, which `--nocapture` shows.
@@ -207,9 +207,9 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
         gaps.iter().for_each(|counted| report(&counted.gap, counted));
     }
 
-    /// Tries every order of events from this moment on, within these bounds: messages arrive in any order, timers run out
-    /// at any time. Checks all guarantees, also linearizability, unless [`Bounds::invariants`] names some. Returns how
-    /// many different states there are.
+    /// Tries every order of events from this moment on, within these bounds: messages arrive in any order, timers run
+    /// out at any time. Checks all guarantees, also linearizability, unless [`Bounds::invariants`] names some. Returns
+    /// how many different states there are.
     ///
     /// # Panics
     ///

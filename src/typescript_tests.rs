@@ -1,5 +1,6 @@
-//! Writes `src/wasm/wasm.d.ts`: the TypeScript declarations of everything that Rust returns to JavaScript. They come from the
-//! Rust types, with their comments. A type gets a declaration if it derives `ts_rs::TS` and another one needs it.
+//! Writes `src/wasm/wasm.d.ts`: the TypeScript declarations of everything that Rust returns to JavaScript. They come
+//! from the Rust types, with their comments. A type gets a declaration if it derives `ts_rs::TS` and another one needs
+//! it.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;

@@ -1,9 +1,10 @@
-// Makes what people without a compiler download: an archive with the program, which contains the page, and its checksum.
+// Makes what people without a compiler download: an archive with the program, which contains the page, and its
+// checksum.
 //
 //   node tools/archive.mjs TARGET        such as x86_64-unknown-linux-musl; writes to target/archives/
 //
-// It builds the crate that `./build.sh crate` has packed, so the archive has what crates.io has. The release workflow also
-// runs this on Windows and macOS, which is why it needs neither bash nor an npm package.
+// It builds the crate that `./build.sh crate` has packed, so the archive has what crates.io has. The release workflow
+// also runs this on Windows and macOS, which is why it needs neither bash nor an npm package.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,14 +16,20 @@ import { programNotices } from './licenses.mjs';
 const TARGET_DIR = resolve(process.env.CARGO_TARGET_DIR ?? 'target');
 const [, VERSION] = /^version = "(.*)"/m.exec(readFileSync('Cargo.toml', 'utf8')) ?? [];
 const CRATE = `raft-playground-${VERSION}`;
-/** The tar of Windows reads and writes zip files. That of Git for Windows, which may come first on the PATH, does not. */
+/**
+ * The tar of Windows reads and writes zip files. That of Git for Windows, which may come first on the PATH, does not.
+ */
 export const TAR = process.platform === 'win32' ? `${process.env.SystemRoot}\\System32\\tar.exe` : 'tar';
 
 /** @param {string} target */
 export const archivePath = (target) =>
   join(TARGET_DIR, 'archives', `${CRATE}-${target}.${target.includes('windows') ? 'zip' : 'tar.gz'}`);
 
-/** The line that `sha256sum --check` reads. @param {string} file */
+/**
+ * The line that `sha256sum --check` reads.
+ *
+ * @param {string} file
+ */
 export const checksumOf = (file) =>
   `${createHash('sha256').update(readFileSync(file)).digest('hex')}  ${basename(file)}\n`;
 
@@ -56,8 +63,8 @@ export function makeArchive(target, { archive = archivePath(target), flags = rel
 }
 
 /**
- * With the C library linked in, the program needs no DLL of Visual C++ on Windows, and no library at all on Linux. macOS
- * ignores the flag.
+ * With the C library linked in, the program needs no DLL of Visual C++ on Windows, and no library at all on Linux.
+ * macOS ignores the flag.
  *
  * @param {string} target
  */

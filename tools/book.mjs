@@ -1,4 +1,5 @@
-// Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/. docs/teaching.md explains what a lesson contains.
+// Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/. docs/teaching.md explains
+// what a lesson contains.
 //
 // The pages in other languages are in folders `learn/TAG/`.
 import { Marked } from 'marked';
@@ -19,7 +20,11 @@ import { addPaper } from './paper.mjs';
 import { sitePage } from './site-page.mjs';
 
 /** @typedef {import('./lesson-files.mjs').Lesson} Lesson */
-/** A lesson with the estimate of how long it takes. @typedef {Lesson & { minutes: number }} TimedLesson */
+/**
+ * A lesson with the estimate of how long it takes.
+ *
+ * @typedef {Lesson & { minutes: number }} TimedLesson
+ */
 
 const PAPER = 'https://raft.github.io/raft.pdf';
 /** Parts of a page in which no term becomes a link, all other tags, and the texts between them. */
@@ -41,7 +46,12 @@ const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
  * @property {(sentence: string) => string} translate the sentences of the stories
  */
 
-/** Without what only a build can translate. @param {string} tag @returns {Promise<Omit<Edition, 'stage' | 'translate'>>} */
+/**
+ * Without what only a build can translate.
+ *
+ * @param {string} tag
+ * @returns {Promise<Omit<Edition, 'stage' | 'translate'>>}
+ */
 async function loadEdition(tag) {
   const isEnglish = tag === 'en';
   const { texts } = await import(`../www/course/texts/${tag}/book.js`);
@@ -56,7 +66,12 @@ export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
 /** @param {string} name of a term */
 const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
 
-/** The first use of each term becomes a link, which www/course/ opens within the page. @param {Edition} edition @param {string} html */
+/**
+ * The first use of each term becomes a link, which www/course/ opens within the page.
+ *
+ * @param {Edition} edition
+ * @param {string} html
+ */
 export function linkTerms({ terms }, html) {
   const unused = new Set(terms);
   const patterns = terms.map(([pattern]) => `(?:${pattern.source})`).join('|');
@@ -74,8 +89,8 @@ export function linkTerms({ terms }, html) {
 }
 
 /**
- * Gives each figure a name and its first sentence, which screen readers get until it has loaded, and a picture for readers whose
- * browser cannot load it.
+ * Gives each figure a name and its first sentence, which screen readers get until it has loaded, and a picture for
+ * readers whose browser cannot load it.
  *
  * @param {Edition} edition
  * @param {string} from
@@ -101,10 +116,20 @@ async function addPictures({ folder, texts, stage, translate }, from, html, name
   });
 }
 
-/** The way from a page to a folder of the built page. @param {string} from the page's folder @param {string} [to] */
+/**
+ * The way from a page to a folder of the built page.
+ *
+ * @param {string} from the page's folder
+ * @param {string} [to]
+ */
 const wayTo = (from, to = '') => `${posix.relative(from, to)}/`;
 
-/** Links to the same page in the other languages. @param {Edition} edition @param {string} name of the page */
+/**
+ * Links to the same page in the other languages.
+ *
+ * @param {Edition} edition
+ * @param {string} name of the page
+ */
 const linksToLanguages = ({ folder }, name) =>
   editions
     .filter((other) => other.folder !== folder)
@@ -114,14 +139,22 @@ const linksToLanguages = ({ folder }, name) =>
     })
     .join('');
 
-/** What www/course/learn.js says. It is part of the page, so no other language loads. @param {Edition['texts']} texts */
+/**
+ * What www/course/learn.js says. It is part of the page, so no other language loads.
+ *
+ * @param {Edition['texts']} texts
+ */
 const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure }) => ({
   ...{ right, wrong, newerProgress, closeFigure },
   practice: { right: practice.right, wrong: practice.wrong },
   print: { lesson: print.lesson, withAnswers: print.withAnswers },
 });
 
-/** What www/course/results.js says, with `{name}` in the place of a number. @param {Edition['texts']} texts */
+/**
+ * What www/course/results.js says, with `{name}` in the place of a number.
+ *
+ * @param {Edition['texts']} texts
+ */
 export const resultTexts = ({
   done,
   solved,
@@ -167,7 +200,13 @@ ${content}
   });
 }
 
-/** @param {Edition} edition @param {string} from @param {TimedLesson} lesson @param {Lesson[]} lessons @param {string} end after its text */
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {TimedLesson} lesson
+ * @param {Lesson[]} lessons
+ * @param {string} end after its text
+ */
 async function lessonPage(edition, from, lesson, lessons, end) {
   const { name, number, title, idea, section, minutes, text, questions } = lesson;
   const { texts } = edition;
@@ -213,7 +252,11 @@ export async function listQuestions(from, { text, questions, practice }) {
   return [...new Set([...questions, ...(await Promise.all(inFigures)).flat(), ...exercises])];
 }
 
-/** @param {Edition} edition @param {string} from @param {TimedLesson[]} lessons */
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {TimedLesson[]} lessons
+ */
 async function indexPage(edition, from, lessons) {
   const { texts, translate } = edition;
   const itemOf = async (/** @type {TimedLesson} */ lesson) => {
@@ -259,7 +302,11 @@ ${(await Promise.all(parts)).join('\n')}
   });
 }
 
-/** A translation also gives the English terms, for readers of the paper. @param {Edition} edition */
+/**
+ * A translation also gives the English terms, for readers of the paper.
+ *
+ * @param {Edition} edition
+ */
 function glossaryPage(edition) {
   const { tag, texts, terms, englishTerms } = edition;
   const items = terms
@@ -276,10 +323,18 @@ function glossaryPage(edition) {
   });
 }
 
-/** The name of the built www/course/practice.js. @param {string} tag */
+/**
+ * The name of the built www/course/practice.js.
+ *
+ * @param {string} tag
+ */
 export const practiceScript = (tag) => (tag === 'en' ? 'practice' : `practice-${tag}`);
 
-/** www/course/practice.js shows the exercises. @param {Edition} edition */
+/**
+ * www/course/practice.js shows the exercises.
+ *
+ * @param {Edition} edition
+ */
 function practicePage(edition) {
   const { practice, kinds } = edition.texts;
   const options = Object.entries(kinds).map(([kind, title]) => `<option value="${kind}">${title}</option>`);
@@ -302,13 +357,25 @@ function practicePage(edition) {
   });
 }
 
-/** An error tells the author which file has it. @template T @param {Lesson} lesson @param {() => Promise<T>} work */
+/**
+ * An error tells the author which file has it.
+ *
+ * @template T
+ * @param {Lesson} lesson
+ * @param {() => Promise<T>} work
+ */
 export const inFileOf = ({ file }, work) =>
   work().catch((cause) => {
     throw new Error(`${file}: ${cause.message}`, { cause });
   });
 
-/** @param {Edition} edition @param {string} from @param {string} to @param {import('./exercises.mjs').Exercises} exercises @param {string} wasm */
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {string} to
+ * @param {import('./exercises.mjs').Exercises} exercises
+ * @param {string} wasm
+ */
 async function makeEdition(edition, from, to, exercises, wasm) {
   // A translation takes as long as the original.
   const lengths = await Promise.all(

@@ -1,6 +1,9 @@
-// How end-to-end tests and benchmarks start the installed browsers. build.sh sets their paths; the defaults are for Debian.
+// How end-to-end tests and benchmarks start the installed browsers. build.sh sets their paths; the defaults are for
+// Debian.
 
-/** Chromium reads only the last list of disabled features, so this one repeats those of Playwright that affect a page. */
+/**
+ * Chromium reads only the last list of disabled features, so this one repeats those of Playwright that affect a page.
+ */
 const DISABLED_FEATURES = [
   // Even without a screen, each window would load its address bar as web pages, which costs more than our page does.
   'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,WebUIReloadButton',

@@ -101,7 +101,11 @@ const separateFiles = (files) => ({
   },
 });
 
-/** A built script or style sheet, without the address of its source map. @param {string} path */
+/**
+ * A built script or style sheet, without the address of its source map.
+ *
+ * @param {string} path
+ */
 const readBuilt = async (path) => (await readFile(path, 'utf8')).replace(/\n\/[/*]# sourceMappingURL.*\n$/, '');
 
 /** @param {string} path */
@@ -149,8 +153,8 @@ function importsOf(files, first) {
 }
 
 /**
- * Puts all modules that a script imports into one file, and those that only the second script imports into another one. By
- * default, esbuild makes a file for each group of modules that the same parts share: 20 files, many of them tiny.
+ * Puts all modules that a script imports into one file, and those that only the second script imports into another one.
+ * By default, esbuild makes a file for each group of modules that the same parts share: 20 files, many of them tiny.
  *
  * @param {import('esbuild').BuildOptions} options
  * @param {string} main
@@ -204,10 +208,18 @@ function preloads({ outputs }, scripts) {
   ].join('\n    ');
 }
 
-/** Classic scripts say that a browser is too old, so it must be able to read them. @type {import('esbuild').BuildOptions} */
+/**
+ * Classic scripts say that a browser is too old, so it must be able to read them.
+ *
+ * @type {import('esbuild').BuildOptions}
+ */
 const CLASSIC = { format: 'iife', target: ['es2018', ...TARGET] };
 
-/** @param {string} outdir @param {import('esbuild').BuildOptions} options @returns {import('esbuild').BuildOptions} */
+/**
+ * @param {string} outdir
+ * @param {import('esbuild').BuildOptions} options
+ * @returns {import('esbuild').BuildOptions}
+ */
 const sharedOptions = (outdir, options) => ({
   outdir,
   entryNames: '[name]',
@@ -225,8 +237,8 @@ const sharedOptions = (outdir, options) => ({
 });
 
 /**
- * Bundles the element <raft-playground> with all that it loads, and sim.js. The element shares only the simulation with the
- * page, because it must load little until its figure is visible.
+ * Bundles the element <raft-playground> with all that it loads, and sim.js. The element shares only the simulation with
+ * the page, because it must load little until its figure is visible.
  *
  * @param {string} from
  * @param {string} to
@@ -285,8 +297,8 @@ async function bundlePractice(from, to, options) {
 }
 
 /**
- * Programs written against a release import `all_protocols.js`, and some host only that file and its wasm. So both are whole
- * copies of the workers' package. No page of ours loads them.
+ * Programs written against a release import `all_protocols.js`, and some host only that file and its wasm. So both are
+ * whole copies of the workers' package. No page of ours loads them.
  *
  * @param {string} folder with the built files
  */
@@ -332,20 +344,38 @@ async function bundleRoom(from, to, options) {
   }
 }
 
-/** The script and the styles of the docs. @param {string} from @param {string} to @param {import('esbuild').BuildOptions} options */
+/**
+ * The script and the styles of the docs.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
 function bundleManual(from, to, options) {
   const entryPoints = ['manual/manual.js', 'manual/styles/manual.css'].map((path) => join(from, path));
   return build({ ...sharedOptions(to, options), entryPoints, splitting: true });
 }
 
-/** The page that watches a real cluster. @param {string} from @param {string} to @param {import('esbuild').BuildOptions} options */
+/**
+ * The page that watches a real cluster.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
 async function bundleCluster(from, to, options) {
   const entryPoints = ['cluster/cluster.js', 'cluster/styles/cluster.css'].map((path) => join(from, path));
   await build({ ...sharedOptions(to, options), entryPoints });
   await writePage(join(to, 'index.html'), await readFile(join(from, 'cluster/index.html'), 'utf8'));
 }
 
-/** The page that plays a run of `raft-playground test`. @param {string} from @param {string} to @param {import('esbuild').BuildOptions} options */
+/**
+ * The page that plays a run of `raft-playground test`.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
 async function bundleTest(from, to, options) {
   const entryPoints = ['referee/test.js', 'referee/styles/test.css'].map((path) => join(from, path));
   await build({ ...sharedOptions(to, options), entryPoints, splitting: true });
@@ -353,7 +383,11 @@ async function bundleTest(from, to, options) {
   await writePage(join(to, 'test.html'), html, { root: './', content: '<h1></h1>' });
 }
 
-/** @param {string} path @param {string} html @param {Parameters<typeof siteHeader>[0]} [header] by default that of a page in a folder */
+/**
+ * @param {string} path
+ * @param {string} html
+ * @param {Parameters<typeof siteHeader>[0]} [header] by default that of a page in a folder
+ */
 function writePage(path, html, header = { root: '../' }) {
   const page = html.replace('<!-- site header -->', () => siteHeader(header));
   return writeFile(path, addPolicy(page, basename(path)));

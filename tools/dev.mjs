@@ -19,7 +19,11 @@ const PACKAGE = 'target/dev/raft';
 const PACKAGE_WASM = join(PACKAGE, 'raft_bg.wasm');
 const PAGE = 'target/dev/page';
 
-/** @param {string} command @param {string[]} args @returns {Promise<void>} */
+/**
+ * @param {string} command
+ * @param {string[]} args
+ * @returns {Promise<void>}
+ */
 function run(command, args) {
   return new Promise((done, fail) => {
     const child = spawn(command, args, { stdio: ['ignore', 'inherit', 'inherit'] });
@@ -28,7 +32,10 @@ function run(command, args) {
   });
 }
 
-/** @param {string} path @returns {Promise<number>} when the file was written last; 0 if it does not exist */
+/**
+ * @param {string} path
+ * @returns {Promise<number>} when the file was written last; 0 if it does not exist
+ */
 const lastWritten = (path) =>
   stat(path).then(
     ({ mtimeMs }) => mtimeMs,
@@ -72,7 +79,11 @@ async function buildPage() {
   await appendFile(join(PAGE, 'index.html'), '<script type="module" src="./live-reload.js"></script>\n');
 }
 
-/** What must be rebuilt after a file was saved, if anything. @param {string} path */
+/**
+ * What must be rebuilt after a file was saved, if anything.
+ *
+ * @param {string} path
+ */
 function rebuildFor(path) {
   // Rust contains the scenarios, too.
   if (path.startsWith('src/') || path.startsWith('Cargo.') || path.startsWith('www/scenarios/')) return 'wasm';

@@ -1,4 +1,5 @@
-// What index.html shows before its modules have loaded, once for each language: the header, and the front door around its figure.
+// What index.html shows before its modules have loaded, once for each language: the header, and the front door around
+// its figure.
 import { nothing } from 'lit-html';
 import { doorTexts } from '../www/door/texts.js';
 import { escapeXml } from '../www/stage/to-svg.js';
@@ -13,7 +14,12 @@ const SHARE = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 15V4M8 8
 /** The end of a template's text before a binding, such as ` ?disabled=`. */
 const BINDING = /\s+([?@.]?)([\w-]+)=$/;
 
-/** A template of lit-html as HTML, without its listeners. So the first bar is the one that takes its place. @param {any} value @returns {string} */
+/**
+ * A template of lit-html as HTML, without its listeners. So the first bar is the one that takes its place.
+ *
+ * @param {any} value
+ * @returns {string}
+ */
 function toHtml(value) {
   if (Array.isArray(value)) return value.map(toHtml).join('');
   if (!value?.strings) return value === nothing ? '' : escapeXml(value ?? '');

@@ -4,7 +4,11 @@
 import { parseOptions } from '../www/app/url-options.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
-/** The details of the events are by their type. @typedef {{ attributes: string[], details: Record<string, unknown[]> }} Observed */
+/**
+ * The details of the events are by their type.
+ *
+ * @typedef {{ attributes: string[], details: Record<string, unknown[]> }} Observed
+ */
 
 const DOCUMENT = `<!doctype html><html lang="en"><meta charset="utf-8" /><title>Figures</title>
 <script type="module" src="raft-playground.js"></script>
@@ -19,9 +23,13 @@ function spy() {
   Object.assign(window, { observed });
   const { getAttribute, hasAttribute } = Element.prototype;
   for (const [method, original] of Object.entries({ getAttribute, hasAttribute })) {
-    /** @this {Element} @param {string} name */
+    /**
+     * @this {Element}
+     * @param {string} name
+     */
     function read(name) {
-      // The element also goes through all attributes that it has, so only asking for an absent one shows that it knows it.
+      // The element also goes through all attributes that it has, so only asking for an absent one shows that it knows
+      // it.
       if (this.localName === 'raft-playground' && !hasAttribute.call(this, name)) observed.attributes.push(name);
       return Reflect.apply(original, this, [name]);
     }
@@ -45,7 +53,10 @@ function listOptions() {
   return names.filter((name) => name !== 'beside');
 }
 
-/** @param {Page} page @returns {Promise<Observed>} */
+/**
+ * @param {Page} page
+ * @returns {Promise<Observed>}
+ */
 const readObserved = (page) => page.evaluate(() => /** @type {any} */ (window).observed);
 
 /**
@@ -81,7 +92,11 @@ export async function observeElement(page, url) {
   return { attributes: [...attributes], details: (await readObserved(page)).details };
 }
 
-/** As lines of names.txt: `attribute scene`, `event scene`, `detail scene.number`. @param {Observed} observed */
+/**
+ * As lines of names.txt: `attribute scene`, `event scene`, `detail scene.number`.
+ *
+ * @param {Observed} observed
+ */
 export function listObserved({ attributes, details }) {
   const keysOf = (/** @type {unknown} */ detail) => (typeof detail === 'object' ? Object.keys(detail ?? {}) : []);
   const events = Object.entries(details).flatMap(([type, all]) => [

@@ -1,4 +1,5 @@
-// Makes the exercises for `learn/practice.html`: a file for each kind, level and language. So the page needs no simulation.
+// Makes the exercises for `learn/practice.html`: a file for each kind, level and language. So the page needs no
+// simulation.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { texts } from '../www/course/texts/en/book.js';
@@ -8,7 +9,11 @@ import { COURSE_LANGUAGES } from './languages.mjs';
 import { loadSimulation } from './simulation.mjs';
 
 /** @typedef {import('../www/model/types.js').ExerciseQuestion} ExerciseQuestion */
-/** In English, by kind and level, from seed 1 on: `exercises['coexist-2'][0]`. @typedef {Record<string, ExerciseQuestion[]>} Exercises */
+/**
+ * In English, by kind and level, from seed 1 on: `exercises['coexist-2'][0]`.
+ *
+ * @typedef {Record<string, ExerciseQuestion[]>} Exercises
+ */
 
 /** By their names. @type {Record<string, string>} */
 export const KINDS = texts.kinds;
@@ -27,10 +32,18 @@ const phrases = new Map(
   ),
 );
 
-/** The command line says "node" where the lessons say "server". @param {string} text */
+/**
+ * The command line says "node" where the lessons say "server".
+ *
+ * @param {string} text
+ */
 const withServers = (text) => text.replace(/\bnode(?=s?\b)/g, 'server');
 
-/** @param {ExerciseQuestion} question @param {string} tag of a language @returns {ExerciseQuestion} */
+/**
+ * @param {ExerciseQuestion} question
+ * @param {string} tag of a language
+ * @returns {ExerciseQuestion}
+ */
 export function translateExercise(question, tag) {
   const known = phrases.get(tag);
   const translate = (/** @type {string} */ text) => (known ? translatePhrases(text, known) : withServers(text));
@@ -70,7 +83,10 @@ export async function loadExercises(wasm) {
   });
 }
 
-/** @param {Exercises} exercises @param {string} to the folder for the files; each language has its own in it */
+/**
+ * @param {Exercises} exercises
+ * @param {string} to the folder for the files; each language has its own in it
+ */
 export async function writeExercises(exercises, to) {
   for (const tag of COURSE_LANGUAGES) {
     await mkdir(join(to, tag), { recursive: true });

@@ -5,16 +5,28 @@ import { cached } from './cache.mjs';
 import { loadSimulation } from './simulation.mjs';
 
 /** @typedef {import('../www/pkg/fast/fast.js').Playground} Run */
-/** Opens a scenario, and returns what `measure` finds in it. @typedef {<T>(scenario: string, measure: (run: Run) => T) => T} Play */
+/**
+ * Opens a scenario, and returns what `measure` finds in it.
+ *
+ * @typedef {<T>(scenario: string, measure: (run: Run) => T) => T} Play
+ */
 
 const CACHE = 'target/experiments';
 const SOURCES = [new URL(import.meta.url), new URL('../www/course/experiments/setups.js', import.meta.url)];
 
 const seeds = (/** @type {number} */ count) => Array.from({ length: count }, (_, at) => at + 1);
-/** In milliseconds with one decimal. @param {number} micros */
+/**
+ * In milliseconds with one decimal.
+ *
+ * @param {number} micros
+ */
 const toMs = (micros) => Math.round(micros / 100) / 10;
 
-/** @param {Play} play @param {setups.TimeoutSetup} setup @returns {import('../www/course/experiments/timeouts.js').Elections[]} */
+/**
+ * @param {Play} play
+ * @param {setups.TimeoutSetup} setup
+ * @returns {import('../www/course/experiments/timeouts.js').Elections[]}
+ */
 function measureElections(play, { ranges, axis }) {
   const limit = axis[axis.length - 1];
   return ranges.map((range) => {
@@ -37,7 +49,10 @@ function measureElections(play, { ranges, axis }) {
   });
 }
 
-/** @param {Play} play @returns {string[]} */
+/**
+ * @param {Play} play
+ * @returns {string[]}
+ */
 function measureOutages(play) {
   const succeeds = (/** @type {Run} */ run) =>
     seeds(5).some(() => {
@@ -66,7 +81,10 @@ function roundTrips(run) {
   );
 }
 
-/** @param {Play} play @returns {import('../www/course/experiments/latency.js').Writes[][]} */
+/**
+ * @param {Play} play
+ * @returns {import('../www/course/experiments/latency.js').Writes[][]}
+ */
 const measureWrites = (play) =>
   setups.SLOW_COUNTS.map((count) =>
     setups.SLOW_LATENCIES.map((latency) => ({
@@ -94,7 +112,11 @@ export async function loadResults(name, wasm) {
   return cached(`${CACHE}/${name}.json`, inputs, () => runExperiment(name, wasm));
 }
 
-/** @param {string} name @param {string} wasm @returns {Promise<any>} */
+/**
+ * @param {string} name
+ * @param {string} wasm
+ * @returns {Promise<any>}
+ */
 async function runExperiment(name, wasm) {
   const { Playground } = await loadSimulation(wasm);
   return MEASURE[name]((scenario, measure) => {

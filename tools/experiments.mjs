@@ -1,5 +1,5 @@
-// Fills each `<figure data-experiment="NAME"></figure>` of a lesson with sliders and a first picture of real runs, which also
-// serves on paper and without JavaScript. The other results go into a script next to the lesson.
+// Fills each `<figure data-experiment="NAME"></figure>` of a lesson with sliders and a first picture of real runs,
+// which also serves on paper and without JavaScript. The other results go into a script next to the lesson.
 import { build } from 'esbuild';
 import { join } from 'node:path';
 import { encodeLink } from '../www/app/share-link.js';
@@ -31,7 +31,11 @@ export const LAYOUTS = {
  * @property {string} root the way from there to the root of the built page
  */
 
-/** @param {string} outfile @param {unknown} results @param {Record<string, string>} texts */
+/**
+ * @param {string} outfile
+ * @param {unknown} results
+ * @param {Record<string, string>} texts
+ */
 function writeScript(outfile, results, texts) {
   const contents = `import { connectSliders } from './figure.js';
 connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)}, ${JSON.stringify(texts)});`;
@@ -39,7 +43,10 @@ connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)},
   return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
 }
 
-/** @param {string} name @param {Place} place */
+/**
+ * @param {string} name
+ * @param {Place} place
+ */
 async function makeFigure(name, { wasm, tag, folder, root }) {
   if (!Object.hasOwn(LAYOUTS, name)) {
     throw new Error(`There is no experiment "${name}": choose one of ${Object.keys(LAYOUTS).join(', ')}.`);
@@ -65,7 +72,10 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
 </figure>`;
 }
 
-/** @param {string} html the page of a lesson @param {Place} place */
+/**
+ * @param {string} html the page of a lesson
+ * @param {Place} place
+ */
 export async function addExperiments(html, place) {
   const names = [...html.matchAll(FIGURE)].map(([, name]) => name);
   if (names.length === 0) return html;

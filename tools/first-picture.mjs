@@ -1,5 +1,5 @@
-// Records what the front door shows until the modules of the page have loaded: a round of heartbeats of its real run, as SVG with
-// keyframes. www/door/recording.js plays it, again and again.
+// Records what the front door shows until the modules of the page have loaded: a round of heartbeats of its real run,
+// as SVG with keyframes. www/door/recording.js plays it, again and again.
 import { NUMBER, TRANSFORMS } from '../www/door/recording.js';
 import { animate } from '../www/stage/animation.js';
 import { pointAt } from '../www/stage/curves.js';
@@ -26,7 +26,11 @@ const STEP = 40;
 /** How far a message may be off its way, in pixels. */
 const TOLERANCE = 1.5;
 
-/** The marks of all variants. Those that differ get the classes of their variant. @param {{ classes: string, marks: Mark[] }[]} variants */
+/**
+ * The marks of all variants. Those that differ get the classes of their variant.
+ *
+ * @param {{ classes: string, marks: Mark[] }[]} variants
+ */
 function merge(variants) {
   return variants[0].marks.flatMap((mark) => {
     const forms = variants.map(({ marks }) => marks.find(({ key }) => key === mark.key) ?? mark);
@@ -73,7 +77,11 @@ function withFixedPath(mark, ways) {
 /** @param {string} text */
 const inWholePixels = (text) => text.replace(NUMBER, (number) => String(Math.round(Number(number))));
 
-/** Fewer keyframes, in whole pixels. @param {import('../www/stage/keyframes.js').Keyframe[]} track */
+/**
+ * Fewer keyframes, in whole pixels.
+ *
+ * @param {import('../www/stage/keyframes.js').Keyframe[]} track
+ */
 function coarsen(track) {
   const numbers = track.map(({ text }) => (text.match(NUMBER) ?? []).map(Number));
   return corners(track, numbers, TOLERANCE).map((i) => ({
@@ -82,7 +90,11 @@ function coarsen(track) {
   }));
 }
 
-/** The keyframes of the attributes that change. @param {[string, import('../www/stage/keyframes.js').Keyframe[]][]} tracks */
+/**
+ * The keyframes of the attributes that change.
+ *
+ * @param {[string, import('../www/stage/keyframes.js').Keyframe[]][]} tracks
+ */
 function tracksAttribute(tracks) {
   const moves = (/** @type {(typeof tracks)[0]} */ [, track]) => track.length > 1;
   const hasMovingTransform = tracks.some((each) => TRANSFORMS.includes(each[0]) && moves(each));
@@ -121,7 +133,10 @@ function drawPiece({ mark, shapes, spans, tracks }) {
   return element('g', attributes, content.join(''));
 }
 
-/** @param {string} from the page's sources @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones */
+/**
+ * @param {string} from the page's sources
+ * @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones
+ */
 export async function recordDoor(from) {
   const { scenes, epoch } = await recordFrontDoor(await openWasm(from));
   const [{ frames }] = scenes;

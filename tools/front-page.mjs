@@ -1,5 +1,5 @@
-// The front page below the cluster. index.html is all that the first motion waits for, so it gets only the heading that the
-// first screen shows. The rest is a file for each language, which www/site/front-rest.js puts in.
+// The front page below the cluster. index.html is all that the first motion waits for, so it gets only the heading that
+// the first screen shows. The rest is a file for each language, which www/site/front-rest.js puts in.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EXAMPLE } from '../www/diagram/example-history.js';

@@ -20,7 +20,10 @@ const BASE_WORTH = 20;
 
 /** @typedef {{ owners: number[], worth: number, freshness: number }} Piece */
 
-/** @param {Buffer} wasm @returns {Buffer[]} the code of each function */
+/**
+ * @param {Buffer} wasm
+ * @returns {Buffer[]} the code of each function
+ */
 function readFunctions(wasm) {
   let at = 8;
   const readNumber = () => {
@@ -41,7 +44,10 @@ function readFunctions(wasm) {
   return Array.from({ length: readNumber() }, readSized);
 }
 
-/** @param {Buffer[]} functions @returns {Piece[][]} for each function, the pieces that it shares with others */
+/**
+ * @param {Buffer[]} functions
+ * @returns {Piece[][]} for each function, the pieces that it shares with others
+ */
 function findSharedPieces(functions) {
   /** @type {Map<number, number[]>} */
   const ownersOf = new Map();
@@ -65,7 +71,9 @@ function findSharedPieces(functions) {
 
 /**
  * Always takes next the function of which the largest part has appeared lately.
- * @param {Buffer[]} functions @param {number} fixed how many keep their place
+ *
+ * @param {Buffer[]} functions
+ * @param {number} fixed how many keep their place
  * @returns {number[]} the new place of each function
  */
 function placeBySimilarity(functions, fixed) {
@@ -91,7 +99,10 @@ function placeBySimilarity(functions, fixed) {
   return places;
 }
 
-/** @param {number} number @returns {number[]} in LEB128 */
+/**
+ * @param {number} number
+ * @returns {number[]} in LEB128
+ */
 const encodeNumber = (number) => (number < 128 ? [number] : [(number & 127) | 128, ...encodeNumber(number >> 7)]);
 /** @param {number[] | Buffer} bytes */
 const encodeSized = (bytes) => [...encodeNumber(bytes.length), ...bytes];

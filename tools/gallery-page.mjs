@@ -1,4 +1,5 @@
-// The page Stories: some as cards, the others by theme, and all once more as the results that www/site/story-search.js shows.
+// The page Stories: some as cards, the others by theme, and all once more as the results that www/site/story-search.js
+// shows.
 import { escapeXml } from '../www/stage/to-svg.js';
 import { CARDS, storyCards } from './story-cards.mjs';
 
@@ -8,16 +9,27 @@ import { CARDS, storyCards } from './story-cards.mjs';
 /** A theme shows so many rows, of which the last may unfold the rest. */
 const ROWS = 5;
 
-/** @param {Edition} edition @param {Story} story */
+/**
+ * @param {Edition} edition
+ * @param {Story} story
+ */
 const themeOf = ({ words }, { theme }) => words.themes[theme] ?? theme;
 
-/** Stories without scenes have no translation. @param {Edition} edition @param {Story} story */
+/**
+ * Stories without scenes have no translation.
+ *
+ * @param {Edition} edition
+ * @param {Story} story
+ */
 const titleOf = ({ tag, translate }, { title }) =>
   tag !== 'en' && translate(title) === title
     ? `<span lang="en">${escapeXml(title)}</span>`
     : escapeXml(translate(title));
 
-/** @param {Edition} edition @param {Story[]} stories */
+/**
+ * @param {Edition} edition
+ * @param {Story[]} stories
+ */
 function byTheme(edition, stories) {
   /** @type {Map<string, string[]>} */
   const themes = new Map();
@@ -37,7 +49,10 @@ function byTheme(edition, stories) {
   return `<div class="themes">${lists.join('\n')}</div>`;
 }
 
-/** @param {Edition} edition @param {Story} story */
+/**
+ * @param {Edition} edition
+ * @param {Story} story
+ */
 function result(edition, story) {
   const { words, link, wasm, translate } = edition;
   const { name, title, keywords, scenes } = story;

@@ -4,11 +4,19 @@ import { join } from 'node:path';
 import { LANGUAGES, TRANSLATIONS } from './languages.mjs';
 import { readStoryTexts } from './story-texts.mjs';
 
-/** The sentences of all stories in one module, because a live stage can open any story. @param {Record<string, string>[]} stories */
+/**
+ * The sentences of all stories in one module, because a live stage can open any story.
+ *
+ * @param {Record<string, string>[]} stories
+ */
 export const sentencesModule = (stories) =>
   `/** @type {Record<string, string>} */\nexport const sentences = ${JSON.stringify(Object.assign({}, ...stories))};\n`;
 
-/** See www/element/recorded-language.js. @param {string} tag */
+/**
+ * See www/element/recorded-language.js.
+ *
+ * @param {string} tag
+ */
 const recordedModule = (tag) => `import { recordedLanguage } from '../element/recorded-language.js';
 import { labels } from '../texts/${tag}/labels.js';
 import { glossary, texts } from '../texts/${tag}/stage.js';
@@ -20,8 +28,9 @@ export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => 
 `;
 
 /**
- * index.html has the header, the front door and the words of its recording in every language, and these rules show one. A door shows only
- * once something follows it: if the browser painted a part of it while reading index.html, the rest would shift that part.
+ * index.html has the header, the front door and the words of its recording in every language, and these rules show one.
+ * A door shows only once something follows it: if the browser painted a part of it while reading index.html, the rest
+ * would shift that part.
  *
  * @param {string} tag
  */

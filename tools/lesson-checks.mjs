@@ -1,4 +1,5 @@
-// Mistakes in the text of a lesson that would leave a page which looks right. tools/lesson-figures.mjs finds those about figures.
+// Mistakes in the text of a lesson that would leave a page which looks right. tools/lesson-figures.mjs finds those
+// about figures.
 import { basename } from 'node:path';
 import { oneLine } from './lesson-files.mjs';
 

@@ -38,7 +38,11 @@ export function ruleListsOf(lesson) {
   return lesson.rules ? [...lists, lesson.rules].map(parseRules) : [];
 }
 
-/** @param {string | undefined} practice @param {import('./exercises.mjs').Exercises} all @param {import('./book.mjs').Edition} edition */
+/**
+ * @param {string | undefined} practice
+ * @param {import('./exercises.mjs').Exercises} all
+ * @param {import('./book.mjs').Edition} edition
+ */
 export function exercisesHtml(practice, all, { tag, texts }) {
   const words = texts.practice;
   const exercises = parsePractice(practice).map(({ kind, level, seed }, at) => {
@@ -55,7 +59,13 @@ export function exercisesHtml(practice, all, { tag, texts }) {
   return exercises.length > 0 ? `<h2>${words.exercises}</h2>\n${exercises.join('')}` : '';
 }
 
-/** “Break it” exists only in English. @param {string | undefined} bugs @param {string} root the way to the page @param {import('./book.mjs').Edition['texts']} texts */
+/**
+ * “Break it” exists only in English.
+ *
+ * @param {string | undefined} bugs
+ * @param {string} root the way to the page
+ * @param {import('./book.mjs').Edition['texts']} texts
+ */
 export function switchesHtml(bugs, root, { breaking }) {
   const all = parseBugs(bugs);
   if (all.length === 0) return '';
@@ -69,7 +79,12 @@ export function switchesHtml(bugs, root, { breaking }) {
   return `<section class="switches"><h2>${breaking.title}</h2>\n<p>${breaking.about}${ownRaft}</p>\n<ul>${items.join('')}</ul></section>\n`;
 }
 
-/** The place for the result, with the rule that each question is about. www/course/exam.js shows it. @param {import('./lesson-files.mjs').Lesson} lesson @param {import('./book.mjs').Edition['texts']} texts */
+/**
+ * The place for the result, with the rule that each question is about. www/course/exam.js shows it.
+ *
+ * @param {import('./lesson-files.mjs').Lesson} lesson
+ * @param {import('./book.mjs').Edition['texts']} texts
+ */
 export function resultHtml(lesson, { exam }) {
   const items = parseRules(lesson.rules).map((rule) => `<li>${escapeXml(rule)}</li>`);
   if (items.length === 0) return '';

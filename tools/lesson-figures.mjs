@@ -1,7 +1,7 @@
 // Joins the text of a lesson to its figures. www/course/figures.js brings the result to life.
 //
-// A passage is a figure with the text that belongs to it: its section, up to the next figure. There the servers and entries of the
-// story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.
+// A passage is a figure with the text that belongs to it: its section, up to the next figure. There the servers and
+// entries of the story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.
 import { epochClass } from '../www/model/epoch-colors.js';
 import { findScene, isNumbered, sceneIds } from '../www/model/scene-ids.js';
 import { figuresOf } from './lesson-files.mjs';
@@ -11,7 +11,10 @@ import { readRecording } from './picture.mjs';
 
 const FIGURE = /<p><raft-playground ([^>]*)><\/raft-playground><\/p>/;
 const SCENE_LINK = /<a href="#scene=([^"]*)">/g;
-/** An entry, then what is left alone, and then a server (A1, L1 or R1 in Paxos). Marks in a question would give its answer away. */
+/**
+ * An entry, then what is left alone, and then a server (A1, L1 or R1 in Paxos). Marks in a question would give its
+ * answer away.
+ */
 const NAMES = /<code>(\w+=\w+|no-op)<\/code>|<(h\d|code|fieldset|figure)\b.*?<\/\2>|<[^>]*>|\b([nALR]\d+)\b/gs;
 /** Code such as `overwrite=true` is not meant as an entry. */
 const MEANT = /^(n\d+|[a-z]=\w+)$/;
@@ -36,7 +39,12 @@ function colorsOf({ scenes }, start) {
   return new Map(/** @type {[string, string][]} */ ([...colored, ...values].reverse()));
 }
 
-/** @param {string} from the page's sources @param {string} html with one figure @param {string} id for it @param {string[]} problems */
+/**
+ * @param {string} from the page's sources
+ * @param {string} html with one figure
+ * @param {string} id for it
+ * @param {string[]} problems
+ */
 async function linkPassage(from, html, id, problems) {
   const [{ scenario, scene = '1', questions }] = figuresOf(html);
   const recording = await readRecording(from, scenario).catch(() => undefined);

@@ -1,4 +1,5 @@
-// Reads the Markdown files of the lessons, and the stories that they show. docs/teaching.md explains what a lesson contains.
+// Reads the Markdown files of the lessons, and the stories that they show. docs/teaching.md explains what a lesson
+// contains.
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findScene } from '../www/model/scene-ids.js';
@@ -15,8 +16,10 @@ const FOLDER = 'www/course/lessons';
  * @property {string} idea the one idea
  * @property {string} section of the paper, `§5.2`
  * @property {string} opener the story whose beginning plays beside the title, one of its own figures
- * @property {string} [bugs] that break its rules, each with the test of `raft-playground test` that finds it, if any: `forget_vote restart-voter, no_sessions`
- * @property {string} [practice] the exercises at its end, each with its kind, level and seed: `who-can-win 1 7, who-can-win 2 3`
+ * @property {string} [bugs] that break its rules, each with the test of `raft-playground test` that finds it, if any:
+ *   `forget_vote restart-voter, no_sessions`
+ * @property {string} [practice] the exercises at its end, each with its kind, level and seed:
+ *   `who-can-win 1 7, who-can-win 2 3`
  * @property {string} [rules] of the exam: what each question is about, in their order
  * @property {string} text Markdown
  * @property {string[]} questions those in the text, in English: the progress knows them by these words in all languages
@@ -59,7 +62,12 @@ export async function readLessons(tag = 'en', root = FOLDER) {
   );
 }
 
-/** The attributes of each figure in a text. @param {string} text @returns {Record<string, string>[]} */
+/**
+ * The attributes of each figure in a text.
+ *
+ * @param {string} text
+ * @returns {Record<string, string>[]}
+ */
 export const figuresOf = (text) =>
   [...text.matchAll(/<raft-playground ([^>]*)>/g)].map(([, attributes]) =>
     Object.fromEntries(
@@ -67,7 +75,12 @@ export const figuresOf = (text) =>
     ),
   );
 
-/** What a shipped scenario says in its scenes, what it asks, and its task. @param {string} from the page's sources @param {string} name */
+/**
+ * What a shipped scenario says in its scenes, what it asks, and its task.
+ *
+ * @param {string} from the page's sources
+ * @param {string} name
+ */
 export async function readStory(from, name) {
   const folder = join(from, 'scenarios');
   const text = await readFile(join(folder, `${name}.toml`), 'utf8').catch((cause) => {

@@ -7,10 +7,17 @@ import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
 /** The minutes for one of each. A technical text is read more slowly than a novel. */
 const MINUTES = { words: 1 / 150, scenes: 1 / 6, questions: 1, sliders: 2, tasks: 3, exercises: 2 };
 
-/** The text with its questions and their reasons, without headings and markup. @param {string} text Markdown */
+/**
+ * The text with its questions and their reasons, without headings and markup.
+ *
+ * @param {string} text Markdown
+ */
 const proseOf = (text) => text.replace(/^#.*|^(?:>| |- |\[[ x]\]|\d+\. )+|<[^>]*>|\]\([^)]*\)|[*`[|]/gm, '');
 
-/** @param {string} from the page's sources @param {import('./lesson-files.mjs').Lesson} lesson */
+/**
+ * @param {string} from the page's sources
+ * @param {import('./lesson-files.mjs').Lesson} lesson
+ */
 export async function measureLesson(from, { name, text, questions, practice }) {
   const prose = proseOf(text);
   const counts = {

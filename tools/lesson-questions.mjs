@@ -19,7 +19,10 @@ const withoutTags = (html) =>
 /** @param {string} html */
 const plainText = (html) => withoutTags(html).replace(/&#?\w+;/g, (entity) => ENTITIES[entity] ?? entity);
 
-/** @param {string} question @param {string} items of its list, in HTML */
+/**
+ * @param {string} question
+ * @param {string} items of its list, in HTML
+ */
 function parseChoices(question, items) {
   const choices = [...items.matchAll(CHOICE)].map(([, checked, text, why]) => ({
     text,
@@ -31,7 +34,10 @@ function parseChoices(question, items) {
   return choices;
 }
 
-/** @param {string} html of a lesson @param {string[]} names of its questions */
+/**
+ * @param {string} html of a lesson
+ * @param {string[]} names of its questions
+ */
 export function addQuestions(html, names) {
   let number = 0;
   return html.replace(QUESTION, (_, question, items) => {

@@ -8,7 +8,11 @@ import { figuresOf } from './lesson-files.mjs';
 const LINKED = /<(?:link rel="stylesheet" href|script(?: type="module")? src)="(.*?)"/g;
 const IMPORTED = /(?:from|import(\()?) ?"(\.\/.*?\.js)"/g;
 
-/** @param {string} folder of the built page @param {string} page `learn/commit.html` @returns {Map<string, number>} the size of each file */
+/**
+ * @param {string} folder of the built page
+ * @param {string} page `learn/commit.html`
+ * @returns {Map<string, number>} the size of each file
+ */
 export function filesOfLesson(folder, page) {
   const html = readFileSync(join(folder, page), 'utf8');
   const [, tag] = /<html lang="(\w+)"/.exec(html) ?? [];
@@ -39,7 +43,10 @@ export function filesOfLesson(folder, page) {
   return sizes;
 }
 
-/** @param {string} folder of the built page @returns {[page: string, size: number][]} the largest first */
+/**
+ * @param {string} folder of the built page
+ * @returns {[page: string, size: number][]} the largest first
+ */
 export function lessonSizes(folder) {
   const pages = readdirSync(join(folder, 'learn'), { recursive: true, encoding: 'utf8' })
     .map((name) => `learn/${name.replaceAll('\\', '/')}`)

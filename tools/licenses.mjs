@@ -1,9 +1,10 @@
-// Writes www/LICENSES.txt: the notices of all software in the scripts and the wasm of the page. The build copies that file.
+// Writes www/LICENSES.txt: the notices of all software in the scripts and the wasm of the page. The build copies that
+// file.
 //
 //   node tools/licenses.mjs
 //
-// Run it after a change of dependencies. www/test/licenses.test.js fails if one is missing. The notices of the program differ
-// from system to system, so archive.mjs asks for them when it needs them.
+// Run it after a change of dependencies. www/test/licenses.test.js fails if one is missing. The notices of the program
+// differ from system to system, so archive.mjs asks for them when it needs them.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -37,7 +38,11 @@ export function listCrates(target = WASM) {
   return [...new Map(crates.map(([name, version]) => [name + version, [name, version.slice(1)]])).values()].sort();
 }
 
-/** The notices of a package. Where it offers a choice, this is the MIT licence. @param {string} folder */
+/**
+ * The notices of a package. Where it offers a choice, this is the MIT licence.
+ *
+ * @param {string} folder
+ */
 function readNotice(folder) {
   const all = readdirSync(folder).filter((name) => NOTICE.test(name));
   const names = all.filter((name) => !/apache/i.test(name) || all.length === 1);
@@ -45,7 +50,9 @@ function readNotice(folder) {
   return names.map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n');
 }
 
-/** Rust has the notices of its standard library only as a page for all systems. These are the parts that wasm contains. */
+/**
+ * Rust has the notices of its standard library only as a page for all systems. These are the parts that wasm contains.
+ */
 function readRustNotice() {
   const folder = join(run('rustc --print sysroot'), 'share/doc/rust/licenses');
   const holders = `The Rust Project Developers (core, alloc, std, compiler_builtins),
@@ -54,7 +61,11 @@ Alex Crichton (dlmalloc, cfg-if, rustc-demangle), Amanieu d'Antras (hashbrown)`;
   return `${mit}\nIts tables of Unicode characters:\n\n${readFileSync(join(folder, 'Unicode-3.0.txt'), 'utf8')}`.trim();
 }
 
-/** The crates of a target, with their folders and the names of their licences. @param {string} target */
+/**
+ * The crates of a target, with their folders and the names of their licences.
+ *
+ * @param {string} target
+ */
 function findCrates(target) {
   /** @type {{ packages: { name: string, version: string, license: string, manifest_path: string }[] }} */
   const { packages } = JSON.parse(run(`cargo metadata --locked --format-version 1 --filter-platform ${target}`));
@@ -63,7 +74,12 @@ function findCrates(target) {
     .map((crate) => ({ ...crate, folder: dirname(crate.manifest_path) }));
 }
 
-/** Prints each text once, below the names of all that have it. @param {string} introduction @param {string[][]} notices */
+/**
+ * Prints each text once, below the names of all that have it.
+ *
+ * @param {string} introduction
+ * @param {string[][]} notices
+ */
 function joinNotices(introduction, notices) {
   /** The headings of each text. @type {Map<string, string>} */
   const headings = new Map();
@@ -72,7 +88,11 @@ function joinNotices(introduction, notices) {
   return [`${introduction}\n`, ...sections].join('\n\n');
 }
 
-/** The notices of the native code in the program for a target. @param {string} target */
+/**
+ * The notices of the native code in the program for a target.
+ *
+ * @param {string} target
+ */
 export function programNotices(target) {
   const notices = findCrates(target).flatMap(({ name, version, license, folder }) => {
     // A crate can contain C code with notices of its own.

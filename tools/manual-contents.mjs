@@ -6,10 +6,18 @@ import { Marked } from 'marked';
  * @typedef {{ name: string, reader: string, entries: Entry[] }} Group
  */
 
-/** The page under which one in a folder is listed, or else the page itself. @param {string} source */
+/**
+ * The page under which one in a folder is listed, or else the page itself.
+ *
+ * @param {string} source
+ */
 export const parentOf = (source) => source.replace(/^(docs\/[^/]+)\/.*/, '$1.md');
 
-/** @param {string} readme its text @param {string[]} sources of all pages @returns {Group[]} */
+/**
+ * @param {string} readme its text
+ * @param {string[]} sources of all pages
+ * @returns {Group[]}
+ */
 export function readGroups(readme, sources) {
   const [, section = ''] = /^## Documentation\n(.*?)^## /ms.exec(`${readme}\n## `) ?? [];
   const table = new Marked().lexer(section).find(({ type }) => type === 'table');

@@ -11,14 +11,21 @@ const COMMENT = /(?<=^| )# (?:(?!&quot;).)*$/gm;
 /** A cell with more characters gets a least width, or a table that scrolls would leave it one word a line. */
 const LONG_CELL = 70;
 
-/** The anchor that GitHub gives to a heading, because the files link to these. @param {string} heading */
+/**
+ * The anchor that GitHub gives to a heading, because the files link to these.
+ *
+ * @param {string} heading
+ */
 const anchorOf = (heading) =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
-/** @param {import('marked').Token[]} tokens @returns {string} without markup */
+/**
+ * @param {import('marked').Token[]} tokens
+ * @returns {string} without markup
+ */
 const plainText = (tokens) =>
   tokens
     .filter(({ type }) => type !== 'html')
@@ -27,7 +34,12 @@ const plainText = (tokens) =>
     .replace(/\s+/g, ' ')
     .trim();
 
-/** A line for each paragraph, item, row or line of code. @param {import('marked').Token} token @returns {string[]} */
+/**
+ * A line for each paragraph, item, row or line of code.
+ *
+ * @param {import('marked').Token} token
+ * @returns {string[]}
+ */
 function linesOf(token) {
   const block = /** @type {import('marked').MarkedToken} */ (token);
   if (block.type === 'table') return block.rows.map((row) => row.map(({ tokens }) => plainText(tokens)).join(' · '));
@@ -36,7 +48,10 @@ function linesOf(token) {
   return [plainText([block])];
 }
 
-/** @param {string} markdown which begins with its title @returns {Section[]} */
+/**
+ * @param {string} markdown which begins with its title
+ * @returns {Section[]}
+ */
 export function sectionsOf(markdown) {
   /** @type {Section[]} */
   const sections = [];
@@ -48,7 +63,11 @@ export function sectionsOf(markdown) {
   return sections;
 }
 
-/** @param {string} markdown @param {string} root of the site @param {(href: string) => string} correct a link */
+/**
+ * @param {string} markdown
+ * @param {string} root of the site
+ * @param {(href: string) => string} correct a link
+ */
 export function htmlOf(markdown, root, correct) {
   const marked = new Marked({
     walkTokens(token) {

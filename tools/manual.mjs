@@ -1,5 +1,5 @@
-// Makes the pages of the documentation, `docs/`, from the Markdown files of the repository. So the page can link to them
-// wherever it is served, also without a network. www/manual/ has their script and their styles.
+// Makes the pages of the documentation, `docs/`, from the Markdown files of the repository. So the page can link to
+// them wherever it is served, also without a network. www/manual/ has their script and their styles.
 import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { parse } from 'smol-toml';
@@ -19,24 +19,42 @@ const README = 'README.md';
 const LENS =
   '<svg viewBox="0 0 24 24" aria-hidden="true"><circle cx="11" cy="11" r="6.5"/><path d="M16 16L21 21"/></svg>';
 
-/** @param {string} source a Markdown file in the repository @returns {string} its page in the built folder */
+/**
+ * @param {string} source a Markdown file in the repository
+ * @returns {string} its page in the built folder
+ */
 const pageOf = (source) =>
   source === README ? 'docs/index.html' : `docs/${source.replace(/^docs\//, '').replace(/md$/, 'html')}`;
 
-/** The address of a file of the built folder, for a page. @param {string} source of that page @param {string} path */
+/**
+ * The address of a file of the built folder, for a page.
+ *
+ * @param {string} source of that page
+ * @param {string} path
+ */
 const wayTo = (source, path) => posix.relative(posix.dirname(pageOf(source)), path);
 
-/** @param {string} from the source of the page with the link @param {Entry} entry */
+/**
+ * @param {string} from the source of the page with the link
+ * @param {Entry} entry
+ */
 const linkTo = (from, { label, source }) =>
   `<a href="${wayTo(from, pageOf(source))}"${source === from ? ' aria-current="page"' : ''}>${escapeXml(label)}</a>`;
 
 /** @param {string[]} items */
 const listOf = (items) => `<ul>${items.map((item) => `<li>${item}</li>`).join('')}</ul>`;
 
-/** Narrow screens show what follows this only while it is open. Within it, wide ones could not always show it. @param {string} label */
+/**
+ * Narrow screens show what follows this only while it is open. Within it, wide ones could not always show it.
+ *
+ * @param {string} label
+ */
 const fold = (label) => `<details class="fold"><summary>${label}</summary></details>`;
 
-/** @param {Manual} manual @param {string} current the source of the page */
+/**
+ * @param {Manual} manual
+ * @param {string} current the source of the page
+ */
 function sidebar({ pages, groups }, current) {
   const parent = parentOf(current);
   const children = pages
@@ -61,7 +79,12 @@ function onThisPage({ sections }) {
   return `<nav class="on-page" aria-label="On this page">${fold('On this page')}<div><b>On this page</b>${listOf(links)}</div></nav>`;
 }
 
-/** What the README says first, and a card for each reader. @param {Manual} manual @param {string} readme */
+/**
+ * What the README says first, and a card for each reader.
+ *
+ * @param {Manual} manual
+ * @param {string} readme
+ */
 function firstPage({ groups }, readme) {
   const [introduction] = sectionsOf(readme)[0].lines;
   const cards = groups.map(({ name, reader, entries: [first, ...others] }) => {
@@ -75,7 +98,10 @@ function firstPage({ groups }, readme) {
   return { source: README, title: 'Documentation', description: introduction, content };
 }
 
-/** @param {Manual} manual @param {Page} page */
+/**
+ * @param {Manual} manual
+ * @param {Page} page
+ */
 function textPage({ pages, groups, repository }, page) {
   const { source, markdown, sections } = page;
   const correct = (/** @type {string} */ href) => {
@@ -91,7 +117,10 @@ function textPage({ pages, groups, repository }, page) {
   return { source, title, description: lines[0], content: `<p class="quiet">${escapeXml(group?.name)}</p>\n${text}` };
 }
 
-/** @param {Manual} manual @returns {import('../www/manual/search.js').Section[]} */
+/**
+ * @param {Manual} manual
+ * @returns {import('../www/manual/search.js').Section[]}
+ */
 export const searchedSections = ({ pages }) =>
   pages.flatMap(({ source, sections }) =>
     sections.map(({ depth, anchor, heading, lines }) => ({
@@ -102,7 +131,10 @@ export const searchedSections = ({ pages }) =>
     })),
   );
 
-/** @param {string} folder of the repository @returns {Promise<Manual & { readme: string, pictures: string[] }>} */
+/**
+ * @param {string} folder of the repository
+ * @returns {Promise<Manual & { readme: string, pictures: string[] }>}
+ */
 export async function readManual(folder) {
   const read = (/** @type {string} */ path) => readFile(join(folder, path), 'utf8');
   const { repository } = /** @type {any} */ (parse(await read('Cargo.toml'))).package;
@@ -115,7 +147,10 @@ export async function readManual(folder) {
   return { pages, groups: readGroups(readme, sources), repository, readme, pictures };
 }
 
-/** @param {string} folder of the repository @param {string} to the built page */
+/**
+ * @param {string} folder of the repository
+ * @param {string} to the built page
+ */
 export async function makeManual(folder, to) {
   const manual = await readManual(folder);
   const pages = [firstPage(manual, manual.readme), ...manual.pages.map((page) => textPage(manual, page))];

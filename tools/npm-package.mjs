@@ -1,5 +1,5 @@
-// Makes the npm package `raft-playground` from dist/: the site with its element and `raft-playground/sim`, and a server for
-// `npx raft-playground`.
+// Makes the npm package `raft-playground` from dist/: the site with its element and `raft-playground/sim`, and a server
+// for `npx raft-playground`.
 //
 //   node tools/npm-package.mjs [folder]
 //
@@ -14,7 +14,12 @@ const cargo = /** @type {{ package: Record<string, string> }} */ (
   /** @type {unknown} */ (parse(await readFile('Cargo.toml', 'utf8')))
 ).package;
 
-/** The rows of the first table below a heading, without its head. @param {string} text @param {string} heading */
+/**
+ * The rows of the first table below a heading, without its head.
+ *
+ * @param {string} text
+ * @param {string} heading
+ */
 function readTable(text, heading) {
   const rows =
     text

@@ -16,7 +16,10 @@ export const OVERVIEW_PAGES = LANGUAGES.flatMap((tag) =>
   /** @type {(keyof MAKERS)[]} */ (Object.keys(MAKERS)).map((place) => ({ tag, place, folder: placesIn(tag)[place] })),
 );
 
-/** @param {import('./overview-parts.mjs').Sources} sources @param {string} to the built folder */
+/**
+ * @param {import('./overview-parts.mjs').Sources} sources
+ * @param {string} to the built folder
+ */
 export async function writeOverviewPages(sources, to) {
   for (const { tag, place, folder } of OVERVIEW_PAGES) {
     const root = `${posix.relative(folder, '.')}/`;

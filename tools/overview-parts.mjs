@@ -20,7 +20,13 @@ import { sceneOf, thumbnail } from './thumbnail.mjs';
 /** @typedef {Awaited<ReturnType<typeof openEdition>>} Edition */
 /** @typedef {[label: string, href: string]} Link */
 
-/** All that a page in one language is made from. @param {Sources} sources @param {string} tag @param {string} root the way to the root of the site */
+/**
+ * All that a page in one language is made from.
+ *
+ * @param {Sources} sources
+ * @param {string} tag
+ * @param {string} root the way to the root of the site
+ */
 export async function openEdition({ from, scenarios, wasm }, tag, root) {
   const { translate } = await loadLanguage(tag);
   const cargo = /** @type {any} */ (parse(await readFile(join(from, '../Cargo.toml'), 'utf8')));
@@ -34,16 +40,30 @@ export async function openEdition({ from, scenarios, wasm }, tag, root) {
     names: pageTexts(tag).site,
     /** @param {import('./site-header.mjs').Place} name */
     place: (name) => root + placesIn(tag)[name],
-    /** An address of the simulation. @param {string} query */
+    /**
+     * An address of the simulation.
+     *
+     * @param {string} query
+     */
     link: (query) => `${root}?${query}${tag === 'en' ? '' : `&amp;lang=${tag}`}`,
   };
 }
 
-/** @param {Edition} edition @param {string} story @param {import('./thumbnail.mjs').Moment} moment */
+/**
+ * @param {Edition} edition
+ * @param {string} story
+ * @param {import('./thumbnail.mjs').Moment} moment
+ */
 export const picture = async ({ from, translate }, story, moment) =>
   thumbnail(await readRecording(from, story), moment, translate);
 
-/** A scene below its sentence, or below its question. @param {Edition} edition @param {string} story @param {import('./thumbnail.mjs').Moment} moment */
+/**
+ * A scene below its sentence, or below its question.
+ *
+ * @param {Edition} edition
+ * @param {string} story
+ * @param {import('./thumbnail.mjs').Moment} moment
+ */
 export async function captionedPicture(edition, story, moment) {
   const { sentence, question } = sceneOf(await readRecording(edition.from, story), moment.scene);
   const caption = edition.translate(moment.isAsked && question ? question.text : sentence);
@@ -63,7 +83,11 @@ export function entrance({ title, figure, text, links }, heading = 'h2') {
 <p>${text}</p><div class="links">${actions.join(' ')}</div></div>`;
 }
 
-/** @param {Edition} edition @param {'home' | 'stories' | 'teach'} place @param {string} [content] HTML above its links */
+/**
+ * @param {Edition} edition
+ * @param {'home' | 'stories' | 'teach'} place
+ * @param {string} [content] HTML above its links
+ */
 export function footer({ tag, root, words, crate }, place, content = '') {
   const { source, or, changelog, theme } = words.footer;
   const languages = LANGUAGES.filter((other) => other !== tag).map((other) => {

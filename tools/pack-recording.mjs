@@ -2,7 +2,11 @@
 import { isDeepStrictEqual as isEqual } from 'node:util';
 import { unpackRecording } from '../www/story/recording.js';
 
-/** @param {any} old @param {any} now @returns {any} */
+/**
+ * @param {any} old
+ * @param {any} now
+ * @returns {any}
+ */
 function findChange(old, now) {
   if (typeof old !== 'object' || typeof now !== 'object') return now;
   if (Array.isArray(old)) {
@@ -18,7 +22,10 @@ function findChange(old, now) {
   return Object.fromEntries(names.map((name) => [name, name in now ? findChange(old[name], now[name]) : null]));
 }
 
-/** @param {import('../www/story/recording.js').Recording} recording @returns {string} JSON */
+/**
+ * @param {import('../www/story/recording.js').Recording} recording
+ * @returns {string} JSON
+ */
 export function packRecording(recording) {
   /** @type {typeof recording} */
   const plain = JSON.parse(JSON.stringify(recording));

@@ -12,7 +12,12 @@ import { figuresOf } from './lesson-files.mjs';
 /** A figure with the picture that it contains, and the rest of its passage. */
 const FIGURE = /(<raft-playground [^>]*><img src="([^"]*\/)([\w-]+)-(\w+)\.svg".*?<\/div>)(.*?)(?=<\/div>)/gs;
 
-/** The same elements as for a question in the text. @param {GradedQuestion} question @param {Edition} edition */
+/**
+ * The same elements as for a question in the text.
+ *
+ * @param {GradedQuestion} question
+ * @param {Edition} edition
+ */
 function questionHtml(question, { texts, translate }) {
   const { text, kind, choices } = question;
   const buttons = choices.map(({ id, is_right: isRight }, at) => {
@@ -24,8 +29,8 @@ function questionHtml(question, { texts, translate }) {
 }
 
 /**
- * Adds this after each figure. What follows its last question shows the answer, and so comes only after the text of the passage.
- * course/styles/print.css shows both only on paper.
+ * Adds this after each figure. What follows its last question shows the answer, and so comes only after the text of the
+ * passage. course/styles/print.css shows both only on paper.
  *
  * @param {string} from the page's sources
  * @param {string} html of a lesson

@@ -12,7 +12,10 @@ import { findScene, sceneIds } from '../www/model/scene-ids.js';
 import { pictureFile } from '../www/stage/picture-file.js';
 import { readStyles } from './styles.mjs';
 
-/** @param {string} folder of the page's sources @param {string} story */
+/**
+ * @param {string} folder of the page's sources
+ * @param {string} story
+ */
 export const readRecording = async (folder, story) =>
   unpackRecording(JSON.parse(await readFile(join(folder, 'pkg/recordings', `${story}.json`), 'utf8')));
 

@@ -1,4 +1,5 @@
-// Lists what a build offers to JavaScript and to links, one name a line, for the tests that no later release removes any of it.
+// Lists what a build offers to JavaScript and to links, one name a line, for the tests that no later release removes
+// any of it.
 //
 //   ./build.sh npm && node tools/public-names.mjs RELEASE [checkout]
 //
@@ -39,7 +40,11 @@ export function findMissing(kinds, names) {
   return released.filter(({ name }) => !names.includes(name)).map(({ release, name }) => `${release}: ${name}`);
 }
 
-/** The wasm packages of the built site, by their names. @returns {Promise<Record<string, any>>} */
+/**
+ * The wasm packages of the built site, by their names.
+ *
+ * @returns {Promise<Record<string, any>>}
+ */
 export async function loadPackages(checkout = '.') {
   const load = async (/** @type {string} */ name) => [
     name,
@@ -48,7 +53,11 @@ export async function loadPackages(checkout = '.') {
   return Object.fromEntries(await Promise.all(PACKAGES.map(load)));
 }
 
-/** Exports with the members of classes: `export raft Playground.view`. @param {Record<string, any>} packages */
+/**
+ * Exports with the members of classes: `export raft Playground.view`.
+ *
+ * @param {Record<string, any>} packages
+ */
 export const listExports = (packages) =>
   Object.entries(packages).flatMap(([file, exports]) =>
     Object.entries(exports).flatMap(([name, value]) => {
@@ -58,7 +67,11 @@ export const listExports = (packages) =>
     }),
   );
 
-/** The types that a file declares, with their fields: `View.now`. @param {string} path */
+/**
+ * The types that a file declares, with their fields: `View.now`.
+ *
+ * @param {string} path
+ */
 function listDeclared(path) {
   const program = ts.createProgram([path], { lib: ['lib.es5.d.ts'], types: [] });
   const checker = program.getTypeChecker();
@@ -87,7 +100,11 @@ export const listTypes = (checkout = '.') => [
 /** The module `raft-playground/sim`, as it is built. */
 export const loadSim = (checkout = '.') => import(pathToFileURL(resolve(checkout, 'dist/sim.js')).href);
 
-/** Its exports, and the calls of a cluster: `sim cluster.step`. @param {any} sim */
+/**
+ * Its exports, and the calls of a cluster: `sim cluster.step`.
+ *
+ * @param {any} sim
+ */
 export async function listSim(sim) {
   const calls = Object.keys(await sim.createCluster()).map((name) => `cluster.${name}`);
   return [...Object.keys(sim), ...calls].map((name) => `sim ${name}`);
@@ -114,7 +131,10 @@ export function listNpmPackage(checkout = '.') {
  * ready.
  */
 export async function listMembers() {
-  /** @param {object} object @returns {string[]} */
+  /**
+   * @param {object} object
+   * @returns {string[]}
+   */
   const membersOf = (object) =>
     object === Object.prototype || object === HTMLElement.prototype
       ? []

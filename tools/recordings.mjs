@@ -1,4 +1,5 @@
-// Records the stories that come with the page, and its front door, so that a figure can play them without the simulation.
+// Records the stories that come with the page, and its front door, so that a figure can play them without the
+// simulation.
 //
 // A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
@@ -79,7 +80,12 @@ const DOOR_FIELDS = /** @type {const} */ ([
   'isIdle',
 ]);
 
-/** A round of heartbeats, the crash of the leader, and its consequences. @param {Wasm} wasm @returns {Promise<Recording>} */
+/**
+ * A round of heartbeats, the crash of the leader, and its consequences.
+ *
+ * @param {Wasm} wasm
+ * @returns {Promise<Recording>}
+ */
 export async function recordFrontDoor(wasm) {
   const session = new Session(wasm, {});
   const live = new Scenes(session);
@@ -97,7 +103,11 @@ export async function recordFrontDoor(wasm) {
   return recording;
 }
 
-/** @param {Wasm} wasm @param {string} text of a scenario @returns {Promise<Recording>} */
+/**
+ * @param {Wasm} wasm
+ * @param {string} text of a scenario
+ * @returns {Promise<Recording>}
+ */
 async function record(wasm, text) {
   const session = new Session(wasm, {});
   const check = (/** @type {string | undefined} */ error) => {

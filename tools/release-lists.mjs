@@ -1,5 +1,5 @@
-// Writes what a release offers into tests/released/RELEASE/: its Rust items, its flags, its routes and its JSON fields. The
-// tests in tests/native/released/ and tests/crates/released.test.js then fail if one of them disappears.
+// Writes what a release offers into tests/released/RELEASE/: its Rust items, its flags, its routes and its JSON fields.
+// The tests in tests/native/released/ and tests/crates/released.test.js then fail if one of them disappears.
 //
 //   ./build.sh build && node tools/release-lists.mjs RELEASE     builds the sources in this folder
 //   node tools/release-lists.mjs RELEASE PROGRAM RUSTDOC SITE    takes a program, rustdoc's JSON and a dist/ from elsewhere
@@ -102,7 +102,11 @@ const COMMANDS = [
   ...['commit-index', 'linearizable'].map((kind) => `exercise ${kind} --json`),
 ];
 
-/** @param {string} program @param {string} folder @param {string} command */
+/**
+ * @param {string} program
+ * @param {string} folder
+ * @param {string} command
+ */
 function fieldsOf(program, folder, command) {
   const { stdout, stderr, status } = spawnSync(program, command.split(' '), { cwd: folder, maxBuffer: 2 ** 28 });
   if (status !== 0 && status !== 1) throw new Error(`${command}: ${stderr}`);
@@ -117,7 +121,11 @@ function possibleValues(help) {
   return list?.match(/[\w-]+/g) ?? [];
 }
 
-/** The commands in the help, and each with its flags and the possible values of flags and arguments. @param {string} program */
+/**
+ * The commands in the help, and each with its flags and the possible values of flags and arguments.
+ *
+ * @param {string} program
+ */
 function flagsOf(program) {
   const help = (/** @type {string[]} */ ...command) => String(execFileSync(program, [...command, '-h']));
   const commands = [

@@ -74,7 +74,13 @@ export const SERVERS = {
   },
 };
 
-/** The status and the headers of an answer, with its JSON fields or its metrics. @param {string} url @param {string} request @returns {Promise<string[]>} */
+/**
+ * The status and the headers of an answer, with its JSON fields or its metrics.
+ *
+ * @param {string} url
+ * @param {string} request
+ * @returns {Promise<string[]>}
+ */
 async function listAnswer(url, request) {
   const [method, path, body] = request.split(' ');
   const response = await fetch(new URL(path, url), { method, body, redirect: 'manual' });
@@ -91,7 +97,11 @@ async function listAnswer(url, request) {
   ];
 }
 
-/** What a server prints until it is ready. @param {import('node:stream').Readable} stdout */
+/**
+ * What a server prints until it is ready.
+ *
+ * @param {import('node:stream').Readable} stdout
+ */
 async function readUntilReady(stdout) {
   let printed = '';
   for await (const line of createInterface({ input: stdout })) {

@@ -1,17 +1,27 @@
-// Turns rustdoc's JSON into one line for each public item: its name, a tab, and a function (without `fn NAME`) that uses
-// the item as a user's program may. tests/native/released/library.rs compiles these functions against today's library.
+// Turns rustdoc's JSON into one line for each public item: its name, a tab, and a function (without `fn NAME`) that
+// uses the item as a user's program may. tests/native/released/library.rs compiles these functions against today's
+// library.
 //
-// The names: `a::B` is a path, `a::B.c` a field, `a::B::c()` a call, `a::B::C` a variant, a constant or a type of a trait,
-// `a::B {..}` a pattern or an `impl` that lists all members, and `a::B: traits` the traits that the type implements.
+// The names: `a::B` is a path, `a::B.c` a field, `a::B::c()` a call, `a::B::C` a variant, a constant or a type of a
+// trait, `a::B {..}` a pattern or an `impl` that lists all members, and `a::B: traits` the traits that the type
+// implements.
 
-/** A part of rustdoc's JSON, which has no stable types. @typedef {any} Json */
+/**
+ * A part of rustdoc's JSON, which has no stable types.
+ *
+ * @typedef {any} Json
+ */
 
 const PRELUDE = /^(Option|String|Vec|Box|Clone|Copy|Default|(Partial)?(Eq|Ord)|Send|Sync|Sized|From|Into|Fn\w*)$/;
 
 /** Thrown for a type that a user cannot write, such as a private one. */
 class Unnameable extends Error {}
 
-/** @template T @param {() => T} write @param {T} otherwise */
+/**
+ * @template T
+ * @param {() => T} write
+ * @param {T} otherwise
+ */
 function attempt(write, otherwise) {
   try {
     return write();
@@ -21,17 +31,30 @@ function attempt(write, otherwise) {
   }
 }
 
-/** The name and the content of a variant of rustdoc's enums. @param {Json} value @returns {[string, Json]} */
+/**
+ * The name and the content of a variant of rustdoc's enums.
+ *
+ * @param {Json} value
+ * @returns {[string, Json]}
+ */
 const variantOf = (value) => (typeof value === 'string' ? [value, null] : Object.entries(value)[0]);
 /** @param {string[]} parts */
 const angled = (parts) => (parts.length > 0 ? `<${parts.join(', ')}>` : '');
 /** @param {Json} item */
 const isExhaustive = (item) => !item.attrs.includes('non_exhaustive');
 
-/** All paths of each public item, the shortest first. @param {Json} doc @returns {Map<number, string[]>} */
+/**
+ * All paths of each public item, the shortest first.
+ *
+ * @param {Json} doc
+ * @returns {Map<number, string[]>}
+ */
 function publicPaths({ index, root }) {
   const paths = new Map();
-  /** @param {number} parent @param {string} prefix */
+  /**
+   * @param {number} parent
+   * @param {string} prefix
+   */
   const visit = (parent, prefix) => {
     const { module, enum: enumeration } = index[parent].inner;
     for (const child of module?.items ?? enumeration.variants) {
@@ -52,7 +75,11 @@ function publicPaths({ index, root }) {
 
 /** Writes types as source code. */
 class Writer {
-  /** @param {Json} doc @param {Map<number, string[]>} paths @param {string} self what `Self` stands for */
+  /**
+   * @param {Json} doc
+   * @param {Map<number, string[]>} paths
+   * @param {string} self what `Self` stands for
+   */
   constructor(doc, paths, self = 'Self') {
     this.doc = doc;
     this.paths = paths;
@@ -62,7 +89,10 @@ class Writer {
   /** @param {string} self */
   within = (self) => new Writer(this.doc, this.paths, self);
 
-  /** @param {Json} path @returns {string} */
+  /**
+   * @param {Json} path
+   * @returns {string}
+   */
   path({ id, args }) {
     const [crate, module, ...rest] = this.doc.paths[id]?.path ?? [];
     const last = rest.at(-1);
@@ -87,7 +117,10 @@ class Writer {
   /** @param {Json} output */
   returns = (output) => (output ? ` -> ${this.type(output)}` : '');
 
-  /** @param {Json} type @returns {string} */
+  /**
+   * @param {Json} type
+   * @returns {string}
+   */
   type = (type) => {
     const [kind, it] = variantOf(type);
     if (kind === 'primitive') return it === 'never' ? '!' : it;
@@ -118,7 +151,11 @@ class Writer {
     throw new Unnameable();
   };
 
-  /** The type of a value, as far as a `let` can name it. @param {Json} type */
+  /**
+   * The type of a value, as far as a `let` can name it.
+   *
+   * @param {Json} type
+   */
   value(type) {
     const text = attempt(() => this.type(type), '_');
     return /\bimpl |^!$/.test(text) ? '_' : text;
@@ -132,7 +169,13 @@ class Writer {
     return written.filter(Boolean).join(' + ');
   }
 
-  /** `<parameters>(inputs) where …`. @param {Json[]} generics @param {string[]} inputs @param {string[]} more parameters */
+  /**
+   * `<parameters>(inputs) where …`.
+   *
+   * @param {Json[]} generics
+   * @param {string[]} inputs
+   * @param {string[]} more parameters
+   */
   head(generics, inputs, more = [], returns = '') {
     const declared = generics.flatMap((one) => one.params).filter((one) => !one.kind.type?.is_synthetic);
     const parameters = declared.map(({ name, kind }) => {
@@ -145,7 +188,13 @@ class Writer {
     return `${angled(all)}(${inputs.join(', ')})${returns}${where && ` where ${where}`}`;
   }
 
-  /** Uses a function, a constant or an associated type. @param {Json} item @param {string} path @param {Json[]} outer */
+  /**
+   * Uses a function, a constant or an associated type.
+   *
+   * @param {Json} item
+   * @param {string} path
+   * @param {Json[]} outer
+   */
   use(item, path, outer = [], /** @type {string[]} */ more = []) {
     const [kind, it] = variantOf(item.inner);
     if (kind === 'assoc_type') return `${this.head(outer, [`_: &${path}`], more)} {}`;
@@ -161,12 +210,20 @@ class Writer {
   }
 }
 
-/** @param {Json} generics @returns {string[]} */
+/**
+ * @param {Json} generics
+ * @returns {string[]}
+ */
 function parameterNames(generics) {
   return generics.params.flatMap((/** @type {Json} */ one) => (one.kind.type?.is_synthetic ? [] : one.name));
 }
 
-/** The public fields of a struct or a variant, and whether a pattern can list them all. @param {Json} item @param {Json} index */
+/**
+ * The public fields of a struct or a variant, and whether a pattern can list them all.
+ *
+ * @param {Json} item
+ * @param {Json} index
+ */
 function fieldsOf(item, index) {
   const [shape, it] = variantOf(variantOf(item.inner)[1].kind);
   /** @type {(number | null)[]} */
@@ -175,7 +232,12 @@ function fieldsOf(item, index) {
   return { shape, fields, isComplete: isExhaustive(item) && !it?.has_stripped_fields && !ids.includes(null) };
 }
 
-/** A pattern for a struct or a variant. @param {string} path @param {ReturnType<typeof fieldsOf>} form */
+/**
+ * A pattern for a struct or a variant.
+ *
+ * @param {string} path
+ * @param {ReturnType<typeof fieldsOf>} form
+ */
 function pattern(path, { shape, fields, isComplete }) {
   const parts = fields.map(({ name }) => (shape === 'tuple' ? `_${name}` : name));
   const list = [...parts, ...(isComplete ? [] : ['..'])].join(', ');
@@ -183,7 +245,12 @@ function pattern(path, { shape, fields, isComplete }) {
   return list ? `${path} { ${list} }` : path;
 }
 
-/** @param {Json} item a struct or an enum @param {string} path @param {Writer} outside @returns {Generator<string[]>} */
+/**
+ * @param {Json} item a struct or an enum
+ * @param {string} path
+ * @param {Writer} outside
+ * @returns {Generator<string[]>}
+ */
 function* typeLines(item, path, outside) {
   const { index } = outside.doc;
   const [kind, it] = variantOf(item.inner);
@@ -240,7 +307,13 @@ function* typeLines(item, path, outside) {
   if (named.length > 0) yield [`${path}: traits`, `() where ${path}: ${named.sort().join(' + ')} {}`];
 }
 
-/** An `impl` with all required members. @param {Json} item a trait @param {string} trait @param {Writer} writer */
+/**
+ * An `impl` with all required members.
+ *
+ * @param {Json} item a trait
+ * @param {string} trait
+ * @param {Writer} writer
+ */
 function implementation(item, trait, writer) {
   const { generics, bounds, items } = item.inner.trait;
   const required = [];
@@ -267,7 +340,12 @@ function implementation(item, trait, writer) {
   return `impl${parameters} ${trait} for Own<Any> where ${where.join(', ')} { ${required.join(' ')} }`;
 }
 
-/** @param {Json} item a trait @param {string} path @param {Writer} writer @returns {Generator<string[]>} */
+/**
+ * @param {Json} item a trait
+ * @param {string} path
+ * @param {Writer} writer
+ * @returns {Generator<string[]>}
+ */
 function* traitLines(item, path, writer) {
   const { generics, items } = item.inner.trait;
   const trait = path + angled(parameterNames(generics));
@@ -280,7 +358,10 @@ function* traitLines(item, path, writer) {
   if (block) yield [`${path} {..}`, `() { struct Own<Any>(Any); ${block} }`];
 }
 
-/** @param {Json} doc the output of `rustdoc --output-format json --document-hidden-items` @returns {string} */
+/**
+ * @param {Json} doc the output of `rustdoc --output-format json --document-hidden-items`
+ * @returns {string}
+ */
 export function rustApi(doc) {
   const paths = publicPaths(doc);
   const writer = new Writer(doc, paths);

@@ -60,7 +60,10 @@ export function fileFor(base, url) {
 export function staticServer(folder, isOwn = true, hosts = LOCAL_HOSTS) {
   const base = resolve(folder);
   return createServer(async (request, response) => {
-    /** @param {number} status @param {string} text */
+    /**
+     * @param {number} status
+     * @param {string} text
+     */
     const sendError = (status, text) =>
       response.writeHead(status, { 'content-type': TYPES['.txt'], 'cache-control': 'no-store' }).end(`${text}\n`);
 
@@ -110,7 +113,10 @@ function listen(server, port) {
   });
 }
 
-/** @param {string} text @returns {number} */
+/**
+ * @param {string} text
+ * @returns {number}
+ */
 export function parsePort(text) {
   const port = Number(text);
   if (!Number.isInteger(port) || port < 0 || port > 65535)

@@ -3,10 +3,17 @@ import { readFile, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The packages by their addresses. A second start would take the memory from the runs of the first. @type {Map<string, Promise<any>>} */
+/**
+ * The packages by their addresses. A second start would take the memory from the runs of the first.
+ *
+ * @type {Map<string, Promise<any>>}
+ */
 const started = new Map();
 
-/** @param {string} script its address @param {string} wasm */
+/**
+ * @param {string} script its address
+ * @param {string} wasm
+ */
 async function start(script, wasm) {
   const exported = await import(script);
   await exported.default({ module_or_path: await readFile(wasm) });
@@ -21,7 +28,12 @@ export async function loadSimulation(wasm) {
   return started.get(script);
 }
 
-/** The simulation, as the page has it. @param {string} from the page's sources @returns {Promise<import('../www/app/wasm.js').Wasm>} */
+/**
+ * The simulation, as the page has it.
+ *
+ * @param {string} from the page's sources
+ * @returns {Promise<import('../www/app/wasm.js').Wasm>}
+ */
 export const openWasm = (from) => loadSimulation(join(from, 'pkg/raft/raft_bg.wasm'));
 
 /**

@@ -11,7 +11,12 @@ const MENU = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 7H20M4 12H
 // A whole language would need files of www/pkg/, which a first build has not written yet.
 await Promise.all(TRANSLATIONS.map(useTranslation));
 
-/** The address of each place, from the root of the site. @param {string} tag of a language @returns {Record<Place, string>} */
+/**
+ * The address of each place, from the root of the site.
+ *
+ * @param {string} tag of a language
+ * @returns {Record<Place, string>}
+ */
 export function placesIn(tag) {
   const [folder, option] = tag === 'en' ? ['', ''] : [`${tag}/`, `lang=${tag}`];
   const page = (query = '') => [query, option].filter(Boolean).join('&amp;').replace(/^./, '?$&');

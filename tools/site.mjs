@@ -16,7 +16,9 @@ import { addStoryPages } from './story-pages.mjs';
 const ZIP = 'raft-playground.zip';
 /** Pictures would not become smaller, and only developers load source maps. */
 const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
-/** These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them. */
+/**
+ * These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them.
+ */
 const ONLINE =
   /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
 
@@ -41,7 +43,11 @@ Then open this address:
 Any other server works too, such as "python3 -m http.server", if it sends .js files as text/javascript.
 `;
 
-/** A host shows it at any depth, so it names files from the top. @param {string} root the path of the site */
+/**
+ * A host shows it at any depth, so it names files from the top.
+ *
+ * @param {string} root the path of the site
+ */
 const notFound = (root) =>
   sitePage({
     root,
@@ -51,7 +57,11 @@ const notFound = (root) =>
 <div class="links"><a href="${root}">Go to the front page</a> <a href="${root}stories/">Search the stories</a></div></main></div>`,
   });
 
-/** The names of all files in a folder, with slashes. @param {string} folder */
+/**
+ * The names of all files in a folder, with slashes.
+ *
+ * @param {string} folder
+ */
 async function listFiles(folder) {
   const names = await readdir(folder, { recursive: true });
   return names
@@ -60,13 +70,20 @@ async function listFiles(folder) {
     .sort();
 }
 
-/** The files that work without a network. @param {string} folder */
+/**
+ * The files that work without a network.
+ *
+ * @param {string} folder
+ */
 async function readOffline(folder) {
   const names = (await listFiles(folder)).filter((name) => !ONLINE.test(name));
   return Promise.all(names.map(async (name) => ({ name, bytes: await readFile(join(folder, name)) })));
 }
 
-/** @param {string} folder @param {number} level from 0 to 9 */
+/**
+ * @param {string} folder
+ * @param {number} level from 0 to 9
+ */
 async function addZip(folder, level) {
   const files = (await readOffline(folder)).map(({ name, bytes }) => [`raft-playground/${name}`, bytes]);
   const text = new TextEncoder().encode(HOW_TO_START);
@@ -81,7 +98,11 @@ async function addZip(folder, level) {
   await writeFile(join(folder, ZIP), zip);
 }
 
-/** Lets the page start the service worker. @param {string} folder */
+/**
+ * Lets the page start the service worker.
+ *
+ * @param {string} folder
+ */
 export async function registerServiceWorker(folder) {
   await cp('www/site/register-worker.js', join(folder, 'register-worker.js'));
   const index = await readFile(join(folder, 'index.html'), 'utf8');
@@ -108,7 +129,11 @@ export async function addServiceWorker(folder, patience = { answer: 3000, files:
   );
 }
 
-/** Rules for hosts that read a file _headers, such as Netlify and Cloudflare Pages. @param {string} index the first page */
+/**
+ * Rules for hosts that read a file _headers, such as Netlify and Cloudflare Pages.
+ *
+ * @param {string} index the first page
+ */
 function headers(index) {
   const policy = (/** @type {string} */ file) => [`Content-Security-Policy: ${policyFor(file)}`];
   const frame = policy('frame.html');
@@ -132,7 +157,12 @@ function headers(index) {
     .join('');
 }
 
-/** Writes `.br` and `.gz` next to each file, for servers that send them. @param {string} folder @param {number} level */
+/**
+ * Writes `.br` and `.gz` next to each file, for servers that send them.
+ *
+ * @param {string} folder
+ * @param {number} level
+ */
 async function compress(folder, level) {
   const names = (await listFiles(folder)).filter((name) => !UNCOMPRESSED.test(name));
   // The best level of gzip is 9, that of brotli 11.
@@ -147,7 +177,10 @@ async function compress(folder, level) {
   );
 }
 
-/** @param {string} text @returns {string} with a slash at the end */
+/**
+ * @param {string} text
+ * @returns {string} with a slash at the end
+ */
 function parseUrl(text) {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.search || url.hash) {

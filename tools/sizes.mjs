@@ -1,10 +1,10 @@
-// Prints the size of each file of the page, and fails if a part is above its limit: what a first visit needs for each of its
-// steps, the two wasm packages, a lesson, the page of stories, or the page of a room's participant.
+// Prints the size of each file of the page, and fails if a part is above its limit: what a first visit needs for each
+// of its steps, the two wasm packages, a lesson, the page of stories, or the page of a room's participant.
 //
 //   node tools/sizes.mjs [folder]
 //
-// It starts at index.html and follows each quoted file name. Files in an `import()` and the style sheets of scripts load
-// later, and do not count.
+// It starts at index.html and follows each quoted file name. Files in an `import()` and the style sheets of scripts
+// load later, and do not count.
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -13,8 +13,9 @@ import { TRANSLATIONS } from './languages.mjs';
 import { filesOfLesson, lessonSizes } from './lesson-sizes.mjs';
 
 /**
- * All limits of the built page, in bytes with gzip. They catch accidents, such as a large import, and are no reason to bend
- * code. When one gets tight, check with benches/load.mjs that a first visit is no slower, and set it a tenth above the size.
+ * All limits of the built page, in bytes with gzip. They catch accidents, such as a large import, and are no reason to
+ * bend code. When one gets tight, check with benches/load.mjs that a first visit is no slower, and set it a tenth above
+ * the size.
  */
 const LIMITS = {
   'until the front door moves': 17_800,
@@ -41,7 +42,12 @@ const later = new Set();
 /** @type {string[]} */
 const queue = [];
 
-/** Adds a file with all files that it loads at once. @param {string} name @param {Set<string>} found */
+/**
+ * Adds a file with all files that it loads at once.
+ *
+ * @param {string} name
+ * @param {Set<string>} found
+ */
 function visit(name, found) {
   if (atOnce.has(name) || found.has(name)) return;
   found.add(name);
@@ -56,7 +62,10 @@ function visit(name, found) {
   }
 }
 
-/** @param {string[]} names @returns {number} their size with gzip */
+/**
+ * @param {string[]} names
+ * @returns {number} their size with gzip
+ */
 function printFiles(names) {
   let total = 0;
   for (const name of names) {
@@ -68,7 +77,11 @@ function printFiles(names) {
   return total;
 }
 
-/** The language whose words a script has, if it has nothing else. @param {string} name */
+/**
+ * The language whose words a script has, if it has nothing else.
+ *
+ * @param {string} name
+ */
 function translationIn(name) {
   if (!existsSync(join(folder, `${name}.map`))) return undefined;
   /** @type {{ sources: string[] }} */
@@ -78,7 +91,12 @@ function translationIn(name) {
   );
 }
 
-/** A phone loads one translation, so a further language must not count. @param {Set<string>} files @param {string} tag */
+/**
+ * A phone loads one translation, so a further language must not count.
+ *
+ * @param {Set<string>} files
+ * @param {string} tag
+ */
 function inLanguage(files, tag) {
   const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
   const stories = readdirSync(join(folder, `room/stories-${tag}`)).map((name) => `room/stories-${tag}/${name}`);
@@ -92,7 +110,10 @@ function fail(message) {
   process.exitCode = 1;
 }
 
-/** @param {keyof LIMITS} goal @param {number} size */
+/**
+ * @param {keyof LIMITS} goal
+ * @param {number} size
+ */
 function check(goal, size) {
   console.log(`${goal}: ${size} bytes with gzip, limit ${LIMITS[goal]}`);
   if (size > LIMITS[goal]) fail(`${goal}: ${size} bytes with gzip. The limit is ${LIMITS[goal]}.`);

@@ -4,7 +4,11 @@ import { picture } from './overview-parts.mjs';
 
 /** @typedef {keyof import('./overview-parts.mjs').Edition['words']['cards']} CardName */
 
-/** The moment that tells most about each, in the order of the page. @type {Record<CardName, import('./thumbnail.mjs').Moment>} */
+/**
+ * The moment that tells most about each, in the order of the page.
+ *
+ * @type {Record<CardName, import('./thumbnail.mjs').Moment>}
+ */
 export const CARDS = {
   election: { scene: '3' },
   replication: { scene: '4' },
@@ -20,7 +24,10 @@ export const CARDS = {
   joint_election: { scene: '0f' },
 };
 
-/** @param {import('./overview-parts.mjs').Edition} edition @param {CardName[]} names */
+/**
+ * @param {import('./overview-parts.mjs').Edition} edition
+ * @param {CardName[]} names
+ */
 export async function storyCards(edition, names) {
   const { words, stories, link } = edition;
   const card = async (/** @type {CardName} */ name) => {

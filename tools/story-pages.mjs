@@ -1,6 +1,6 @@
-// Pages of the hosted site that chats and blogs read: a link to s/partition.html shows the title and a picture of this story,
-// and leads to it. Blogs can show the figure itself; see https://oembed.com. A host of static files ignores the query, so
-// each scene has such a page, too: s/partition-3.html.
+// Pages of the hosted site that chats and blogs read: a link to s/partition.html shows the title and a picture of this
+// story, and leads to it. Blogs can show the figure itself; see https://oembed.com. A host of static files ignores the
+// query, so each scene has such a page, too: s/partition-3.html.
 /* global addEventListener, window -- the browser runs the functions that note a refusal */
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
@@ -15,16 +15,32 @@ import { staticServer } from './serve.mjs';
 import { openWasm } from './simulation.mjs';
 import { visit } from './visit.mjs';
 
-/** @typedef {{ name: string, title: string, story: string, scenes: number, scene?: string }} Story `scene` is the one to open */
+/**
+ * @typedef {{ name: string, title: string, story: string, scenes: number, scene?: string }} Story `scene` is the one to
+ *   open
+ */
 
 const FOLDER = 's';
 
-/** The name of its files, without their ending. @param {Story} story */
+/**
+ * The name of its files, without their ending.
+ *
+ * @param {Story} story
+ */
 const fileOf = ({ name, scene }) => `${FOLDER}/${name}${scene ? `-${scene}` : ''}`;
-/** The end of a query in HTML. @param {Story} story */
+/**
+ * The end of a query in HTML.
+ *
+ * @param {Story} story
+ */
 const sceneOption = ({ scene }) => (scene ? `&amp;scene=${scene}` : '');
 
-/** Takes a picture of the last scene of each story. @param {string} folder of the site @param {Story[]} stories */
+/**
+ * Takes a picture of the last scene of each story.
+ *
+ * @param {string} folder of the site
+ * @param {Story[]} stories
+ */
 const takePictures = (folder, stories) =>
   visit(staticServer(folder), async (browser, url) => {
     const page = await browser.newPage({ viewport: PICTURE, colorScheme: 'light', reducedMotion: 'reduce' });
@@ -50,7 +66,12 @@ const takePictures = (folder, stories) =>
     }
   });
 
-/** The address of the story's figure, for frames. @param {string} url of the site @param {Story} story */
+/**
+ * The address of the story's figure, for frames.
+ *
+ * @param {string} url of the site
+ * @param {Story} story
+ */
 function oEmbed(url, story) {
   const { name, title } = story;
   const [width, height] = [800, 450];
@@ -69,13 +90,22 @@ function oEmbed(url, story) {
   };
 }
 
-/** The picture and the figure that stand for a page. @param {string} url of the site @param {string} page its path @param {Story} story */
+/**
+ * The picture and the figure that stand for a page.
+ *
+ * @param {string} url of the site
+ * @param {string} page its path
+ * @param {Story} story
+ */
 const storyTags = (url, page, story) => [
   ...pictureTags(url + page, `${url}${FOLDER}/${story.name}.png`),
   `<link rel="alternate" type="application/json+oembed" href="${url}${fileOf(story)}.json" title="${escapeXml(story.title)}" />`,
 ];
 
-/** @param {string | undefined} url @param {Story} story */
+/**
+ * @param {string | undefined} url
+ * @param {Story} story
+ */
 function storyPage(url, story) {
   const { name, title } = story;
   const description = story.story.replace(/\s+/g, ' ');
@@ -120,7 +150,10 @@ export async function addStoryPages(folder, url, names) {
     await writeFile(`${path}.html`, storyPage(url, story));
     if (url) await writeFile(`${path}.json`, JSON.stringify(oEmbed(url, story)));
   }
-  /** @param {string} page a folder of the site @param {(html: string) => string} change */
+  /**
+   * @param {string} page a folder of the site
+   * @param {(html: string) => string} change
+   */
   const edit = async (page, change) => {
     const path = join(folder, page, 'index.html');
     await writeFile(path, change(await readFile(path, 'utf8')));

@@ -32,7 +32,11 @@ export const lowerStyles = {
   },
 };
 
-/** The text of a style sheet, with its imports. @param {string} path */
+/**
+ * The text of a style sheet, with its imports.
+ *
+ * @param {string} path
+ */
 export async function readStyles(path) {
   const options = { bundle: true, minify: true, target: TARGET, plugins: [lowerStyles] };
   const { outputFiles } = await build({ ...options, entryPoints: [path], write: false });

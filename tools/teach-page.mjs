@@ -14,11 +14,19 @@ import { CARDS } from './story-cards.mjs';
 
 const EXERCISE = { kind: 'who-can-win', level: 2, seed: 4 };
 
-/** @param {string} from the page's sources @param {string} name */
+/**
+ * @param {string} from the page's sources
+ * @param {string} name
+ */
 const readLecture = async (from, name) =>
   /** @type {Lecture} */ (parse(await readFile(join(from, `lecture/lectures/${name}.toml`), 'utf8')));
 
-/** Its picture is that of a part in its middle, but none with a word that needs a lesson. @param {Edition} edition @param {string} name */
+/**
+ * Its picture is that of a part in its middle, but none with a word that needs a lesson.
+ *
+ * @param {Edition} edition
+ * @param {string} name
+ */
 async function lecture(edition, name) {
   const { from, words, link, translate } = edition;
   const { title, subtitle, part } = await readLecture(from, name);
@@ -32,7 +40,11 @@ async function lecture(edition, name) {
   );
 }
 
-/** Its picture is the list that the editor starts with. @param {Edition} edition */
+/**
+ * Its picture is the list that the editor starts with.
+ *
+ * @param {Edition} edition
+ */
 async function ownLecture({ from, root, words: { teach }, stories, link, translate }) {
   const { part } = await readLecture(from, Object.keys(LECTURES)[0]);
   const titles = part.map(({ scenario }) => stories.find(({ name }) => name === scenario)?.title ?? scenario);

@@ -1,6 +1,7 @@
 // A moment of a story as a small picture, which has only the words that can still be read: names and commands.
 //
-// It is a part of its page, because an image file would follow the theme of the system in Safari, whatever the reader has chosen.
+// It is a part of its page, because an image file would follow the theme of the system in Safari, whatever the reader
+// has chosen.
 import { findScene } from '../www/model/scene-ids.js';
 import { animate } from '../www/stage/animation.js';
 import { layoutScene } from '../www/stage/layout.js';
@@ -19,7 +20,10 @@ import { drawMarks, element } from '../www/stage/to-svg.js';
 const ROOM = { width: 400, height: 256, top: 2, bottom: -10 };
 const LEFT_OUT = /\b(role|needs|row-number|label-word|ground-word)\b/;
 
-/** @param {import('../www/story/recording.js').Recording} recording @param {string} id */
+/**
+ * @param {import('../www/story/recording.js').Recording} recording
+ * @param {string} id
+ */
 export function sceneOf({ title, scenes }, id) {
   const names = scenes.map(({ name }) => name);
   const scene = scenes[findScene(names, id) - 1];
@@ -27,7 +31,12 @@ export function sceneOf({ title, scenes }, id) {
   return scene;
 }
 
-/** Colors tell the epochs apart. @param {Frame[]} frames @returns {Frame[]} */
+/**
+ * Colors tell the epochs apart.
+ *
+ * @param {Frame[]} frames
+ * @returns {Frame[]}
+ */
 const withUnnamedEpochs = (frames) =>
   JSON.parse(JSON.stringify(frames), (key, value) => (key === 'epoch' && value ? { ...value, text: '' } : value));
 

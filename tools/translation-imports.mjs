@@ -1,7 +1,7 @@
 // Tells esbuild which files an import of a translation can mean.
 //
-// By itself, esbuild takes every file that fits a pattern such as `./${tag}/page.js`, and so the English one, too. That one
-// would leave the script that needs it at once, and cost each reader another request.
+// By itself, esbuild takes every file that fits a pattern such as `./${tag}/page.js`, and so the English one, too. That
+// one would leave the script that needs it at once, and cost each reader another request.
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';

@@ -12,7 +12,11 @@ function load() {
   return init(files ? { module_or_path: files.readFileSync(url) } : undefined);
 }
 
-/** The bindings would take a number for a broken text. @param {unknown} value */
+/**
+ * The bindings would take a number for a broken text.
+ *
+ * @param {unknown} value
+ */
 const optionalText = (value) => (value === undefined || value === null ? undefined : String(value));
 
 /** @type {typeof import('../tools/npm/sim.js').createCluster} */

@@ -1,4 +1,5 @@
-//! The clients of both systems. They do as little as the protocols allow, because they share the cores with the servers.
+//! The clients of both systems. They do as little as the protocols allow, because they share the cores with the
+//! servers.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;

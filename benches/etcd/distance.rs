@@ -1,7 +1,8 @@
 //! Proxies that put one node far from the others. Each node has one in front of the port for its peers.
 //!
 //! All members of etcd must call a node at one address, so a proxy tells the callers apart by their requests. It delays
-//! bytes without waiting for earlier ones, and limits no bandwidth. It does not imitate the handshake or slow start of TCP.
+//! bytes without waiting for earlier ones, and limits no bandwidth. It does not imitate the handshake or slow start of
+//! TCP.
 
 use std::net::SocketAddr;
 use std::time::Duration;

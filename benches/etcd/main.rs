@@ -3,9 +3,9 @@
 //! The environment variable ETCD names its program, if that is not on the PATH.
 //!
 //! Each system in turn runs three nodes on loopback, with fsync, in a folder beside the program. Both have pre-vote, a
-//! heartbeat of 50 ms and an election timeout of 300 ms, which ours stretches by up to half and etcd by up to all of it.
-//! A client sends its next request when it has checked the last answer. Ours have one connection each, and give each
-//! write a request ID. etcd's are streams of one gRPC connection, which is faster than one connection each.
+//! heartbeat of 50 ms and an election timeout of 300 ms, which ours stretches by up to half and etcd by up to all of
+//! it. A client sends its next request when it has checked the last answer. Ours have one connection each, and give
+//! each write a request ID. etcd's are streams of one gRPC connection, which is faster than one connection each.
 
 mod catch_up;
 mod client;

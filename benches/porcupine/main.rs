@@ -4,8 +4,8 @@
 //! Knossos have such files.
 //!
 //! Both get the same requests, without those that failed, and must agree. A time is that of the verdict alone, without
-//! reading the file, because the peer has no reader and looks for no conflict. It is the best of several runs, in turns.
-//! Ours uses one thread, and the peer one for each key.
+//! reading the file, because the peer has no reader and looks for no conflict. It is the best of several runs, in
+//! turns. Ours uses one thread, and the peer one for each key.
 
 mod peer;
 

@@ -62,8 +62,8 @@ impl<P: Protocol> CheckedCluster<P> {
         is_due
     }
 
-    /// Runs the schedule up to this time. Returns false if it stops before, because an invariant is broken or the run has
-    /// `max_steps` steps.
+    /// Runs the schedule up to this time. Returns false if it stops before, because an invariant is broken or the run
+    /// has `max_steps` steps.
     pub(crate) fn run_until(&mut self, until: Time, max_steps: u64, after_step: &mut dyn FnMut(&Cluster<P>)) -> bool {
         let mut agenda = Agenda::new(&self.cluster);
         while self.violations.is_empty() && self.cluster.steps() < max_steps {

@@ -69,8 +69,8 @@ impl<P: Protocol> InvariantChecker<P> {
         &self.checks[..P::invariants().len()]
     }
 
-    /// The checks that any protocol has, unless they are off: [`LINEARIZABILITY`] and [`NO_PANIC`]. Each is described like
-    /// an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
+    /// The checks that any protocol has, unless they are off: [`LINEARIZABILITY`] and [`NO_PANIC`]. Each is described
+    /// like an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
     pub fn general_checks(&self, steps: u64) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
         let clients = self.clients.as_ref().filter(|clients| clients.is_enabled());
         let clients = clients

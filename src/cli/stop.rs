@@ -58,8 +58,8 @@ pub(crate) struct Stopper {
 }
 
 impl Stopper {
-    /// Whether to leave the rest of the work undone. Ask only if there is more work, because a yes also marks the result
-    /// as incomplete.
+    /// Whether to leave the rest of the work undone. Ask only if there is more work, because a yes also marks the
+    /// result as incomplete.
     pub(crate) fn should_stop(&self) -> bool {
         self.should_stop_before(0)
     }

@@ -30,7 +30,8 @@ use crate::playground::own_protocol;
 /// How many seeds each thread may be ahead of the report. With fewer, threads would wait for a slow seed.
 const SEEDS_AHEAD: usize = 16;
 
-/// A run plans all its faults at its start. With the most frequent ones, this takes up to so much for each virtual second.
+/// A run plans all its faults at its start. With the most frequent ones, this takes up to so much for each virtual
+/// second.
 const PLAN_BYTES_PER_SECOND: u64 = 10_000;
 
 const EXAMPLES: &str = "\
@@ -123,8 +124,8 @@ impl Swarm {
         Ok(if summary.failed > 0 { ExitCode::from(1) } else { stopper.exit_code() })
     }
 
-    /// Runs the seeds on all cores, and reports each failure when all seeds before it have ended. So the output does not
-    /// depend on the number of cores: without `--keep-going`, the results after the first failure are dropped.
+    /// Runs the seeds on all cores, and reports each failure when all seeds before it have ended. So the output does
+    /// not depend on the number of cores: without `--keep-going`, the results after the first failure are dropped.
     fn run_seeds(
         &self,
         config: &SwarmConfig,

@@ -221,8 +221,8 @@ impl<P: Protocol> FaultRun<P> {
         true
     }
 
-    /// Runs up to the last planned or aimed fault that is due by `until`. Returns false if it stops before, at the limit
-    /// of steps or at a violation.
+    /// Runs up to the last planned or aimed fault that is due by `until`. Returns false if it stops before, at the
+    /// limit of steps or at a violation.
     fn follow_plan(&mut self, until: Time, limit: u64) -> bool {
         loop {
             let planned = self.plan.steps.get(self.next).map(|(at, _)| *at);
@@ -283,7 +283,8 @@ pub trait AnyFaultRun {
     /// The planned faults and repairs. Change them only before the run advances.
     fn planned_steps(&mut self) -> &mut Vec<PlannedStep>;
 
-    /// The moments of the faults that look at the cluster, the first one last. Change them only before the run advances.
+    /// The moments of the faults that look at the cluster, the first one last. Change them only before the run
+    /// advances.
     #[doc(hidden)]
     fn aimed_moments(&mut self) -> Option<&mut Vec<Time>> {
         None

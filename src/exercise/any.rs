@@ -1,5 +1,5 @@
-//! Exercises of every kind, by name. [`ExerciseKind`] and its events are public and cannot get variants, so the kinds that
-//! came later exist only here, and their events are texts. The JSON is that of [`Exercise`].
+//! Exercises of every kind, by name. [`ExerciseKind`] and its events are public and cannot get variants, so the kinds
+//! that came later exist only here, and their events are texts. The JSON is that of [`Exercise`].
 
 use std::fmt;
 use std::str::FromStr;
@@ -13,7 +13,8 @@ use crate::rng::Rng;
 
 type DrawQuestion = fn(&mut Draw, u8) -> Option<AnyQuestion>;
 
-/// The kinds after those of [`ExerciseKind`]. The place of a kind decides its random numbers, so a new one goes to the end.
+/// The kinds after those of [`ExerciseKind`]. The place of a kind decides its random numbers, so a new one goes to the
+/// end.
 const LATER: [(&str, DrawQuestion); 5] = [
     ("safe-read", reads::draw),
     ("retry", retries::draw),

@@ -35,8 +35,8 @@ fn first_difference(one: &[ExerciseEvent], other: &[ExerciseEvent]) -> Option<us
     one.iter().zip(other).position(|(one, other)| one != other).map(|place| place + 1)
 }
 
-/// An event that can happen to n1 after these terms. Messages can be late. `what` is 0 for a restart, up to 3 for a vote,
-/// and else entries.
+/// An event that can happen to n1 after these terms. Messages can be late. `what` is 0 for a restart, up to 3 for a
+/// vote, and else entries.
 fn draw_event(draw: &mut Draw, past: &Past, what: u64) -> Option<ExerciseEvent> {
     let other = draw.place(past.logs.len() - 1) + 1;
     let from = u8::try_from(other + 1).ok()?;

@@ -104,8 +104,8 @@ pub fn safe_to_apply(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
     ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) }
 }
 
-/// Whether Raft can have committed an entry: a majority has it or a later entry of the same log, and all other nodes end
-/// with an earlier term or in the same one.
+/// Whether Raft can have committed an entry: a majority has it or a later entry of the same log, and all other nodes
+/// end with an earlier term or in the same one.
 pub(super) fn can_be_committed(logs: &[Vec<u64>], log: &[u64], index: usize) -> bool {
     (index..=log.len()).any(|end| {
         let (with, without): (Vec<_>, Vec<_>) = logs.iter().partition(|other| other.starts_with(&log[..end]));

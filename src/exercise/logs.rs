@@ -1,5 +1,5 @@
-//! Which logs are possible: alone, and together with another log. The answers come from the rules of the paper, since no
-//! run can prove that something is impossible.
+//! Which logs are possible: alone, and together with another log. The answers come from the rules of the paper, since
+//! no run can prove that something is impossible.
 
 use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};

@@ -1,8 +1,8 @@
 //! Exercises for learners: made up from a seed, with the right answer and a reason for every choice.
 //!
-//! Each kind has a function that draws a small situation, such as the logs of five nodes, and one that asks about it. The
-//! answers come from Raft itself where it can answer, from the checker of histories, or else from a rule of the paper.
-//! The module `solver` finds them again in a slow and simple way, so that tests can compare both.
+//! Each kind has a function that draws a small situation, such as the logs of five nodes, and one that asks about it.
+//! The answers come from Raft itself where it can answer, from the checker of histories, or else from a rule of the
+//! paper. The module `solver` finds them again in a slow and simple way, so that tests can compare both.
 //!
 //! ```
 //! use raft_playground::exercise::{Exercise, ExerciseKind};

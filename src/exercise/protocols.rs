@@ -11,8 +11,8 @@ use crate::types::{NodeId, NodeSet, Span};
 /// Enough time to replace a leader, and to answer a client.
 const ELECTION: Span = Span::secs(1);
 const REQUEST: Span = Span::millis(100);
-/// In Multi-Paxos, each server has an acceptor, and so many have a leader process, too. Each majority of up to six servers
-/// has one of these.
+/// In Multi-Paxos, each server has an acceptor, and so many have a leader process, too. Each majority of up to six
+/// servers has one of these.
 const PAXOS_LEADERS: u8 = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,9 +36,9 @@ impl Protocol {
         }
     }
 
-    /// Stores x=1 on all servers. Then only those of `side` are left, and each of `requests` goes to them. Returns the answer to
-    /// the last one, if it succeeds. A simulated partition does not stop clients, so the other servers crash, which looks
-    /// the same from this side.
+    /// Stores x=1 on all servers. Then only those of `side` are left, and each of `requests` goes to them. Returns the
+    /// answer to the last one, if it succeeds. A simulated partition does not stop clients, so the other servers crash,
+    /// which looks the same from this side.
     fn play(self, servers: u8, side: NodeSet, requests: &[&str]) -> Result<Option<String>, Refused> {
         let is_paxos = self == Protocol::MultiPaxos;
         let mut settings = Settings::default();

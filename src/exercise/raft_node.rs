@@ -241,7 +241,8 @@ impl RaftNode {
         self.raft.observe(&self.config, Window { from: 1, count: 0 }).first_slot - 1
     }
 
-    /// As the leader, exchanges messages with a follower until that has the whole log, or the next one is an InstallSnapshot.
+    /// As the leader, exchanges messages with a follower until that has the whole log, or the next one is an
+    /// InstallSnapshot.
     pub(super) fn snapshot_for(&mut self, follower: &mut RaftNode) -> Option<Message> {
         let mut effects = self.handle(Input::Timeout(Timer::Heartbeat));
         loop {
@@ -259,8 +260,8 @@ impl RaftNode {
         self.deliver(NodeId(1), snapshot);
     }
 
-    /// Whether a read is answered that a client sends to this new leader, or to its `follower`. `answers`: who then answers
-    /// the last heartbeat before the read, and the first one after it.
+    /// Whether a read is answered that a client sends to this new leader, or to its `follower`. `answers`: who then
+    /// answers the last heartbeat before the read, and the first one after it.
     pub(super) fn serves_read(mut self, mut follower: Option<RaftNode>, answers: [NodeSet; 2]) -> bool {
         let term = Term(self.raft.epoch());
         let read = |how| Input::Request(Request::with_read(ClientId(2), 1, Command::Get { key: "a".into() }, how));

@@ -1,4 +1,5 @@
-//! How far a leader can compact, who needs its snapshot, and what a follower keeps. Real nodes take, send and install it.
+//! How far a leader can compact, who needs its snapshot, and what a follower keeps. Real nodes take, send and install
+//! it.
 
 use super::commit_index::{commit_index, leader_with};
 use super::draw::Draw;

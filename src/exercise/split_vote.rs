@@ -79,7 +79,8 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     question(text, servers, candidates, &votes(servers, candidates, &requests), events)
 }
 
-/// Some servers have crashed, and the timers of the others run out. Several can run out before the first request arrives.
+/// Some servers have crashed, and the timers of the others run out. Several can run out before the first request
+/// arrives.
 fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let (least, most, most_down) = if level == 2 { (3, 5, 1) } else { (5, 7, 3) };
     let servers = u8::try_from(draw.between(least, most)).ok()?;

@@ -3,7 +3,8 @@
 //! Some damage leaves a valid file that says something else, such as another digit in a value. The writer of the files
 //! knows where that is so, and marks those parts. The reader is never asked.
 //!
-//! `DAMAGED=100000 cargo test --lib damage -- --nocapture` tries so many files of each format, and prints how they ended.
+//! `DAMAGED=100000 cargo test --lib damage -- --nocapture` tries so many files of each format, and prints how they
+//! ended.
 
 use std::collections::BTreeMap;
 

@@ -67,7 +67,8 @@ impl<'a> Edn<'a> {
         }
     }
 
-    /// The values of some keys of the map whose `{` was the last token; empty for a key that it lacks. `other` gets the other keys.
+    /// The values of some keys of the map whose `{` was the last token; empty for a key that it lacks. `other` gets the
+    /// other keys.
     pub(super) fn fields<const N: usize>(
         &mut self,
         keys: [&str; N],

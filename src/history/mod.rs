@@ -1,11 +1,11 @@
-//! Reads a history as other programs write it, refuses what it does not understand, and puts the verdict into words. The
-//! command `check` and the page both use this, so they say the same. In the page, a worker keeps the file and hands out
-//! only the requests in view.
+//! Reads a history as other programs write it, refuses what it does not understand, and puts the verdict into words.
+//! The command `check` and the page both use this, so they say the same. In the page, a worker keeps the file and hands
+//! out only the requests in view.
 //!
 //! # From a file to a verdict
 //!
-//! 1. The content shows the format. Ours has one JSON object for each request, with the times of its call and its return.
-//!    Those of Jepsen and Porcupine have two events for each, in the order of time.
+//! 1. The content shows the format. Ours has one JSON object for each request, with the times of its call and its
+//!    return. Those of Jepsen and Porcupine have two events for each, in the order of time.
 //! 2. Each reader makes [`Operation`]s of it, and remembers the line and the words of each for the report.
 //! 3. The user names a model of the store, or the words and operations of the file suggest one.
 //! 4. `check::linearizability` searches for an order, key by key. If there is none, it finds a few requests that
@@ -13,9 +13,9 @@
 //!
 //! # Why the readers refuse so much
 //!
-//! A misread history gives a wrong verdict, and nothing shows that it is wrong. A request without an answer fits into any
-//! order, so an answer under a misspelt name would make a broken store look linearizable. A timeout that is taken for a
-//! refusal would make a correct one look broken. So the readers accept any spelling whose meaning is certain, and
+//! A misread history gives a wrong verdict, and nothing shows that it is wrong. A request without an answer fits into
+//! any order, so an answer under a misspelt name would make a broken store look linearizable. A timeout that is taken
+//! for a refusal would make a correct one look broken. So the readers accept any spelling whose meaning is certain, and
 //! otherwise name the line and what they expected.
 //!
 //! EDN has its own scanner, because the crate clojure-reader refuses a whole file for values such as `12N` or `##NaN`,
@@ -23,9 +23,10 @@
 //!
 //! # Which search judges
 //!
-//! `check::linearizability` has three searches. `online.rs` follows a live run answer by answer, and plays no part here.
-//! `general/` takes any model, and is compared with brute force. `search.rs` knows only the playground's two stores;
-//! released programs rely on its steps, and on conflicts that are never local. `store.rs` lets the last two take turns.
+//! `check::linearizability` has three searches. `online.rs` follows a live run answer by answer, and plays no part
+//! here. `general/` takes any model, and is compared with brute force. `search.rs` knows only the playground's two
+//! stores; released programs rely on its steps, and on conflicts that are never local. `store.rs` lets the last two
+//! take turns.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -86,7 +87,8 @@ pub struct HistoryFile<'a> {
     /// Those of them that would have written: the key, the value and the line.
     failed_writes: Vec<(Text, Text, usize)>,
     pub(crate) skipped: Skipped,
-    /// The first key or value that a file of Jepsen has both as a number and as a text. The text keeps its quotation marks.
+    /// The first key or value that a file of Jepsen has both as a number and as a text. The text keeps its quotation
+    /// marks.
     kept_apart: Option<Text>,
     /// Why a verdict of "linearizable" may say less than it seems to.
     pub(crate) warnings: Vec<String>,

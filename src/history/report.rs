@@ -1,8 +1,8 @@
 //! The sentences of the answer.
 //!
-//! "Not linearizable" alone helps nobody, and the cause is often in the file or in the choice of the model. So a refusal
-//! lists the conflicting requests in the words and lines of the file, says what the verdict has assumed, and names another
-//! model if that would accept them.
+//! "Not linearizable" alone helps nobody, and the cause is often in the file or in the choice of the model. So a
+//! refusal lists the conflicting requests in the words and lines of the file, says what the verdict has assumed, and
+//! names another model if that would accept them.
 
 use super::json::Json;
 use super::{HistoryFile, Skipped, events};

@@ -7,7 +7,8 @@ use crate::types::Text;
 
 #[derive(Default)]
 pub(super) struct Texts {
-    /// Each text with the ways in which the file writes it: two bits for each [`Use`], with and without quotation marks.
+    /// Each text with the ways in which the file writes it: two bits for each [`Use`], with and without quotation
+    /// marks.
     all: HashMap<Text, u8>,
     /// The first key or value that stands both with and without quotation marks, such as `1` and `"1"`.
     pub(super) ambiguous: Option<Text>,

@@ -9,7 +9,8 @@ pub(crate) const MB: u64 = 1_000_000;
 /// The default limit on systems that do not tell how much memory they have.
 const FALLBACK_LIMIT: u64 = 4_000 * MB;
 
-/// The address space to allow for each thread. With glibc a thread reserves 66 MB, and the heap needs most of the space.
+/// The address space to allow for each thread. With glibc a thread reserves 66 MB, and the heap needs most of the
+/// space.
 const SPACE_PER_THREAD: u64 = 256 * MB;
 
 /// The resident memory.

@@ -1,4 +1,5 @@
-//! What the commands need from the computer that they run on: input, output, private files, sockets and the served site.
+//! What the commands need from the computer that they run on: input, output, private files, sockets and the served
+//! site.
 //!
 //! The simulation below this module reads no file and prints nothing. The commands above it, in `cli/`, `room/` and
 //! `server/`, all meet the same troubles: a file that Notepad has saved as UTF-16, a pipe whose reader has left, a full
@@ -7,10 +8,10 @@
 //!
 //! # Input and output
 //!
-//! A user's file enters through [`input`], which knows the usual encodings and has a limit for each kind of file. Text and
-//! result files leave through [`output`], which never writes over an input, and replaces a file completely or not at all.
-//! A test in `tests/native/cli/printing.rs` lists the few files that write in another way: those that keep the state of
-//! a master or a node, build the page or write a new crate, and `steer`, which takes over the terminal.
+//! A user's file enters through [`input`], which knows the usual encodings and has a limit for each kind of file. Text
+//! and result files leave through [`output`], which never writes over an input, and replaces a file completely or not
+//! at all. A test in `tests/native/cli/printing.rs` lists the few files that write in another way: those that keep the
+//! state of a master or a node, build the page or write a new crate, and `steer`, which takes over the terminal.
 //!
 //! | file | content |
 //! | --- | --- |

@@ -39,8 +39,8 @@ impl<N: Node> Context<N> {
     ///
     /// # Panics
     ///
-    /// If there is no such server: the first one is `NodeId(1)`. In a debug build also if [`Node::MESSAGES`] lists kinds,
-    /// but not this one.
+    /// If there is no such server: the first one is `NodeId(1)`. In a debug build also if [`Node::MESSAGES`] lists
+    /// kinds, but not this one.
     #[track_caller]
     pub fn send(&mut self, to: NodeId, message: N::Message) {
         assert!((1..=self.count).contains(&to.0), "there is no {to}: expected n1 to n{}", self.count);
@@ -70,8 +70,8 @@ impl<N: Node> Context<N> {
         self.start_timer(Timer::Wait, milliseconds);
     }
 
-    /// Like [`Context::set_timer`], for a server that only repeats something, such as a heartbeat. The model checker limits
-    /// how often that happens. A server has one timer, so this replaces the other one. It fires once.
+    /// Like [`Context::set_timer`], for a server that only repeats something, such as a heartbeat. The model checker
+    /// limits how often that happens. A server has one timer, so this replaces the other one. It fires once.
     ///
     /// # Panics
     ///
@@ -148,7 +148,8 @@ pub enum Note {
     Leads(&'static str, &'static str, u64),
     /// The server has committed its log up to this entry, as the leader.
     Committed(u64),
-    /// The server applied a request: its place in the log, the request, and the outcome. None if it had applied it before.
+    /// The server applied a request: its place in the log, the request, and the outcome. None if it had applied it
+    /// before.
     Applied(u64, Arc<Request>, Option<Outcome>),
 }
 

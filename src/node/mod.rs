@@ -1,8 +1,8 @@
 //! A small interface for a protocol of your own.
 //!
-//! Implement [`Node`] for the state of one server. You write what the server does when it starts, when a message arrives
-//! and when its timer runs out. Everything else is there: the key-value store, the answers to clients and their retries,
-//! the network, the disks, the pictures, and checks after every event.
+//! Implement [`Node`] for the state of one server. You write what the server does when it starts, when a message
+//! arrives and when its timer runs out. Everything else is there: the key-value store, the answers to clients and their
+//! retries, the network, the disks, the pictures, and checks after every event.
 //!
 //! ```ignore-wasm32
 //! use raft_playground::node::{Context, Node, NodeId};
@@ -39,18 +39,19 @@
 //! A client sends its request to any server, which gets it in [`Node::request`]. There are two ways to answer:
 //!
 //! - **A replicated log.** Put the request into [`Node::log`], agree on its place with the other servers, and let
-//!   [`Node::committed`] grow. Then the request is applied to the store, and the client gets the outcome. A request that is
-//!   in the log twice is applied once.
+//!   [`Node::committed`] grow. Then the request is applied to the store, and the client gets the outcome. A request
+//!   that is in the log twice is applied once.
 //! - **An answer of your own**, with [`Context::answer`].
 //!
-//! By default a put of a key that has a value must fail. With the setting `overwrite = true` it must replace the value; see
-//! [`Store::execute`].
+//! By default a put of a key that has a value must fail. With the setting `overwrite = true` it must replace the value;
+//! see [`Store::execute`].
 //!
 //! # What is checked
 //!
-//! After every event: no two servers commit different requests in the same place (`agreement`), at most one server leads in
-//! each epoch (`one-leader`), and the answers to clients are linearizable, unless [`Node::WHY_NOT_LINEARIZABLE`] says why not.
-//! A panic crashes only its server, and breaks `no-panic`. So `assert!` adds a check of your own.
+//! After every event: no two servers commit different requests in the same place (`agreement`), at most one server
+//! leads in each epoch (`one-leader`), and the answers to clients are linearizable, unless
+//! [`Node::WHY_NOT_LINEARIZABLE`] says why not. A panic crashes only its server, and breaks `no-panic`. So `assert!`
+//! adds a check of your own.
 //!
 //! # How to grow
 //!
@@ -86,8 +87,8 @@ pub use {
 
 /// A protocol of your own. The implementing type is the state of one server in memory. A crash deletes it.
 ///
-/// A server changes only in these functions. Use no clock, no random numbers, no I/O, no floats and no hash maps, so that
-/// each run can be repeated.
+/// A server changes only in these functions. Use no clock, no random numbers, no I/O, no floats and no hash maps, so
+/// that each run can be repeated.
 pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// The name in settings and files, one word: `my_protocol`.
     const NAME: &'static str;
@@ -117,8 +118,8 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
         let _ = (request, context);
     }
 
-    /// This is on disk now, and survives a crash. Messages wait for that by themselves, but a server must not count itself
-    /// among those that have stored something before. By default, nothing happens.
+    /// This is on disk now, and survives a crash. Messages wait for that by themselves, but a server must not count
+    /// itself among those that have stored something before. By default, nothing happens.
     fn saved(&mut self, disk: &Self::Disk, context: &mut Context<Self>) {
         let _ = (disk, context);
     }
@@ -179,8 +180,8 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// case.
     const TOLERATES_PARTIAL_PARTITIONS: bool = true;
 
-    /// Whether a server that reaches so many servers, itself included, can lead the others, or answer clients alone. After
-    /// random faults, the tests wait until clients have their answers. By default, a majority is enough.
+    /// Whether a server that reaches so many servers, itself included, can lead the others, or answer clients alone.
+    /// After random faults, the tests wait until clients have their answers. By default, a majority is enough.
     fn can_serve(server: NodeId, reached: usize, all: usize) -> bool {
         let _ = server;
         reached * 2 > all
@@ -200,11 +201,12 @@ pub trait Node: Clone + Eq + Hash + Debug + Send + Sync + 'static {
     /// variant of [`Node::Message`]. By default, all messages have the same shape.
     const MESSAGES: &'static [MessageWord] = &[words::MESSAGE];
 
-    /// Why clients may get answers that are not linearizable, as part of a sentence: `a server answers from its own copy`.
-    /// None (the default) if the protocol guarantees it: then every answer is checked.
+    /// Why clients may get answers that are not linearizable, as part of a sentence:
+    /// `a server answers from its own copy`. None (the default) if the protocol guarantees it: then every answer is
+    /// checked.
     const WHY_NOT_LINEARIZABLE: Option<&'static str> = None;
-    /// What the leader has done if a request that it received is neither in its log nor [queued](Node::has_queued), as part
-    /// of a sentence: `has aborted it`. None by default: then "Why?" does not guess.
+    /// What the leader has done if a request that it received is neither in its log nor [queued](Node::has_queued), as
+    /// part of a sentence: `has aborted it`. None by default: then "Why?" does not guess.
     const WHY_DROPPED: Option<&'static str> = None;
 }
 

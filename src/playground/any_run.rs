@@ -17,8 +17,9 @@ use crate::protocol::{NO_BUG, TimerName};
 use crate::sim::{Links, Refusal, Refused, Step};
 use crate::types::{MessageId, Process, Time};
 
-/// Whether the model checker, fault runs and replays are compiled for each protocol. The page leaves searches to its workers, but
-/// the linker keeps every method of a trait object, and these would make the page's package a third larger.
+/// Whether the model checker, fault runs and replays are compiled for each protocol. The page leaves searches to its
+/// workers, but the linker keeps every method of a trait object, and these would make the page's package a third
+/// larger.
 pub(super) const HAS_SEARCHES: bool = cfg!(any(feature = "all-protocols", not(target_arch = "wasm32")));
 pub(super) const NO_SEARCHES: &str = "searches in wasm need a build with the cargo feature `all-protocols`";
 

@@ -343,8 +343,8 @@ impl Playground {
         self.present().checks()
     }
 
-    /// What the checks have left out up to this moment. Without a violation, a guarantee is known to hold only if it has
-    /// no gap.
+    /// What the checks have left out up to this moment. Without a violation, a guarantee is known to hold only if it
+    /// has no gap.
     pub fn gaps(&self) -> &[Gap] {
         self.present().gaps()
     }
@@ -382,7 +382,8 @@ impl Playground {
         self.present().clients()
     }
 
-    /// When the last of the messages in flight arrives; none if there is none. Those that wait for a paused node have arrived.
+    /// When the last of the messages in flight arrives; none if there is none. Those that wait for a paused node have
+    /// arrived.
     #[cfg(any(feature = "room", target_arch = "wasm32"))]
     pub(crate) fn last_arrival(&self) -> Option<Time> {
         self.present().last_arrival()

@@ -1,5 +1,5 @@
-//! Reads steps of the current branch one by one, for the space-time diagram. A copy replays them, so the run stays where
-//! it is, and the cost does not depend on its length.
+//! Reads steps of the current branch one by one, for the space-time diagram. A copy replays them, so the run stays
+//! where it is, and the cost does not depend on its length.
 
 use super::Playground;
 use super::any_run::AnyRun;

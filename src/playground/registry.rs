@@ -1,7 +1,7 @@
 //! The registry of protocols. It is the only place that goes from a protocol's name to its type.
 //!
-//! Builds without the feature `protocols` have only Raft, because the simulation is compiled once for each protocol. Other
-//! crates add protocols of their own with [`add`].
+//! Builds without the feature `protocols` have only Raft, because the simulation is compiled once for each protocol.
+//! Other crates add protocols of their own with [`add`].
 
 use std::marker::PhantomData;
 use std::sync::RwLock;

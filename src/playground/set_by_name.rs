@@ -1,4 +1,5 @@
-//! Changes [`Settings`] by the names of settings. Which names exist depends on the protocols, so this asks the registry.
+//! Changes [`Settings`] by the names of settings. Which names exist depends on the protocols, so this asks the
+//! registry.
 
 use crate::playground::registry::{self, Runner};
 use crate::playground::settings::{CLIENTS, OVERWRITE, Settings, SettingsError};
@@ -12,8 +13,8 @@ impl Settings {
     ///
     /// # Errors
     ///
-    /// If there is no such setting, or the value has the wrong syntax. What depends on the protocol, such as the highest
-    /// number of nodes, is checked by [`open`](crate::playground::open).
+    /// If there is no such setting, or the value has the wrong syntax. What depends on the protocol, such as the
+    /// highest number of nodes, is checked by [`open`](crate::playground::open).
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingsError> {
         let name = &known_name(&Settings::respell_name(name), name, &setting_names());
         let value = &match name.as_str() {

@@ -27,8 +27,8 @@ impl Playground {
         self.timeline.seek_time(at)
     }
 
-    /// Like [`Playground::seek`], but simulates at most `most` events per call. Returns whether the run is there; call it
-    /// again until it is.
+    /// Like [`Playground::seek`], but simulates at most `most` events per call. Returns whether the run is there; call
+    /// it again until it is.
     ///
     /// # Errors
     ///
@@ -255,8 +255,8 @@ impl Playground {
         self.timeline.mark_line_played(line, from);
     }
 
-    /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at this
-    /// very moment.
+    /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at
+    /// this very moment.
     #[doc(hidden)]
     pub fn continue_with_line(&mut self, line: usize) {
         self.timeline.continue_with_line(line);

@@ -16,8 +16,8 @@ use crate::types::{NodeId, NodeSet, Renaming};
 
 /// A protocol whose schedules can be explored.
 ///
-/// Only [`Explorable::timer_kind`] and [`Explorable::fold_invariant_state`] are required. The defaults hash the whole state
-/// and use no symmetry, which is always correct. The other methods make an exploration smaller.
+/// Only [`Explorable::timer_kind`] and [`Explorable::fold_invariant_state`] are required. The defaults hash the whole
+/// state and use no symmetry, which is always correct. The other methods make an exploration smaller.
 ///
 /// States with equal hashes must have the same future, whichever messages are in flight: the model checker simulates
 /// a step and checks the invariants in only one of them. If in doubt, hash more: that only costs time. All hashes

@@ -20,7 +20,8 @@ pub enum Input<P: Protocol> {
     Timeout(P::Timer),
     /// A client's request arrives.
     Request(Arc<Request>),
-    /// Several requests arrive at once, so that the node can write and send them together. The simulation never sends this.
+    /// Several requests arrive at once, so that the node can write and send them together. The simulation never sends
+    /// this.
     Requests(Vec<Arc<Request>>),
     /// The oldest unflushed write is on disk now.
     Flushed(<P::Durable as Durable>::Receipt),

@@ -20,7 +20,8 @@
 //!
 //! [`Node`](crate::node::Node) is the short way, and `docs/your-own-protocol.md` is the guide. For the full interface:
 //!
-//! 1. Implement [`Protocol`] for the state of one node. `src/protocols/single_server.rs` is the smallest complete example.
+//! 1. Implement [`Protocol`] for the state of one node. `src/protocols/single_server.rs` is the smallest complete
+//!    example.
 //! 2. Implement [`explore::Explorable`], so that the model checker can explore all schedules.
 //! 3. Implement [`FromSizes`] for its configuration, and register the protocol with
 //!    [`playground::add`](crate::playground::add), or in the list of `src/playground/registry.rs`.
@@ -128,7 +129,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + 'static {
         Err(format!("{} starts with empty disks only", Self::VOCABULARY.title))
     }
 
-    /// Like [`Protocol::initial_disk`], if a scenario also gives commit indexes, members, snapshots or puts that overwrite.
+    /// Like [`Protocol::initial_disk`], if a scenario also gives commit indexes, members, snapshots or puts that
+    /// overwrite.
     #[doc(hidden)]
     fn initial_state(config: &Self::Config, state: &InitialState) -> Result<Self::Durable, String> {
         let _ = config;

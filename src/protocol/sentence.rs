@@ -1,5 +1,5 @@
-//! Sentences about events and refusals, and the claims of explanations. Each has a stable kind and named values, so that neither programs nor
-//! translations have to read English. `docs/kinds.md` lists the kinds.
+//! Sentences about events and refusals, and the claims of explanations. Each has a stable kind and named values, so
+//! that neither programs nor translations have to read English. `docs/kinds.md` lists the kinds.
 
 use std::borrow::Cow;
 use std::fmt::{self, Write};
@@ -33,8 +33,8 @@ macro_rules! declare {
     ($name:ident = $value:expr) => { $value };
 }
 
-// `reason!` declares a clause for `Sentence::because`, and `claim!` a sentence of an explanation. The wording of a claim
-// must follow from its values, because only these are checked.
+// `reason!` declares a clause for `Sentence::because`, and `claim!` a sentence of an explanation. The wording of a
+// claim must follow from its values, because only these are checked.
 pub(crate) use {declare, refusal, sentence, sentence as claim, sentence as reason};
 
 /// A value of an event, a refusal or a claim. In JSON it is a number, a boolean, a string or a list of nodes.

@@ -1,12 +1,13 @@
 //! An eventually consistent store: each server answers at once, and the last writer wins.
 //!
-//! A server never waits for another one, so clients get answers even if the network is split into single servers. The price is
-//! that two servers can give different answers at the same time. Every write has a timestamp: a counter and the
-//! number of the server. The servers tell each other what they have, and for each key, the write with the highest timestamp wins.
-//! When they have heard everything, all copies are equal. Such a store is a CRDT (Shapiro et al., 2011).
+//! A server never waits for another one, so clients get answers even if the network is split into single servers. The
+//! price is that two servers can give different answers at the same time. Every write has a timestamp: a counter and
+//! the number of the server. The servers tell each other what they have, and for each key, the write with the highest
+//! timestamp wins. When they have heard everything, all copies are equal. Such a store is a CRDT (Shapiro et al.,
+//! 2011).
 //!
-//! A server that crashes keeps its data on disk. A put always overwrites, whatever the setting `overwrite` says: no server
-//! can know that a key is absent everywhere.
+//! A server that crashes keeps its data on disk. A put always overwrites, whatever the setting `overwrite` says: no
+//! server can know that a key is absent everywhere.
 
 use std::sync::Arc;
 

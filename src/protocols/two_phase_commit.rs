@@ -1,12 +1,12 @@
 //! Two-phase commit: every server must agree to each write.
 //!
 //! n1 is the coordinator, and carries out one transaction after another. First it asks all servers to prepare, and each
-//! promises on its disk that it can commit. When all have promised, the coordinator commits, and tells them. If an answer is
-//! missing for too long, it aborts the transaction, and the client has to ask again.
+//! promises on its disk that it can commit. When all have promised, the coordinator commits, and tells them. If an
+//! answer is missing for too long, it aborts the transaction, and the client has to ask again.
 //!
-//! So every server has every write, but one crash stops all of them. If the coordinator crashes after a server has promised,
-//! that server can neither commit nor abort: it does not know what the coordinator has told the others. It is blocked until
-//! the coordinator is back. Raft and Paxos need only a majority, and so avoid this.
+//! So every server has every write, but one crash stops all of them. If the coordinator crashes after a server has
+//! promised, that server can neither commit nor abort: it does not know what the coordinator has told the others. It is
+//! blocked until the coordinator is back. Raft and Paxos need only a majority, and so avoid this.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -1,12 +1,13 @@
 //! Viewstamped Replication, after Liskov and Cowling, “Viewstamped Replication Revisited”, 2012.
 //!
-//! Time is divided into views, and the servers lead in turn: n1 is the primary of view 1, n2 of view 2. The primary puts each
-//! request into its log and sends it to the others, the backups. An entry is committed when a majority has it. If a
-//! backup hears nothing from the primary, it starts the next view. The next primary collects the logs of a majority, and goes on
-//! with the most recent one.
+//! Time is divided into views, and the servers lead in turn: n1 is the primary of view 1, n2 of view 2. The primary
+//! puts each request into its log and sends it to the others, the backups. An entry is committed when a majority has
+//! it. If a backup hears nothing from the primary, it starts the next view. The next primary collects the logs of a
+//! majority, and goes on with the most recent one.
 //!
-//! Two things are different from the paper. Each server keeps its data on disk, so it can go on at once after a crash. And a
-//! primary that hears from no majority begins the next view: otherwise it would lead without effect if it can only send.
+//! Two things are different from the paper. Each server keeps its data on disk, so it can go on at once after a crash.
+//! And a primary that hears from no majority begins the next view: otherwise it would lead without effect if it can
+//! only send.
 
 use std::sync::Arc;
 

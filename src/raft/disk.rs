@@ -33,7 +33,8 @@ pub(super) struct GivenStart {
     pub(super) commit: LogIndex,
     /// The members before the first entry, unless there is a snapshot.
     pub(super) members: Members,
-    /// The log with the entries that the snapshot has replaced. From it the invariants learn which entries are committed.
+    /// The log with the entries that the snapshot has replaced. From it the invariants learn which entries are
+    /// committed.
     pub(super) log: Log,
 }
 

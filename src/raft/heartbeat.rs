@@ -14,9 +14,9 @@ use crate::raft::state::{Leader, Role};
 use crate::raft::{AppendEntries, Config, Message, Note, Out, Raft, Timer};
 use crate::types::{LogIndex, NodeId, NodeSet, Spread};
 
-/// The round that an answer confirms, or zero. A node refuses a message of an earlier term with its own term, but with the
-/// round of that message, and rounds begin anew in each term. So an answer that looks like such a refusal proves nothing to
-/// a node that leads again.
+/// The round that an answer confirms, or zero. A node refuses a message of an earlier term with its own term, but with
+/// the round of that message, and rounds begin anew in each term. So an answer that looks like such a refusal proves
+/// nothing to a node that leads again.
 pub(super) fn confirmed_round(config: &Config, round: u64, may_be_old: bool) -> u64 {
     let is_on = config.follows(IGNORE_OLD_REFUSALS) && !config.has_bug(RaftBug::LateRefusalConfirmsRead);
     if may_be_old && is_on { 0 } else { round }

@@ -86,8 +86,8 @@ impl Hosted {
         self.node.has_committed_in_term()
     }
 
-    /// The entry that defines the current members, or that of a later snapshot. Zero if the founders are all that the log
-    /// has ever had.
+    /// The entry that defines the current members, or that of a later snapshot. Zero if the founders are all that the
+    /// log has ever had.
     pub(crate) fn members_index(&self) -> LogIndex {
         self.node.membership.last().0
     }
@@ -120,7 +120,8 @@ impl Hosted {
         if is_newer {
             self.node.compact_to(snapshot, keep, &mut self.out);
         }
-        // An old snapshot is of no use without the entries after it, so a follower that returns gets the new one at once.
+        // An old snapshot is of no use without the entries after it, so a follower that returns gets the new one at
+        // once.
         let base = self.node.log.base().index;
         for peer in self.node.as_leader().into_iter().flat_map(|leader| &mut leader.progress) {
             if matches!(&peer.state, ProgressState::Snapshot { snapshot, .. } if snapshot.index < base) {

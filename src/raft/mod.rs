@@ -33,9 +33,9 @@
 //!   n3              1  1               still missing entries 3 to 5
 //! ```
 //!
-//! A majority alone is not enough. A leader counts copies only of entries of its own term, because a later leader may still
-//! overwrite older ones (§5.4.2, Figure 8). Those are committed together with the first entry of the new term. That is
-//! why a new leader starts with an empty entry.
+//! A majority alone is not enough. A leader counts copies only of entries of its own term, because a later leader may
+//! still overwrite older ones (§5.4.2, Figure 8). Those are committed together with the first entry of the new term.
+//! That is why a new leader starts with an empty entry.
 //!
 //! # Membership, snapshots and reads
 //!

@@ -40,8 +40,8 @@ impl Commits {
         }
     }
 
-    /// A log can have the entry of a request only if its last entry was first shown after that request was sent. That is
-    /// all the referee knows about a request's entry, since it never reads commands.
+    /// A log can have the entry of a request only if its last entry was first shown after that request was sent. That
+    /// is all the referee knows about a request's entry, since it never reads commands.
     pub(super) fn shown_at(&self, entry: Position, now: usize) -> usize {
         if entry == Position::START { 0 } else { self.first_shown.get(&entry).copied().unwrap_or(now) }
     }

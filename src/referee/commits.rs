@@ -1,7 +1,8 @@
 //! The rules of commitment (§5.3, §5.4.2).
 //!
-//! Programs differ in what an answer acknowledges: the request, or an index that the answer names. So the referee grants
-//! a leader all that it *could* know: any answer from a follower, except a vote, may tell what the follower had stored when it sent it.
+//! Programs differ in what an answer acknowledges: the request, or an index that the answer names. So the referee
+//! grants a leader all that it *could* know: any answer from a follower, except a vote, may tell what the follower had
+//! stored when it sent it.
 
 use serde_json::Value;
 
@@ -116,7 +117,8 @@ impl Referee {
         let heard = heard.flat_map(|id| self.meaning(id).answers.map(|(request, _)| [request, id])).flatten();
         let proof = heard.chain(self.commits.latest_entries.get(&term).copied()).chain(by.iter().copied());
         let mut finding = Finding::new(rule, text, likely).proved_by(proof);
-        // The answer to a write is early however entries are numbered, as long as they are recognised or nobody has answered.
+        // The answer to a write is early however entries are numbered, as long as they are recognised or nobody has
+        // answered.
         let mut known = self.reigns.0.get(&term).into_iter().flat_map(|reign| &reign.known);
         let is_plain = self.numbering.is_known() || known.all(|(_, heard)| *heard < by.first().copied());
         finding.reads_indexes = by.len() == 1 || !is_plain;

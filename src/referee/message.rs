@@ -115,7 +115,8 @@ fn request(fields: &Fields<'_>, dialect: &Dialect) -> Option<Message> {
     }
 }
 
-/// An entry is an object with a term, or a list in which the term is the only number or has a place that the user names.
+/// An entry is an object with a term, or a list in which the term is the only number or has a place that the user
+/// names.
 fn entry_term(entry: &Value, dialect: &Dialect) -> Option<i64> {
     match entry {
         Value::Array(list) => {

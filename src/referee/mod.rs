@@ -4,8 +4,8 @@
 //! # What a message proves
 //!
 //! The referee cannot see a node's state, so it keeps a *shadow* of each node with bounds: what the node must have, and
-//! what it may have. It accuses only if no correct node could have sent the message. Real programs make that harder than
-//! Figure 2 suggests:
+//! what it may have. It accuses only if no correct node could have sent the message. Real programs make that harder
+//! than Figure 2 suggests:
 //!
 //! - Threads write their messages late. So an answer is judged by what was certain when its request arrived.
 //! - A delivered answer may be ignored, because its caller gave up. It permits an action and never demands one.

@@ -12,7 +12,8 @@ use super::{Kind, Referee};
 const MAX_DOUBLES: usize = 8;
 
 impl Referee {
-    /// The pending requests of which this answers one. The oldest stops being pending. `term` is that of a positive answer.
+    /// The pending requests of which this answers one. The oldest stops being pending. `term` is that of a positive
+    /// answer.
     pub(super) fn take_answered(
         &mut self,
         node: usize,

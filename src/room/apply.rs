@@ -1,7 +1,7 @@
 //! `raft-playground apply`: gives a master scenarios and lectures, all or none of them.
 //!
-//! The files are checked here first, so that a mistake in one shows even if no master is running. The master checks them
-//! again, and also looks up the scenarios that a lecture names.
+//! The files are checked here first, so that a mistake in one shows even if no master is running. The master checks
+//! them again, and also looks up the scenarios that a lecture names.
 
 use std::path::PathBuf;
 use std::process::ExitCode;

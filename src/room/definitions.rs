@@ -1,7 +1,8 @@
 //! The scenarios and lectures that were applied to a master, each with all its revisions.
 //!
-//! The ID of a revision is the SHA-256 of its canonical form. For a scenario that is the file as this version prints it,
-//! and for a lecture a file that contains all its scenarios in this form. So a revision never depends on another one.
+//! The ID of a revision is the SHA-256 of its canonical form. For a scenario that is the file as this version prints
+//! it, and for a lecture a file that contains all its scenarios in this form. So a revision never depends on another
+//! one.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -129,8 +130,8 @@ impl Definitions {
         Ok((next, applied))
     }
 
-    /// The definitions without this one. A lecture that names it could get no further revision, or would get one with the
-    /// shipped scenario of that name, so it has to go first.
+    /// The definitions without this one. A lecture that names it could get no further revision, or would get one with
+    /// the shipped scenario of that name, so it has to go first.
     pub(crate) fn without(&self, typed: &str) -> Result<Definitions, String> {
         let (Source { name, revision, .. }, found) = self.find(typed, None)?;
         revision.ok_or_else(|| format!("`{name}` is shipped, and only an applied definition can be removed"))?;
@@ -362,7 +363,8 @@ impl File {
     }
 }
 
-/// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is about.
+/// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is
+/// about.
 fn read_scenario(name: &str, text: &str, warnings: &mut Vec<String>) -> Result<Scenario, String> {
     let (candidates, suspects) = Scenario::read_candidates(text).map_err(|error| error.in_file(name))?;
     warnings.extend(suspects.iter().map(|warning| warning.in_file(name)));
@@ -422,7 +424,8 @@ impl Program {
 }
 
 impl Revision {
-    /// The ID that this version gives the content. It differs from the stored one if that was printed in an older format.
+    /// The ID that this version gives the content. It differs from the stored one if that was printed in an older
+    /// format.
     fn present_id(&self) -> String {
         let mut program = self.program.clone();
         for part in &mut program.parts {

@@ -1,7 +1,7 @@
 //! The names of a room's runs, and the parts that it has left.
 //!
-//! Such a part is stored only as its saved run. The summaries of its clients stay in memory, and its messages come from a
-//! replay.
+//! Such a part is stored only as its saved run. The summaries of its clients stay in memory, and its messages come from
+//! a replay.
 
 use std::collections::BTreeMap;
 

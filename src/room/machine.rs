@@ -1,7 +1,7 @@
 //! The state of a room, and the commands that change it. `wire/commands.rs` describes the commands.
 //!
-//! A participant is known only by a *token*, which the phone makes up and keeps. So nobody needs an account, and a phone
-//! that reloads finds its answer, its write and its team again.
+//! A participant is known only by a *token*, which the phone makes up and keeps. So nobody needs an account, and a
+//! phone that reloads finds its answer, its write and its team again.
 //!
 //! Each change raises a version, by which the master sees whether there is anything to save. Who is connected is not a
 //! part of that state, since no connection outlives the master.
@@ -170,8 +170,8 @@ impl Room {
         Ok(())
     }
 
-    /// Forgets a participant who has left, and has neither an answer in the poll nor a write that waits. It is the newest
-    /// one, so that somebody who joins again and again does not push out the class.
+    /// Forgets a participant who has left, and has neither an answer in the poll nor a write that waits. It is the
+    /// newest one, so that somebody who joins again and again does not push out the class.
     fn forget_one(&mut self) -> Result<(), String> {
         let SavedRoom { participants, polls, writes, .. } = &mut self.saved;
         let has_answer = |token: &str| polls.current.as_ref().is_some_and(|poll| poll.answer_of(token).is_some());

@@ -6,9 +6,9 @@
 //! Only the master simulates. It sends each scene as views, and the pages make pictures and sentences of them with the
 //! code of the stage. So a phone loads no wasm, and no phone can drift away from the others.
 //!
-//! A room plays a *program*: the parts of a lecture, each of which is a scenario. It is at the title page, in a part, at
-//! the end, or at the *cluster of the class*, which has no script and takes the writes of participants. The presenter
-//! can inject a step anywhere. The run then leaves its script, and the consequences play by themselves.
+//! A room plays a *program*: the parts of a lecture, each of which is a scenario. It is at the title page, in a part,
+//! at the end, or at the *cluster of the class*, which has no script and takes the writes of participants. The
+//! presenter can inject a step anywhere. The run then leaves its script, and the consequences play by themselves.
 //!
 //! ```text
 //!   files --apply--> Definitions --start--> Room --> pushes --> projector, phones, steer
@@ -31,8 +31,8 @@
 //! - In a **poll** it answers a question of the script, whose answer the run knows, or one of the lecturer. It can vote
 //!   twice, with a discussion in between.
 //! - With **writes**, each participant puts a key into the cluster of the class, and waits for the answer.
-//! - In **teams** it plays the nodes. The room looks ahead in a copy of the run for the rules that the core reports, and
-//!   stops before a node has to decide. So there is no second implementation of Raft.
+//! - In **teams** it plays the nodes. The room looks ahead in a copy of the run for the rules that the core reports,
+//!   and stops before a node has to decide. So there is no second implementation of Raft.
 //!
 //! | file | content |
 //! | --- | --- |

@@ -1,8 +1,8 @@
 //! How a room moves from picture to picture: forwards, back, to another place, and by itself.
 //!
-//! A picture is usually a whole scene. If the class plays in teams, a scene is shown in pieces that end before each round of
-//! decisions, so the screens can be behind the run. `next` therefore finishes what is open before it plays on: first a poll,
-//! then a round, then the rest of the scene.
+//! A picture is usually a whole scene. If the class plays in teams, a scene is shown in pieces that end before each
+//! round of decisions, so the screens can be behind the run. `next` therefore finishes what is open before it plays on:
+//! first a poll, then a round, then the rest of the scene.
 
 use std::time::Duration;
 

@@ -25,8 +25,8 @@ const FACTS: [&str; 3] = ["members", "quorum", "snapshot on its way"];
 /// Fields that no page of a room reads. Most are times, which compress badly.
 const UNREAD: [&str; 9] = ["sent", "arrives", "since", "retry", "at", "seq", "state", "in_flight", "bytes"];
 
-/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/stage/animation.js` has
-/// the motion, and `tests/e2e/room-scenes.spec.js` checks that it fits.
+/// Milliseconds for the motion of a scene and a pause: at least, for each step, and at most. `www/stage/animation.js`
+/// has the motion, and `tests/e2e/room-scenes.spec.js` checks that it fits.
 const MIN_LENGTH: u64 = 2_400;
 const STEP_LENGTH: u64 = 700;
 const MAX_LENGTH: u64 = 5_600;
@@ -54,8 +54,8 @@ pub(super) struct Picture {
 }
 
 impl Picture {
-    /// Replays the steps after `from` up to `to` on a copy of a run. `last` is an earlier picture of the same run, which saves
-    /// the replay from a checkpoint.
+    /// Replays the steps after `from` up to `to` on a copy of a run. `last` is an earlier picture of the same run,
+    /// which saves the replay from a checkpoint.
     pub(super) fn new(
         run: &Playground,
         last: Option<Picture>,

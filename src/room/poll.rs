@@ -1,9 +1,9 @@
 //! Questions to the class, and the counts of their answers.
 //!
-//! A poll is open, then closed with its counts on screen, and then revealed with the solution. Participants see no counts
-//! while it is open, so nobody can follow the majority. A second vote on the same question is a poll of its own, which
-//! remembers the result of the first. Only the current poll knows who has answered what; of earlier ones, the room keeps
-//! just the counts.
+//! A poll is open, then closed with its counts on screen, and then revealed with the solution. Participants see no
+//! counts while it is open, so nobody can follow the majority. A second vote on the same question is a poll of its own,
+//! which remembers the result of the first. Only the current poll knows who has answered what; of earlier ones, the
+//! room keeps just the counts.
 
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! What a room tells its clients, as the messages of `wire/`.
 //!
-//! Each message is computed anew from the state, and the master sends those that differ from the last ones. What a client
-//! must not know yet is left out here, and not hidden by its page: the solution of an open poll, the presenter's notes,
-//! and the sentence of a scene in which a team still has to decide.
+//! Each message is computed anew from the state, and the master sends those that differ from the last ones. What a
+//! client must not know yet is left out here, and not hidden by its page: the solution of an open poll, the presenter's
+//! notes, and the sentence of a scene in which a team still has to decide.
 
 use super::definitions::Program;
 use super::machine::{Room, SavedRoom};

@@ -1,7 +1,7 @@
 //! The simulated clients of a room with their requests, for `steer`. The run must be [recorded](Playground::record).
 //!
-//! The summaries go out with every overview, so they are small. The messages of one request need a replay, and are found
-//! only when a presenter selects it.
+//! The summaries go out with every overview, so they are small. The messages of one request need a replay, and are
+//! found only when a presenter selects it.
 
 use super::wire::{ClientSummary, RequestMessage, RequestSummary};
 use crate::check::RequestRow;

@@ -1,8 +1,9 @@
 //! One run of a room, played scene by scene: by its script, or as the consequences of a step.
 //!
-//! Where no `say` starts a scene, [`crate::story`] cuts it, as it does for the page. What a room adds is that all of it must
-//! survive a restart. The run therefore always ends where its scene ends, and is stored as an ordinary saved run beside the
-//! boundaries of its scenes. Nothing is cut a second time, so a later release with other rules still opens it as it was.
+//! Where no `say` starts a scene, [`crate::story`] cuts it, as it does for the page. What a room adds is that all of it
+//! must survive a restart. The run therefore always ends where its scene ends, and is stored as an ordinary saved run
+//! beside the boundaries of its scenes. Nothing is cut a second time, so a later release with other rules still opens
+//! it as it was.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -109,7 +110,8 @@ pub(super) fn outline(cluster: &Playground) -> View {
     cluster.brief_view(Some(u64::MAX / 2), ShownKeys::None)
 }
 
-/// The sentence of the scene that a line starts. A room has no other place for the text of a task, so that starts one, too.
+/// The sentence of the scene that a line starts. A room has no other place for the text of a task, so that starts one,
+/// too.
 fn sentence_of(line: &Line) -> Option<&String> {
     match line.action.as_ref().filter(|_| line.wait.is_none())? {
         ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => Some(text),

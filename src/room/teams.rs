@@ -1,5 +1,6 @@
-//! Participants play the nodes in teams. The run is deterministic, so a copy of it tells when a node will have to decide.
-//! The room waits before that step and asks the team, whose answer changes nothing: the core then does what Raft does.
+//! Participants play the nodes in teams. The run is deterministic, so a copy of it tells when a node will have to
+//! decide. The room waits before that step and asks the team, whose answer changes nothing: the core then does what
+//! Raft does.
 //!
 //! If each decision had its own turn, most of the class would wait most of the time. So `rounds.rs` chooses those that
 //! are worth it, and gathers them into *rounds*.
@@ -123,8 +124,8 @@ impl Teams {
         self.cards = (0..first_nodes(cluster).unwrap_or(0)).map(|team| Card::of(cluster, node_of(team), 0)).collect();
     }
 
-    /// Opens a round if a team has to decide in the recorded steps after `from` and up to `to`, and returns the number of
-    /// steps before that decision. If no script follows (`is_free`), the round may end after `to`.
+    /// Opens a round if a team has to decide in the recorded steps after `from` and up to `to`, and returns the number
+    /// of steps before that decision. If no script follows (`is_free`), the round may end after `to`.
     pub(crate) fn hold(&mut self, id: u64, cluster: &Playground, from: u64, to: u64, is_free: bool) -> Option<u64> {
         self.round = None;
         if first_nodes(cluster) != Some(self.cards.len()) {

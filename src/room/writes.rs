@@ -1,10 +1,11 @@
 //! The writes of participants. They wait in one queue for the clients of the cluster of the class.
 //!
 //! That cluster has a few simulated clients, each with one request at a time, while a hall has hundreds of phones. So a
-//! write waits for a free client, travels as its request, and ends with its answer. A participant can have only one such
-//! write, which keeps the queue bounded, and whoever has written less goes first, which keeps it fair.
+//! write waits for a free client, travels as its request, and ends with its answer. A participant can have only one
+//! such write, which keeps the queue bounded, and whoever has written less goes first, which keeps it fair.
 //!
-//! What participants write appears on the projector, so they choose from two lists unless the presenter allows free text.
+//! What participants write appears on the projector, so they choose from two lists unless the presenter allows free
+//! text.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -51,8 +52,8 @@ pub(super) struct Writes {
 }
 
 impl Writes {
-    /// Notes a new participant. Once writes go out, it may be an old one with a new token. So it counts as having written
-    /// as much as the last in the queue, and at least once: joining again gets ahead of nobody who waits.
+    /// Notes a new participant. Once writes go out, it may be an old one with a new token. So it counts as having
+    /// written as much as the last in the queue, and at least once: joining again gets ahead of nobody who waits.
     pub(super) fn admit(&mut self, token: &str) {
         if self.count > 0 {
             let last = self.queue.back().map_or(0, |last| self.turns_of(last));

@@ -1,6 +1,7 @@
 //! Turns the entries of a scenario file, names with values, into a [`Scenario`].
 //!
-//! This module knows no file format: entries come from the TOML of `file.rs`, or from a program that calls the wasm package.
+//! This module knows no file format: entries come from the TOML of `file.rs`, or from a program that calls the wasm
+//! package.
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -222,8 +223,8 @@ fn misplaced(name: &str) -> Option<String> {
     })
 }
 
-/// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has it,
-/// and `setting` as the settings have read it.
+/// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has
+/// it, and `setting` as the settings have read it.
 fn unknown_name(name: &str, setting: String) -> String {
     if let (["given", _, _], Some((_, own))) = (&setting.split('.').collect::<Vec<_>>()[..], name.rsplit_once('.')) {
         let advice = match fold_name(own).as_str() {

@@ -1,8 +1,8 @@
 //! Tasks for a learner: `goal "Make n5 the leader." leader n5`.
 //!
-//! The run rests after the goal with its limits and hints, and the learner changes the cluster until the goal is reached.
-//! The lines after `solution` show one way. [`Run::play`] plays them, too, so every check of the file proves that the task
-//! can be solved. The page plays them only if the learner asks for them.
+//! The run rests after the goal with its limits and hints, and the learner changes the cluster until the goal is
+//! reached. The lines after `solution` show one way. [`Run::play`] plays them, too, so every check of the file proves
+//! that the task can be solved. The page plays them only if the learner asks for them.
 //!
 //! | line | what it does |
 //! | --- | --- |
@@ -123,8 +123,8 @@ impl Run {
         if self.begin_solution() { Ok(()) } else { Err(Refused("this task has no solution".to_string())) }
     }
 
-    /// Lets the script continue with the solution. Returns false if there is none, or if steps since the goal have taken
-    /// its place.
+    /// Lets the script continue with the solution. Returns false if there is none, or if steps since the goal have
+    /// taken its place.
     pub(super) fn begin_solution(&mut self) -> bool {
         let index = self.next_line_index();
         let is_next = self.scenario().script.get(index).is_some_and(GoalLine::starts_solution);

@@ -1,4 +1,5 @@
-//! Repairs a text that is almost TOML, as it comes from a word processor, a web page or a chat. Every line keeps its number.
+//! Repairs a text that is almost TOML, as it comes from a word processor, a web page or a chat. Every line keeps its
+//! number.
 
 use toml::de::{DeTable, DeValue};
 

@@ -28,8 +28,8 @@ pub struct Validator<'a> {
 }
 
 impl<'a> Validator<'a> {
-    /// A validator for the script of a cluster with these settings. In a saved run (`is_saved`) a line can be late, because the user
-    /// has done something before it; this is no error then.
+    /// A validator for the script of a cluster with these settings. In a saved run (`is_saved`) a line can be late,
+    /// because the user has done something before it; this is no error then.
     ///
     /// # Errors
     ///

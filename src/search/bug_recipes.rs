@@ -1,8 +1,8 @@
 //! For each injected bug: which search finds a run in which it breaks its invariant.
 //!
 //! The bounds are as tight as possible, so that the same search without the bug is also quick. For the same reason,
-//! a large exploration starts after a script that leads towards the bug. A bug that is not in the table is searched with
-//! random faults, which takes longer.
+//! a large exploration starts after a script that leads towards the bug. A bug that is not in the table is searched
+//! with random faults, which takes longer.
 
 use crate::drive::explore::Bounds;
 use crate::playground::settings::Settings;
@@ -294,7 +294,8 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
     raft(
         "lease_without_drift_bound",
         "fresh-reads",
-        // A client waits at the old leader after its first write, so the new one must commit before most of them send one.
+        // A client waits at the old leader after its first write, so the new one must commit before most of them send
+        // one.
         &[
             THREE,
             ("num_clients", "9"),

@@ -168,8 +168,8 @@ impl SwarmConfig {
 /// [`SwarmConfig::start`] or [`SwarmConfig::start_aimed`].
 pub(crate) type Start = fn(&SwarmConfig, u64) -> Result<SeedRun, Refused>;
 
-/// Gives a run each variant of its protocol with a probability of one sixth, unless it contradicts an option that is set.
-/// In half of the runs, puts overwrite.
+/// Gives a run each variant of its protocol with a probability of one sixth, unless it contradicts an option that is
+/// set. In half of the runs, puts overwrite.
 fn add_variants(seed: u64, settings: &mut Settings) -> Result<(), Refused> {
     // The streams below belong to the plan, to `SeedRng`, to the partial partition and to the aimed faults.
     let mut draws = Draws::new(seed, 4);

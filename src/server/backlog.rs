@@ -1,8 +1,8 @@
 //! The writes that are on their way to the disk, and the messages that wait for them.
 //!
-//! A node must not promise what it could forget, so a vote or an acknowledgement is held here until its write is synced.
-//! Writes reach the disk in their order, so one counter tells which messages may leave. The age of the oldest write also
-//! tells how slow the disk is.
+//! A node must not promise what it could forget, so a vote or an acknowledgement is held here until its write is
+//! synced. Writes reach the disk in their order, so one counter tells which messages may leave. The age of the oldest
+//! write also tells how slow the disk is.
 
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};

@@ -1,8 +1,8 @@
 //! The files of a node: each is a line with its format, followed by records.
 //!
-//! The line is plain text, so that a person can tell what a file is, and a node can refuse one of a later release before
-//! it misreads it. All access goes through [`Folder`] and [`File`], which have only the operations whose order matters
-//! after a power cut.
+//! The line is plain text, so that a person can tell what a file is, and a node can refuse one of a later release
+//! before it misreads it. All access goes through [`Folder`] and [`File`], which have only the operations whose order
+//! matters after a power cut.
 
 use std::io::{self, ErrorKind};
 

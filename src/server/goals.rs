@@ -1,5 +1,5 @@
-//! What an operator asks of a cluster. The node that was asked repeats the goal to the leader until it sees the result, and
-//! the leader takes the next step towards it each time. So a goal outlives a change of the leader.
+//! What an operator asks of a cluster. The node that was asked repeats the goal to the leader until it sees the result,
+//! and the leader takes the next step towards it each time. So a goal outlives a change of the leader.
 
 use std::time::Duration;
 

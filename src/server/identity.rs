@@ -1,8 +1,9 @@
 //! Who a node is, and which cluster it belongs to.
 //!
-//! Two clusters often have the same name and the same founders, and then their logs also have the same terms and indexes.
-//! Raft takes such entries for equal. So the first leader proposes a random *cluster ID*, and takes no write before it
-//! knows the committed one, so that the followers learn it with the first write. From then on, each frame carries it.
+//! Two clusters often have the same name and the same founders, and then their logs also have the same terms and
+//! indexes. Raft takes such entries for equal. So the first leader proposes a random *cluster ID*, and takes no write
+//! before it knows the committed one, so that the followers learn it with the first write. From then on, each frame
+//! carries it.
 
 use std::fmt;
 use std::sync::Arc;

@@ -1,10 +1,11 @@
 //! A node that joins with an empty folder may have the name of a former member, which has promised things that this one
-//! does not know. A node that has missed the removal would count it all the same: as a vote for a log that lacks committed
-//! entries, or as an answer to a deposed leader.
+//! does not know. A node that has missed the removal would count it all the same: as a vote for a log that lacks
+//! committed entries, or as an answer to a deposed leader.
 //!
-//! So it first asks for a read index, which only a leader sends that a majority has confirmed (dissertation, §6.4). That
-//! entry is its *floor*. It is committed, and so is any removal before it, so every rightful leader has it. The node helps
-//! nobody who lacks it, itself included. It need not have the entry to vote for another node that does (§4.1).
+//! So it first asks for a read index, which only a leader sends that a majority has confirmed (dissertation, §6.4).
+//! That entry is its *floor*. It is committed, and so is any removal before it, so every rightful leader has it. The
+//! node helps nobody who lacks it, itself included. It need not have the entry to vote for another node that does
+//! (§4.1).
 
 use serde::{Deserialize, Serialize};
 
@@ -37,8 +38,8 @@ impl Floor {
     }
 }
 
-/// The questions of a node that has no floor yet. Each has its own number, since a leader would drop the earlier one of two
-/// that are equal.
+/// The questions of a node that has no floor yet. Each has its own number, since a leader would drop the earlier one of
+/// two that are equal.
 pub(super) struct Questions {
     /// A random number, so that an answer to the former member does not fit.
     first: u64,

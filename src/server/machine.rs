@@ -21,8 +21,8 @@ const SHARDS: u16 = 1 << 14;
 /// A retry is recognised for at least so many later writes with an ID. Each costs memory, and room in every snapshot.
 const REMEMBERED_IDS: u64 = 1_000_000;
 
-/// The store has the cluster ID under a key that no client can name. So the first proposal wins, as with any put, and the
-/// snapshots of earlier releases keep it, too.
+/// The store has the cluster ID under a key that no client can name. So the first proposal wins, as with any put, and
+/// the snapshots of earlier releases keep it, too.
 pub(super) const ID_KEY: &str = "";
 
 #[derive(Clone)]

@@ -1,8 +1,8 @@
 //! A real server: the Raft core of the simulation, with TCP connections and a log on the disk.
 //!
-//! The files of this folder are its logic. They open no socket and no file; `node/` brings those. A [`Replica`] gets the
-//! time as an argument, and the [`Storage`] gets its files through a trait. So `tests/simulation/` runs the code that
-//! ships in one thread, on a disk that loses what was not synced.
+//! The files of this folder are its logic. They open no socket and no file; `node/` brings those. A [`Replica`] gets
+//! the time as an argument, and the [`Storage`] gets its files through a trait. So `tests/simulation/` runs the code
+//! that ships in one thread, on a disk that loses what was not synced.
 //!
 //! ```text
 //!   clients, peers --> Replica --frames--> peers
@@ -13,19 +13,19 @@
 //!
 //! # Driving the core
 //!
-//! The replica carries out the effects of the core, as the simulation does. It takes requests, frames from peers and the
-//! time, and returns frames to send and writes for the storage. The core says which write each message must wait for, so
-//! the disk works while the replica goes on.
+//! The replica carries out the effects of the core, as the simulation does. It takes requests, frames from peers and
+//! the time, and returns frames to send and writes for the storage. The core says which write each message must wait
+//! for, so the disk works while the replica goes on.
 //!
-//! The state machine is kept outside the core (`raft/hosted.rs`), because the one inside is made to be hashed and shown,
-//! not to hold a million keys. So the replica applies committed entries itself, and another thread encodes snapshots
-//! from a copy that shares its memory.
+//! The state machine is kept outside the core (`raft/hosted.rs`), because the one inside is made to be hashed and
+//! shown, not to hold a million keys. So the replica applies committed entries itself, and another thread encodes
+//! snapshots from a copy that shares its memory.
 //!
 //! # Clients
 //!
-//! Any node serves clients. A follower forwards a write, and answers when it applies the entry itself; the leader sends it
-//! the commit index without waiting for the next heartbeat. All reads that wait at a node share one follower read of the
-//! core (dissertation, §6.4).
+//! Any node serves clients. A follower forwards a write, and answers when it applies the entry itself; the leader sends
+//! it the commit index without waiting for the next heartbeat. All reads that wait at a node share one follower read of
+//! the core (dissertation, §6.4).
 //!
 //! There are no sessions, and the core's client numbers only mark kinds of requests. A write is known by 64 bits of the
 //! SHA-256 of its request ID. The state machine remembers its outcome and a digest of its command, so a retry gets the
@@ -34,9 +34,9 @@
 //! # A name and its disk
 //!
 //! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Three files guard
-//! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of a
-//! log, and `identity.rs` for the folder of another cluster. What they store and send follows the fields of disk format 1
-//! and wire format 1, where release 0.1.2 ignores it.
+//! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of
+//! a log, and `identity.rs` for the folder of another cluster. What they store and send follows the fields of disk
+//! format 1 and wire format 1, where release 0.1.2 ignores it.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -99,7 +99,8 @@ pub(crate) const QUIET_TIME: Duration = Duration::from_millis(100);
 /// How long a node tries to serve a read or a write. With the default timeouts, that outlasts several elections.
 pub(crate) const REQUEST_TIME: Duration = Duration::from_secs(5);
 
-// The core knows a request by a client and a number. Here the "client" is a kind of request, and the number has 64 bits.
+// The core knows a request by a client and a number. Here the "client" is a kind of request, and the number has 64
+// bits.
 /// A write with a request ID. The number is a hash of the ID.
 const WITH_ID: ClientId = ClientId(1);
 /// A write without one. The number is unique.

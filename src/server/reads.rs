@@ -1,7 +1,7 @@
 //! The reads that clients of this node wait for.
 //!
-//! The core gets one follower read for all of them (dissertation, §6.4). When it answers that read, the state machine has
-//! everything that was committed before they arrived. Reads that arrive meanwhile share the next one.
+//! The core gets one follower read for all of them (dissertation, §6.4). When it answers that read, the state machine
+//! has everything that was committed before they arrived. Reads that arrive meanwhile share the next one.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -29,7 +29,8 @@ pub(super) struct Waiting {
 pub(super) struct Reads {
     pub next: Vec<Waiting>,
     current: Vec<Waiting>,
-    /// The number of the request for `current`. It must differ from those before a restart, whose answers may still arrive.
+    /// The number of the request for `current`. It must differ from those before a restart, whose answers may still
+    /// arrive.
     number: u64,
     sent: Option<(Term, Instant)>,
 }

@@ -1,7 +1,7 @@
 //! Records with checksums, in files and between nodes.
 //!
-//! A record is three little-endian numbers of 32 bits and the content: the length of the content, its CRC-32, and a CRC-32
-//! of these two and the record's position. So a value that looks like a record cannot pass for one.
+//! A record is three little-endian numbers of 32 bits and the content: the length of the content, its CRC-32, and a
+//! CRC-32 of these two and the record's position. So a value that looks like a record cannot pass for one.
 
 use serde::Serialize;
 

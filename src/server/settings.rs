@@ -15,11 +15,12 @@ pub(crate) struct Settings {
 }
 
 impl Settings {
-    /// The options of `preset = "practice"`, with sizes for a real network. `election` is the shortest election timeout.
+    /// The options of `preset = "practice"`, with sizes for a real network. `election` is the shortest election
+    /// timeout.
     pub(crate) fn new(election: Span, snapshot_every: Option<u64>) -> Settings {
         let config = Config {
-            // The default gives elections after 300 to 450 ms, and a heartbeat every 50 ms. So several heartbeats can be
-            // lost without an election.
+            // The default gives elections after 300 to 450 ms, and a heartbeat every 50 ms. So several heartbeats can
+            // be lost without an election.
             election: Spread { min: election, max: Span(election.0 * 3 / 2) },
             heartbeat: Span(election.0 / 6),
             // One message, which must stay well below the 4 MB of a frame.

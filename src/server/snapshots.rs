@@ -11,8 +11,8 @@ use super::storage::Files;
 use crate::raft::{Base, Entry, Hosted, Members, Snapshot};
 use crate::types::{LogIndex, NodeSet};
 
-/// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then snapshots
-/// cost each write the same, however large the store is (dissertation, §5.1.2).
+/// By default a snapshot is due when the log has this size, or that of the last snapshot if that is more. Then
+/// snapshots cost each write the same, however large the store is (dissertation, §5.1.2).
 const LOG_BYTES: u64 = 4 << 20;
 /// The core copies the entries that it keeps, and the node waits for that.
 const KEPT_ENTRIES: u64 = 20_000;
@@ -86,8 +86,9 @@ impl Snapshots {
         self.is_running = false;
         // A quarter of its new entries stays in memory, for followers that are a little behind.
         let (index, keep) = (snapshot.index, snapshot.index.0.saturating_sub(last_index(core).0) / 4);
-        // So does what a follower needs next, or it would have to begin again with this snapshot. If the link is faster than
-        // the clients, it is never behind by more than a snapshot's worth of log, and what is written during its transfer.
+        // So does what a follower needs next, or it would have to begin again with this snapshot. If the link is faster
+        // than the clients, it is never behind by more than a snapshot's worth of log, and what is written during its
+        // transfer.
         let limit = 2 * snapshot.data.len() as u64 + core.config.backlog_bytes();
         let is_within_limit = |after: &LogIndex| {
             let sizes = (after.0 + 1..=index.0).map(|index| core.log().get(LogIndex(index)).map(Entry::bytes));

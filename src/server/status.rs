@@ -1,7 +1,7 @@
 //! What a node says about itself: to its terminal, as JSON, and to Prometheus.
 //!
-//! The terminal gets only changes of leader and members, so that a quiet cluster prints nothing. If a request fails, the
-//! same facts give the reason in its answer.
+//! The terminal gets only changes of leader and members, so that a quiet cluster prints nothing. If a request fails,
+//! the same facts give the reason in its answer.
 
 use std::time::Instant;
 

@@ -4,9 +4,9 @@
 //! fsync; in `snapshot`, a part of the data. A new file is written beside the old one, synced and renamed. After each
 //! snapshot, and at each start, the log is written anew, as its next generation.
 //!
-//! A record is appended only after the one before it is synced, so a crash can tear only the last one. A bad record with
-//! another behind it is damage. So is one before the first empty record, since the log had those before it got its name,
-//! and one before the length in [`synced`].
+//! A record is appended only after the one before it is synced, so a crash can tear only the last one. A bad record
+//! with another behind it is damage. So is one before the first empty record, since the log had those before it got its
+//! name, and one before the length in [`synced`].
 
 use std::io;
 use std::sync::Arc;
@@ -133,7 +133,8 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    /// Opens the folder of this node, or makes an empty one its own. Also returns a warning, if it has repaired the log.
+    /// Opens the folder of this node, or makes an empty one its own. Also returns a warning, if it has repaired the
+    /// log.
     pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
         let (mut files, mut disk, mut warning) = (Files { folder: folder.clone(), identity }, Disk::default(), None);
         let failed = |error| cannot_write(&*folder, WAL, &error);

@@ -1,7 +1,7 @@
 //! The file `synced`, which says how much of the log is known to be on the disk.
 //!
-//! Damage to the end of a log looks exactly like a write that a crash has torn, so the log alone cannot tell whether the
-//! node has acknowledged what is missing. The mark is written after each fsync of the log, and is therefore a lower
+//! Damage to the end of a log looks exactly like a write that a crash has torn, so the log alone cannot tell whether
+//! the node has acknowledged what is missing. The mark is written after each fsync of the log, and is therefore a lower
 //! bound. It may lag after a power cut, and so needs an fsync of its own only now and then.
 
 use std::io;

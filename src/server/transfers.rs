@@ -1,8 +1,8 @@
 //! Sends a snapshot to a follower without waiting for an answer to each part.
 //!
 //! The core sends the part that the follower needs next, and only that. Over a link with a long round trip, the leader
-//! would have a new snapshot before the follower had the old one. So the server sends a window of later parts ahead, and
-//! leaves out those that are under way when the core comes to them.
+//! would have a new snapshot before the follower had the old one. So the server sends a window of later parts ahead,
+//! and leaves out those that are under way when the core comes to them.
 
 use std::time::Instant;
 

@@ -10,8 +10,8 @@ use crate::types::{LogIndex, Term};
 
 /// The byte before a trailer, which is also its version.
 const TRAILER_TAG: u8 = 0xc1;
-/// How a frame with a part of a snapshot begins: the places of `Frame::Raft` and `Message::InstallSnapshot` in their enums.
-/// Such frames bypass the derived code, which gives the same bytes but handles them one by one.
+/// How a frame with a part of a snapshot begins: the places of `Frame::Raft` and `Message::InstallSnapshot` in their
+/// enums. Such frames bypass the derived code, which gives the same bytes but handles them one by one.
 const PART_TAGS: [u8; 2] = [0, 4];
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -1,8 +1,8 @@
 //! The writes that clients of this node wait for.
 //!
-//! A leader takes a write only in the term in which it was sent, and terms never decrease along the log. So once this node
-//! has applied an entry of a later term, that attempt can no longer succeed, and it is safe to send the write again. A
-//! write with a request ID can be sent again at any time.
+//! A leader takes a write only in the term in which it was sent, and terms never decrease along the log. So once this
+//! node has applied an entry of a later term, that attempt can no longer succeed, and it is safe to send the write
+//! again. A write with a request ID can be sent again at any time.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

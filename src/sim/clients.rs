@@ -21,8 +21,8 @@ pub struct ClientRules {
     pub timeout: Span,
     /// How long a client waits before it retries, if there is no leader or the leader is overloaded.
     pub backoff: Spread,
-    /// The keys of random requests. A few are enough, so that requests meet. With the setting `overwrite`, the list ends
-    /// with a mark that is no key.
+    /// The keys of random requests. A few are enough, so that requests meet. With the setting `overwrite`, the list
+    /// ends with a mark that is no key.
     pub keys: Vec<Text>,
     /// The number of random requests that each client sends. None for no limit.
     pub requests: Option<u64>,

@@ -286,7 +286,8 @@ impl<P: Protocol> Cluster<P> {
         self.recorded = true;
     }
 
-    /// Leaves out [`StepEvent::Delivered`] and [`SimEvent::Sent`] from now on. They are frequent, and no check reads them.
+    /// Leaves out [`StepEvent::Delivered`] and [`SimEvent::Sent`] from now on. They are frequent, and no check reads
+    /// them.
     pub(crate) fn skip_unchecked_events(&mut self) {
         self.reports_messages = false;
     }

@@ -1,5 +1,5 @@
-//! Messages as scripts name them: all on some links, or the oldest of a kind. `deliver all` and `settle` are defined here,
-//! once for scripts, for replays and for the page.
+//! Messages as scripts name them: all on some links, or the oldest of a kind. `deliver all` and `settle` are defined
+//! here, once for scripts, for replays and for the page.
 
 use crate::protocol::Protocol;
 use crate::protocol::view::DescribeMessage;

@@ -115,7 +115,8 @@ impl<M: Clone + Eq> Network<M> {
         self.flights.iter().rfind(|flight| flight.id == id)
     }
 
-    /// Like [`Network::flight`], but needs no search if the message is in this slot. In a clone it may be in another one.
+    /// Like [`Network::flight`], but needs no search if the message is in this slot. In a clone it may be in another
+    /// one.
     pub(super) fn flight_in(&self, slot: Slot, id: MessageId) -> Option<&Flight<M>> {
         self.flights.get(slot).filter(|flight| flight.id == id).or_else(|| self.flight(id))
     }

@@ -26,8 +26,8 @@ mod due {
     pub(super) const CLIENT: u64 = 5;
 }
 
-/// A possible step as a number, so that the next one is the least: 53 bits for the time, 3 for what is due, and 8 for the
-/// node or client. No processor can predict which step wins, and a minimum needs no branch.
+/// A possible step as a number, so that the next one is the least: 53 bits for the time, 3 for what is due, and 8 for
+/// the node or client. No processor can predict which step wins, and a minimum needs no branch.
 fn rank(time: Time, now: Time, due: u64, id: u8) -> u64 {
     time.0.max(now.0) << 11 | due << 8 | u64::from(id)
 }

@@ -1,7 +1,8 @@
 //! What to say about a highlight.
 //!
-//! An event has only what its node knows. A reader sees the whole cluster, so the sentence adds what the picture shows, and
-//! claims no more than that: an injected bug can win or commit without a majority, and then the sentence must not speak of one.
+//! An event has only what its node knows. A reader sees the whole cluster, so the sentence adds what the picture shows,
+//! and claims no more than that: an injected bug can win or commit without a majority, and then the sentence must not
+//! speak of one.
 
 use super::highlights::{Highlight, Rank, entry_of};
 use super::saying::Saying;
@@ -256,8 +257,8 @@ fn quorums_of(view: &View, id: Option<NodeId>) -> &[NodeSet] {
     id.and_then(|id| node_of(view, id)).map_or(&[], |node| &node.quorums)
 }
 
-/// Who stores the last entry that an event names. A view shows only the end of a log and no snapshot, so where it does not
-/// show the entry, the length of the log decides.
+/// Who stores the last entry that an event names. A view shows only the end of a log and no snapshot, so where it does
+/// not show the entry, the length of the log decides.
 fn holders(view: &View, event: &LoggedEvent) -> NodeSet {
     let last = event.number("last");
     nodes_where(view, |card| match (entry_of(view, Some(card.id), last), entry_of(view, event.node(), last)) {

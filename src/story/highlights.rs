@@ -8,15 +8,17 @@ use crate::playground::view::View;
 use crate::protocol::view::{Landmark, RoleMark, Slot, SlotKind, Weight};
 use crate::types::NodeId;
 
-/// How much an event matters, from least to most. One step often causes a chain of events, and the order chooses the one
-/// that explains the others: a crash and not the messages that it loses, an election and not the entry that follows it.
+/// How much an event matters, from least to most. One step often causes a chain of events, and the order chooses the
+/// one that explains the others: a crash and not the messages that it loses, an election and not the entry that follows
+/// it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Rank {
     /// Heartbeats and the like. They are told only if a person's step has caused nothing else.
     Detail,
     /// What follows as a matter of course, or has been told before.
     Routine,
-    /// Entries that travel without a reader having to follow them. This still says more than the reply that goes with it.
+    /// Entries that travel without a reader having to follow them. This still says more than the reply that goes with
+    /// it.
     Replication,
     /// The commit of a new leader's no-op, when requests are told briefly.
     BriefNoop,
@@ -30,7 +32,8 @@ pub(super) enum Rank {
 
     /// From here on an event ends its scene.
     Major,
-    /// The stages of a request that is told in full. A single server passes both in one step, and the later one is told.
+    /// The stages of a request that is told in full. A single server passes both in one step, and the later one is
+    /// told.
     Proposal,
     Commit,
     /// Something out of the ordinary at one node, such as a refusal or catching up.
@@ -226,8 +229,8 @@ impl Judge<'_> {
         }
     }
 
-    /// A node that can win is told twice, because its second attempt shows that the first has failed. Those that cannot win
-    /// would try for ever, so their side of the network is told once.
+    /// A node that can win is told twice, because its second attempt shows that the first has failed. Those that cannot
+    /// win would try for ever, so their side of the network is told once.
     fn campaign(&self, event: &LoggedEvent, of_subject: String) -> Ranked {
         let topic = match event.node() {
             Some(id) if !reaches_majority(self.view, id) => format!("try {}", reached_by(self.view, id)),

@@ -1,16 +1,18 @@
 //! Tells a run as a story: in scenes, each with one idea and one sentence.
 //!
-//! A cluster takes hundreds of steps a second, and nearly all of them are heartbeats. A reader can follow one idea every few
-//! seconds. The author of a script bridges that gap by starting each scene with `say`. This module does it where nobody has:
-//! after a reader has crashed a node, in a counterexample that a search has found, or in the cluster that a class shares. The
-//! page, the element, lectures and rooms all use it, so they cut a run at the same steps and say the same about it.
+//! A cluster takes hundreds of steps a second, and nearly all of them are heartbeats. A reader can follow one idea
+//! every few seconds. The author of a script bridges that gap by starting each scene with `say`. This module does it
+//! where nobody has: after a reader has crashed a node, in a counterexample that a search has found, or in the cluster
+//! that a class shares. The page, the element, lectures and rooms all use it, so they cut a run at the same steps and
+//! say the same about it.
 //!
 //! # Three kinds of scenes
 //!
 //! - An **action** is what a person has just done. It is one scene, whatever its events are ([`cut_action`]).
-//! - The **future** has not happened yet. The cluster goes on until an event matters, and stops right there, so that the reader
-//!   can act on what the scene shows ([`cut_future`]). If nothing matters any more, the scene says how things stand and has an
-//!   [`Ending`], such as calm or stuck. So the consequences of an action are a row of scenes that ends by itself.
+//! - The **future** has not happened yet. The cluster goes on until an event matters, and stops right there, so that
+//!   the reader can act on what the scene shows ([`cut_future`]). If nothing matters any more, the scene says how
+//!   things stand and has an [`Ending`], such as calm or stuck. So the consequences of an action are a row of scenes
+//!   that ends by itself.
 //! - The **past** is steps that have happened unseen, or those of a script without sentences ([`cut_past`]).
 //!
 //! ```text
@@ -22,22 +24,23 @@
 //!
 //! # What matters
 //!
-//! Each event has a rank, and the highest one in a scene is its *highlight*. The rank depends on the kind of the event, on the
-//! cluster around it, and on a [`Memory`] of what the reader has been told: the first timeout of a client is news, the tenth
-//! is not. The memory is a plain value that each scene hands to the next, so going back needs nothing but an earlier scene.
-//! Protocols whose events have no kinds are ranked by the weights and landmarks that they give them.
+//! Each event has a rank, and the highest one in a scene is its *highlight*. The rank depends on the kind of the event,
+//! on the cluster around it, and on a [`Memory`] of what the reader has been told: the first timeout of a client is
+//! news, the tenth is not. The memory is a plain value that each scene hands to the next, so going back needs nothing
+//! but an earlier scene. Protocols whose events have no kinds are ranked by the weights and landmarks that they give
+//! them.
 //!
 //! # What a scene says
 //!
-//! No sentence is written here. A scene has a *saying*: a kind with values, like an event, for which `www/texts/` has the words
-//! in each language. A master sends the same saying to the phones of its room, which therefore need no wasm.
+//! No sentence is written here. A scene has a *saying*: a kind with values, like an event, for which `www/texts/` has
+//! the words in each language. A master sends the same saying to the phones of its room, which therefore need no wasm.
 //!
 //! # What must not change
 //!
-//! Cutting knows no clock and draws no random number, so two windows of a lecture get the same scenes. Where the consequences
-//! of an action end decides when the next action happens, and the recorder replays its drafts that way. So a change of a rank
-//! or a bound can change a story that somebody is recording. A master stores the boundaries of its scenes, and never cuts them
-//! again.
+//! Cutting knows no clock and draws no random number, so two windows of a lecture get the same scenes. Where the
+//! consequences of an action end decides when the next action happens, and the recorder replays its drafts that way. So
+//! a change of a rank or a bound can change a story that somebody is recording. A master stores the boundaries of its
+//! scenes, and never cuts them again.
 //!
 //! | file | content |
 //! | --- | --- |

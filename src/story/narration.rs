@@ -1,7 +1,7 @@
 //! The sentence of a scene, and the step from which it may stand above the picture.
 //!
-//! A scene moves for some seconds, and its sentence is often true only at the end: "n2 leads" must not appear while the votes
-//! are still on their way. So a narration has a *cue*, and something true to say until then.
+//! A scene moves for some seconds, and its sentence is often true only at the end: "n2 leads" must not appear while the
+//! votes are still on their way. So a narration has a *cue*, and something true to say until then.
 
 use serde::Serialize;
 

@@ -130,10 +130,11 @@ pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEve
     Scene { first: before.view.steps, to: after.steps, narration, ending, bound: None, place: Some(0), memory }
 }
 
-/// The next scene among the steps that have happened, of which `end` is the last. The cluster moves to the end of the scene.
+/// The next scene among the steps that have happened, of which `end` is the last. The cluster moves to the end of the
+/// scene.
 ///
-/// These steps were not made for a reader, and there can be thousands, so requests are told briefly. On the other hand the
-/// next steps are known, so a scene can take in what only completes its highlight.
+/// These steps were not made for a reader, and there can be thousands, so requests are told briefly. On the other hand
+/// the next steps are known, so a scene can take in what only completes its highlight.
 pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Result<Scene, Refused> {
     let mut draft = Draft::new(cluster, memory);
     let mut to = cluster.steps();
@@ -217,7 +218,8 @@ fn has_plural(Highlight { event, .. }: &Highlight) -> bool {
     is_fault || matches!(event.kind, "message-lost" | "election-started" | "pre-vote-started")
 }
 
-/// Whether the routine that follows at the same instant only completes the event, as the first heartbeats complete an election.
+/// Whether the routine that follows at the same instant only completes the event, as the first heartbeats complete an
+/// election.
 fn has_aftermath(Highlight { event, .. }: &Highlight) -> bool {
     matches!(
         event.kind,
@@ -256,8 +258,8 @@ pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
     Ok(scenes)
 }
 
-/// Takes the steps of a scene of the future. Returns its highlight and its ending, of which it has at least one unless a batch
-/// of writes is slow.
+/// Takes the steps of a scene of the future. Returns its highlight and its ending, of which it has at least one unless
+/// a batch of writes is slow.
 fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) -> (Option<Highlight>, Option<Ending>) {
     let watches_goal = at_goal == AtGoal::Stop && task::is_open(run);
     let telling = draft.choose_telling(extent);
@@ -332,7 +334,8 @@ impl Draft {
         Draft { event_count: before.event_count, before, memory, first_news: None }
     }
 
-    /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any more.
+    /// Of several requests in a row only the answers are told, up to the last one, which has no queue behind it any
+    /// more.
     fn choose_telling(&mut self, extent: Extent) -> Telling {
         if self.before.clients.iter().any(|client| client.queued > 0) {
             self.memory.add(QUEUE);
@@ -360,7 +363,8 @@ impl Draft {
         Highlight::find(events, glance(cluster), &self.memory, telling)
     }
 
-    /// Ends the scene, and leaves the cluster, after `to` steps. The cue depends on all steps that the scene shows, so the cluster replays them.
+    /// Ends the scene, and leaves the cluster, after `to` steps. The cue depends on all steps that the scene shows, so
+    /// the cluster replays them.
     fn finish(mut self, cluster: &mut Playground, to: u64, highlight: Option<&Highlight>) -> Result<Scene, Refused> {
         let lead_in = self.first_news.unwrap_or(to).min(to).saturating_sub(LEAD_IN_STEPS);
         let first = lead_in.max(self.before.steps).max(to.saturating_sub(MAX_SHOWN_STEPS));
@@ -378,8 +382,9 @@ impl Draft {
     }
 }
 
-/// The narration for steps that somebody else has cut out of a run, as a room does around the decision of a team. `shown` has
-/// a view before these steps and one after each, and the cluster is at the last. Without events, it tells how things stand.
+/// The narration for steps that somebody else has cut out of a run, as a room does around the decision of a team.
+/// `shown` has a view before these steps and one after each, and the cluster is at the last. Without events, it tells
+/// how things stand.
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) fn narrate(cluster: &Playground, shown: &[View], events: Vec<LoggedEvent>) -> Option<Narration> {
     let (before, after) = (shown.first()?, shown.last()?);

@@ -1,7 +1,7 @@
 //! The scenes that a script starts with `say`, and their IDs.
 //!
-//! As in a screenplay, a scene keeps its number for ever, because links and lectures name it. One that is inserted later
-//! has a name such as `2a`, and does not count.
+//! As in a screenplay, a scene keeps its number for ever, because links and lectures name it. One that is inserted
+//! later has a name such as `2a`, and does not count.
 
 use serde::Serialize;
 

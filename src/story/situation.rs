@@ -1,5 +1,5 @@
-//! How things stand in a cluster at one moment, whatever its protocol is: who reaches whom, whether a majority is left, and
-//! the sentence for a scene in which nothing in particular happens.
+//! How things stand in a cluster at one moment, whatever its protocol is: who reaches whom, whether a majority is left,
+//! and the sentence for a scene in which nothing in particular happens.
 
 use std::cmp::Reverse;
 
@@ -15,8 +15,8 @@ use crate::types::{ClientId, NodeId, NodeSet, Process, Time};
 /// Multi-Paxos reports no quorums in its views. It needs a majority of the nodes that have this role.
 const VOTING_ROLE: &str = "acceptor";
 
-/// A view with all that a story asks about. It has no messages, of which thousands can wait for a paused node, and it has
-/// the stores only if there is no log to compare instead.
+/// A view with all that a story asks about. It has no messages, of which thousands can wait for a paused node, and it
+/// has the stores only if there is no log to compare instead.
 pub(crate) fn glance(cluster: &Playground) -> View {
     let view = cluster.brief_view(None, ShownKeys::None);
     if view.last_slot > 0 { view } else { cluster.view_without_messages(None) }
@@ -77,7 +77,8 @@ pub(super) fn reaches_majority(view: &View, id: NodeId) -> bool {
     }
 }
 
-/// The leaders that have lost their majority while others have gone on to a later epoch. They only believe that they lead.
+/// The leaders that have lost their majority while others have gone on to a later epoch. They only believe that they
+/// lead.
 pub(crate) fn overtaken_leaders(view: &View) -> NodeSet {
     let latest = view.nodes.iter().filter_map(|card| epoch_of(&card.node)).max();
     let is_behind = |card: &NodeCard| epoch_of(&card.node).is_some_and(|own| Some(own) < latest);
@@ -102,8 +103,8 @@ pub(super) fn has_hopeful_candidate(view: &View) -> bool {
     running(view).any(|card| card.node.mark == RoleMark::Seeking && reaches_majority(view, card.id))
 }
 
-/// Whether the nodes have only routine left: each timer has started again since then, all writes are on disk, and no leader
-/// has entries for a node that it reaches.
+/// Whether the nodes have only routine left: each timer has started again since then, all writes are on disk, and no
+/// leader has entries for a node that it reaches.
 pub(super) fn are_nodes_at_rest(view: &View, since: Time) -> bool {
     running(view).all(|card| {
         let mut behind = card.node.peers.iter().filter(|peer| card.is_leader() && peer.matched < card.node.last_slot);

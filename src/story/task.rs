@@ -12,8 +12,8 @@ pub(super) fn is_readers_turn(run: &Run) -> bool {
     run.goal().is_some_and(|goal| !goal.shows_solution)
 }
 
-/// Whether the task of a script holds time still. It does if its solution takes two steps at the same instant, because a
-/// reader could not do that while the consequences of the first step play.
+/// Whether the task of a script holds time still. It does if its solution takes two steps at the same instant, because
+/// a reader could not do that while the consequences of the first step play.
 pub(super) fn holds_time(script: &[Line]) -> bool {
     let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution, _)));
     let mut follows_step = false;

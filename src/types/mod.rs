@@ -29,8 +29,8 @@ pub use crate::compat::types::*;
 /// Immutable text for keys and values. Cloning it does not copy the text.
 pub type Text = std::sync::Arc<str>;
 
-/// A map with a key for each key or request of the clients. To insert into a sorted vector gets slow with so many, but a tree would
-/// make the wasm packages larger, and a page has fewer. Both kinds have the same order and the same hash.
+/// A map with a key for each key or request of the clients. To insert into a sorted vector gets slow with so many, but
+/// a tree would make the wasm packages larger, and a page has fewer. Both kinds have the same order and the same hash.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) type KeyMap<V, K = Text> = std::collections::BTreeMap<K, V>;
 #[cfg(target_arch = "wasm32")]

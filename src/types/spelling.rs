@@ -31,7 +31,8 @@ pub(crate) fn unknown_name(typed: &str, what: &str, list: &str) -> String {
     format!("`{typed}` is not {what}: expected {list}{}", did_you_mean(typed, names))
 }
 
-/// The number of typing errors, if there is about one in three letters at most, or if only a part of the name was typed.
+/// The number of typing errors, if there is about one in three letters at most, or if only a part of the name was
+/// typed.
 fn distance(folded: &str, name: &str) -> Option<usize> {
     let name = fold_name(name);
     let errors = strsim::osa_distance(folded, &name);

@@ -45,8 +45,8 @@ impl JudgedHistory {
     }
 
     /// The verdict and at most `size` requests of one key, by default of the key that the verdict names. If they
-    /// contradict each other, the window is twice as large and has only the conflict. With `all` it has the others, too,
-    /// and opens at the conflict's end.
+    /// contradict each other, the window is twice as large and has only the conflict. With `all` it has the others,
+    /// too, and opens at the conflict's end.
     ///
     /// # Errors
     ///

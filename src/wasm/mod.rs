@@ -4,7 +4,8 @@
 //! the console, and the instance must not be used afterwards. A function without a section on errors returns a `Result`
 //! only because the conversion to JavaScript does, or because the simulation could refuse its own schedule.
 //!
-//! The page's package is built with the features `protocols` and `bugs`. That of its workers adds `all-protocols` and `histories`.
+//! The page's package is built with the features `protocols` and `bugs`. That of its workers adds `all-protocols` and
+//! `histories`.
 
 #[cfg(feature = "bugs")]
 mod bugs;

@@ -1,4 +1,5 @@
-//! JavaScript bindings for cutting a run into scenes; see [`crate::story`]. They serve the stage, and are no stable interface.
+//! JavaScript bindings for cutting a run into scenes; see [`crate::story`]. They serve the stage, and are no stable
+//! interface.
 
 use wasm_bindgen::prelude::*;
 
@@ -36,8 +37,8 @@ impl Playground {
 #[doc(hidden)]
 #[wasm_bindgen]
 impl Playground {
-    /// For the stage; not a stable interface. The steps after the first `from` as one scene, which tells the events with a number
-    /// above `since`. The run stays where it is.
+    /// For the stage; not a stable interface. The steps after the first `from` as one scene, which tells the events
+    /// with a number above `since`. The run stays where it is.
     ///
     /// # Errors
     ///
@@ -55,7 +56,8 @@ impl Playground {
         plain(&story::cut_action(&self.run, &before, events))
     }
 
-    /// For the stage; not a stable interface. The next scene among the steps up to `end`. The run moves to its last step.
+    /// For the stage; not a stable interface. The next scene among the steps up to `end`. The run moves to its last
+    /// step.
     ///
     /// # Errors
     ///
@@ -66,8 +68,8 @@ impl Playground {
         plain(&story::cut_past(self.run.cluster_mut(), end.into(), memory).map_err(refuse)?)
     }
 
-    /// For the stage; not a stable interface. Lets the cluster go on for a scene: up to the next `news`, for the `opening`
-    /// election, or for a `round` of heartbeats.
+    /// For the stage; not a stable interface. Lets the cluster go on for a scene: up to the next `news`, for the
+    /// `opening` election, or for a `round` of heartbeats.
     ///
     /// # Errors
     ///

@@ -164,8 +164,9 @@ impl Playground {
         plain(&self.run.cluster().strip(places)).map(compat::with(compat::STRIP))
     }
 
-    /// For the space-time diagram of the page; not a stable interface. The view after `from` steps of the current branch,
-    /// and then what each of the next `count` steps has changed, as far as the branch goes. The run stays where it is.
+    /// For the space-time diagram of the page; not a stable interface. The view after `from` steps of the current
+    /// branch, and then what each of the next `count` steps has changed, as far as the branch goes. The run stays where
+    /// it is.
     ///
     /// # Errors
     ///

@@ -18,8 +18,8 @@ import { whenReady } from './time-slice.js';
 /** @typedef {import('../model/thing-actions.js').Action} Action */
 
 /**
- * Where an error appears. `caption` is a line on the picture, for keys and whatever has no other place. `header` is a line above
- * the Lab, which stays.
+ * Where an error appears. `caption` is a line on the picture, for keys and whatever has no other place. `header` is a
+ * line above the Lab, which stays.
  *
  * @typedef {'header' | 'caption' | 'inspector' | 'clients' | 'network' | 'partition' | 'open' | 'branches' | 'options'
  *   | 'members' | 'bugs' | 'find'} FeedbackPlace
@@ -31,7 +31,11 @@ import { whenReady } from './time-slice.js';
  * @typedef {{ numbers: Set<number>, times: number[] }} Causes
  */
 
-/** The step that sets an option, or a property of the disks. @param {[name: string, value: string]} setting */
+/**
+ * The step that sets an option, or a property of the disks.
+ *
+ * @param {[name: string, value: string]} setting
+ */
 const settingStep = ([name, value]) =>
   name.includes('.') ? `${name.replace('.', ' ')} ${value}` : `set ${name} ${value}`;
 
@@ -65,7 +69,10 @@ export class App {
   #controller = new AbortController();
   #isUpdateDue = false;
 
-  /** @param {Session} session @param {Player} player */
+  /**
+   * @param {Session} session
+   * @param {Player} player
+   */
   constructor(session, player) {
     this.session = session;
     this.player = player;
@@ -75,7 +82,10 @@ export class App {
 
   // ------------------------------------------------------------------------------------------------ updates
 
-  /** @param {() => void} listener called after changes @returns {() => void} removes the listener */
+  /**
+   * @param {() => void} listener called after changes
+   * @returns {() => void} removes the listener
+   */
   subscribe(listener) {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -103,12 +113,20 @@ export class App {
 
   // ------------------------------------------------------------------------------------------------ feedback
 
-  /** The error at a place, or an empty text. @param {FeedbackPlace} place */
+  /**
+   * The error at a place, or an empty text.
+   *
+   * @param {FeedbackPlace} place
+   */
   feedback(place) {
     return this.#feedback.get(place) ?? '';
   }
 
-  /** Clears an error without an update, for code that renders anyway. @param {FeedbackPlace} place */
+  /**
+   * Clears an error without an update, for code that renders anyway.
+   *
+   * @param {FeedbackPlace} place
+   */
   clearFeedback(place) {
     this.#feedback.delete(place);
   }
@@ -162,7 +180,11 @@ export class App {
     };
   }
 
-  /** Whether this page has a panel. @param {string} name */
+  /**
+   * Whether this page has a panel.
+   *
+   * @param {string} name
+   */
   canShow(name) {
     return this.#panels.has(name);
   }
@@ -178,7 +200,11 @@ export class App {
     return open !== undefined;
   }
 
-  /** Runs something that loads a part of the page, and says so if that fails. @param {() => Promise<unknown>} load */
+  /**
+   * Runs something that loads a part of the page, and says so if that fails.
+   *
+   * @param {() => Promise<unknown>} load
+   */
   load(load) {
     return load().catch((error) =>
       this.setFeedback(
@@ -190,7 +216,12 @@ export class App {
 
   // ------------------------------------------------------------------------------------------------ steps
 
-  /** Carries out steps until one fails. @param {...string} steps @returns {ErrorText} */
+  /**
+   * Carries out steps until one fails.
+   *
+   * @param {...string} steps
+   * @returns {ErrorText}
+   */
   tryApply(...steps) {
     for (const step of steps) {
       const error = this.player.applyNow(step, this.session);
@@ -199,12 +230,19 @@ export class App {
     return undefined;
   }
 
-  /** @param {FeedbackPlace} place @param {...string} steps @returns {boolean} whether all steps worked */
+  /**
+   * @param {FeedbackPlace} place
+   * @param {...string} steps
+   * @returns {boolean} whether all steps worked
+   */
   apply(place, ...steps) {
     return this.finish(place, this.tryApply(...steps));
   }
 
-  /** @param {NewRequest} request @returns {ErrorText} */
+  /**
+   * @param {NewRequest} request
+   * @returns {ErrorText}
+   */
   #trySubmit(request) {
     // The server that it names may have another role in a compared cluster, whose client finds its own leader.
     const requestIn = (/** @type {Session} */ session) =>
@@ -212,7 +250,10 @@ export class App {
     return this.player.changeNow((session) => session.submit(requestIn(session)), this.session);
   }
 
-  /** @param {NewRequest} request @returns {boolean} whether it was sent */
+  /**
+   * @param {NewRequest} request
+   * @returns {boolean} whether it was sent
+   */
   submit(request) {
     return this.finish('clients', this.#trySubmit(request));
   }
@@ -251,7 +292,11 @@ export class App {
     this.setFeedback('inspector');
   }
 
-  /** Deselects, and clears errors. @returns {boolean} whether there was anything to clear */
+  /**
+   * Deselects, and clears errors.
+   *
+   * @returns {boolean} whether there was anything to clear
+   */
   clearSelection() {
     const hasAny = this.selection || this.feedback('header') || this.feedback('caption');
     this.select();
@@ -259,7 +304,11 @@ export class App {
     return Boolean(hasAny);
   }
 
-  /** @param {Thing} thing @param {Action} action @param {FeedbackPlace} [place] */
+  /**
+   * @param {Thing} thing
+   * @param {Action} action
+   * @param {FeedbackPlace} [place]
+   */
   runAction(thing, action, place = 'caption') {
     const { label, form, operation, step, disabledReason } = action;
     if (disabledReason) {
@@ -275,7 +324,12 @@ export class App {
 
   // ------------------------------------------------------------------------------------------------ runs
 
-  /** Starts another cluster. @param {Settings} settings @returns {Promise<boolean>} whether it runs */
+  /**
+   * Starts another cluster.
+   *
+   * @param {Settings} settings
+   * @returns {Promise<boolean>} whether it runs
+   */
   async start(settings) {
     const hadFailed = this.session.failure !== undefined;
     const error = await this.session.start(settings);
@@ -324,17 +378,28 @@ export class App {
 
   // ------------------------------------------------------------------------------------------------ time travel
 
-  /** @param {FeedbackPlace} place @param {(session: Session) => ErrorText | Promise<ErrorText>} go */
+  /**
+   * @param {FeedbackPlace} place
+   * @param {(session: Session) => ErrorText | Promise<ErrorText>} go
+   */
   #travel(place, go) {
     return this.finish(place, this.player.travel(go));
   }
 
-  /** Goes to a time. If the run is shorter, it continues until then. @param {number} now */
+  /**
+   * Goes to a time. If the run is shorter, it continues until then.
+   *
+   * @param {number} now
+   */
   seekTime(now) {
     return this.#travel('caption', (session) => session.seekTime(now));
   }
 
-  /** Goes to the moment after so many steps. @param {number} steps */
+  /**
+   * Goes to the moment after so many steps.
+   *
+   * @param {number} steps
+   */
   seekStep(steps) {
     return this.#travel('caption', (session) => session.seekStep(steps));
   }
@@ -344,7 +409,10 @@ export class App {
     return this.#travel('branches', (session) => session.switchBranch(id));
   }
 
-  /** @param {number} id @param {string} name */
+  /**
+   * @param {number} id
+   * @param {string} name
+   */
   renameBranch(id, name) {
     return this.#travel('branches', (session) => session.renameBranch(id, name));
   }

@@ -13,7 +13,11 @@ import { KEY } from './saved-run.js';
  * @typedef {{ session: SavedSession, error?: undefined } | { error: string, backupKey: string, session?: undefined }}
  *   LoadResult
  */
-/** Keys with a number after `prefix`, of which the last `count` stay. @typedef {{ prefix: string, count: number }} Backups */
+/**
+ * Keys with a number after `prefix`, of which the last `count` stay.
+ *
+ * @typedef {{ prefix: string, count: number }} Backups
+ */
 
 /** For sessions that cannot be read. @type {Backups} */
 const ASIDE = { prefix: `${KEY}.aside.`, count: 3 };
@@ -61,7 +65,11 @@ export class AutosaveStore {
     return { error: `${session} It is still in this browser’s storage, under “${backupKey}”.`, backupKey };
   }
 
-  /** All sessions that can be read, newest first. @returns {SavedSession[]} */
+  /**
+   * All sessions that can be read, newest first.
+   *
+   * @returns {SavedSession[]}
+   */
   list() {
     try {
       const keys = [...this.#backupKeys(ASIDE), ...this.#backupKeys(EARLIER), KEY].reverse();
@@ -72,7 +80,11 @@ export class AutosaveStore {
     }
   }
 
-  /** Says which stored session the next ones continue. @param {SavedSession | undefined} session */
+  /**
+   * Says which stored session the next ones continue.
+   *
+   * @param {SavedSession | undefined} session
+   */
   adopt(session) {
     this.#own = session && serialize(session);
   }
@@ -100,7 +112,10 @@ export class AutosaveStore {
     return isRepeated ? undefined : error;
   }
 
-  /** @param {string} value @returns {string | undefined} an error */
+  /**
+   * @param {string} value
+   * @returns {string | undefined} an error
+   */
   #replace(value) {
     const storage = this.#openStorage();
     const stored = storage.getItem(KEY);
@@ -117,7 +132,11 @@ export class AutosaveStore {
     return undefined;
   }
 
-  /** Deletes old backups if there is no room for the session. @param {string} value */
+  /**
+   * Deletes old backups if there is no room for the session.
+   *
+   * @param {string} value
+   */
   #write(value) {
     const storage = this.#openStorage();
     for (;;) {
@@ -161,7 +180,11 @@ export class AutosaveStore {
     }
   }
 
-  /** Oldest first. @param {Backups} backups */
+  /**
+   * Oldest first.
+   *
+   * @param {Backups} backups
+   */
   #backupKeys({ prefix }) {
     const storage = this.#openStorage();
     const numberOf = (/** @type {string} */ key) => Number(key.slice(prefix.length));
@@ -170,7 +193,11 @@ export class AutosaveStore {
       .sort((a, b) => numberOf(a) - numberOf(b));
   }
 
-  /** What a newer version has stored is never deleted. @param {Backups} backups */
+  /**
+   * What a newer version has stored is never deleted.
+   *
+   * @param {Backups} backups
+   */
   #deletableKeys(backups) {
     return this.#backupKeys(backups).filter((key) => deserialize(this.#read(key) ?? '') !== NEWER.session);
   }
@@ -182,7 +209,10 @@ function serialize({ branches, current }) {
   return JSON.stringify({ format: FORMATS.session, sum: checksum(saved, current), saved, current });
 }
 
-/** @param {string} value @returns {SavedSession | string} the session, or why it cannot be read */
+/**
+ * @param {string} value
+ * @returns {SavedSession | string} the session, or why it cannot be read
+ */
 function deserialize(value) {
   let content;
   try {
@@ -198,14 +228,22 @@ function deserialize(value) {
   return { branches: saved, current: current in saved ? current : 0 };
 }
 
-/** @param {unknown} value @returns {value is SavedBranch} */
+/**
+ * @param {unknown} value
+ * @returns {value is SavedBranch}
+ */
 function isBranch(value) {
   if (value === null || typeof value !== 'object') return false;
   const { name, text } = /** @type {Record<string, unknown>} */ (value);
   return typeof name === 'string' && typeof text === 'string';
 }
 
-/** FNV-1a in 32 bits. @param {SavedBranch[]} branches @param {number} current */
+/**
+ * FNV-1a in 32 bits.
+ *
+ * @param {SavedBranch[]} branches
+ * @param {number} current
+ */
 function checksum(branches, current) {
   const text = JSON.stringify([current, ...branches.map(({ name, text }) => [name, text])]);
   let sum = 0x811c9dc5;
@@ -213,7 +251,11 @@ function checksum(branches, current) {
   return (sum >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Each browser has its own name for this error. @param {unknown} error */
+/**
+ * Each browser has its own name for this error.
+ *
+ * @param {unknown} error
+ */
 function isQuotaError(error) {
   const name = error instanceof Error ? error.name : '';
   return name === 'QuotaExceededError' || name === 'NS_ERROR_DOM_QUOTA_REACHED';

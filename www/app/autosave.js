@@ -1,7 +1,7 @@
 // Saves the session shortly after each change, and when the page is closed.
 //
-// Each tab keeps its own run, whatever it is, and a reload or Back opens it again. For later visits the browser keeps only runs
-// that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
+// Each tab keeps its own run, whatever it is, and a reload or Back opens it again. For later visits the browser keeps
+// only runs that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
 
 import { AutosaveStore } from './autosave-store.js';
 
@@ -30,7 +30,11 @@ export class Autosave {
   /** @type {(error: string) => void} */
   #onError = () => {};
 
-  /** @param {App} app @param {AutosaveStore} store of the browser @param {AutosaveStore} tabStore */
+  /**
+   * @param {App} app
+   * @param {AutosaveStore} store of the browser
+   * @param {AutosaveStore} tabStore
+   */
   constructor(app, store, tabStore) {
     this.#app = app;
     this.#store = store;
@@ -44,7 +48,9 @@ export class Autosave {
     };
   }
 
-  /** Changes with whatever the user changes: steps, and branches, which undo and redo also change. Time does not count. */
+  /**
+   * Changes with whatever the user changes: steps, and branches, which undo and redo also change. Time does not count.
+   */
   get #edits() {
     return JSON.stringify([this.#stepCount, this.#app.session.branches().map(({ name }) => name)]);
   }

@@ -26,7 +26,11 @@ export function nextSpeed(speed, direction) {
   return SPEEDS.filter((each) => each < speed).at(-1) ?? MIN_SPEED;
 }
 
-/** A speed as a factor of real time: `1/20×`, `2×`. @param {number} speed */
+/**
+ * A speed as a factor of real time: `1/20×`, `2×`.
+ *
+ * @param {number} speed
+ */
 export const speedText = (speed) =>
   speed >= 0.995 ? `${Number(speed.toPrecision(2))}×` : `1/${Number((1 / speed).toPrecision(2))}×`;
 
@@ -63,5 +67,10 @@ export class Clock {
   }
 }
 
-/** Whether an event is due. @param {number | undefined} due @param {number} now */
+/**
+ * Whether an event is due.
+ *
+ * @param {number | undefined} due
+ * @param {number} now
+ */
 export const isDue = (due, now) => due !== undefined && due <= now;

@@ -1,4 +1,5 @@
-// What each command of the keyboard and the buttons does. ui/keys.js has the keys, page/dialogs/help.js the descriptions.
+// What each command of the keyboard and the buttons does. ui/keys.js has the keys, page/dialogs/help.js the
+// descriptions.
 //
 // A command returns why it failed, or nothing. The caption shows that text. A command that is not in this table opens
 // the dialog with its name, for example `share`.
@@ -9,18 +10,27 @@ import { nextSpeed } from './clock.js';
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./session.js').ErrorText} ErrorText */
 
-/** @param {App} app @param {(leader: string) => string[]} stepsFor */
+/**
+ * @param {App} app
+ * @param {(leader: string) => string[]} stepsFor
+ */
 function applyToLeader(app, stepsFor) {
   const leader = findLeader(app.session.view);
   return leader ? app.tryApply(...stepsFor(leader.id)) : 'No server leads at this moment.';
 }
 
-/** @param {App} app @param {1 | -1} direction */
+/**
+ * @param {App} app
+ * @param {1 | -1} direction
+ */
 function changeSpeed({ player: { clock } }, direction) {
   clock.speed = nextSpeed(clock.speed, direction);
 }
 
-/** @param {App} app @param {string} panel */
+/**
+ * @param {App} app
+ * @param {string} panel
+ */
 const showInLab = (app, panel) => (app.show(panel) ? undefined : 'This view has no form for it.');
 
 /** @type {Record<string, (app: App, key: string) => ErrorText | Promise<ErrorText> | void>} */

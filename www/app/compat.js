@@ -1,5 +1,5 @@
-// What releases offered to scripts and the page itself does not use: members of `session`, `player` and `engine`, and the
-// event `told`. Importing this file adds the members. All are deprecated, and only old links and scripts need them.
+// What releases offered to scripts and the page itself does not use: members of `session`, `player` and `engine`, and
+// the event `told`. Importing this file adds the members. All are deprecated, and only old links and scripts need them.
 // docs/upgrading.md lists what could not be kept.
 
 import { Clock } from './clock.js';
@@ -34,7 +34,11 @@ function extend({ prototype }, renamed, others = {}) {
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(others));
 }
 
-/** `here` was true only for Raft, which needed no `load`, and released scripts rely on that. @param {ProtocolCard[]} protocols */
+/**
+ * `here` was true only for Raft, which needed no `load`, and released scripts rely on that.
+ *
+ * @param {ProtocolCard[]} protocols
+ */
 const oldCards = (protocols) => protocols.map((card, at) => ({ ...card, here: at === 0 }));
 
 /** @param {EventLine} event */
@@ -53,7 +57,11 @@ const lines = new WeakMap();
 const arrives = (session, goal, value = 0) =>
   session.travel(goal, value, '', Infinity) === undefined && !session.failure;
 
-/** The old methods of the player return whether they moved, today's why not. @param {unknown} outcome */
+/**
+ * The old methods of the player return whether they moved, today's why not.
+ *
+ * @param {unknown} outcome
+ */
 const hasMoved = (outcome) => typeof outcome !== 'string';
 
 /** @this {Session} */
@@ -140,7 +148,10 @@ extend(
 );
 
 const { failure } = StepLog.prototype;
-/** @type {typeof failure} @this {StepLog} */
+/**
+ * @type {typeof failure}
+ * @this {StepLog}
+ */
 StepLog.prototype.failure = function (error, view, settings) {
   const report = failure.call(this, error, view, settings);
   return Object.assign(report, { taken: report.steps.map(({ moment, text }) => ({ when: moment, text })) });
@@ -183,7 +194,11 @@ extend(
   },
 );
 
-/** What scripts find in `raftPlayground.wasm` and `raftPlayground.engine`. @param {Session} session */
+/**
+ * What scripts find in `raftPlayground.wasm` and `raftPlayground.engine`.
+ *
+ * @param {Session} session
+ */
 export const engineOf = ({ wasm, protocols }) => ({
   protocols,
   cards: oldCards(protocols),

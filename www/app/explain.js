@@ -4,7 +4,11 @@ import { errorMessage } from '../model/format.js';
 import { BUSY } from './session.js';
 
 /** @typedef {import('../model/types.js').Answer} Answer */
-/** The moment of a question. `script` is the run up to there, as a scenario. @typedef {{ script: string, branch: number, steps: number, at: number }} Origin */
+/**
+ * The moment of a question. `script` is the run up to there, as a scenario.
+ *
+ * @typedef {{ script: string, branch: number, steps: number, at: number }} Origin
+ */
 
 /**
  * @param {import('./session.js').Session} session

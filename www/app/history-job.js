@@ -27,7 +27,10 @@ export function historyJobs(JudgedHistory, readBytes) {
   };
 }
 
-/** @param {File} file @param {(file: File) => ArrayBuffer} readBytes */
+/**
+ * @param {File} file
+ * @param {(file: File) => ArrayBuffer} readBytes
+ */
 function readText(file, readBytes) {
   const name = `“${file.name}”`;
   if (file.size > MAX_MEGABYTES * 2 ** 20) {

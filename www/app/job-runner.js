@@ -21,7 +21,8 @@ import { errorMessage } from '../model/format.js';
  * `elapsed` is in milliseconds. `received` counts the commands so far, so the page can tell that a report is older than
  * its last command.
  *
- * @typedef {({ status: any, isRunning: boolean, elapsed: number } | { error: string }) & { received: number }} JobReport
+ * @typedef {({ status: any, isRunning: boolean, elapsed: number } | { error: string }) & { received: number }}
+ *   JobReport
  */
 
 /** Steps between two looks at the clock. */
@@ -101,7 +102,11 @@ export class JobRunner {
     this.#report({ status, isRunning: this.#isRunning, elapsed: this.#elapsed, received: this.#received });
   }
 
-  /** Reports what is thrown. @param {() => void} work */
+  /**
+   * Reports what is thrown.
+   *
+   * @param {() => void} work
+   */
   #try(work) {
     try {
       work();

@@ -44,13 +44,19 @@ export class WorkerJob {
   /** Empty if there is none. */
   error = '';
 
-  /** @param {() => void} onChange @param {() => JobWorker} [create] */
+  /**
+   * @param {() => void} onChange
+   * @param {() => JobWorker} [create]
+   */
   constructor(onChange, create = createWorker) {
     this.#onChange = onChange;
     this.#createWorker = create;
   }
 
-  /** @param {string} kind see worker.js @param {Record<string, unknown>} options */
+  /**
+   * @param {string} kind see worker.js
+   * @param {Record<string, unknown>} options
+   */
   start(kind, options) {
     this.status = undefined;
     this.elapsed = 0;
@@ -82,7 +88,11 @@ export class WorkerJob {
     this.isRunning = false;
   }
 
-  /** A count per second of work; undefined before the first report. @param {number} count */
+  /**
+   * A count per second of work; undefined before the first report.
+   *
+   * @param {number} count
+   */
   ratePerSecond(count) {
     return this.elapsed > 0 ? (count * 1000) / this.elapsed : undefined;
   }

@@ -28,7 +28,11 @@ export class LongRun {
     this.#isCancelled = true;
   }
 
-  /** Updates the progress. @returns {boolean} whether it continues */
+  /**
+   * Updates the progress.
+   *
+   * @returns {boolean} whether it continues
+   */
   update() {
     if (!this.#isCancelled) this.progress = this.#core.seek_progress();
     return !this.#isCancelled;

@@ -7,7 +7,12 @@ import { actionsFor } from '../model/thing-actions.js';
 /** The panel that each form of an action needs; all others are in the inspector. @type {Record<string, string>} */
 const FORM_PANELS = { request: 'clients', members: 'members', recovery: 'recovery-menu' };
 
-/** The menu of a thing. Entries that need a missing panel are disabled. @param {App} app @param {import('../model/labels.js').Thing} thing */
+/**
+ * The menu of a thing. Entries that need a missing panel are disabled.
+ *
+ * @param {App} app
+ * @param {import('../model/labels.js').Thing} thing
+ */
 export function menuOf(app, thing) {
   const { view, vocabulary } = app.session;
   return actionsFor(thing, view, vocabulary).map((action) => {
@@ -19,8 +24,8 @@ export function menuOf(app, thing) {
 }
 
 /**
- * The entries that the stage offers. It has no forms, and only a write needs none. Of the admin commands it has those that the
- * script uses, so that a reader can do what a story shows or a task needs.
+ * The entries that the stage offers. It has no forms, and only a write needs none. Of the admin commands it has those
+ * that the script uses, so that a reader can do what a story shows or a task needs.
  *
  * @param {App} app
  * @param {import('../model/labels.js').Thing} thing
@@ -35,6 +40,11 @@ export function stageMenuOf(app, thing) {
   );
 }
 
-/** The entry with this key in the menu of the selected thing. @param {App} app @param {string} key */
+/**
+ * The entry with this key in the menu of the selected thing.
+ *
+ * @param {App} app
+ * @param {string} key
+ */
 export const actionWithKey = (app, key) =>
   app.selection && menuOf(app, app.selection).find((action) => action.key?.toLowerCase() === key);

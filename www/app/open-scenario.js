@@ -16,8 +16,14 @@ const NOTICES = [
   'An older version saved this run, so this moment may differ.',
 ];
 
-/** Goes to the goal of a core; undefined if that was cancelled. @typedef {(core: Core) => Promise<boolean | undefined>} Travel */
-/** @typedef {{ core: Core, notice?: string } | { error: string } | { panic: unknown }} Opened `error` as in `ErrorText` */
+/**
+ * Goes to the goal of a core; undefined if that was cancelled.
+ *
+ * @typedef {(core: Core) => Promise<boolean | undefined>} Travel
+ */
+/**
+ * @typedef {{ core: Core, notice?: string } | { error: string } | { panic: unknown }} Opened `error` as in `ErrorText`
+ */
 
 /**
  * Why a file or a text is too large for a scenario or a lecture, if it is.
@@ -57,7 +63,10 @@ export async function openScenario(wasm, text, travel) {
   }
 }
 
-/** @param {unknown} reason @returns {Opened} */
+/**
+ * @param {unknown} reason
+ * @returns {Opened}
+ */
 const failure = (reason) =>
   isRefusal(reason)
     ? { error: reason.message.replace('this is not TOML', "This isn't a scenario or a link") }

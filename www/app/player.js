@@ -25,7 +25,10 @@ const MAX_LINE_PAUSE = 2500;
 /** @param {number} speed */
 const linePause = (speed) => Math.min(MAX_LINE_PAUSE, Math.max(MIN_LINE_PAUSE, LINE_PAUSE / 1000 / speed));
 
-/** @param {string | undefined} step @param {Session} other */
+/**
+ * @param {string | undefined} step
+ * @param {Session} other
+ */
 const pairOf = (step, other) => `${step}\n${other.view.timeline.undo}`;
 
 export class Player {
@@ -50,7 +53,10 @@ export class Player {
   /** Milliseconds until the next script line. */
   #pauseLeft = 0;
 
-  /** @param {Session} session @param {boolean} [isPlaying] whether a new run plays by itself */
+  /**
+   * @param {Session} session
+   * @param {boolean} [isPlaying] whether a new run plays by itself
+   */
   constructor(session, isPlaying = true) {
     this.#session = session;
     this.clock.isPlaying = isPlaying;
@@ -66,7 +72,12 @@ export class Player {
     return this.clock.isPlaying;
   }
 
-  /** Lets another session play along. @param {Session} session @param {(error: string) => void} onError */
+  /**
+   * Lets another session play along.
+   *
+   * @param {Session} session
+   * @param {(error: string) => void} onError
+   */
   addSession(session, onError) {
     this.#others.push({ session, onError, pairs: new Set() });
     session.runUntil(this.clock.now);
@@ -157,7 +168,11 @@ export class Player {
     this.#pauseLeft = 0;
   }
 
-  /** Pauses, and goes to the next event of all sessions. @returns {ErrorText | Promise<ErrorText>} */
+  /**
+   * Pauses, and goes to the next event of all sessions.
+   *
+   * @returns {ErrorText | Promise<ErrorText>}
+   */
   nextEvent() {
     this.pause();
     const due = (/** @type {Session} */ { view }) => view.due ?? Infinity;
@@ -165,7 +180,11 @@ export class Player {
     return this.#advanceAll(first.travel('event', 0, 'No more events.'), first);
   }
 
-  /** Pauses, and goes back to the event before. @returns {ErrorText | Promise<ErrorText>} */
+  /**
+   * Pauses, and goes back to the event before.
+   *
+   * @returns {ErrorText | Promise<ErrorText>}
+   */
   previousEvent() {
     this.pause();
     const last = this.#allSessions.reduce((one, other) =>
@@ -179,7 +198,11 @@ export class Player {
     });
   }
 
-  /** Goes to the next event that is more than a detail. @returns {ErrorText | Promise<ErrorText>} */
+  /**
+   * Goes to the next event that is more than a detail.
+   *
+   * @returns {ErrorText | Promise<ErrorText>}
+   */
   skipDetails() {
     const error = this.#session.travel('story', 0, 'Nothing new happens: the cluster is idle.');
     return this.#advanceAll(error, this.#session);
@@ -282,7 +305,13 @@ export class Player {
     return error;
   }
 
-  /** Carries out a step of the user in all sessions. @param {string} step @param {Session} own @returns {ErrorText} */
+  /**
+   * Carries out a step of the user in all sessions.
+   *
+   * @param {string} step
+   * @param {Session} own
+   * @returns {ErrorText}
+   */
   applyNow(step, own) {
     return this.changeNow(this.planStep?.(step, own) ?? ((session) => session.apply(step)), own);
   }

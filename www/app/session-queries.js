@@ -55,7 +55,12 @@ export class SessionQueries {
     return this.#outlined.outline;
   }
 
-  /** The refusal that has this text, for translations. @param {string} text @returns {import('../texts/phrases.js').Source | undefined} */
+  /**
+   * The refusal that has this text, for translations.
+   *
+   * @param {string} text
+   * @returns {import('../texts/phrases.js').Source | undefined}
+   */
   refusalOf(text) {
     return this.lastError?.message === text ? this.lastError : undefined;
   }
@@ -87,7 +92,12 @@ export class SessionQueries {
     return this.query((core) => core.compare(left, right));
   }
 
-  /** The current branch for the timeline. @param {number} markCount how many marks fit @returns {Strip} */
+  /**
+   * The current branch for the timeline.
+   *
+   * @param {number} markCount how many marks fit
+   * @returns {Strip}
+   */
   timeline(markCount) {
     return this.query((core) => core.strip(markCount)) ?? { end: this.view.now, epochs: [], key_events: [] };
   }
@@ -97,12 +107,20 @@ export class SessionQueries {
     return this.query((core) => core.metrics());
   }
 
-  /** Every invariant, and whether it holds. @returns {CheckCard[]} */
+  /**
+   * Every invariant, and whether it holds.
+   *
+   * @returns {CheckCard[]}
+   */
   invariants() {
     return this.query((core) => core.checks()) ?? [];
   }
 
-  /** What these checks have left out. @returns {import('../model/types.js').Gap[]} */
+  /**
+   * What these checks have left out.
+   *
+   * @returns {import('../model/types.js').Gap[]}
+   */
   gaps() {
     return this.query((core) => core.gaps()) ?? [];
   }
@@ -117,19 +135,31 @@ export class SessionQueries {
     return this.query((core) => core.message(id));
   }
 
-  /** What the user can change while the cluster runs. @returns {OptionCard[]} */
+  /**
+   * What the user can change while the cluster runs.
+   *
+   * @returns {OptionCard[]}
+   */
   options() {
     return this.query((core) => core.options()) ?? [];
   }
 
-  /** The injected bugs. @returns {string[]} */
+  /**
+   * The injected bugs.
+   *
+   * @returns {string[]}
+   */
   get activeBugs() {
     /** @type {string | undefined} */
     const names = this.query((core) => core.bug());
     return names?.split(' ').filter((name) => name !== NO_BUGS) ?? [];
   }
 
-  /** The current branch as a scenario that opens at this moment. @returns {string} */
+  /**
+   * The current branch as a scenario that opens at this moment.
+   *
+   * @returns {string}
+   */
   script() {
     return this.query((core) => core.script()) ?? '';
   }
@@ -148,12 +178,20 @@ export class SessionQueries {
     return question && { ...question, claims };
   }
 
-  /** The task of the scenario, once the run has come to it. @returns {GoalCard | undefined} */
+  /**
+   * The task of the scenario, once the run has come to it.
+   *
+   * @returns {GoalCard | undefined}
+   */
   goal() {
     return this.query((core) => core.goal());
   }
 
-  /** Every branch as a scenario. @returns {import('./autosave-store.js').SavedSession} */
+  /**
+   * Every branch as a scenario.
+   *
+   * @returns {import('./autosave-store.js').SavedSession}
+   */
   exportBranches() {
     /** @type {[name: string, text: string][]} */
     const pairs = this.query((core) => core.saved_branches()) ?? [];

@@ -58,7 +58,10 @@ export class Session extends SessionQueries {
   /** Whether the simulation is on a long travel. `view` stays at its start. */
   isTravelling = false;
 
-  /** @param {Wasm} wasm @param {Settings} settings */
+  /**
+   * @param {Wasm} wasm
+   * @param {Settings} settings
+   */
   constructor(wasm, settings) {
     super();
     this.wasm = wasm;
@@ -71,7 +74,10 @@ export class Session extends SessionQueries {
     if (error !== undefined) throw new Error(error);
   }
 
-  /** @param {() => void} listener called after each change @returns {() => void} removes the listener */
+  /**
+   * @param {() => void} listener called after each change
+   * @returns {() => void} removes the listener
+   */
   subscribe(listener) {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -87,7 +93,10 @@ export class Session extends SessionQueries {
     return (await this.#isLastRequest()) ? this.#startNow(settings) : '';
   }
 
-  /** @param {Settings} settings @returns {ErrorText} */
+  /**
+   * @param {Settings} settings
+   * @returns {ErrorText}
+   */
   #startNow(settings) {
     let core;
     try {
@@ -131,7 +140,11 @@ export class Session extends SessionQueries {
     return error;
   }
 
-  /** Cancels the runs that are still opening. @returns {Promise<boolean>} false if the caller's script cancels this one, too */
+  /**
+   * Cancels the runs that are still opening.
+   *
+   * @returns {Promise<boolean>} false if the caller's script cancels this one, too
+   */
   async #isLastRequest() {
     const request = (this.#requestCount += 1);
     await Promise.resolve();
@@ -210,7 +223,10 @@ export class Session extends SessionQueries {
     });
   }
 
-  /** @param {Core} core @returns {Promise<{ error?: ErrorText, result?: boolean }>} */
+  /**
+   * @param {Core} core
+   * @returns {Promise<{ error?: ErrorText, result?: boolean }>}
+   */
   async #travelFar(core) {
     this.isTravelling = true;
     /** @type {{ error?: ErrorText, result?: boolean }} */
@@ -268,19 +284,27 @@ export class Session extends SessionQueries {
     return error;
   }
 
-  /** Goes to the moment after so many steps. @param {number} steps */
+  /**
+   * Goes to the moment after so many steps.
+   *
+   * @param {number} steps
+   */
   seekStep(steps) {
     return this.travel('steps', steps);
   }
 
-  /** Goes to a time. If the run is shorter, it continues until then. @param {number} now */
+  /**
+   * Goes to a time. If the run is shorter, it continues until then.
+   *
+   * @param {number} now
+   */
   seekTime(now) {
     return this.travel('time', Math.max(0, Math.floor(now)));
   }
 
   /**
-   * What `convert` makes of the view after each of these steps, for the stage. The session stays where it is, and refuses
-   * changes meanwhile.
+   * What `convert` makes of the view after each of these steps, for the stage. The session stays where it is, and
+   * refuses changes meanwhile.
    *
    * @template T
    * @param {number} from
@@ -298,12 +322,22 @@ export class Session extends SessionQueries {
     return frames ?? [convert(this.view)];
   }
 
-  /** Carries out a step of the user, for example `crash n1`. @param {string} step @returns {ErrorText} */
+  /**
+   * Carries out a step of the user, for example `crash n1`.
+   *
+   * @param {string} step
+   * @returns {ErrorText}
+   */
   apply(step) {
     return this.#change(step, (core) => core.apply(step));
   }
 
-  /** Sends a request of a client. @param {NewRequest} request @returns {ErrorText} */
+  /**
+   * Sends a request of a client.
+   *
+   * @param {NewRequest} request
+   * @returns {ErrorText}
+   */
   submit({ client, operation, key, value, to, by }) {
     const words = [operation, client, key, value, to && `to ${to}`, by && `by ${by}`];
     return this.#change(words.filter((word) => word !== undefined && word !== '').join(' '), (core) =>
@@ -311,7 +345,11 @@ export class Session extends SessionQueries {
     );
   }
 
-  /** @param {string} step @param {(core: Core) => void} change @returns {ErrorText} */
+  /**
+   * @param {string} step
+   * @param {(core: Core) => void} change
+   * @returns {ErrorText}
+   */
   #change(step, change) {
     const { live, branch } = this.view.timeline;
     // After a panic the report must contain the step that caused it.
@@ -327,7 +365,11 @@ export class Session extends SessionQueries {
     return undefined;
   }
 
-  /** Takes back the last step of the user. @returns {ErrorText} */
+  /**
+   * Takes back the last step of the user.
+   *
+   * @returns {ErrorText}
+   */
   undo() {
     return this.#jump((core) => core.undo());
   }
@@ -337,36 +379,58 @@ export class Session extends SessionQueries {
     return this.#jump((core) => core.redo());
   }
 
-  /** Goes back to the start of the task. @param {boolean} showsSolution whether the script then plays it @returns {ErrorText} */
+  /**
+   * Goes back to the start of the task.
+   *
+   * @param {boolean} showsSolution whether the script then plays it
+   * @returns {ErrorText}
+   */
   restartGoal(showsSolution) {
     return this.#jump((core) => (showsSolution ? core.show_solution() : core.restart_goal()));
   }
 
-  /** @param {number} id @returns {ErrorText} */
+  /**
+   * @param {number} id
+   * @returns {ErrorText}
+   */
   switchBranch(id) {
     const error = this.#jump((core) => core.switch(id));
     this.#stepLog.keepScenario(this.script());
     return error;
   }
 
-  /** @param {number} id @param {string} name @returns {ErrorText} */
+  /**
+   * @param {number} id
+   * @param {string} name
+   * @returns {ErrorText}
+   */
   renameBranch(id, name) {
     return this.#jump((core) => core.rename(id, name));
   }
 
-  /** @param {number} id @returns {ErrorText} */
+  /**
+   * @param {number} id
+   * @returns {ErrorText}
+   */
   deleteBranch(id) {
     return this.#jump((core) => core.delete(id));
   }
 
-  /** @param {(core: Core) => void} jump @returns {ErrorText} */
+  /**
+   * @param {(core: Core) => void} jump
+   * @returns {ErrorText}
+   */
   #jump(jump) {
     const { error } = this.#call(jump);
     this.#refresh({ hasJumped: true });
     return error;
   }
 
-  /** Shows the logs from this slot on; undefined shows the last slots. @param {number | undefined} slot */
+  /**
+   * Shows the logs from this slot on; undefined shows the last slots.
+   *
+   * @param {number | undefined} slot
+   */
   showSlotsFrom(slot) {
     if (slot === this.#firstSlot) return;
     this.#firstSlot = slot;
@@ -400,7 +464,10 @@ export class Session extends SessionQueries {
     }
   }
 
-  /** @param {unknown} error @returns {ErrorText} */
+  /**
+   * @param {unknown} error
+   * @returns {ErrorText}
+   */
   #handleError(error) {
     this.lastError = error;
     if (isRefusal(error)) return error.message;
@@ -408,7 +475,11 @@ export class Session extends SessionQueries {
     return undefined;
   }
 
-  /** Reads the new view and the new events. @param {{ hasJumped?: boolean }} [how] whether other events led to this moment */
+  /**
+   * Reads the new view and the new events.
+   *
+   * @param {{ hasJumped?: boolean }} [how] whether other events led to this moment
+   */
   #refresh({ hasJumped = false } = {}) {
     const branch = this.view.timeline?.branch;
     const { error, result: view } = this.#call((core) => /** @type {View} */ (core.view(this.#firstSlot)));
@@ -434,7 +505,10 @@ export class Session extends SessionQueries {
     this.#notify();
   }
 
-  /** @param {Settings} settings @param {unknown} error */
+  /**
+   * @param {Settings} settings
+   * @param {unknown} error
+   */
   #failToOpen(settings, error) {
     this.settings = settings;
     this.#stepLog.clear();

@@ -23,7 +23,10 @@ const CANNOT_WRITE =
   'This browser is too old to make a link, which needs Safari 16.4 or Firefox 113. Save the scenario as a file instead.';
 const TOO_LONG = 'This run is too long for a link: its text has more than 400 kB.';
 
-/** @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }} TextOrError */
+/**
+ * @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }}
+ *   TextOrError
+ */
 
 /**
  * The fragment of a link, with its `#`.
@@ -65,7 +68,10 @@ export async function decodeLink(fragment) {
   return result;
 }
 
-/** @param {string} letters @returns {Promise<TextOrError>} */
+/**
+ * @param {string} letters
+ * @returns {Promise<TextOrError>}
+ */
 async function unpack(letters) {
   const packed = fromBase64Url(letters);
   if (!packed) return { error: DAMAGED };
@@ -146,7 +152,10 @@ function toBase64Url(bytes) {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** @param {string} letters @returns {Uint8Array<ArrayBuffer> | undefined} undefined if it is not base64url */
+/**
+ * @param {string} letters
+ * @returns {Uint8Array<ArrayBuffer> | undefined} undefined if it is not base64url
+ */
 function fromBase64Url(letters) {
   // Four letters are three bytes. One letter alone is no byte.
   if (letters.length % 4 === 1) return undefined;

@@ -10,7 +10,12 @@ export async function fetchShipped(name) {
   return response;
 }
 
-/** The text of a shipped scenario. @param {string} name @returns {Promise<string>} */
+/**
+ * The text of a shipped scenario.
+ *
+ * @param {string} name
+ * @returns {Promise<string>}
+ */
 export async function fetchScenario(name) {
   try {
     return await (await fetchShipped(`${name}.toml`)).text();
@@ -21,7 +26,11 @@ export async function fetchScenario(name) {
   }
 }
 
-/** The end of a sentence about an unknown scenario; empty if none has a similar name. @param {string} typed */
+/**
+ * The end of a sentence about an unknown scenario; empty if none has a similar name.
+ *
+ * @param {string} typed
+ */
 async function suggestScenario(typed) {
   try {
     /** @type {{ name: string }[]} */

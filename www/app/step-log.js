@@ -30,7 +30,10 @@ export class StepLog {
     this.#scenario = undefined;
   }
 
-  /** @param {View} view the moment before the step @param {string} text */
+  /**
+   * @param {View} view the moment before the step
+   * @param {string} text
+   */
   add(view, text) {
     this.#steps.push({ moment: momentText(view), text });
   }
@@ -40,7 +43,11 @@ export class StepLog {
     this.#steps.pop();
   }
 
-  /** Keeps the whole run from now on: after time travel or a switch of branches, steps alone do not repeat it. @param {string} scenario */
+  /**
+   * Keeps the whole run from now on: after time travel or a switch of branches, steps alone do not repeat it.
+   *
+   * @param {string} scenario
+   */
   keepScenario(scenario) {
     this.#scenario = scenario;
   }
@@ -49,7 +56,12 @@ export class StepLog {
     return this.#scenario !== undefined;
   }
 
-  /** @param {unknown} error @param {View} view @param {Settings} settings @returns {Failure} */
+  /**
+   * @param {unknown} error
+   * @param {View} view
+   * @param {Settings} settings
+   * @returns {Failure}
+   */
   failure(error, view, settings) {
     const message = errorMessage(error);
     return { message, at: view.now ?? 0, settings, steps: [...this.#steps], scenario: this.#scenario };

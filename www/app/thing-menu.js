@@ -9,7 +9,8 @@ import { stageMenuOf } from './menus.js';
 /** @typedef {import('../model/labels.js').Thing} Thing */
 
 /**
- * Opens the menu of a thing on the stage, and does what the user chooses. Time must rest meanwhile, or the thing may disappear.
+ * Opens the menu of a thing on the stage, and does what the user chooses. Time must rest meanwhile, or the thing may
+ * disappear.
  *
  * @param {App} app
  * @param {HTMLElement} host

@@ -55,7 +55,11 @@ export function parseOptions(get, protocols, panelNames, defaultPanels = panelNa
   };
 }
 
-/** @param {OptionText} text @param {ProtocolCard[]} protocols @param {string[]} errors */
+/**
+ * @param {OptionText} text
+ * @param {ProtocolCard[]} protocols
+ * @param {string[]} errors
+ */
 function parseProtocol(text, protocols, errors) {
   const found = protocols.find((each) => each.protocol === text);
   if (text && !found) {
@@ -88,7 +92,10 @@ function parseCounts(get, { counts }, errors) {
   return Object.fromEntries(entries);
 }
 
-/** @param {OptionText} text @param {string[]} errors */
+/**
+ * @param {OptionText} text
+ * @param {string[]} errors
+ */
 function parseSeed(text, errors) {
   if (!text) return '1';
   if (/^\d{1,20}$/.test(text) && BigInt(text) <= MAX_SEED) return text;
@@ -96,7 +103,10 @@ function parseSeed(text, errors) {
   return '1';
 }
 
-/** @param {OptionText} text @param {string[]} errors */
+/**
+ * @param {OptionText} text
+ * @param {string[]} errors
+ */
 function parseSpeed(text, errors) {
   if (!text) return DEFAULT_SPEED;
   const [numerator, denominator = '1'] = text.split('/');
@@ -106,7 +116,10 @@ function parseSpeed(text, errors) {
   return DEFAULT_SPEED;
 }
 
-/** @param {OptionText} text @param {string[]} errors */
+/**
+ * @param {OptionText} text
+ * @param {string[]} errors
+ */
 function parseTheme(text, errors) {
   if (!text || text === 'auto') return undefined;
   if (text === 'light' || text === 'dark') return text;
@@ -129,7 +142,12 @@ function parsePanels(text, names, defaults, errors) {
   return names.filter((name) => wanted.includes(name));
 }
 
-/** @param {OptionText} text @param {ProtocolCard} first @param {ProtocolCard[]} protocols @param {string[]} errors */
+/**
+ * @param {OptionText} text
+ * @param {ProtocolCard} first
+ * @param {ProtocolCard[]} protocols
+ * @param {string[]} errors
+ */
 function parseCompared(text, first, protocols, errors) {
   const wanted = (text ?? '').split(/[\s,]+/).filter((name) => name !== '');
   const others = protocols.map((each) => each.protocol).filter((name) => name !== first.protocol);
@@ -140,7 +158,12 @@ function parseCompared(text, first, protocols, errors) {
   return others.filter((name) => wanted.includes(name));
 }
 
-/** Adds the settings of a run to a URL, so that it starts the same run. @param {URL} url @param {Settings} settings */
+/**
+ * Adds the settings of a run to a URL, so that it starts the same run.
+ *
+ * @param {URL} url
+ * @param {Settings} settings
+ */
 export function writeSettings(url, settings) {
   for (const [name, value] of Object.entries(settings)) {
     if (!SWITCHES.includes(name)) url.searchParams.set(name, String(value));

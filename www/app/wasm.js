@@ -1,12 +1,17 @@
 // Loads the simulation. Only this file, worker.js and sim.js import a wasm package.
 //
-// There are two packages, made from one source. `raft` is that of the page: it runs every protocol, reads files, injects
-// bugs and answers questions, and it is built for size. `fast` adds the searches, the exercises and the readers of histories,
-// is built for speed, and loads only in a worker. Until `raft` has arrived, stories and the front door play recordings.
+// There are two packages, made from one source. `raft` is that of the page: it runs every protocol, reads files,
+// injects bugs and answers questions, and it is built for size. `fast` adds the searches, the exercises and the readers
+// of histories, is built for speed, and loads only in a worker. Until `raft` has arrived, stories and the front door
+// play recordings.
 
 import init, * as exported from '../pkg/raft/raft.js';
 
-/** What the package exports, and its memory. @typedef {typeof exported & { memory: WebAssembly.Memory }} Wasm */
+/**
+ * What the package exports, and its memory.
+ *
+ * @typedef {typeof exported & { memory: WebAssembly.Memory }} Wasm
+ */
 /** @typedef {exported.Playground} Core one run of the simulation */
 
 /**

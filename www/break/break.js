@@ -19,7 +19,10 @@ import { Search } from './search.js';
 
 const MODES = { ...METHODS, hand: 'By hand' };
 
-/** @param {App} app @param {Page} page */
+/**
+ * @param {App} app
+ * @param {Page} page
+ */
 export async function openBreak(app, page) {
   await loadBreakStyles();
   return new BreakView(app, page);
@@ -38,7 +41,10 @@ class BreakView {
   /** Whether a rule stays off when the next one is switched off. */
   #allowsSeveral = false;
 
-  /** @param {App} app @param {Page} page */
+  /**
+   * @param {App} app
+   * @param {Page} page
+   */
   constructor(app, page) {
     this.#app = app;
     this.#page = page;
@@ -82,7 +88,11 @@ class BreakView {
     if (unknown) this.#app.setFeedback('bugs', `No bug is called “${unknown}”. Choose a rule from the list.`);
   }
 
-  /** Continues what the visitor has asked for in the Lab. @param {import('./search.js').SearchRequest} request */
+  /**
+   * Continues what the visitor has asked for in the Lab.
+   *
+   * @param {import('./search.js').SearchRequest} request
+   */
   #takeRequest({ mode, bug, invariant }) {
     const search = this.#search;
     this.#choose(mode === 'explore' ? 'here' : 'fuzz');
@@ -121,7 +131,10 @@ class BreakView {
     replaceOptions({ bug, protocol: protocol === this.#app.session.protocols[0].protocol ? undefined : protocol });
   }
 
-  /** @param {Rule} rule @param {boolean} isOff */
+  /**
+   * @param {Rule} rule
+   * @param {boolean} isOff
+   */
   #switch(rule, isOff) {
     const others = this.#search.rules.filter((other) => other !== rule && other.protocol === rule.protocol);
     this.#switchTo(isOff ? [...(this.#allowsSeveral ? others : []), rule] : others);

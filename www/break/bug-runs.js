@@ -5,11 +5,22 @@ import { runTitle } from './words.js';
 /** @typedef {import('./rules.js').Rule} Rule */
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
-/** What the exploration suggests for a bug, if it can find it. @param {Wasm} wasm @param {Rule} rule */
+/**
+ * What the exploration suggests for a bug, if it can find it.
+ *
+ * @param {Wasm} wasm
+ * @param {Rule} rule
+ */
 export const suggestionFor = (wasm, { protocol, name }) =>
   wasm.explore_options(protocol).suggested_bounds.find(({ bug }) => bug === name);
 
-/** The settings without which the bugs do no harm. @param {Wasm} wasm @param {Rule[]} rules @param {boolean} isExplored */
+/**
+ * The settings without which the bugs do no harm.
+ *
+ * @param {Wasm} wasm
+ * @param {Rule[]} rules
+ * @param {boolean} isExplored
+ */
 const neededSettings = (wasm, rules, isExplored) =>
   rules.flatMap((rule) => [...rule.with, ...((isExplored && suggestionFor(wasm, rule)?.with) || [])]);
 
@@ -35,7 +46,12 @@ export function clusterWithout(wasm, rules, settings, { isExplored = false } = {
     .join('');
 }
 
-/** Starts the cluster of the app again, with the bugs from its first step. @param {import('../app/app.js').App} app @param {Rule[]} rules */
+/**
+ * Starts the cluster of the app again, with the bugs from its first step.
+ *
+ * @param {import('../app/app.js').App} app
+ * @param {Rule[]} rules
+ */
 export function restartWithout(app, rules) {
   const { wasm, vocabulary, settings, view } = app.session;
   const sizes = vocabulary.counts.map(({ name, value }) => [name, settings[name] ?? value]);

@@ -1,7 +1,7 @@
 // A run that breaks a guarantee. Its scenario says which one, so that a link or a reload needs nothing else.
 //
-// Other guarantees can break on the way, and the last line of a script can go on after the damage. So the run is told up to
-// the scene in which its own guarantee breaks.
+// Other guarantees can break on the way, and the last line of a script can go on after the damage. So the run is told
+// up to the scene in which its own guarantee breaks.
 
 import { editScenario } from '../app/edit-scenario.js';
 import { fetchShipped } from '../app/shipped-scenarios.js';
@@ -20,14 +20,19 @@ const EXPECTED = 'expect violation ';
 const RECORDED = ' (recorded run)';
 
 /**
- * No check fails if a cluster only stops making progress, so the story of such a run says it, with this start. It no longer
- * fits once the visitor has added a step, which might be a fault that excuses the cluster.
+ * No check fails if a cluster only stops making progress, so the story of such a run says it, with this start. It no
+ * longer fits once the visitor has added a step, which might be a fault that excuses the cluster.
  *
  * @param {number} lineCount of the script up to its last `expect`
  */
 const stuckAt = (lineCount) => `Liveness is broken at line ${lineCount} of the script: `;
 
-/** The shipped `bug/NAME`. @param {Rule} rule @returns {Promise<Counterexample>} */
+/**
+ * The shipped `bug/NAME`.
+ *
+ * @param {Rule} rule
+ * @returns {Promise<Counterexample>}
+ */
 export const fetchRecorded = async ({ name, breaks }) => ({
   scenario: await (await fetchShipped(`bug/${name}.toml`)).text(),
   invariant: breaks,
@@ -52,7 +57,8 @@ export function scenarioOf(wasm, { scenario, invariant, isRecorded }, rules) {
     const story = stuckAt(wasm.read_outline(scenario).lines.length) + title.split(': liveness')[0];
     return editScenario(wasm, scenario, { ...changes, story });
   }
-  // The shipped runs are meant to fail, so they expect nothing. A run in which the program itself fails has no violation.
+  // The shipped runs are meant to fail, so they expect nothing. A run in which the program itself fails has no
+  // violation.
   const isComplete = script.includes(EXPECTED) || invariant === 'assertion';
   const complete = isComplete ? script : `${script.trimEnd()}\n${EXPECTED}${invariant}\n`;
   return editScenario(wasm, scenario, { ...changes, script: complete });
@@ -60,8 +66,8 @@ export function scenarioOf(wasm, { scenario, invariant, isRecorded }, rules) {
 
 /**
  * @param {Session} session
- * @returns {(() => Verdict | undefined) | undefined} says what is wrong, once the session has come to it; undefined if its
- *   run is no counterexample
+ * @returns {(() => Verdict | undefined) | undefined} says what is wrong, once the session has come to it; undefined if
+ *   its run is no counterexample
  */
 export function verdictFinder(session) {
   const { lines, story } = session.outline;
@@ -77,7 +83,11 @@ export function verdictFinder(session) {
   return action.startsWith(EXPECTED) ? () => findViolation(session, action.slice(EXPECTED.length)) : undefined;
 }
 
-/** @param {Session} session @param {string} name of an invariant @returns {Verdict | undefined} */
+/**
+ * @param {Session} session
+ * @param {string} name of an invariant
+ * @returns {Verdict | undefined}
+ */
 function findViolation(session, name) {
   const { violation } = session.invariants().find(({ invariant }) => invariant === name) ?? {};
   if (!violation) return undefined;
@@ -86,7 +96,11 @@ function findViolation(session, name) {
   return { title: brokenTitle(name), sentence: asSentence(text), note, violation };
 }
 
-/** Plays the script of a counterexample, and goes to the moment at which its guarantee breaks. @param {Session} session */
+/**
+ * Plays the script of a counterexample, and goes to the moment at which its guarantee breaks.
+ *
+ * @param {Session} session
+ */
 export async function seekVerdict(session) {
   const error = await session.travel('scene');
   const step = verdictFinder(session)?.()?.violation?.steps;

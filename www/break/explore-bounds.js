@@ -39,7 +39,12 @@ export function boundsForm({ limits, invariants, epoch: epochWord }, bounds, isD
       @input=${change(name)}
     />`;
 
-  /** @param {string} name @param {string} label @param {string} text @param {'true' | 'false'} checkedValue */
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {string} text
+   * @param {'true' | 'false'} checkedValue
+   */
   const checkbox = (name, label, text, checkedValue) => {
     const toggle = (/** @type {Event} */ event) => {
       const { checked } = /** @type {HTMLInputElement} */ (event.currentTarget);
@@ -61,7 +66,10 @@ export function boundsForm({ limits, invariants, epoch: epochWord }, bounds, isD
     </div>`;
   };
 
-  /** @param {string} name @param {[value: string, label: string][]} choices */
+  /**
+   * @param {string} name
+   * @param {[value: string, label: string][]} choices
+   */
   const select = (name, choices) =>
     html`<select name=${name} aria-describedby=${descriptionId(name)} ?disabled=${isDisabled} @change=${change(name)}>
       ${choices.map(([value, label]) => html`<option value=${value} .selected=${live(bounds[name] === value)}>${label}</option>`)}

@@ -5,9 +5,15 @@ import { formatCount } from '../model/format.js';
 /** @typedef {import('../model/types.js').ExploreStatus} ExploreStatus */
 /** @typedef {import('../model/types.js').Limit} Limit */
 
-/** What the user has chosen, as texts; see `ExploreConfig` in src/wasm/input.d.ts. @typedef {Record<string, string>} Bounds */
+/**
+ * What the user has chosen, as texts; see `ExploreConfig` in src/wasm/input.d.ts.
+ *
+ * @typedef {Record<string, string>} Bounds
+ */
 
-/** @typedef {ExploreStatus & { memory: number, gaps: import('../model/types.js').Gap[] }} JobStatus `memory` is in bytes */
+/**
+ * @typedef {ExploreStatus & { memory: number, gaps: import('../model/types.js').Gap[] }} JobStatus `memory` is in bytes
+ */
 
 /** @type {{ name: string, label: string, sentence: string }[]} */
 export const SEARCH_ORDERS = [
@@ -19,7 +25,10 @@ export const SEARCH_ORDERS = [
 /** The limits of states to choose from. Their memory depends on the cluster, so the worker measures it. */
 export const STATE_LIMITS = [100_000, 1_000_000, 4_000_000];
 
-/** @param {Limit[]} limits @returns {Bounds} */
+/**
+ * @param {Limit[]} limits
+ * @returns {Bounds}
+ */
 export function defaultBounds(limits) {
   return {
     ...Object.fromEntries(limits.map(({ name, value }) => [name, String(value)])),

@@ -2,7 +2,11 @@
 
 import { html } from 'lit-html';
 
-/** An empty value leaves its row out. @param {[name: string, value: unknown][]} facts */
+/**
+ * An empty value leaves its row out.
+ *
+ * @param {[name: string, value: unknown][]} facts
+ */
 export const factList = (facts) =>
   html`<dl class="break-facts">
     ${facts

@@ -1,8 +1,8 @@
 // The search with random faults, on all cores. It finds what one worker would find, in the same order.
 //
 // One worker begins. As long as it also explores schedules it stays alone, because the order of its results depends on
-// how it takes turns. Then each of n workers runs every n-th seed, and waits at its first failure. A failure counts once
-// no worker is at a lower seed.
+// how it takes turns. Then each of n workers runs every n-th seed, and waits at its first failure. A failure counts
+// once no worker is at a lower seed.
 
 import { WorkerJob } from '../app/job.js';
 
@@ -43,7 +43,11 @@ export class SwarmJob {
     this.#parts = [this.#createPart()];
   }
 
-  /** The counts are those of all workers, so they include seeds above a failure. @returns {FuzzerStatus | undefined} */
+  /**
+   * The counts are those of all workers, so they include seeds above a failure.
+   *
+   * @returns {FuzzerStatus | undefined}
+   */
   get status() {
     const { status } = this.#lowest();
     const total = (/** @type {'seeds' | 'steps'} */ name) =>
@@ -65,7 +69,10 @@ export class SwarmJob {
     return this.#parts[0].error;
   }
 
-  /** @param {Record<string, unknown>} settings @param {number} seed the first one */
+  /**
+   * @param {Record<string, unknown>} settings
+   * @param {number} seed the first one
+   */
   start(settings, seed) {
     this.#command(() => {
       for (const part of this.#parts.splice(1)) part.terminate();
@@ -106,7 +113,11 @@ export class SwarmJob {
     return this.#parts.reduce((lowest, part) => (seedOf(part) < seedOf(lowest) ? part : lowest));
   }
 
-  /** Sends commands, and then those that the state of the parts calls for. @param {() => void} [send] */
+  /**
+   * Sends commands, and then those that the state of the parts calls for.
+   *
+   * @param {() => void} [send]
+   */
   #command(send) {
     this.#isCommanding = true;
     send?.();
@@ -114,7 +125,8 @@ export class SwarmJob {
     const hasOnlySeeds = status && !status.found && status.states === undefined;
     if (isRunning && hasOnlySeeds && !this.#hasShared && this.#cores > 1) this.#share(status, this.#cores);
     if (status && this.#parts.length > 1 && this.#parts.some((part) => part.error)) {
-      // Memory may be short, or the error belongs to a seed after the next failure. One worker goes on, or meets it again.
+      // Memory may be short, or the error belongs to a seed after the next failure. One worker goes on, or meets it
+      // again.
       this.terminate();
       this.#share(status, 1);
       if (this.#isStopped) this.#parts[0].stop();
@@ -125,7 +137,12 @@ export class SwarmJob {
     this.#onChange();
   }
 
-  /** Deals out the seeds from the current one on. @param {FuzzerStatus} status @param {number} stride how many workers */
+  /**
+   * Deals out the seeds from the current one on.
+   *
+   * @param {FuzzerStatus} status
+   * @param {number} stride how many workers
+   */
   #share({ seed, seeds, steps }, stride) {
     this.#before = { seeds, steps, elapsed: this.elapsed };
     this.#hasShared = true;

@@ -42,7 +42,10 @@ export class RuleList {
     this.#onChange = onChange;
   }
 
-  /** @param {Switches} switches @param {unknown} [link] stands next to the button that shows all rules */
+  /**
+   * @param {Switches} switches
+   * @param {unknown} [link] stands next to the button that shows all rules
+   */
   template(switches, link) {
     const { rules, off } = switches;
     const hasShortList = rules.some(({ isFirst }) => isFirst);
@@ -87,7 +90,11 @@ export class RuleList {
     >`;
   }
 
-  /** @param {string} name @param {Rule[]} shown @param {Switches} switches */
+  /**
+   * @param {string} name
+   * @param {Rule[]} shown
+   * @param {Switches} switches
+   */
   #group(name, shown, switches) {
     return html`<fieldset class="switch-group">
       <legend>${name}</legend>
@@ -99,7 +106,10 @@ export class RuleList {
     </fieldset>`;
   }
 
-  /** @param {Rule} rule @param {Switches} switches */
+  /**
+   * @param {Rule} rule
+   * @param {Switches} switches
+   */
   #rule(rule, { off, onSwitch, buttons }) {
     const isOff = off.includes(rule);
     return html`<div class="switched-rule ${isOff ? 'off' : ''}" data-name=${rule.name}>

@@ -10,7 +10,11 @@
 
 /** @typedef {import('../model/types.js').Bug & Wording} Rule */
 
-/** The groups of each protocol, with their rules by the name of the bug. @type {Record<string, Record<string, Record<string, string>>>} */
+/**
+ * The groups of each protocol, with their rules by the name of the bug.
+ *
+ * @type {Record<string, Record<string, Record<string, string>>>}
+ */
 export const RULES = {
   raft: {
     Elections: {
@@ -74,7 +78,10 @@ const FIRST = [
   ...['skip_prev_log_term', 'commit_old_term', 'ack_before_fsync', 'local_read'],
 ];
 
-/** @param {import('../app/wasm.js').Wasm} wasm @returns {Rule[]} in the order of the list */
+/**
+ * @param {import('../app/wasm.js').Wasm} wasm
+ * @returns {Rule[]} in the order of the list
+ */
 export const listRules = (wasm) =>
   wasm.protocols().flatMap(({ protocol, title }) => {
     const worded = Object.entries(RULES[protocol] ?? {}).flatMap(([group, rules]) =>
@@ -91,7 +98,12 @@ export const listRules = (wasm) =>
       });
   });
 
-/** The rules that the bugs of a run switch off. @param {Rule[]} rules @param {import('../app/session.js').Session} session */
+/**
+ * The rules that the bugs of a run switch off.
+ *
+ * @param {Rule[]} rules
+ * @param {import('../app/session.js').Session} session
+ */
 export function rulesOffIn(rules, { activeBugs, vocabulary }) {
   return rules.filter(({ name, protocol }) => protocol === vocabulary.protocol && activeBugs.includes(name));
 }

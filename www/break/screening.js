@@ -1,4 +1,5 @@
-// Decides what the stage of Break it plays: the run that the search has found, or a recorded one if that takes too long.
+// Decides what the stage of Break it plays: the run that the search has found, or a recorded one if that takes too
+// long.
 
 import { errorMessage } from '../model/format.js';
 import { clusterWithout } from './bug-runs.js';
@@ -24,7 +25,8 @@ export class Screening {
   /** Whether the cluster on the stage only holds the place of a run to come. */
   #isPlaceholder = false;
   /**
-   * What becomes of a find. `play`: it plays at once. `yield`: only if the recorded run has ended. `offer`: a button plays it.
+   * What becomes of a find. `play`: it plays at once. `yield`: only if the recorded run has ended. `offer`: a button
+   * plays it.
    *
    * @type {'play' | 'yield' | 'offer' | undefined}
    */
@@ -88,7 +90,11 @@ export class Screening {
     await this.#play(run);
   }
 
-  /** Plays what a search finds, and leaves the stage as it is until then. @param {() => void} go starts or continues it */
+  /**
+   * Plays what a search finds, and leaves the stage as it is until then.
+   *
+   * @param {() => void} go starts or continues it
+   */
   seek(go) {
     this.#turn += 1;
     // Otherwise the stage would leave the moment at which the search begins.
@@ -123,7 +129,9 @@ export class Screening {
     if (this.#openingCount > 0) this.#app.session.cancelLoading();
   }
 
-  /** Shows the run of the session at its moment. If it is a counterexample, all its scenes can be reached from there. */
+  /**
+   * Shows the run of the session at its moment. If it is a counterexample, all its scenes can be reached from there.
+   */
   async adopt() {
     this.cancel();
     this.#runId = this.#app.session.runId;
@@ -146,7 +154,10 @@ export class Screening {
     }
   }
 
-  /** @param {string} text @returns {Promise<boolean>} whether it is open */
+  /**
+   * @param {string} text
+   * @returns {Promise<boolean>} whether it is open
+   */
   async #open(text) {
     const turn = (this.#turn += 1);
     this.#stage.keepsRunning = false;

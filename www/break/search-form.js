@@ -34,7 +34,10 @@ export const methodSelect = (labels, chosen, choose) =>
     )}
   </select>`;
 
-/** @param {Search} search @param {(go: () => void) => void} seek is to call `go`, after which a run may come */
+/**
+ * @param {Search} search
+ * @param {(go: () => void) => void} seek is to call `go`, after which a run may come
+ */
 export function searchButton(search, seek) {
   // An exploration would find the same run again.
   const hasMore = search.found && search.subject?.method === 'fuzz';
@@ -43,7 +46,10 @@ export function searchButton(search, seek) {
   return html`<button type="button" class="search-button" @click=${click}>${label}</button>`;
 }
 
-/** @param {Search} search @param {string} idPrefix */
+/**
+ * @param {Search} search
+ * @param {string} idPrefix
+ */
 export function searchOptions(search, idPrefix) {
   const { options, bounds, isRunning } = search;
   const form =

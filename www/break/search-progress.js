@@ -8,7 +8,10 @@ import { describeBounds, describeProgress, describeResult } from './explore-text
 
 /** @typedef {{ word: string, rest: string, isDone?: boolean }} Phase */
 
-/** @param {Search} search @returns {Phase[]} */
+/**
+ * @param {Search} search
+ * @returns {Phase[]}
+ */
 function swarmPhases({ swarm: { status }, isRunning }) {
   const word = isRunning ? 'Searching:' : 'Stopped:';
   if (!status) return [{ word, rest: 'no run yet' }];
@@ -33,13 +36,20 @@ function swarmPhases({ swarm: { status }, isRunning }) {
   ];
 }
 
-/** @param {Search} search @returns {Phase[]} */
+/**
+ * @param {Search} search
+ * @returns {Phase[]}
+ */
 function explorerPhases({ explorer: { status }, isRunning, subject }) {
   if (!status) return [{ word: isRunning ? 'Exploring:' : 'Stopped:', rest: 'no state yet' }];
   return [{ ...describeResult(status, isRunning, subject?.bounds ?? {}), isDone: status.status === 'found' }];
 }
 
-/** The line. Screen readers get only its bold words, because the numbers change ten times a second. @param {Search} search */
+/**
+ * The line. Screen readers get only its bold words, because the numbers change ten times a second.
+ *
+ * @param {Search} search
+ */
 export function searchProgress(search) {
   if (search.error) return html`<span class="error" role="alert">${search.error}</span>`;
   if (!search.subject) return nothing;
@@ -58,7 +68,10 @@ export function searchProgress(search) {
   ${isFull ? button(`Continue up to ${doubled}`, () => search.skip()) : nothing}`;
 }
 
-/** @param {Search} search @returns {[name: string, value: string][]} */
+/**
+ * @param {Search} search
+ * @returns {[name: string, value: string][]}
+ */
 function swarmFigures({ swarm: { status, elapsed } }) {
   if (!status) return [];
   const { seeds, steps, seed, states, depth = 0 } = status;
@@ -73,7 +86,10 @@ function swarmFigures({ swarm: { status, elapsed } }) {
   ];
 }
 
-/** @param {Search} search @returns {[name: string, value: string][]} */
+/**
+ * @param {Search} search
+ * @returns {[name: string, value: string][]}
+ */
 function explorerFigures({ explorer, options, subject }) {
   const { status } = explorer;
   if (!status || !subject) return [];
@@ -84,6 +100,9 @@ function explorerFigures({ explorer, options, subject }) {
   ];
 }
 
-/** @param {Search} search @returns {[name: string, value: string][]} */
+/**
+ * @param {Search} search
+ * @returns {[name: string, value: string][]}
+ */
 export const searchFigures = (search) =>
   !search.subject ? [] : search.subject.method === 'fuzz' ? swarmFigures(search) : explorerFigures(search);

@@ -9,15 +9,31 @@ import { SwarmJob } from './job-swarm.js';
 /** @typedef {import('./rules.js').Rule} Rule */
 /** @typedef {import('./explore-text.js').Bounds} Bounds */
 
-/** `explore` begins with a new cluster, and `here` with the moment on screen. @typedef {'fuzz' | 'explore' | 'here'} Method */
+/**
+ * `explore` begins with a new cluster, and `here` with the moment on screen.
+ *
+ * @typedef {'fuzz' | 'explore' | 'here'} Method
+ */
 
-/** What was started. @typedef {{ method: Method, rules: Rule[], protocol: string, bounds: Bounds, runId: number }} Subject */
+/**
+ * What was started.
+ *
+ * @typedef {{ method: Method, rules: Rule[], protocol: string, bounds: Bounds, runId: number }} Subject
+ */
 
-/** What the Lab asks for. With a bug the search starts at once. @typedef {{ mode?: 'fuzz' | 'explore', bug?: Rule, invariant?: string }} SearchRequest */
+/**
+ * What the Lab asks for. With a bug the search starts at once.
+ *
+ * @typedef {{ mode?: 'fuzz' | 'explore', bug?: Rule, invariant?: string }} SearchRequest
+ */
 
 export const MAX_SEED = 0xffffffff;
 
-/** With more servers, hardly any exploration ends. @param {string} protocol */
+/**
+ * With more servers, hardly any exploration ends.
+ *
+ * @param {string} protocol
+ */
 export const smallCluster = (protocol) => ({ protocol, ...(protocol === 'raft' && { num_nodes: 3 }) });
 
 export class Search {
@@ -37,7 +53,10 @@ export class Search {
   /** @type {WorkerJob<import('./explore-text.js').JobStatus>} */
   explorer;
 
-  /** @param {import('../app/app.js').App} app @param {() => void} onChange */
+  /**
+   * @param {import('../app/app.js').App} app
+   * @param {() => void} onChange
+   */
   constructor(app, onChange) {
     this.#app = app;
     this.#onChange = onChange;
@@ -84,7 +103,11 @@ export class Search {
     return { ...wasm.explore_options(this.#protocol), epoch };
   }
 
-  /** The chosen bounds, as far as the protocol has them. @returns {Bounds} */
+  /**
+   * The chosen bounds, as far as the protocol has them.
+   *
+   * @returns {Bounds}
+   */
   get bounds() {
     const { limits, invariants } = this.options;
     const bounds = defaultBounds(limits);
@@ -93,20 +116,31 @@ export class Search {
     return bounds;
   }
 
-  /** The next search begins with this seed, and does not go on after the last find. @param {string} text */
+  /**
+   * The next search begins with this seed, and does not go on after the last find.
+   *
+   * @param {string} text
+   */
   chooseSeed(text) {
     this.seedText = text;
     this.end();
     this.#onChange();
   }
 
-  /** @param {string} name @param {string} value */
+  /**
+   * @param {string} name
+   * @param {string} value
+   */
   chooseBound(name, value) {
     this.#chosen = { ...this.#chosen, [name]: value };
     this.#onChange();
   }
 
-  /** Chooses bounds within which the lack of a rule shows, as far as they are known. @param {Rule} rule */
+  /**
+   * Chooses bounds within which the lack of a rule shows, as far as they are known.
+   *
+   * @param {Rule} rule
+   */
   suggestBounds(rule) {
     const { wasm, view } = this.#app.session;
     this.#chosen = { invariant: rule.breaks, ...Object.fromEntries(suggestionFor(wasm, rule)?.bounds ?? []) };

@@ -9,18 +9,30 @@ export const inPageWords = (text) =>
     .replace(/\bprocess(es)?\b/g, (_, plural) => (plural ? 'servers' : 'server'))
     .replace(/`([^`]*)`/g, '$1');
 
-/** The ID of a server keeps its small letter. @param {string} text */
+/**
+ * The ID of a server keeps its small letter.
+ *
+ * @param {string} text
+ */
 export const asSentence = (text) =>
   inPageWords(text)
     .replace(/^(?!n\d)./, capitalize)
     .replace(/\.?$/, '.');
 
-/** A sentence that continues another one. @param {string} sentence */
+/**
+ * A sentence that continues another one.
+ *
+ * @param {string} sentence
+ */
 export const asClause = (sentence) => inPageWords(sentence).replace(/^./, (letter) => letter.toLowerCase());
 
 /** @param {string} invariant */
 export const brokenTitle = (invariant) => `“${capitalize(readableName(invariant))}” is broken`;
 
-/** The title of a run with these rules switched off. @param {import('./rules.js').Rule[]} rules */
+/**
+ * The title of a run with these rules switched off.
+ *
+ * @param {import('./rules.js').Rule[]} rules
+ */
 export const runTitle = (rules) =>
   rules.length === 0 ? '' : `Without ${rules.map(({ rule }) => `“${rule}”`).join(' and ')}`;

@@ -1,14 +1,14 @@
 // The page that watches a real cluster, which `raft-playground cluster` serves.
 //
-// It has no simulation and changes nothing: the user kills processes and writes keys in a terminal, and sees here what the nodes
-// make of it. The program asks each node for the steps since its last report, and passes the answers on (report.d.ts). They
-// then take this way to the same stage that plays stories:
+// It has no simulation and changes nothing: the user kills processes and writes keys in a terminal, and sees here what
+// the nodes make of it. The program asks each node for the steps since its last report, and passes the answers on
+// (report.d.ts). They then take this way to the same stage that plays stories:
 //
 //   nodes.json ──▶ timeline.js ──▶ news.js ──▶ scenes.js ──▶ stage/
 //   reports        one order       sentences   frames
 //
-// Two loops share the timeline. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a reader.
-// The page asks and no node pushes, so a slow or closed page never holds a node up.
+// Two loops share the timeline. `poll` fills it at the pace of the cluster, and `advance` empties it at the pace of a
+// reader. The page asks and no node pushes, so a slow or closed page never holds a node up.
 
 import { html, render } from 'lit-html';
 import { ScenePlayer } from '../stage/scene-player.js';
@@ -30,7 +30,9 @@ const RETRY_MS = 1000;
 const TIMEOUT_MS = 5000;
 /** The shortest scene: time to read its sentence. */
 const SCENE_MS = 2200;
-/** The longest motion, and the rest after it. The cluster goes on meanwhile, so a longer scene would let news pile up. */
+/**
+ * The longest motion, and the rest after it. The cluster goes on meanwhile, so a longer scene would let news pile up.
+ */
 const MOTION_MS = 2400;
 const REST_MS = 500;
 /** How often to see whether the next scene is due. Nobody notices so short a delay. */
@@ -63,7 +65,11 @@ let showsSample = false;
 /** Whether this address has ever had a cluster. A hosted site has this page, too, but no nodes. */
 let hasAnswered = false;
 
-/** Lists what a terminal needs: the process to kill, and the address to write to. @param {import('./scenes.js').Frame} frame */
+/**
+ * Lists what a terminal needs: the process to kill, and the address to write to.
+ *
+ * @param {import('./scenes.js').Frame} frame
+ */
 function listNodes({ cards }) {
   const items = cards.map(({ id, state, pid, address, keys = 0, store, node }) => {
     const name = `${id}: ${pid && state !== 'down' ? `process ${pid}` : ABSENT[state]}`;
@@ -78,7 +84,11 @@ function listNodes({ cards }) {
   render(address && `curl -X PUT '${address}/v1/keys/x?overwrite=true' -d '{"value":"7"}'`, find('footer code'));
 }
 
-/** Says why a node gives no report, and lets the list follow the columns. @param {import('../stage/canvas.js').Canvas} canvas */
+/**
+ * Says why a node gives no report, and lets the list follow the columns.
+ *
+ * @param {import('../stage/canvas.js').Canvas} canvas
+ */
 function paintMore(canvas) {
   const { columnWidth, radius, headY } = canvas.layout;
   page.style.setProperty('--column-width', `${columnWidth}px`);

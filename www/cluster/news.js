@@ -1,13 +1,13 @@
 // The sentences about a real cluster.
 //
-// The simulator reports events, such as a vote that is granted, and knows why each one happens. A real node reports only its
-// state after each step, with the messages that it has sent. So this module compares a node before and after a step, and says
-// the most important difference: first whether the node answers at all, then its role, then its log. That is why this page
-// has sentences of its own.
+// The simulator reports events, such as a vote that is granted, and knows why each one happens. A real node reports
+// only its state after each step, with the messages that it has sent. So this module compares a node before and after a
+// step, and says the most important difference: first whether the node answers at all, then its role, then its log.
+// That is why this page has sentences of its own.
 //
-// Each sentence says only what a node has reported. A silent node "does not answer", because it may be suspended, cut off or
-// busy, and nobody here can tell which. For the same reason, each duration begins and ends on one node: the difference of two
-// clocks would measure mostly their skew.
+// Each sentence says only what a node has reported. A silent node "does not answer", because it may be suspended, cut
+// off or busy, and nobody here can tell which. For the same reason, each duration begins and ends on one node: the
+// difference of two clocks would measure mostly their skew.
 
 import { frameEntry } from '../stage/frame.js';
 
@@ -15,13 +15,17 @@ import { frameEntry } from '../stage/frame.js';
 /** @typedef {NonNullable<Card['node']>} NodeView */
 
 /**
- * A duration, in microseconds by the clock of one node. The news of its beginning and of its end share the object. Since the
- * replay lags behind, its first scene can usually say how long it took.
+ * A duration, in microseconds by the clock of one node. The news of its beginning and of its end share the object.
+ * Since the replay lags behind, its first scene can usually say how long it took.
  *
  * @typedef {{ what: 'election' | 'commit', start: number, index?: number, took?: number }} Span
  */
 
-/** While the cluster is busy, only major news is told. @typedef {{ text: string, isMajor?: boolean, span?: Span }} News */
+/**
+ * While the cluster is busy, only major news is told.
+ *
+ * @typedef {{ text: string, isMajor?: boolean, span?: Span }} News
+ */
 
 /**
  * @typedef {object} Memory what the earlier steps of one node have begun
@@ -30,14 +34,22 @@ import { frameEntry } from '../stage/frame.js';
  * @property {number} [preVoteTerm] the term in which its pre-vote was told
  */
 
-/** A step of a node that has reported before and after it. @typedef {Event & { old: NodeView, node: NodeView, time: number }} Change */
+/**
+ * A step of a node that has reported before and after it.
+ *
+ * @typedef {Event & { old: NodeView, node: NodeView, time: number }} Change
+ */
 
 /** What the page says of a node in each state. */
 export const ABSENT = { up: '', down: 'not running', silent: 'does not answer', refused: 'cannot be watched' };
 
 export const formatNumber = (/** @type {number} */ value) => value.toLocaleString('en');
 
-/** With at least two digits from a millisecond on. @param {number} micros */
+/**
+ * With at least two digits from a millisecond on.
+ *
+ * @param {number} micros
+ */
 export function formatMicros(micros) {
   const millis = micros / 1000;
   if (millis >= 1000) return `${(millis / 1000).toFixed(1)} s`;
@@ -52,7 +64,11 @@ const absenceOf = (/** @type {Card} */ { state, why }) =>
 /** @type {(text: string, span?: Span) => News} */
 const major = (text, span) => ({ text, span, isMajor: true });
 
-/** @param {Event} event @param {Memory} memory of its node, which this updates @returns {News | undefined} */
+/**
+ * @param {Event} event
+ * @param {Memory} memory of its node, which this updates
+ * @returns {News | undefined}
+ */
 export function newsOf(event, memory) {
   const { id } = event;
   /** @type {Partial<Card>} */
@@ -75,7 +91,11 @@ export function newsOf(event, memory) {
   return roleNews(change, memory, who) ?? logNews(change, memory, who) ?? forwardingNews(event);
 }
 
-/** @param {string} id @param {NodeView | undefined} old @param {NodeView} node */
+/**
+ * @param {string} id
+ * @param {NodeView | undefined} old
+ * @param {NodeView} node
+ */
 function arrivalText(id, old, node) {
   if (!old) return `${id} answers for the first time.`;
   // The commit index is not on the disk. Without a word, its fall would look like lost data.
@@ -92,7 +112,10 @@ const asksForPreVotes = ({ node, sent }) =>
 /** @param {Change} change */
 const appendsAsLeader = ({ old, node }) => isLeader(node) && node.last_slot > old.last_slot;
 
-/** @param {Change} change @param {Memory} memory */
+/**
+ * @param {Change} change
+ * @param {Memory} memory
+ */
 function startSpans(change, memory) {
   const { old, node, time, hasGaps } = change;
   if (asksForPreVotes(change) || (node.mark === 'seeking' && old.mark !== 'seeking')) {
@@ -103,7 +126,13 @@ function startSpans(change, memory) {
   else if (appendsAsLeader(change)) memory.write = { what: 'commit', start: time, index: node.last_slot };
 }
 
-/** Elections, and changes of the leader or the members. @param {Change} change @param {Memory} memory @param {string} who */
+/**
+ * Elections, and changes of the leader or the members.
+ *
+ * @param {Change} change
+ * @param {Memory} memory
+ * @param {string} who
+ */
 function roleNews(change, memory, who) {
   const { id, old, node, time, received } = change;
   const { election } = memory;
@@ -132,14 +161,25 @@ function roleNews(change, memory, who) {
   return undefined;
 }
 
-/** `entry 2 (x=7)`, or `entries 2 to 5`. @param {NodeView} node @param {number} first @param {number} last */
+/**
+ * `entry 2 (x=7)`, or `entries 2 to 5`.
+ *
+ * @param {NodeView} node
+ * @param {number} first
+ * @param {number} last
+ */
 function entriesText(node, first, last) {
   if (last > first) return `entries ${formatNumber(first)} to ${formatNumber(last)}`;
   const slot = node.slots.find(({ index, kind }) => index === last && kind !== 'members');
   return `entry ${formatNumber(last)}${slot ? ` (${frameEntry(slot).text})` : ''}`;
 }
 
-/** @param {Change} change @param {Memory} memory @param {string} who @returns {News | undefined} */
+/**
+ * @param {Change} change
+ * @param {Memory} memory
+ * @param {string} who
+ * @returns {News | undefined}
+ */
 function logNews(change, { write }, who) {
   const { id, old, node, time, received } = change;
   if (isLeader(node) && node.committed > old.committed) {
@@ -167,13 +207,23 @@ function logNews(change, { write }, who) {
   return undefined;
 }
 
-/** A follower passes a client's request on to the leader. @param {Event} event @returns {News | undefined} */
+/**
+ * A follower passes a client's request on to the leader.
+ *
+ * @param {Event} event
+ * @returns {News | undefined}
+ */
 function forwardingNews({ id, sent }) {
   const request = sent.find(({ message }) => message.kind === 'request')?.message;
   return request && { text: `${id} passes ${request.text} on to ${request.to}.` };
 }
 
-/** How things stand, or how much was committed since `before`. @param {Record<string, Card>} before @param {Card[]} cards */
+/**
+ * How things stand, or how much was committed since `before`.
+ *
+ * @param {Record<string, Card>} before
+ * @param {Card[]} cards
+ */
 export function situation(before, cards) {
   const refusing = cards.find(({ state }) => state === 'refused');
   if (refusing) return `${refusing.id} ${absenceOf(refusing)}`;

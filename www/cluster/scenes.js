@@ -1,23 +1,27 @@
 // Cuts the timeline into scenes that a person can follow.
 //
-// A real election takes milliseconds, and a scene takes seconds. So the page replays the cluster far more slowly than it runs,
-// and must leave things out to keep up with it. A scene begins with an event that has news, and lasts until the next one. The
-// more news is waiting, the less of it gets a scene:
+// A real election takes milliseconds, and a scene takes seconds. So the page replays the cluster far more slowly than
+// it runs, and must leave things out to keep up with it. A scene begins with an event that has news, and lasts until
+// the next one. The more news is waiting, the less of it gets a scene:
 //
 //   little news        each gets its scene, in order
 //   more, or gaps      only major news does, such as elections and crashes; a later sentence sums up the writes
 //   much major news    the page skips to the last few, and says so
 //   none               a sample of the traffic shows how things stand
 //
-// A frame claims no more than the reports do. It has no timers, clients or cut links, and a message whose receipt nobody has
-// reported stays in the air, because it may be lost, or only missing from the record.
+// A frame claims no more than the reports do. It has no timers, clients or cut links, and a message whose receipt
+// nobody has reported stays in the air, because it may be lost, or only missing from the record.
 
 import { frameOf } from '../stage/frame.js';
 import { ABSENT, formatMicros, isLeader, situation, termOf } from './news.js';
 
 /** @import { Card, Event, Flight, Timeline } from './timeline.js' */
 /** @typedef {import('../stage/frame.js').Frame & { cards: Card[] }} Frame */
-/** `note` says how the scene differs from real time. @typedef {{ sentence: string, note: string, frames: Frame[], isSample?: boolean }} Scene */
+/**
+ * `note` says how the scene differs from real time.
+ *
+ * @typedef {{ sentence: string, note: string, frames: Frame[], isSample?: boolean }} Scene
+ */
 
 /** How much news may wait. At two to three seconds a scene, the replay is then about a quarter of a minute behind. */
 const MAX_BACKLOG = 6;
@@ -25,13 +29,19 @@ const MAX_BACKLOG = 6;
 const KEPT_AFTER_SKIP = 4;
 /** A scene has a fixed time, so more steps would be too fast to see. */
 const MAX_STEPS = 60;
-/** What a message adds to the worth of a sample. One that carries an entry outweighs the heartbeats to four followers. */
+/**
+ * What a message adds to the worth of a sample. One that carries an entry outweighs the heartbeats to four followers.
+ */
 const WORTH = { unreceived: 1, received: 2, entry: 9 };
 /** A node that has never answered. */
 const UNKNOWN = { mark: 'plain', slots: [], facts: [], quorums: [], learners: [], first_slot: 1, last_slot: 0 };
 const ONLY_SOME = 'Only some messages are shown.';
 
-/** The nodes in their order, without those that were removed and have ended. @param {Record<string, Card>} all */
+/**
+ * The nodes in their order, without those that were removed and have ended.
+ *
+ * @param {Record<string, Card>} all
+ */
 function shownCards(all) {
   const numberOf = (/** @type {Card} */ { id }) => Number(id.slice(1));
   const cards = Object.values(all).sort((a, b) => numberOf(a) - numberOf(b));
@@ -44,7 +54,11 @@ function shownCards(all) {
   return cards.filter(({ id, state }) => state === 'up' || members.includes(id));
 }
 
-/** @param {Record<string, Card>} all @param {Flight[]} flights @returns {Frame} */
+/**
+ * @param {Record<string, Card>} all
+ * @param {Flight[]} flights
+ * @returns {Frame}
+ */
 function frameAt(all, flights) {
   const cards = shownCards(all);
   const nodes = cards.map(({ id, state, node = UNKNOWN }) => ({ id, name: id, up: state === 'up', timers: [], node }));
@@ -59,7 +73,12 @@ function frameAt(all, flights) {
   return { ...frame, cards, messages: flights.map(({ message }) => message) };
 }
 
-/** A frame before the events, and one after each. @param {Event[]} events @param {(flight: Flight) => boolean} isShown */
+/**
+ * A frame before the events, and one after each.
+ *
+ * @param {Event[]} events
+ * @param {(flight: Flight) => boolean} isShown
+ */
 function framesOf(events, isShown) {
   const sent = events.flatMap((event) => event.sent);
   // What arrives in this scene and was sent in an earlier one is in the air from the start.
@@ -83,7 +102,13 @@ function worthOf({ sent }) {
   return worths.reduce((sum, worth) => sum + worth, 0);
 }
 
-/** One round of messages with their replies: the last of those worth most. @param {Event[]} events @param {Record<string, Card>} cards @returns {Scene} */
+/**
+ * One round of messages with their replies: the last of those worth most.
+ *
+ * @param {Event[]} events
+ * @param {Record<string, Card>} cards
+ * @returns {Scene}
+ */
 function sampleScene(events, cards) {
   const now = frameAt(cards, []);
   const sentence = situation(events[0]?.before ?? cards, now.cards);
@@ -95,7 +120,12 @@ function sampleScene(events, cards) {
   return { sentence, note: `Slowed replay. ${ONLY_SOME}`, frames, isSample: true };
 }
 
-/** The first news that gets a scene of its own. @param {Timeline} timeline @returns {Event | undefined} */
+/**
+ * The first news that gets a scene of its own.
+ *
+ * @param {Timeline} timeline
+ * @returns {Event | undefined}
+ */
 export function firstNews({ events }) {
   const all = events.filter(({ news }) => news);
   if (all.length <= MAX_BACKLOG && !all.some(({ hasGaps }) => hasGaps)) return all[0];
@@ -103,7 +133,12 @@ export function firstNews({ events }) {
   return major.at(major.length > MAX_BACKLOG ? -KEPT_AFTER_SKIP : 0);
 }
 
-/** Takes the next scene out of the timeline. @param {Timeline} timeline @returns {Scene | undefined} none if it must wait */
+/**
+ * Takes the next scene out of the timeline.
+ *
+ * @param {Timeline} timeline
+ * @returns {Scene | undefined} none if it must wait
+ */
 export function nextScene(timeline) {
   const { events, cards, polls } = timeline;
   const first = firstNews(timeline);

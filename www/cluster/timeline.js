@@ -1,18 +1,22 @@
-// Puts the reports of all nodes into one order, in which no receipt comes before its sending, whatever their clocks say.
+// Puts the reports of all nodes into one order, in which no receipt comes before its sending, whatever their clocks
+// say.
 //
-// The simulator knows the order of its events, but real nodes know only their own. Each reports its steps with times by its own
-// clock, and those clocks can differ by far more than a message takes. Sorting by time would then show a vote before the request
-// that it answers. So this module merges the steps by what caused them, as Lamport's "happened before" does:
+// The simulator knows the order of its events, but real nodes know only their own. Each reports its steps with times by
+// its own clock, and those clocks can differ by far more than a message takes. Sorting by time would then show a vote
+// before the request that it answers. So this module merges the steps by what caused them, as Lamport's "happened
+// before" does:
 //
 //   n1:  sends a ──────────────────── receives b         The steps of each node wait in a queue, in the node's own order.
 //            ╲                       ╱                   A step that receives a message leaves its queue only after the step
 //   n2:       receives a, sends b ──╯                    that sent it. Times choose only among the steps that are ready.
 //
-// Sender and receiver compute the ID of a message from its content (src/server/watch.rs), which is how the two steps find each other.
+// Sender and receiver compute the ID of a message from its content (src/server/watch.rs), which is how the two steps
+// find each other.
 //
-// The sending may never be reported, because a busy node leaves steps out and a killed one takes its record with it. So a receipt
-// waits only for a few polls, and then goes on without its message. The result is a list of events, each with the state of the
-// whole cluster before and after it. news.js finds their sentences, and scenes.js takes them out of the list.
+// The sending may never be reported, because a busy node leaves steps out and a killed one takes its record with it. So
+// a receipt waits only for a few polls, and then goes on without its message. The result is a list of events, each with
+// the state of the whole cluster before and after it. news.js finds their sentences, and scenes.js takes them out of
+// the list.
 
 import { frameMessage } from '../stage/frame.js';
 import { newsOf } from './news.js';
@@ -56,13 +60,22 @@ import { newsOf } from './news.js';
 /** The longest that a receipt waits for its sending, in polls. A message that is older cannot be matched any more. */
 const MAX_WAIT = 2;
 
-/** What can be seen of a node. @param {Partial<Card>} card */
+/**
+ * What can be seen of a node.
+ *
+ * @param {Partial<Card>} card
+ */
 function appearanceOf({ state, store, node } = {}) {
   const log = [node?.first_slot, node?.last_slot, node?.committed];
   return [state, store, node?.role, node?.epoch?.number, log, node?.tally?.granted].join();
 }
 
-/** A restart makes a node forget that entries are committed, but they stay so. @param {Report['node']} node @param {Report['node']} [old] */
+/**
+ * A restart makes a node forget that entries are committed, but they stay so.
+ *
+ * @param {Report['node']} node
+ * @param {Report['node']} [old]
+ */
 function keepingCommits(node, old) {
   const known = old?.slots.filter(({ committed }) => committed).map(({ index, digest }) => `${index} ${digest}`) ?? [];
   const slots = node.slots.map((slot) =>
@@ -88,7 +101,11 @@ export class Timeline {
   /** Equal messages have equal IDs in the reports, but the stage must tell them apart. */
   #messageCount = 0;
 
-  /** Adds the answer to one poll. @param {NodeReport[]} reports */
+  /**
+   * Adds the answer to one poll.
+   *
+   * @param {NodeReport[]} reports
+   */
   add(reports) {
     this.polls += 1;
     for (const report of reports) this.#enqueue(report);
@@ -125,8 +142,8 @@ export class Timeline {
     );
     const isReady = (/** @type {QueuedStep} */ { received, poll }) => {
       if (!received || this.#inFlight.has(received)) return true;
-      // An unknown sending is in the next report, or in none. One in a queue may itself wait for that report, and so gets a poll
-      // more, but not for ever: equal messages can make two nodes wait for each other.
+      // An unknown sending is in the next report, or in none. One in a queue may itself wait for that report, and so
+      // gets a poll more, but not for ever: equal messages can make two nodes wait for each other.
       return this.polls - poll >= (queuedSendings.has(received) ? MAX_WAIT : 1);
     };
     for (;;) {
@@ -137,7 +154,10 @@ export class Timeline {
     }
   }
 
-  /** @param {string} id of the node @param {QueuedStep} step */
+  /**
+   * @param {string} id of the node
+   * @param {QueuedStep} step
+   */
   #append(id, step) {
     const { time, poll, hasGaps, card, node } = step;
     const before = this.cards;

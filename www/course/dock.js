@@ -1,7 +1,10 @@
-// Where a figure has no room beside its text, it comes to the lower edge of the window when the reader taps a name or a link to a
-// scene. Its frame keeps its place, so the text does not move.
+// Where a figure has no room beside its text, it comes to the lower edge of the window when the reader taps a name or a
+// link to a scene. Its frame keeps its place, so the text does not move.
 
-/** @param {string} closeText @returns {(figure: HTMLElement, pointer: Element) => void} makes both visible together */
+/**
+ * @param {string} closeText
+ * @returns {(figure: HTMLElement, pointer: Element) => void} makes both visible together
+ */
 export function createDock(closeText) {
   const button = Object.assign(document.createElement('button'), { type: 'button', className: 'undock' });
   button.setAttribute('aria-label', closeText);
@@ -39,7 +42,11 @@ export function createDock(closeText) {
   };
 }
 
-/** Whether nearly all of it is in the window. @param {Element} element */
+/**
+ * Whether nearly all of it is in the window.
+ *
+ * @param {Element} element
+ */
 function isInView(element) {
   const { top, bottom, height } = element.getBoundingClientRect();
   return top > -0.05 * height && bottom < innerHeight + 0.15 * height;

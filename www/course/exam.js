@@ -1,5 +1,6 @@
-// The result of the exam, and a link that shows it to others. The link has a 1 for each right answer and a 0 for each other
-// one: `exam.html#result=110101&format=1`. Anyone can write such a link, so the page says that the result is not verified.
+// The result of the exam, and a link that shows it to others. The link has a 1 for each right answer and a 0 for each
+// other one: `exam.html#result=110101&format=1`. Anyone can write such a link, so the page says that the result is not
+// verified.
 //
 // The format says which rules the digits stand for: the exam keeps each list of rules that it ever had.
 
@@ -35,10 +36,17 @@ export function parseResult(hash, ruleLists) {
   return { rules, answers: [...digits].map((digit) => digit === '1') };
 }
 
-/** @param {boolean[]} answers @param {number} format */
+/**
+ * @param {boolean[]} answers
+ * @param {number} format
+ */
 export const resultHash = (answers, format) => `${START}${answers.map(Number).join('')}&format=${format}`;
 
-/** @param {string[]} rules the rule of each question @param {(boolean | undefined)[]} answers @param {Texts['exam']} texts */
+/**
+ * @param {string[]} rules the rule of each question
+ * @param {(boolean | undefined)[]} answers
+ * @param {Texts['exam']} texts
+ */
 export function summaryHtml(rules, answers, texts) {
   const list = (/** @type {string} */ title, /** @type {{ isRight: boolean }} */ { isRight }) => {
     const items = rules.filter((_, at) => answers[at] === isRight).map((rule) => `<li>${escapeXml(rule)}</li>`);
@@ -50,7 +58,8 @@ export function summaryHtml(rules, answers, texts) {
 }
 
 /**
- * The answers of this reader. A question that they have not tried has none, because its rule would give the answer away.
+ * The answers of this reader. A question that they have not tried has none, because its rule would give the answer
+ * away.
  *
  * @param {string} lesson
  * @param {Set<EventTarget | null>} tried
@@ -64,7 +73,10 @@ function ownAnswers(lesson, tried) {
   });
 }
 
-/** @param {string} lesson @param {Texts} book */
+/**
+ * @param {string} lesson
+ * @param {Texts} book
+ */
 export function showExamResult(lesson, book) {
   const { exam: texts, copying } = book;
   const own = document.getElementById('result');
@@ -97,7 +109,12 @@ export function showExamResult(lesson, book) {
   addEventListener('hashchange', () => showSharedResult(ruleLists, book));
 }
 
-/** Shows the result of another person above the exam, if a link has one. @param {string[][]} ruleLists @param {Texts} book */
+/**
+ * Shows the result of another person above the exam, if a link has one.
+ *
+ * @param {string[][]} ruleLists
+ * @param {Texts} book
+ */
 function showSharedResult(ruleLists, { exam: texts, newerLink }) {
   if (!location.hash.startsWith(START.slice(0, -1))) return;
   document.getElementById('shared-result')?.remove();

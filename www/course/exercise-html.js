@@ -8,9 +8,19 @@ import { escapeXml } from '../stage/to-svg.js';
 
 /** @typedef {import('../model/types.js').ExerciseQuestion} ExerciseQuestion */
 /** @typedef {import('../model/types.js').ExerciseNode} ExerciseNode */
-/** The sentences around exercises. @typedef {typeof import('./texts/en/book.js').texts.practice} Texts */
+/**
+ * The sentences around exercises.
+ *
+ * @typedef {typeof import('./texts/en/book.js').texts.practice} Texts
+ */
 
-/** The page that shows this exercise, from the folder of the lessons. @param {string} kind @param {number} level @param {number} seed */
+/**
+ * The page that shows this exercise, from the folder of the lessons.
+ *
+ * @param {string} kind
+ * @param {number} level
+ * @param {number} seed
+ */
 export const addressOf = (kind, level, seed) =>
   `practice.html?format=${FORMATS.link}&kind=${kind}&level=${level}&seed=${seed}`;
 
@@ -71,14 +81,22 @@ ${after}
 </form>`;
 }
 
-/** @param {ExerciseNode} node @param {Texts} texts */
+/**
+ * @param {ExerciseNode} node
+ * @param {Texts} texts
+ */
 function stateOf({ term, is_leader, is_down }, texts) {
   if (is_down) return texts.isDown;
   if (term === undefined) return '';
   return is_leader ? texts.leads(term) : texts.inTerm(term);
 }
 
-/** A row for each node, and a column for each index. Without entries, a line for each node. @param {ExerciseNode[]} nodes @param {Texts} texts */
+/**
+ * A row for each node, and a column for each index. Without entries, a line for each node.
+ *
+ * @param {ExerciseNode[]} nodes
+ * @param {Texts} texts
+ */
 function nodesHtml(nodes, texts) {
   const length = Math.max(...nodes.map(({ log }) => log.length));
   if (length === 0)

@@ -1,5 +1,5 @@
-// Text and figure work together: a name in the text has the color of its server or entry and lights it up, and a link moves the
-// figure to a scene. tools/lesson-figures.mjs has marked both.
+// Text and figure work together: a name in the text has the color of its server or entry and lights it up, and a link
+// moves the figure to a scene. tools/lesson-figures.mjs has marked both.
 
 import { createDock } from './dock.js';
 
@@ -13,14 +13,25 @@ export function hidePictures() {
   addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && showPictures(), { capture: true });
 }
 
-/** What shows a name in a figure: servers, entries, and the requests and answers of clients. @param {ShadowRoot} root @param {Element} name */
+/**
+ * What shows a name in a figure: servers, entries, and the requests and answers of clients.
+ *
+ * @param {ShadowRoot} root
+ * @param {Element} name
+ */
 function marksOf(root, { localName, textContent }) {
   const marks = [...root.querySelectorAll(localName === 'code' ? '[data-key]' : '.head')];
   const says = (/** @type {Element} */ text) => text.textContent?.split(/[ :,]/).includes(textContent ?? '');
   return marks.filter((mark) => [...mark.querySelectorAll('text')].some(says));
 }
 
-/** Follows the figure, whatever moves it. @param {ShadowRoot} root @param {Element[]} names @returns {(lit: Element[]) => void} */
+/**
+ * Follows the figure, whatever moves it.
+ *
+ * @param {ShadowRoot} root
+ * @param {Element[]} names
+ * @returns {(lit: Element[]) => void}
+ */
 function followFigure(root, names) {
   /** @type {Element[]} */
   let pointed = [];
@@ -50,8 +61,8 @@ function followFigure(root, names) {
 }
 
 /**
- * All names of a passage are one stop of the Tab key, and the arrows go from one to the next. The others are buttons only while the
- * keys are there, or a screen reader would interrupt each sentence.
+ * All names of a passage are one stop of the Tab key, and the arrows go from one to the next. The others are buttons
+ * only while the keys are there, or a screen reader would interrupt each sentence.
  *
  * @param {HTMLElement[]} names
  */
@@ -74,13 +85,22 @@ function shareTabStop(names) {
   });
 }
 
-/** How the page names the scene that a figure has begun. @param {Event} event */
+/**
+ * How the page names the scene that a figure has begun.
+ *
+ * @param {Event} event
+ */
 export function sceneOf(event) {
   const { number, name } = /** @type {CustomEvent<{ number: number, name: string }>} */ (event).detail;
   return /^\d+[a-z]$/.test(name) ? name : String(number);
 }
 
-/** A link stops once at each question on its way, because the later scenes show the answer. @param {Element} passage @param {Figure} figure */
+/**
+ * A link stops once at each question on its way, because the later scenes show the answer.
+ *
+ * @param {Element} passage
+ * @param {Figure} figure
+ */
 function followLinks(passage, figure) {
   const links = /** @type {HTMLElement[]} */ ([...passage.querySelectorAll('a[data-scene]')]);
   const asked = new Set();

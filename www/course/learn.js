@@ -14,8 +14,8 @@ import { markAnswers } from './questions.js';
 import { explainTerms } from './terms.js';
 
 /**
- * A lesson is done when the reader follows the link at its end, or gets there after an answer. Who only scrolls there may want
- * to print it.
+ * A lesson is done when the reader follows the link at its end, or gets there after an answer. Who only scrolls there
+ * may want to print it.
  *
  * @param {string} lesson
  */

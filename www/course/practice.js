@@ -1,4 +1,5 @@
-// One exercise at a time; learn.js checks the answers. The address has its kind, level and number, so a whole class can get the same one.
+// One exercise at a time; learn.js checks the answers. The address has its kind, level and number, so a whole class can
+// get the same one.
 
 import { copyText } from '../ui/clipboard.js';
 import { addressOf, exerciseHtml, parseAddress, withoutNeedlessLogs } from './exercise-html.js';
@@ -16,7 +17,11 @@ const count = Number(place.dataset.count);
 /** Those of the chosen kind and level. @type {Promise<import('../model/types.js').ExerciseQuestion[] | undefined>} */
 let exercises = Promise.resolve(undefined);
 
-/** Goes to an exercise of the chosen kind and level. @param {number} seed */
+/**
+ * Goes to an exercise of the chosen kind and level.
+ *
+ * @param {number} seed
+ */
 function goTo(seed) {
   history.pushState(null, '', addressOf(kindField.value, Number(levelField.value), seed));
   return showExercise();

@@ -7,7 +7,11 @@ export function printPage(hasAnswers) {
   print();
 }
 
-/** Adds the buttons below a lesson. @param {typeof import('./texts/en/book.js').texts.print} texts */
+/**
+ * Adds the buttons below a lesson.
+ *
+ * @param {typeof import('./texts/en/book.js').texts.print} texts
+ */
 export function addPrintButtons(texts) {
   const place = document.createElement('p');
   place.className = 'print fields';

@@ -18,21 +18,33 @@ export function readProgress() {
   }
 }
 
-/** @param {string} lesson @param {(progress: LessonProgress) => LessonProgress} change */
+/**
+ * @param {string} lesson
+ * @param {(progress: LessonProgress) => LessonProgress} change
+ */
 export function saveProgress(lesson, change) {
   const all = readProgress();
   all[lesson] = change(all[lesson] ?? { isDone: false, right: [] });
   savePreference('lessons', JSON.stringify(all));
 }
 
-/** What a question is called today; empty if the lesson no longer asks it. @param {string} lesson @param {string} name */
+/**
+ * What a question is called today; empty if the lesson no longer asks it.
+ *
+ * @param {string} lesson
+ * @param {string} name
+ */
 export function currentName(lesson, name, renamed = RENAMED_QUESTIONS) {
   const names = new Set([name]);
   for (const each of names) names.add(renamed[lesson]?.[each] ?? each);
   return [...names].at(-1) ?? '';
 }
 
-/** The questions of today's lesson that the reader has answered correctly. @param {string} lesson */
+/**
+ * The questions of today's lesson that the reader has answered correctly.
+ *
+ * @param {string} lesson
+ */
 export function rightAnswers(lesson, renamed = RENAMED_QUESTIONS) {
   const names = readProgress()[lesson]?.right ?? [];
   return new Set(names.map((name) => currentName(lesson, name, renamed)).filter(Boolean));

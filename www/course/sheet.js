@@ -6,7 +6,11 @@ import { exerciseHtml } from './exercise-html.js';
 /** @typedef {import('../model/types.js').ExerciseQuestion} ExerciseQuestion */
 /** @typedef {typeof import('./texts/en/book.js').texts} Texts */
 
-/** The right choices, each with its reason. @param {ExerciseQuestion} question */
+/**
+ * The right choices, each with its reason.
+ *
+ * @param {ExerciseQuestion} question
+ */
 const answerHtml = ({ choices }) =>
   choices
     .filter(({ is_right: isRight }) => isRight)
@@ -31,7 +35,13 @@ ${sections.join('\n')}
 ${hasAnswers ? `<section class="answers"><h1>${words.answers}</h1>${answers.join('\n')}</section>` : ''}`;
 }
 
-/** The exercises from the visible one on, whose number is in the address. @param {ExerciseQuestion[]} questions @param {number} count @returns {Parameters<typeof sheetHtml>[1]} */
+/**
+ * The exercises from the visible one on, whose number is in the address.
+ *
+ * @param {ExerciseQuestion[]} questions
+ * @param {number} count
+ * @returns {Parameters<typeof sheetHtml>[1]}
+ */
 function chooseExercises(questions, count) {
   const seed = Number(new URLSearchParams(location.search).get('seed'));
   return Array.from({ length: count }, (_, at) => {

@@ -2,9 +2,15 @@
 
 import { StepWindow } from './step-window.js';
 
-/** The moment on screen, and the last step that the diagram may show. @typedef {{ step: number, time: number, end: number, isMoving: boolean }} Playhead */
+/**
+ * The moment on screen, and the last step that the diagram may show.
+ *
+ * @typedef {{ step: number, time: number, end: number, isMoving: boolean }} Playhead
+ */
 
-/** Where the playhead is, as shares of the width: it stays between the first two, and after a jump it is at the third. */
+/**
+ * Where the playhead is, as shares of the width: it stays between the first two, and after a jump it is at the third.
+ */
 const [MIN_SHARE, MAX_SHARE, JUMP_SHARE] = [0.04, 0.88, 0.7];
 /** So much is read beyond both edges, as a share of the width. */
 const MARGIN = 0.25;
@@ -38,13 +44,23 @@ export class Camera {
     return !this.#window.isOutdated;
   }
 
-  /** Changes the span, so that one place stays where it is. @param {number} span @param {number} [share] of the width; by default the playhead */
+  /**
+   * Changes the span, so that one place stays where it is.
+   *
+   * @param {number} span
+   * @param {number} [share] of the width; by default the playhead
+   */
   zoom(span, share = Math.min(1, Math.max(0, (this.now - this.left) / this.span))) {
     this.left += (this.span - span) * share;
     this.span = span;
   }
 
-  /** Call this in each frame. @param {Playhead} playhead @returns {boolean} whether it has more to read */
+  /**
+   * Call this in each frame.
+   *
+   * @param {Playhead} playhead
+   * @returns {boolean} whether it has more to read
+   */
   update(playhead) {
     const deadline = performance.now() + BUDGET;
     const moment = `${playhead.step} ${playhead.time}`;
@@ -60,7 +76,11 @@ export class Camera {
     }
   }
 
-  /** @param {Playhead} playhead @param {boolean} follows @param {boolean} hasJumped */
+  /**
+   * @param {Playhead} playhead
+   * @param {boolean} follows
+   * @param {boolean} hasJumped
+   */
   #place({ step, time, end, isMoving }, follows, hasJumped) {
     const history = /** @type {import('./history.js').History} */ (this.history);
     const { first, last } = history;
@@ -78,7 +98,11 @@ export class Camera {
     return history;
   }
 
-  /** @param {Playhead} playhead @param {boolean} isBehind @returns {boolean} whether it has read something */
+  /**
+   * @param {Playhead} playhead
+   * @param {boolean} isBehind
+   * @returns {boolean} whether it has read something
+   */
   #read({ end }, isBehind) {
     const before = /** @type {import('./history.js').History} */ (this.history);
     const [left, right] = [this.left - MARGIN * this.span, this.left + (1 + MARGIN) * this.span];

@@ -26,13 +26,19 @@ const MARKS = { linearizable: '✓', not_linearizable: '✗', undecided: '?' };
 /** @type {CheckDialog | undefined} */
 let current;
 
-/** @param {HTMLElement} host @param {{ file?: File, isExample?: boolean }} [request] */
+/**
+ * @param {HTMLElement} host
+ * @param {{ file?: File, isExample?: boolean }} [request]
+ */
 export function openCheck(host, { file, isExample } = {}) {
   current ??= new CheckDialog(host);
   if (file || isExample) current.open(file);
 }
 
-/** @param {string} label @param {() => unknown} action */
+/**
+ * @param {string} label
+ * @param {() => unknown} action
+ */
 const button = (label, action, isOff = false) =>
   // Unlike `disabled`, this leaves the focus where it is.
   html`<button type="button" aria-disabled=${isOff} @click=${() => isOff || action()}>${label}</button>`;
@@ -102,7 +108,10 @@ class CheckDialog {
     this.#render();
   }
 
-  /** @param {'svg' | 'png'} type @param {FileReport} report */
+  /**
+   * @param {'svg' | 'png'} type
+   * @param {FileReport} report
+   */
   async #save(type, report) {
     const { name = '' } = this.#input?.file ?? {};
     const picture = historyPicture(

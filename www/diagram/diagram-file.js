@@ -8,13 +8,23 @@ import { LAYERS } from './picture.js';
 
 const [TEXT, LINE] = [13, 18];
 
-/** A word in parts that fit into a line. @param {string} word @param {number} width @param {number} size */
+/**
+ * A word in parts that fit into a line.
+ *
+ * @param {string} word
+ * @param {number} width
+ * @param {number} size
+ */
 const splitWord = (word, width, size) =>
   textWidth(word, size) <= width
     ? [word]
     : (word.match(new RegExp(`.{1,${Math.max(1, Math.floor(width / size))}}`, 'gu')) ?? []);
 
-/** @param {string} text @param {number} width @param {number} [size] of the letters */
+/**
+ * @param {string} text
+ * @param {number} width
+ * @param {number} [size] of the letters
+ */
 export function breakLines(text, width, size = TEXT) {
   const lines = [''];
   for (const word of text.split(' ')) {

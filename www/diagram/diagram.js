@@ -22,7 +22,8 @@ import { GROUND, LAYERS, MIN_LANE, TOP, drawDiagram, formatTime } from './pictur
  * @property {import('../texts/languages.js').Language} language
  * @property {AbortSignal} signal
  * @property {() => import('./camera.js').Playhead & { heads: import('../stage/frame.js').FrameNode[] }} playhead
- * @property {(step: number, time?: number) => unknown} seek to the moment after a step, or to a time before the next one
+ * @property {(step: number, time?: number) => unknown} seek to the moment after a step, or to a time before the next
+ *   one
  */
 
 /** The length of a pixel in positions (see history.js): at first, and the limits. */
@@ -32,7 +33,11 @@ const MIN_FIRST_SPAN = 360_000;
 /** A click this near to a mark means it, and a pointer that moves farther drags; in pixels. */
 const REACH = 9;
 
-/** @param {import('./picture.js').Target} line @param {number} x @param {number} y */
+/**
+ * @param {import('./picture.js').Target} line
+ * @param {number} x
+ * @param {number} y
+ */
 function distanceTo({ x1, y1, x2, y2 }, x, y) {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const share = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
@@ -65,7 +70,10 @@ export class Diagram {
   /** @type {{ x: number, hasMoved: boolean } | undefined} */
   #drag;
 
-  /** @param {HTMLElement} root @param {Host} host */
+  /**
+   * @param {HTMLElement} root
+   * @param {Host} host
+   */
   constructor(root, host) {
     const { app, language, signal } = host;
     this.#root = root;
@@ -216,7 +224,10 @@ export class Diagram {
     this.light();
   }
 
-  /** @param {number} factor @param {number} [share] of the width, which stays where it is */
+  /**
+   * @param {number} factor
+   * @param {number} [share] of the width, which stays where it is
+   */
   #zoomBy(factor, share) {
     const zoom = Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, this.#zoom * factor));
     this.#camera.zoom((this.#camera.span * zoom) / this.#zoom, share);
@@ -230,7 +241,11 @@ export class Diagram {
     this.update();
   }
 
-  /** What is under a pointer: a position, and perhaps a step. @param {MouseEvent} event */
+  /**
+   * What is under a pointer: a position, and perhaps a step.
+   *
+   * @param {MouseEvent} event
+   */
   #find({ clientX, clientY }) {
     const box = this.#figure.getBoundingClientRect();
     // A presenter's window shows the page smaller.
@@ -278,7 +293,11 @@ export class Diagram {
     this.#host.seek(moment.step.number, moment.time > moment.step.at ? moment.time : undefined);
   }
 
-  /** Up and down stay with the page. @param {WheelEvent} event */
+  /**
+   * Up and down stay with the page.
+   *
+   * @param {WheelEvent} event
+   */
   #turnWheel(event) {
     const sideways = event.shiftKey ? event.deltaX || event.deltaY : event.deltaX;
     const camera = this.#camera;

@@ -5,11 +5,11 @@ import { formatCount } from '../model/format.js';
 import { layoutBars } from '../model/request-chart.js';
 
 /**
- * `call` and `returned` are ranks within the window, and `number` is the position in the order that was found. `place` is
- * such as `line 12`, and `text` has all of it, as the command prints it.
+ * `call` and `returned` are ranks within the window, and `number` is the position in the order that was found. `place`
+ * is such as `line 12`, and `text` has all of it, as the command prints it.
  *
- * @typedef {import('../model/request-chart.js').Interval & { command: string, answer?: string, place: string, text: string,
- *   number?: number, contradicts: boolean }} FileRequest
+ * @typedef {import('../model/request-chart.js').Interval & { command: string, answer?: string, place: string, text:
+ *   string, number?: number, contradicts: boolean }} FileRequest
  */
 
 /**
@@ -34,14 +34,22 @@ import { layoutBars } from '../model/request-chart.js';
 /** The requests in a window: as many as a slide can show. */
 export const WINDOW_SIZE = 8;
 
-/** Keeps more of the end, where appended values differ. @param {string} text @param {number} max */
+/**
+ * Keeps more of the end, where appended values differ.
+ *
+ * @param {string} text
+ * @param {number} max
+ */
 export function cutMiddle(text, max) {
   const letters = [...oneLine(text)];
   const head = Math.floor(max / 3);
   return (letters.length > max ? [...letters.slice(0, head), '…', ...letters.slice(head + 1 - max)] : letters).join('');
 }
 
-/** @param {FileReport} report @returns {import('../model/request-chart.js').RequestChart} */
+/**
+ * @param {FileReport} report
+ * @returns {import('../model/request-chart.js').RequestChart}
+ */
 export function layoutWindow({ requests }, isNarrow = false) {
   const all = requests.map((_, index) => index);
   const numberOf = (/** @type {number} */ index) => requests[index].number ?? 0;
@@ -60,7 +68,11 @@ export function layoutWindow({ requests }, isNarrow = false) {
   return { ...chart, lanes: chart.lanes.map((lane) => ({ ...lane, label: cutMiddle(lane.label, 16) })) };
 }
 
-/** What the chart shows, and how to read it. @param {FileReport} report */
+/**
+ * What the chart shows, and how to read it.
+ *
+ * @param {FileReport} report
+ */
 export function describeWindow({ key, isJudged, keyTotal, isConflict, total, from, requests }) {
   const [first, last, count] = [from + 1, from + requests.length, total].map((number) => number.toLocaleString('en'));
   const all = formatCount(keyTotal, 'request') + (key && ` for key ${cutMiddle(key, 40)}`);

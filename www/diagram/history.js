@@ -1,8 +1,8 @@
 // Some consecutive steps of a run, arranged for the diagram: lanes, arrows, commits, and the position of each step.
 //
-// Positions count from the first step, in about virtual microseconds: time is stretched while messages are on their way, and
-// shortened in a silence. Steps that share one time move apart as far as one follows from the other, so that no arrow is vertical.
-// So do all steps of real processes, whose messages take next to no time.
+// Positions count from the first step, in about virtual microseconds: time is stretched while messages are on their
+// way, and shortened in a silence. Steps that share one time move apart as far as one follows from the other, so that
+// no arrow is vertical. So do all steps of real processes, whose messages take next to no time.
 
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
@@ -10,7 +10,8 @@
 /** @typedef {import('../model/types.js').EventLine} EventLine */
 
 /**
- * What `read_steps` says about a step. Its view has only the nodes that may have changed, and the messages that it sent or lost.
+ * What `read_steps` says about a step. Its view has only the nodes that may have changed, and the messages that it sent
+ * or lost.
  *
  * @typedef {View & { events: EventLine[], handled: string[], delivered?: string }} ReadStep
  */
@@ -37,22 +38,45 @@
  * @property {boolean} isHeartbeat or the answer to one. Not if something else that the diagram shows follows from it.
  */
 
-/** A node has this state from a step on. @typedef {{ start: Step, card: NodeCard }} Period */
-/** @typedef {{ step: Step, first: number, last: number, slot?: import('../model/types.js').Slot }} Commit `slot` is the last one */
+/**
+ * A node has this state from a step on.
+ *
+ * @typedef {{ start: Step, card: NodeCard }} Period
+ */
+/**
+ * @typedef {{ step: Step, first: number, last: number, slot?: import('../model/types.js').Slot }} Commit `slot` is the
+ *   last one
+ */
 
-/** The distances between steps at one time: any two, two of one process, the ends of an arrow, and after a change of state. */
+/**
+ * The distances between steps at one time: any two, two of one process, the ends of an arrow, and after a change of
+ * state.
+ */
 const GAPS = { step: 300, process: 5_000, arrow: 14_000, change: 30_000 };
-/** The length of a microsecond, and the longest distance between two steps: while messages are on their way, and else. */
+/**
+ * The length of a microsecond, and the longest distance between two steps: while messages are on their way, and else.
+ */
 const BUSY = { stretch: 4, most: 60_000 };
 const QUIET = { stretch: 0.35, most: 120_000 };
 
 /** These events name the receiver of a message, which notices nothing. */
 const UNNOTICED = ['message-lost', 'message-held'];
 
-/** What a lane shows of a node. @param {NodeCard} card */
+/**
+ * What a lane shows of a node.
+ *
+ * @param {NodeCard} card
+ */
 const stateOf = ({ up, paused, node }) => `${up} ${paused} ${node.role} ${node.epoch?.text}`;
 
-/** The index of the last item whose key is at most `value`, or 0. @template T @param {T[]} items @param {(item: T) => number} key @param {number} value */
+/**
+ * The index of the last item whose key is at most `value`, or 0.
+ *
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => number} key
+ * @param {number} value
+ */
 export function lastUpTo(items, key, value) {
   let [low, high] = [0, items.length - 1];
   while (low < high) {
@@ -84,7 +108,11 @@ export class History {
   /** The main timers that run. @type {Map<string, { due: number, step: Step }>} */
   #timers = new Map();
 
-  /** @param {View} view the whole cluster at the start @param {string} [timer] the name of the main timer @param {boolean} [isReal] whether real processes have run */
+  /**
+   * @param {View} view the whole cluster at the start
+   * @param {string} [timer] the name of the main timer
+   * @param {boolean} [isReal] whether real processes have run
+   */
   constructor(view, timer, isReal = false) {
     /** @type {Step} */
     const start = { number: view.steps, at: view.now, x: 0, who: [], events: [], isQuiet: true };
@@ -105,7 +133,11 @@ export class History {
     return this.steps[this.steps.length - 1];
   }
 
-  /** The step with this number, or the nearest one. @param {number} number */
+  /**
+   * The step with this number, or the nearest one.
+   *
+   * @param {number} number
+   */
   step(number) {
     return this.steps[Math.max(0, number - this.first.number)] ?? this.last;
   }
@@ -139,19 +171,30 @@ export class History {
     this.#commit(read, step);
   }
 
-  /** How time is drawn after the last step. Heartbeats do not count, nor does a message that waits for a paused node. */
+  /**
+   * How time is drawn after the last step. Heartbeats do not count, nor does a message that waits for a paused node.
+   */
   get pace() {
     const arrows = [...this.#inFlight.values()];
     return arrows.some(({ message, isHeartbeat }) => !isHeartbeat && message.arrives > this.last.at) ? BUSY : QUIET;
   }
 
-  /** The distance from the last step to a later time. @param {number} time */
+  /**
+   * The distance from the last step to a later time.
+   *
+   * @param {number} time
+   */
   #lengthUntil(time) {
     const { stretch, most } = this.pace;
     return Math.min(Math.ceil((time - this.last.at) * stretch), most);
   }
 
-  /** @param {number} at @param {string[]} who @param {Arrow | undefined} arrow @param {EventLine[]} events */
+  /**
+   * @param {number} at
+   * @param {string[]} who
+   * @param {Arrow | undefined} arrow
+   * @param {EventLine[]} events
+   */
   #place(at, who, arrow, events) {
     const { last } = this;
     const byTime = last.x + this.#lengthUntil(at);
@@ -165,7 +208,11 @@ export class History {
     return Math.max(byTime, last.x + GAPS.step, ...near.map(({ step, gap }) => step.x + gap));
   }
 
-  /** @param {NodeCard} card @param {Step} step @returns {boolean} whether its lane changes */
+  /**
+   * @param {NodeCard} card
+   * @param {Step} step
+   * @returns {boolean} whether its lane changes
+   */
   #update(card, step) {
     const { due = -1 } = card.timers.find(({ name }) => name === this.#timer) ?? {};
     if (due !== this.#timers.get(card.id)?.due) this.#timers.set(card.id, { due, step });
@@ -177,7 +224,11 @@ export class History {
     return true;
   }
 
-  /** @param {MessageCard} message @param {Step} step @param {string} beating the node whose heartbeat has just arrived */
+  /**
+   * @param {MessageCard} message
+   * @param {Step} step
+   * @param {string} beating the node whose heartbeat has just arrived
+   */
   #send(message, step, beating) {
     const { id, from, to, shape, reply, sign } = message;
     // The network copies a message without its sender.
@@ -191,7 +242,10 @@ export class History {
     return arrow;
   }
 
-  /** @param {ReadStep} read @param {Step} step */
+  /**
+   * @param {ReadStep} read
+   * @param {Step} step
+   */
   #commit({ committed, nodes }, step) {
     if (committed <= this.#committed) return;
     const slot = nodes.flatMap(({ node }) => node.slots).find((each) => each.index === committed && each.committed);
@@ -200,14 +254,23 @@ export class History {
     step.isQuiet = false;
   }
 
-  /** The position of a time, between a step and the next one. @param {number} time @param {Step} [step] by default the last one by then */
+  /**
+   * The position of a time, between a step and the next one.
+   *
+   * @param {number} time
+   * @param {Step} [step] by default the last one by then
+   */
   position(time, step = this.steps[lastUpTo(this.steps, ({ at }) => at, time)]) {
     const next = this.step(step.number + 1);
     if (next === step) return step.x + this.#lengthUntil(Math.max(time, step.at));
     return time <= step.at ? step.x : step.x + (next.x - step.x) * Math.min(1, (time - step.at) / (next.at - step.at));
   }
 
-  /** The last step up to a position, and the time there. @param {number} x */
+  /**
+   * The last step up to a position, and the time there.
+   *
+   * @param {number} x
+   */
   momentAt(x) {
     const step = this.steps[lastUpTo(this.steps, (each) => each.x, x)];
     const next = this.step(step.number + 1);
@@ -216,9 +279,9 @@ export class History {
   }
 
   /**
-   * What happened before a step, as Lamport defines it: earlier steps of the same process, the sending of a message that
-   * arrives, and all that happened before those. A loss has the past of its sending. Unlike "Why?", this does not count the
-   * crash that a timeout reacts to, because the node knows nothing of it.
+   * What happened before a step, as Lamport defines it: earlier steps of the same process, the sending of a message
+   * that arrives, and all that happened before those. A loss has the past of its sending. Unlike "Why?", this does not
+   * count the crash that a timeout reacts to, because the node knows nothing of it.
    *
    * @param {Step} step
    * @returns {Causes}

@@ -16,7 +16,11 @@ import { lastUpTo } from './history.js';
 /** @typedef {import('./history.js').Period} Period */
 /** @typedef {import('../ui/svg.js').Shape} Shape */
 /** @typedef {import('../ui/svg.js').Mark & { transform: string, opacity: number }} Mark */
-/** A line that selects a step. @typedef {{ step: Step, x1: number, y1: number, x2: number, y2: number }} Target */
+/**
+ * A line that selects a step.
+ *
+ * @typedef {{ step: Step, x1: number, y1: number, x2: number, y2: number }} Target
+ */
 
 /**
  * @typedef {object} Options
@@ -47,7 +51,11 @@ const ROOM_FOR_LABELS = 11;
 const CRASHES = ['crashed', 'write-torn', 'panicked'];
 const BOLT = 'M2 -9L-5 2H0L-2 9L5 -2H0Z';
 
-/** `250 ms`, and `61.25 s` with as many digits as it needs. @param {number} micros */
+/**
+ * `250 ms`, and `61.25 s` with as many digits as it needs.
+ *
+ * @param {number} micros
+ */
 export const formatTime = (micros) =>
   micros < 1e6 ? `${Number((micros / 1e3).toFixed(1))} ms` : `${Number((micros / 1e6).toFixed(4))} s`;
 
@@ -81,7 +89,11 @@ class Painter {
   #scale;
   #floor;
 
-  /** @param {History} history @param {Parameters<typeof drawDiagram>[1]} camera @param {Options} options */
+  /**
+   * @param {History} history
+   * @param {Parameters<typeof drawDiagram>[1]} camera
+   * @param {Options} options
+   */
   constructor(history, camera, options) {
     this.#history = history;
     this.#camera = camera;
@@ -125,7 +137,15 @@ class Painter {
     return this.#ys.get(id) ?? 0;
   }
 
-  /** @param {string} layer @param {string} key @param {string} classes @param {number} x @param {number} y @param {Shape[]} shapes @param {number} [scale] */
+  /**
+   * @param {string} layer
+   * @param {string} key
+   * @param {string} classes
+   * @param {number} x
+   * @param {number} y
+   * @param {Shape[]} shapes
+   * @param {number} [scale]
+   */
   #add(layer, key, classes, x, y, shapes, scale) {
     const transform = `translate(${round(x)} ${round(y)})${scale ? ` scale(${round(scale)})` : ''}`;
     this.#marks.push({
@@ -139,7 +159,14 @@ class Painter {
     });
   }
 
-  /** Takes a place for a label, if it is free and in sight. @param {number} left @param {number} y its middle @param {number} width @param {number} [height] */
+  /**
+   * Takes a place for a label, if it is free and in sight.
+   *
+   * @param {number} left
+   * @param {number} y its middle
+   * @param {number} width
+   * @param {number} [height]
+   */
   #claim(left, y, width, height = TEXT + 1) {
     const box = [left, y - height / 2, left + width, y + height / 2];
     if (left < this.#gutter || box[2] > this.#options.width) return false;
@@ -148,20 +175,39 @@ class Painter {
     return true;
   }
 
-  /** A text that is left out if it has no room. @param {string} key @param {string} classes @param {string} text @param {number} left @param {number} y its middle */
+  /**
+   * A text that is left out if it has no room.
+   *
+   * @param {string} key
+   * @param {string} classes
+   * @param {string} text
+   * @param {number} left
+   * @param {number} y its middle
+   */
   #note(key, classes, text, left, y) {
     const hasRoom = this.#claim(left, y, textWidth(text, TEXT));
     if (hasRoom) this.#add('notes', key, classes, left, y, [textAt('note start', text, 0, 4, TEXT)]);
     return hasRoom;
   }
 
-  /** The class of what happens at a process: `pale` if it is no cause of the selected step. @param {string | undefined} id @param {Step} step */
+  /**
+   * The class of what happens at a process: `pale` if it is no cause of the selected step.
+   *
+   * @param {string | undefined} id
+   * @param {Step} step
+   */
   #shade(id, step) {
     const { causes } = this.#options;
     return causes && step !== causes.step && step.number > (causes.upTo.get(id ?? '')?.number ?? -1) ? 'pale' : '';
   }
 
-  /** The visible parts of a lane between two positions: one of causes, and a pale one. @param {string} id @param {number} from @param {number} to */
+  /**
+   * The visible parts of a lane between two positions: one of causes, and a pale one.
+   *
+   * @param {string} id
+   * @param {number} from
+   * @param {number} to
+   */
   #parts(id, from, to) {
     const { causes, width } = this.#options;
     const [left, right] = [Math.max(this.#gutter, this.#x(from)), Math.min(width, this.#x(to))];
@@ -191,7 +237,10 @@ class Painter {
     return this.#options.translate(clientName(id));
   }
 
-  /** @param {string} id @param {Period[]} periods */
+  /**
+   * @param {string} id
+   * @param {Period[]} periods
+   */
   #paintNode(id, periods) {
     const { translate } = this.#options;
     periods.forEach((period, i) => this.#paintPeriod(period, periods[i + 1]?.start.x ?? this.#camera.end));
@@ -210,12 +259,19 @@ class Painter {
     this.#add('heads', `name ${id}`, this.#hasNamesBeside ? '' : classes, center, y, [name]);
   }
 
-  /** Half the height of a node's lane. @param {Period['card']} card */
+  /**
+   * Half the height of a node's lane.
+   *
+   * @param {Period['card']} card
+   */
   #thickness({ up, node }) {
     return !up ? 0 : node.mark === 'crown' || node.mark === 'seeking' ? 8 : 3;
   }
 
-  /** @param {Period} period @param {number} end */
+  /**
+   * @param {Period} period
+   * @param {number} end
+   */
   #paintPeriod({ start, card }, end) {
     const { translate, vocabulary, words } = this.#options;
     const { id, up, paused, node } = card;
@@ -253,7 +309,11 @@ class Painter {
     if (inside?.includes(epoch) || (isShown && text.includes(epoch))) this.#epochs.add(epoch);
   }
 
-  /** What a step shows besides its arrows. @param {Step} step */
+  /**
+   * What a step shows besides its arrows.
+   *
+   * @param {Step} step
+   */
   #paintStep(step) {
     const { words, translate, vocabulary } = this.#options;
     const x = this.#x(step.x);
@@ -294,13 +354,21 @@ class Painter {
     }
   }
 
-  /** Half the height of a lane just after a step. @param {string} id @param {Step} step */
+  /**
+   * Half the height of a lane just after a step.
+   *
+   * @param {string} id
+   * @param {Step} step
+   */
   #edge(id, step) {
     const periods = this.#history.lanes.get(id);
     return periods ? this.#thickness(periods[lastUpTo(periods, ({ start }) => start.number, step.number)].card) : 0;
   }
 
-  /** @param {Arrow} arrow @returns {Target} */
+  /**
+   * @param {Arrow} arrow
+   * @returns {Target}
+   */
   #lineOf({ message, start, end, loss }) {
     const { from, to, arrives } = message;
     const down = Math.sign(this.#y(to) - this.#y(from));
@@ -354,7 +422,12 @@ class Painter {
     }
   }
 
-  /** Puts the mark that a message has on the stage on its arrow, between two lanes. @param {Arrow} arrow @param {Target} line */
+  /**
+   * Puts the mark that a message has on the stage on its arrow, between two lanes.
+   *
+   * @param {Arrow} arrow
+   * @param {Target} line
+   */
   #label(arrow, { x1, y1, x2, y2 }) {
     const message = frameMessage(arrow.message);
     // An entry of the stage has two lines, which no gap between lanes has room for.
@@ -414,7 +487,11 @@ class Painter {
     this.#paintTimes(visible);
   }
 
-  /** Round times, and a bracket below steps that share one time. @param {Step[]} visible */
+  /**
+   * Round times, and a bracket below steps that share one time.
+   *
+   * @param {Step[]} visible
+   */
   #paintTimes(visible) {
     const { words, width } = this.#options;
     const { left, span, end } = this.#camera;

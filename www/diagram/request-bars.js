@@ -57,10 +57,17 @@ export function barShapes({ x, y, width, isOpen, kind, label, description, effec
     ${place ? svg`<text class="place" x=${x + 20} y=${y - 6}>${place}</text>` : nothing}`;
 }
 
-/** Half the width of the disc that holds a number. @param {{ number: number }} effect */
+/**
+ * Half the width of the disc that holds a number.
+ *
+ * @param {{ number: number }} effect
+ */
 const radius = ({ number }) => Math.max(9.5, 2 + 4 * String(number).length);
 
-/** @param {RequestChart} chart @param {number | undefined} now */
+/**
+ * @param {RequestChart} chart
+ * @param {number | undefined} now
+ */
 function chartBackground({ lanes, times, width, height }, now) {
   return svg`${lanes.map((lane) => {
     const bottom = lane.y + lane.height;

@@ -1,11 +1,15 @@
-// Keeps the part of a run in memory that the diagram shows. It reads a little in each frame, so neither a long run nor a jump
-// makes the page stutter.
+// Keeps the part of a run in memory that the diagram shows. It reads a little in each frame, so neither a long run nor
+// a jump makes the page stutter.
 
 import { History } from './history.js';
 
 /** @typedef {import('./history.js').ReadStep} ReadStep */
 /** @typedef {import('../model/types.js').View} View */
-/** Steps with the whole cluster before them: a history can begin here. @typedef {{ start: View, steps: ReadStep[] }} Chunk */
+/**
+ * Steps with the whole cluster before them: a history can begin here.
+ *
+ * @typedef {{ start: View, steps: ReadStep[] }} Chunk
+ */
 
 /** How many steps one call reads: forwards, and backwards, where each call also replays from a checkpoint. */
 const FORWARDS = 16;
@@ -27,7 +31,13 @@ export class StepWindow {
     this.#session = session;
   }
 
-  /** Nothing while the session travels. @param {number} from @param {number} count @returns {Chunk | undefined} */
+  /**
+   * Nothing while the session travels.
+   *
+   * @param {number} from
+   * @param {number} count
+   * @returns {Chunk | undefined}
+   */
   #read(from, count) {
     /** @type {ReadStep[]} */
     const [start, ...steps] = this.#session.query((core) => core.read_steps(from, count)) ?? [];
@@ -50,7 +60,12 @@ export class StepWindow {
     return this.#source !== this.#currentSource;
   }
 
-  /** Starts again just before a step, unless that is in the history or soon after it. @param {number} step @returns {boolean} whether it did */
+  /**
+   * Starts again just before a step, unless that is in the history or soon after it.
+   *
+   * @param {number} step
+   * @returns {boolean} whether it did
+   */
   jumpTo(step) {
     const { history } = this;
     if (history && !this.isOutdated && step >= history.first.number && step <= history.last.number + CHUNK)
@@ -91,7 +106,12 @@ export class StepWindow {
     return true;
   }
 
-  /** Reads some earlier steps. @param {number} keep the last step that must stay @returns {boolean} whether there were any */
+  /**
+   * Reads some earlier steps.
+   *
+   * @param {number} keep the last step that must stay
+   * @returns {boolean} whether there were any
+   */
   readEarlier(keep) {
     const { history } = this;
     if (!history || this.isOutdated || history.first.number === 0) return false;

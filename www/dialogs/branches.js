@@ -21,7 +21,10 @@ import { openDialog } from '../ui/dialog.js';
 /** @typedef {import('../model/types.js').Difference} Difference */
 /** @typedef {import('./branch-tree.js').BranchNode} BranchNode */
 
-/** @param {HTMLElement} host @param {App} app */
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
 export function openBranches(host, app) {
   const { clock } = app.player;
   const wasPlaying = clock.isPlaying;
@@ -50,7 +53,10 @@ class BranchesDialog {
   /** The last comparison, because it is expensive. @type {{ key: string, difference?: Difference }} */
   #comparison = { key: '' };
 
-  /** @param {HTMLElement} body @param {App} app */
+  /**
+   * @param {HTMLElement} body
+   * @param {App} app
+   */
   constructor(body, app) {
     this.#body = body;
     this.#app = app;
@@ -76,7 +82,12 @@ class BranchesDialog {
     );
   }
 
-  /** @param {BranchNode[]} nodes @param {Map<number, string>} titles @param {number} longest @returns {unknown} */
+  /**
+   * @param {BranchNode[]} nodes
+   * @param {Map<number, string>} titles
+   * @param {number} longest
+   * @returns {unknown}
+   */
   #tree(nodes, titles, longest) {
     return html`<ul>
       ${repeat(
@@ -91,7 +102,11 @@ class BranchesDialog {
     </ul>`;
   }
 
-  /** @param {BranchCard} branch @param {string} title @param {number} longest */
+  /**
+   * @param {BranchCard} branch
+   * @param {string} title
+   * @param {number} longest
+   */
   #row(branch, title, longest) {
     const { id, current: isShown, fork, end } = branch;
     const width = (/** @type {number} */ time) => `width: ${((time / longest) * 100).toFixed(1)}%`;
@@ -167,12 +182,18 @@ class BranchesDialog {
     /** @type {HTMLElement | null} */ (this.#body.querySelector(button))?.focus();
   }
 
-  /** @param {number} id @param {string} title */
+  /**
+   * @param {number} id
+   * @param {string} title
+   */
   #show(id, title) {
     if (this.#app.switchBranch(id)) this.#showNote(`“${title}” is shown now.`);
   }
 
-  /** @param {number} id @param {string} title */
+  /**
+   * @param {number} id
+   * @param {string} title
+   */
   #delete(id, title) {
     if (!this.#app.deleteBranch(id)) return;
     this.#showNote(`“${title}” is deleted.`);
@@ -187,7 +208,10 @@ class BranchesDialog {
     this.render();
   }
 
-  /** @param {BranchCard[]} branches @param {Map<number, string>} titles */
+  /**
+   * @param {BranchCard[]} branches
+   * @param {Map<number, string>} titles
+   */
   #comparisonForm(branches, titles) {
     const [left, right] = this.#chooseBranches(branches);
     const select = (/** @type {0 | 1} */ side, /** @type {number} */ chosen, /** @type {string} */ label) => {
@@ -235,7 +259,11 @@ class BranchesDialog {
     return [left.id, right.id];
   }
 
-  /** @param {BranchCard[]} branches @param {number} left @param {number} right */
+  /**
+   * @param {BranchCard[]} branches
+   * @param {number} left
+   * @param {number} right
+   */
   #compare(branches, left, right) {
     const lengths = branches.filter(({ id }) => id === left || id === right).map(({ end_steps: steps }) => steps);
     const key = [left, right, ...lengths].join(' ');

@@ -23,7 +23,11 @@ import { saveFile } from '../ui/save-file.js';
  * @property {import('../stage/picture-file.js').Story} recording of this scene alone
  */
 
-/** The address of a file next to this page. @param {string} name */
+/**
+ * The address of a file next to this page.
+ *
+ * @param {string} name
+ */
 const fileUrl = (name) => new URL(name, location.href.replace(/[?#].*/, '')).href;
 
 /** @param {Partial<Moment> & { text: string }} moment */
@@ -41,7 +45,10 @@ function frameSnippet({ story, scene }) {
   return `<iframe src="${url}" title="Raft Playground" width="800" height="450" style="border: 0"></iframe>`;
 }
 
-/** @param {string} sentence @param {string} file */
+/**
+ * @param {string} sentence
+ * @param {string} file
+ */
 const markdown = (sentence, file) => `![${oneLine(sentence).replace(/[[\]\\<`]/g, '\\$&')}](${file})`;
 
 /**
@@ -55,7 +62,11 @@ const markdown = (sentence, file) => `![${oneLine(sentence).replace(/[[\]\\<`]/g
  * @property {() => string | Promise<Blob>} [draw] the content of the file
  */
 
-/** @param {HTMLElement | undefined} stage @param {Moment} moment @returns {Way[]} */
+/**
+ * @param {HTMLElement | undefined} stage
+ * @param {Moment} moment
+ * @returns {Way[]}
+ */
 function listWays(stage, moment) {
   const { story = 'raft', scene, recording } = moment;
   const picture = (/** @type {string} */ file) => ({ file, text: markdown(recording.scenes[0]?.sentence ?? '', file) });
@@ -88,7 +99,11 @@ function listWays(stage, moment) {
   ];
 }
 
-/** @param {HTMLElement} host @param {HTMLElement | undefined} stage the visible stage @param {Moment} moment */
+/**
+ * @param {HTMLElement} host
+ * @param {HTMLElement | undefined} stage the visible stage
+ * @param {Moment} moment
+ */
 export function openEmbed(host, stage, moment) {
   const body = openDialog(host, 'Embed this scene', 'embed');
   const ways = listWays(stage, moment);

@@ -6,10 +6,18 @@ import { copyText } from '../ui/clipboard.js';
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/step-log.js').Failure} Failure */
 
-/** A word for a shell, quoted if necessary. @param {string} word */
+/**
+ * A word for a shell, quoted if necessary.
+ *
+ * @param {string} word
+ */
 const quote = (word) => (/^[\w=.:#-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
-/** A failure for a bug report, with the command that repeats it. @param {Failure} failure */
+/**
+ * A failure for a bug report, with the command that repeats it.
+ *
+ * @param {Failure} failure
+ */
 export function formatReport({ message, at, settings, steps, scenario }) {
   const header = `Raft Playground stopped at ${at}us: ${message}`;
   // One more second includes whatever was in progress.
@@ -40,7 +48,12 @@ export function formatReport({ message, at, settings, steps, scenario }) {
 /** The failure that each host shows. @type {WeakMap<HTMLElement, Failure>} */
 const shown = new WeakMap();
 
-/** Shows the report, or removes it after the next start. @param {HTMLElement} host @param {App} app */
+/**
+ * Shows the report, or removes it after the next start.
+ *
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
 export function renderFailure(host, app) {
   const { failure } = app.session;
   if (!failure) {

@@ -10,7 +10,11 @@ import { decodeText } from '../model/decode-text.js';
 /** In characters, without the time. */
 const MAX_NAME = 40;
 
-/** A title in the name of a file: `figure-8-e`. @param {string} title */
+/**
+ * A title in the name of a file: `figure-8-e`.
+ *
+ * @param {string} title
+ */
 export function titleAsName(title) {
   const plain = title.normalize('NFKD').replace(/\p{M}/gu, '').normalize('NFC').toLowerCase();
   const words = plain.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '');
@@ -19,10 +23,21 @@ export function titleAsName(title) {
   return name || 'raft-playground';
 }
 
-/** The name of a file for a moment: `figure-8-e-1.234s.toml`. @param {string} title @param {number} now in virtual microseconds */
+/**
+ * The name of a file for a moment: `figure-8-e-1.234s.toml`.
+ *
+ * @param {string} title
+ * @param {number} now in virtual microseconds
+ */
 export const fileName = (title, now) => `${titleAsName(title)}-${(now / 1e6).toFixed(3)}s.toml`;
 
-/** The text of a file that the user chose. @param {Wasm} wasm @param {File} file @returns {Promise<TextOrError>} */
+/**
+ * The text of a file that the user chose.
+ *
+ * @param {Wasm} wasm
+ * @param {File} file
+ * @returns {Promise<TextOrError>}
+ */
 export async function readScenarioFile(wasm, file) {
   const name = `“${file.name}”`;
   const error = sizeError(wasm, name, file);

@@ -1,14 +1,16 @@
 // The front door: the stage with a cluster that keeps running, where a click crashes the leader or restarts a node.
 //
-// On a slow phone the simulation arrives seconds after the page, so the door shows the same run from three sources in turn:
+// On a slow phone the simulation arrives seconds after the page, so the door shows the same run from three sources in
+// turn:
 //
 // 1. index.html alone plays a round of heartbeats, and keeps the visitor's clicks (recording.js).
-// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the leader
-//    with the election after it. So the click that the door invites needs no simulation. Every other action waits for it.
+// 2. With main.js, the stage plays the scenes that the build has recorded (run.js): that round, and the crash of the
+//    leader with the election after it. So the click that the door invites needs no simulation. Every other action
+//    waits for it.
 // 3. The live run plays the same steps up to the scene on screen, and takes over.
 //
-// The door ends when another run opens. styles/door.css reads its state from `data-door` of the root: `loading` or `restoring`,
-// then `running`, and `told` while a sentence tells what the visitor has caused.
+// The door ends when another run opens. styles/door.css reads its state from `data-door` of the root: `loading` or
+// `restoring`, then `running`, and `told` while a sentence tells what the visitor has caused.
 
 import { recording } from '../pkg/recordings/front-door.js';
 import { paintHints } from '../stage/paint-hints.js';
@@ -43,7 +45,10 @@ export class Door {
     this.#stage = stage;
   }
 
-  /** Takes over from the picture in index.html, at the moment that it shows. A page of `./build.sh dev` has no recordings. */
+  /**
+   * Takes over from the picture in index.html, at the moment that it shows. A page of `./build.sh dev` has no
+   * recordings.
+   */
   async playRecording() {
     if (!recording) return;
     const scenes = new RecordedScenes(unpackRecording(/** @type {any} */ (recording)));
@@ -158,7 +163,11 @@ export class Door {
     return this.#stage.scenes.current?.frames.at(-1)?.nodes ?? [];
   }
 
-  /** Crashes the leader or restarts a node, if the event is meant for one. @param {Event} event */
+  /**
+   * Crashes the leader or restarts a node, if the event is meant for one.
+   *
+   * @param {Event} event
+   */
   #press(event) {
     const target = /** @type {Element} */ (event.target);
     const { calloutNode } = this.#look;
@@ -177,7 +186,9 @@ export class Door {
     else this.#stage.whenLive(({ app }) => app.apply('caption', step), true, step);
   }
 
-  /** Whether the recording has what a crash of the leader leads to: nothing else has changed the run, or is about to. */
+  /**
+   * Whether the recording has what a crash of the leader leads to: nothing else has changed the run, or is about to.
+   */
   get #canPlayCrash() {
     const stage = this.#stage;
     return stage.scenes instanceof RecordedScenes && stage.scenes.number === 1 && !stage.hasWaitingChange;
@@ -188,7 +199,11 @@ export class Door {
     return this.#stage.nextScene();
   }
 
-  /** Until the run is live, some buttons of the bar mean more than in a story. @param {Event} event */
+  /**
+   * Until the run is live, some buttons of the bar mean more than in a story.
+   *
+   * @param {Event} event
+   */
   #pressButton(event) {
     const stage = this.#stage;
     const action = /** @type {Element} */ (event.target).closest('[data-do]')?.getAttribute('data-do');

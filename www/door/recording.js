@@ -1,11 +1,15 @@
-// Plays the recording that tools/first-picture.mjs has put into index.html, and keeps the visitor's clicks, until door.js
-// takes over. This is a part of first-paint.js, so the two share only attributes of the document.
+// Plays the recording that tools/first-picture.mjs has put into index.html, and keeps the visitor's clicks, until
+// door.js takes over. This is a part of first-paint.js, so the two share only attributes of the document.
 //
 // SVG's own animations would need no script, but they begin only when the whole page has loaded.
 
 import { prefersStillness } from '../ui/motion.js';
 
-/** For each attribute its keyframes: a time, and the value then. @typedef {Record<string, [number, string][]>} Tracks */
+/**
+ * For each attribute its keyframes: a time, and the value then.
+ *
+ * @typedef {Record<string, [number, string][]>} Tracks
+ */
 
 export const NUMBER = /-?\d*\.?\d+/g;
 /** In this order, a mark turns and grows around its own origin. */
@@ -13,7 +17,12 @@ export const TRANSFORMS = ['translate', 'scale', 'rotate'];
 /** The longest time between two frames that counts, in milliseconds. */
 const MAX_FRAME = 50;
 
-/** Numbers change evenly between two keyframes, and words at once. @param {Tracks[string]} track @param {number} time */
+/**
+ * Numbers change evenly between two keyframes, and words at once.
+ *
+ * @param {Tracks[string]} track
+ * @param {number} time
+ */
 function valueAt(track, time) {
   const next = track.findIndex(([at]) => at > time);
   if (next <= 0) return track[next === 0 ? 0 : track.length - 1][1];
@@ -24,7 +33,11 @@ function valueAt(track, time) {
   return from.replace(NUMBER, (number) => (Number(number) + (goals[i++] - Number(number)) * share).toFixed(2));
 }
 
-/** @param {Element} element @param {Tracks} tracks @param {number} time */
+/**
+ * @param {Element} element
+ * @param {Tracks} tracks
+ * @param {number} time
+ */
 function draw(element, tracks, time) {
   const transforms = TRANSFORMS.filter((name) => name in tracks);
   for (const [name, track] of Object.entries(tracks)) {

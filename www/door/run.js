@@ -1,4 +1,5 @@
-// The run of the front door. The build records its scenes, and the page makes the same ones live, with the same functions.
+// The run of the front door. The build records its scenes, and the page makes the same ones live, with the same
+// functions.
 
 /** The heartbeat is half of the shortest election timeout, as in Raft §9.3, so that the timers drain visibly. */
 export const RUN = `title = "A running cluster"
@@ -24,9 +25,18 @@ say "n3 leads, and all five servers hold the same log."
 
 /** @typedef {import('../story/scenes.js').Scenes} Scenes */
 
-/** Makes the first scene: the script, and then a round of heartbeats. @param {Scenes} scenes of a session that has opened `RUN` */
+/**
+ * Makes the first scene: the script, and then a round of heartbeats.
+ *
+ * @param {Scenes} scenes of a session that has opened `RUN`
+ */
 export const playRound = async (scenes) => (await scenes.next()) ?? scenes.idle();
 
-/** Makes the next scene after that: the crash of the leader, and then one consequence. @param {import('../app/session.js').Session} session @param {Scenes} scenes */
+/**
+ * Makes the next scene after that: the crash of the leader, and then one consequence.
+ *
+ * @param {import('../app/session.js').Session} session
+ * @param {Scenes} scenes
+ */
 export const playCrashScene = async (session, scenes) =>
   scenes.number === 1 ? (session.apply('crash n3') ?? scenes.catchUp()) : scenes.next();

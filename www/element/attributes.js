@@ -1,4 +1,5 @@
-// The attributes that describe a cluster. A wrong value is refused, and only that one: its attribute keeps the last good value.
+// The attributes that describe a cluster. A wrong value is refused, and only that one: its attribute keeps the last
+// good value.
 
 import { parseOptions } from '../app/url-options.js';
 

@@ -1,7 +1,11 @@
 // One thing that the element shows, until another one is ready: a story on the stage, or the Lab.
 
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
-/** What the stage and the Lab have in common. @typedef {Pick<StoryPlayer, 'setVisible' | 'showScene' | 'play' | 'pause' | 'setError' | 'step'>} Story */
+/**
+ * What the stage and the Lab have in common.
+ *
+ * @typedef {Pick<StoryPlayer, 'setVisible' | 'showScene' | 'play' | 'pause' | 'setError' | 'step'>} Story
+ */
 
 export class Content {
   page = document.createElement('div');

@@ -3,7 +3,10 @@
 import { decodeText } from '../model/decode-text.js';
 import { texts } from './texts/en.js';
 
-/** @param {URL} url @param {string} failure what to say if there is no such file */
+/**
+ * @param {URL} url
+ * @param {string} failure what to say if there is no such file
+ */
 export async function fetchText(url, failure) {
   const response = await fetch(url).catch((error) => {
     throw new Error(failure, { cause: error });

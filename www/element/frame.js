@@ -1,8 +1,8 @@
 // The figure in a frame, for pages that allow no scripts of others: frame.html?scenario=partition&scene=3
 //
 // The query has the attributes of <raft-playground>. The page around the frame can send it a message, such as
-// { raftPlayground: 'goTo', arguments: [3] }. The frame sends the events of the element in the same form, and the height that
-// fits its width: { raftPlayground: 'height', detail: 450 }.
+// { raftPlayground: 'goTo', arguments: [3] }. The frame sends the events of the element in the same form, and the
+// height that fits its width: { raftPlayground: 'height', detail: 450 }.
 
 import { NEWER, isNewer } from '../model/formats.js';
 import './raft-playground.js';
@@ -20,7 +20,10 @@ Object.assign(figure.style, { height: '100vh', aspectRatio: 'auto', margin: '0' 
 if (!isNewer('link', query.get('format'))) document.body.append(figure);
 else document.body.append(NEWER.link);
 
-/** @param {string} event @param {unknown} [detail] */
+/**
+ * @param {string} event
+ * @param {unknown} [detail]
+ */
 const send = (event, detail) => parent.postMessage({ raftPlayground: event, detail }, '*');
 
 for (const type of ['ready', 'scene', 'answered', 'refused']) {

@@ -43,7 +43,11 @@ const CSS = `:host {
   }
 }`;
 
-/** The shadow root of an element. Until it has content, the element's own children are visible, such as a picture. @param {HTMLElement} element */
+/**
+ * The shadow root of an element. Until it has content, the element's own children are visible, such as a picture.
+ *
+ * @param {HTMLElement} element
+ */
 export function createShadowRoot(element) {
   if (element.shadowRoot) return element.shadowRoot;
   const root = element.attachShadow({ mode: 'open' });
@@ -54,8 +58,8 @@ export function createShadowRoot(element) {
 }
 
 /**
- * What a printer gets if the reader has not come near the element. The build has drawn it, see tools/picture.mjs. A browser loads
- * hidden lazy images only to print them.
+ * What a printer gets if the reader has not come near the element. The build has drawn it, see tools/picture.mjs. A
+ * browser loads hidden lazy images only to print them.
  *
  * @param {HTMLElement} element
  */

@@ -1,12 +1,20 @@
 // Follows the theme of the page around the element, also when the reader switches it.
 
-/** @param {string} color as in a computed style, for example `rgb(20, 20, 20)` @returns {number | undefined} from 0 to 1; undefined if it is transparent */
+/**
+ * @param {string} color as in a computed style, for example `rgb(20, 20, 20)`
+ * @returns {number | undefined} from 0 to 1; undefined if it is transparent
+ */
 function brightness(color) {
   const [red, green, blue, alpha = 1] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return alpha < 0.5 || blue === undefined ? undefined : (0.3 * red + 0.6 * green + 0.1 * blue) / 255;
 }
 
-/** The first background behind the element decides. @param {HTMLElement} element @returns {'light' | 'dark'} */
+/**
+ * The first background behind the element decides.
+ *
+ * @param {HTMLElement} element
+ * @returns {'light' | 'dark'}
+ */
 function readTheme(element) {
   const wanted = element.getAttribute('theme');
   if (wanted === 'light' || wanted === 'dark') return wanted;

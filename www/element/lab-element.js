@@ -15,7 +15,10 @@ export class LabElement {
   /** Whether time rests only because the element is out of view. */
   #resumes = false;
 
-  /** @param {LiveRun} run @param {LabView} view */
+  /**
+   * @param {LiveRun} run
+   * @param {LabView} view
+   */
   constructor(run, view) {
     this.run = run;
     this.#view = view;
@@ -44,7 +47,11 @@ export class LabElement {
     return new LabElement(run, view);
   }
 
-  /** Time rests while it is out of view. @param {boolean} isVisible */
+  /**
+   * Time rests while it is out of view.
+   *
+   * @param {boolean} isVisible
+   */
   setVisible(isVisible) {
     const { player } = this.run.app;
     if (player.clock.isPlaying === isVisible || (isVisible && !this.#resumes)) return;
@@ -73,7 +80,12 @@ export class LabElement {
       await this.run.app.run(count > 0 ? 'next-key-event' : 'previous-key-event');
   }
 
-  /** Goes to the end of a scene. @param {string} [scene] its ID or name @returns {Promise<boolean>} whether there is such a scene */
+  /**
+   * Goes to the end of a scene.
+   *
+   * @param {string} [scene] its ID or name
+   * @returns {Promise<boolean>} whether there is such a scene
+   */
   async showScene(scene) {
     const scenes = new Scenes(this.run.app.session);
     const number = scene === undefined ? Math.min(1, scenes.names.length) : findScene(scenes.names, scene);

@@ -1,4 +1,5 @@
-// The live cluster of an element: it starts from the attributes, from a scenario, or from a run that was visible before.
+// The live cluster of an element: it starts from the attributes, from a scenario, or from a run that was visible
+// before.
 
 import { App } from '../app/app.js';
 import { actionWithKey } from '../app/menus.js';

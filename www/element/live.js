@@ -1,5 +1,5 @@
-// A live cluster for the stage of the element. It loads when a reader wants to change something, or when the element shows
-// a run that has no recording.
+// A live cluster for the stage of the element. It loads when a reader wants to change something, or when the element
+// shows a run that has no recording.
 
 import { openThingMenu } from '../app/thing-menu.js';
 import { LiveScenes } from '../story/live-scenes.js';

@@ -2,8 +2,8 @@
 //
 //   <raft-playground scenario="figure_8_overwritten" scene="3"></raft-playground>
 //
-// docs/embedding.md lists the attributes, methods and events. Importing this file does nothing but define the element, so it
-// is safe on a server. Everything else loads when the element comes near the visible part of the page.
+// docs/embedding.md lists the attributes, methods and events. Importing this file does nothing but define the element,
+// so it is safe on a server. Everything else loads when the element comes near the visible part of the page.
 
 import { createShadowRoot } from './host-styles.js';
 
@@ -76,7 +76,11 @@ export class RaftPlayground extends Base {
     this.#view?.pause();
   }
 
-  /** Goes forwards by one scene, or back with -1. @param {number} [count] */
+  /**
+   * Goes forwards by one scene, or back with -1.
+   *
+   * @param {number} [count]
+   */
   step(count = 1) {
     return this.#view?.step(count);
   }
@@ -86,7 +90,12 @@ export class RaftPlayground extends Base {
     this.setAttribute('scene', String(scene));
   }
 
-  /** Shows another story. @param {string} scenario the name of a shipped scenario @param {number | string} [scene] */
+  /**
+   * Shows another story.
+   *
+   * @param {string} scenario the name of a shipped scenario
+   * @param {number | string} [scene]
+   */
   open(scenario, scene = 1) {
     this.setAttribute('scenario', scenario);
     this.goTo(scene);

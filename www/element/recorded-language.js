@@ -1,14 +1,18 @@
-// A language for the recording of one story. It is a small part of what a live cluster needs, because the build has translated
-// the story.
+// A language for the recording of one story. It is a small part of what a live cluster needs, because the build has
+// translated the story.
 //
-// It is bundled by itself with the words of each translation, so that one file has all this and no more. So it must import
-// nothing that the view has.
+// It is bundled by itself with the words of each translation, so that one file has all this and no more. So it must
+// import nothing that the view has.
 
 import { textsOf } from '../story/recorded-texts.js';
 import { translatePhrases } from '../texts/phrases.js';
 
 /** @typedef {import('../texts/languages.js').Language} Language */
-/** `recording` is its module. @typedef {(recording: any, english: Language) => Promise<Language>} LoadLanguage */
+/**
+ * `recording` is its module.
+ *
+ * @typedef {(recording: any, english: Language) => Promise<Language>} LoadLanguage
+ */
 
 /**
  * @param {object} translation

@@ -1,4 +1,5 @@
-// The rules beside the stage of an element, with their styles. They need no simulation, and so they come without the causes.
+// The rules beside the stage of an element, with their styles. They need no simulation, and so they come without the
+// causes.
 
 import { StageRules } from '../rules/stage-rules.js';
 import { rulesTexts } from '../rules/texts.js';
@@ -6,7 +7,12 @@ import { toggleSidePanel } from '../ui/side-panel.js';
 
 export { default as styles } from '../rules/styles/rules.css?text';
 
-/** Opens the rules, or closes them. @param {HTMLElement} root of a stage @param {import('../story/player.js').StoryPlayer} player */
+/**
+ * Opens the rules, or closes them.
+ *
+ * @param {HTMLElement} root of a stage
+ * @param {import('../story/player.js').StoryPlayer} player
+ */
 export function toggleRules(root, player) {
   const texts = rulesTexts(player.language.tag);
   const side = toggleSidePanel(root, 'rules', texts);

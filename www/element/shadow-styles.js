@@ -8,7 +8,12 @@ const added = new WeakMap();
 /** The whole text of each <style>, so that one hash in a Content-Security-Policy allows them all. */
 export const STYLE_TEXT = '/**/';
 
-/** For Safari before 16.4, in which a script cannot make a sheet. @param {ShadowRoot} root @param {string} css */
+/**
+ * For Safari before 16.4, in which a script cannot make a sheet.
+ *
+ * @param {ShadowRoot} root
+ * @param {string} css
+ */
 function addStyleElement(root, css) {
   const texts = added.get(root) ?? [];
   if (texts.includes(css)) return;
@@ -38,7 +43,12 @@ export function addStyles(root, css) {
   if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
 }
 
-/** Replaces all that a root shows, and keeps its styles. @param {ShadowRoot} root @param {Element} content */
+/**
+ * Replaces all that a root shows, and keeps its styles.
+ *
+ * @param {ShadowRoot} root
+ * @param {Element} content
+ */
 export function setContent(root, content) {
   for (const child of [...root.children]) if (child.localName !== 'style') child.remove();
   root.prepend(content);

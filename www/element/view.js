@@ -64,7 +64,10 @@ export class ElementView {
   #themeObserver;
   #observer = new MutationObserver((changes) => this.#update(changes.map(({ attributeName }) => attributeName ?? '')));
 
-  /** @param {HTMLElement} element with a shadow root @param {KeptRun} [kept] what it showed before it left the document */
+  /**
+   * @param {HTMLElement} element with a shadow root
+   * @param {KeptRun} [kept] what it showed before it left the document
+   */
   constructor(element, kept) {
     this.#element = element;
     this.#root = /** @type {ShadowRoot} */ (element.shadowRoot);
@@ -97,7 +100,11 @@ export class ElementView {
     return this.#spareSession ?? this.run?.app.session;
   }
 
-  /** Starts the cluster for `session`, which must be there at `ready`. @param {Opening} opening */
+  /**
+   * Starts the cluster for `session`, which must be there at `ready`.
+   *
+   * @param {Opening} opening
+   */
   async #prepareSession(opening) {
     if (STORY_ATTRIBUTES.some((name) => this.#element.hasAttribute(name))) return;
     // The story plays without the simulation, too.
@@ -128,7 +135,10 @@ export class ElementView {
     return (panels !== null && panels !== 'none') || this.#get('view') === 'lab';
   }
 
-  /** @param {string[]} changed names of attributes @param {KeptRun} [kept] */
+  /**
+   * @param {string[]} changed names of attributes
+   * @param {KeptRun} [kept]
+   */
   #update(changed, kept) {
     for (const [name, values] of Object.entries(CHOICES)) {
       const value = this.#get(name);
@@ -152,7 +162,11 @@ export class ElementView {
     }
   }
 
-  /** How to open the current run again. @returns {Opening} */
+  /**
+   * How to open the current run again.
+   *
+   * @returns {Opening}
+   */
   #keep() {
     return this.run ? { text: this.run.app.session.script() } : { scene: this.#player?.scenes.id };
   }
@@ -161,7 +175,10 @@ export class ElementView {
     this.#player?.setControls(this.#get('controls') ?? 'step', this.#element.hasAttribute('questions'));
   }
 
-  /** @param {Content | undefined} content @param {boolean} isWanted */
+  /**
+   * @param {Content | undefined} content
+   * @param {boolean} isWanted
+   */
   async #showRules(content, isWanted) {
     const player = content?.story;
     if (!content || !(player instanceof StoryPlayer) || (!isWanted && !content.page.dataset.panel)) return;
@@ -174,7 +191,12 @@ export class ElementView {
     }
   }
 
-  /** Lets the reader open the rules again. @param {Content} content @param {string} label */
+  /**
+   * Lets the reader open the rules again.
+   *
+   * @param {Content} content
+   * @param {string} label
+   */
   #rulesButton(content, label) {
     if (!this.#element.hasAttribute('rules')) return [];
     const toggle = () => this.#showRules(content, !content.page.dataset.panel);
@@ -186,7 +208,11 @@ export class ElementView {
     if ((await this.#content?.story?.showScene(scene)) === false) this.#refuse(texts.noScene(scene ?? '1'));
   }
 
-  /** Shows something else when it is ready. After an error, the old content stays. @param {Opening} opening */
+  /**
+   * Shows something else when it is ready. After an error, the old content stays.
+   *
+   * @param {Opening} opening
+   */
   async #open(opening) {
     this.#cancel();
     this.#opening = opening;
@@ -237,7 +263,12 @@ export class ElementView {
     return (this.#next = new Content(mode));
   }
 
-  /** What a live run needs. @param {Content} content @returns {Promise<import('./live-run.js').ElementContext>} */
+  /**
+   * What a live run needs.
+   *
+   * @param {Content} content
+   * @returns {Promise<import('./live-run.js').ElementContext>}
+   */
   async #createContext({ page, signal }) {
     const [{ ClusterAttributes }, { default: styles }] = await Promise.all([
       import('./attributes.js'),
@@ -255,7 +286,10 @@ export class ElementView {
     return /^[^\S\r\n]*script\s*=/m.test(text) ? text : undefined;
   }
 
-  /** @param {string | null} name of a shipped scenario @returns {Promise<string | undefined>} undefined if the attributes describe a cluster */
+  /**
+   * @param {string | null} name of a shipped scenario
+   * @returns {Promise<string | undefined>} undefined if the attributes describe a cluster
+   */
   async #fetchText(name) {
     const src = this.#get('src');
     const { noScenario, notLoaded } = texts;
@@ -274,7 +308,10 @@ export class ElementView {
     return moment;
   }
 
-  /** @param {Opening} opening @returns {Promise<Content>} */
+  /**
+   * @param {Opening} opening
+   * @returns {Promise<Content>}
+   */
   async #openLab(opening) {
     const { text, session } = opening;
     const content = this.#createContent('lab');
@@ -288,7 +325,10 @@ export class ElementView {
     return content;
   }
 
-  /** @param {Opening} opening @returns {Promise<Content>} */
+  /**
+   * @param {Opening} opening
+   * @returns {Promise<Content>}
+   */
   async #openStory(opening) {
     const { text, isLive } = opening;
     const hasOther = this.#get('src') || this.#inlineText || this.#settings.length > 0;
@@ -344,14 +384,21 @@ export class ElementView {
     setContent(this.#root, paragraph);
   }
 
-  /** Shows why something was refused, and tells the page around the element. @param {string} error */
+  /**
+   * Shows why something was refused, and tells the page around the element.
+   *
+   * @param {string} error
+   */
   #refuse(error) {
     if (this.#content?.story) this.#content.story.setError(error);
     else this.#firstError = error;
     this.#send('refused', error);
   }
 
-  /** @param {string} type @param {unknown} [detail] */
+  /**
+   * @param {string} type
+   * @param {unknown} [detail]
+   */
   #send(type, detail) {
     this.#element.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
   }
@@ -381,7 +428,10 @@ export class ElementView {
   }
 }
 
-/** @param {string} tag of a translation @param {string} story that is recorded */
+/**
+ * @param {string} tag of a translation
+ * @param {string} story that is recorded
+ */
 async function loadRecordedLanguage(tag, story) {
   const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
   return load(await importRecording(story), ENGLISH);

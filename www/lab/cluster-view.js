@@ -1,7 +1,7 @@
 // One cluster on the page: its caption, its ring and their menus, and the loop that draws them.
 //
-// The loop runs while time runs, or after a change. It draws the ring in each frame, and what stands around it at most ten times a
-// second.
+// The loop runs while time runs, or after a change. It draws the ring in each frame, and what stands around it at most
+// ten times a second.
 
 import { menuOf } from '../app/menus.js';
 import { menuHeading } from '../model/labels.js';
@@ -110,7 +110,10 @@ export class ClusterView {
     if (isMoving || this.#isStale || this.#isBarStale) this.#requestFrame();
   }
 
-  /** @param {number} wall @param {number} now */
+  /**
+   * @param {number} wall
+   * @param {number} now
+   */
   #drawCluster(wall, now) {
     const { session, selection } = this.#app;
     if (this.#runId !== session.runId) {
@@ -162,7 +165,12 @@ export class ClusterView {
     if (action) app.runAction(thing, action);
   }
 
-  /** Opens next to the focus. @param {Thing & { kind: 'node' }} thing @param {FeedbackPlace} place */
+  /**
+   * Opens next to the focus.
+   *
+   * @param {Thing & { kind: 'node' }} thing
+   * @param {FeedbackPlace} place
+   */
   async #openRecoveryMenu(thing, place) {
     const app = this.#app;
     const { left, top } = (focusedElement() ?? this.#menuHost).getBoundingClientRect();
@@ -172,7 +180,13 @@ export class ClusterView {
     if (action?.step) app.apply(place, action.step);
   }
 
-  /** @param {Point} at @param {string} title @param {Action[]} actions @param {string} [facts] @returns {Promise<Action | undefined>} */
+  /**
+   * @param {Point} at
+   * @param {string} title
+   * @param {Action[]} actions
+   * @param {string} [facts]
+   * @returns {Promise<Action | undefined>}
+   */
   async #openPausedMenu(at, title, actions, facts) {
     const { clock } = this.#app.player;
     this.#resumesAfterMenu ||= clock.isPlaying;

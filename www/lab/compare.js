@@ -26,7 +26,11 @@ export class Comparison {
   /** The servers that a step has crashed or paused together, newest last. @type {Map<Session, string>[]} */
   #stopped = [];
 
-  /** @param {HTMLElement} rings contains the column of the first cluster @param {HTMLElement} menuHost @param {App} app */
+  /**
+   * @param {HTMLElement} rings contains the column of the first cluster
+   * @param {HTMLElement} menuHost
+   * @param {App} app
+   */
   constructor(rings, menuHost, app) {
     this.#menuHost = menuHost;
     this.#rings = rings;
@@ -36,7 +40,11 @@ export class Comparison {
     app.signal.addEventListener('abort', () => this.#removeColumns());
   }
 
-  /** Restarts the cluster next to others. An empty list ends the comparison. @param {string[]} protocols */
+  /**
+   * Restarts the cluster next to others. An empty list ends the comparison.
+   *
+   * @param {string[]} protocols
+   */
   async show(protocols) {
     const { session } = this.#app;
     this.#app.compared = protocols.filter((name) => name !== session.vocabulary.protocol).slice(0, MAX_OTHERS);
@@ -84,7 +92,11 @@ export class Comparison {
     player.planStep = (step, own) => this.#planStep(step, own);
   }
 
-  /** @param {string} step @param {Session} own @returns {(session: Session) => string | undefined} */
+  /**
+   * @param {string} step
+   * @param {Session} own
+   * @returns {(session: Session) => string | undefined}
+   */
   #planStep(step, own) {
     const plans = new Map(
       [this.#app, ...this.#columns].map(({ session }) => [
@@ -104,14 +116,22 @@ export class Comparison {
     };
   }
 
-  /** A server that has stopped leads no longer, so only this tells what to restart with it. @param {Session} own @param {Session} other */
+  /**
+   * A server that has stopped leads no longer, so only this tells what to restart with it.
+   *
+   * @param {Session} own
+   * @param {Session} other
+   */
   #stoppedWith(own, other) {
     const ids = own.view.nodes.filter(({ up, paused }) => !up || paused).map(({ id }) => id);
     const pairs = this.#stopped.map((group) => /** @type {const} */ ([group.get(own) ?? '', group.get(other) ?? '']));
     return new Map(pairs.filter(([id]) => ids.includes(id)));
   }
 
-  /** @param {string} protocol @returns {Column} */
+  /**
+   * @param {string} protocol
+   * @returns {Column}
+   */
   #createColumn(protocol) {
     const { session, player } = this.#app;
     const { seed, clients } = session.view;
@@ -129,7 +149,10 @@ export class Comparison {
   }
 }
 
-/** @param {HTMLElement} host @param {Session} session */
+/**
+ * @param {HTMLElement} host
+ * @param {Session} session
+ */
 function renderTitle(host, { vocabulary, view }) {
   const answers = view.clients.reduce((sum, client) => sum + client.answered, 0);
   render(

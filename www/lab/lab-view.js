@@ -1,4 +1,5 @@
-// The Lab, in the page or in the element: a picture of the cluster above the action bar, and tabs of sections beside them.
+// The Lab, in the page or in the element: a picture of the cluster above the action bar, and tabs of sections beside
+// them.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../model/format.js';
@@ -42,7 +43,13 @@ export class LabView {
   /** @type {Picture} */
   picture = 'ring';
 
-  /** It stays hidden until `setVisible`. @param {Element} parent @param {App} app @param {LabOptions} options */
+  /**
+   * It stays hidden until `setVisible`.
+   *
+   * @param {Element} parent
+   * @param {App} app
+   * @param {LabOptions} options
+   */
   constructor(parent, app, options) {
     const { panels, areNamed, menuHost, page } = options;
     this.#app = app;
@@ -68,7 +75,11 @@ export class LabView {
     if (page) this.#followStage(page.stage);
   }
 
-  /** Lets the table of servers go step by step with a scene. @param {Page['stage']} stage */
+  /**
+   * Lets the table of servers go step by step with a scene.
+   *
+   * @param {Page['stage']} stage
+   */
   #followStage(stage) {
     const app = this.#app;
     /** @type {App['serversOnStage']} */
@@ -137,7 +148,11 @@ export class LabView {
     if (this.#isVisible) this.#showPicture();
   }
 
-  /** Unfolds a section without going there. @param {string} id */
+  /**
+   * Unfolds a section without going there.
+   *
+   * @param {string} id
+   */
   unfold(id) {
     const section = this.#sections.find(({ info }) => info.id === id);
     if (section) section.element.open = true;
@@ -202,7 +217,10 @@ export class LabView {
   }
 }
 
-/** @param {boolean} keepsFocus whether the groups can take it, so that shortcuts reach an element after a click on empty space */
+/**
+ * @param {boolean} keepsFocus whether the groups can take it, so that shortcuts reach an element after a click on empty
+ *   space
+ */
 function skeleton(keepsFocus) {
   const tabIndex = keepsFocus ? -1 : nothing;
   return html`<div class="cluster" role="group" tabindex=${tabIndex} aria-label="The cluster">

@@ -10,7 +10,11 @@ import { DEFAULT_PANELS, PANEL_NAMES } from './panels/index.js';
 
 /** @typedef {import('../app/app.js').App} App */
 
-/** @param {App} app @param {import('../story/surroundings.js').Page} page @returns {Promise<{ setVisible(isVisible: boolean): void }>} */
+/**
+ * @param {App} app
+ * @param {import('../story/surroundings.js').Page} page
+ * @returns {Promise<{ setVisible(isVisible: boolean): void }>}
+ */
 export async function openLab(app, page) {
   const { session } = app;
   const query = new URLSearchParams(location.search);
@@ -43,7 +47,12 @@ export async function openLab(app, page) {
   return { setVisible };
 }
 
-/** Names only what the address would not open anyway. @param {LabView} lab @param {App} app */
+/**
+ * Names only what the address would not open anyway.
+ *
+ * @param {LabView} lab
+ * @param {App} app
+ */
 function updateAddress({ picture, tabs }, { compared }) {
   replaceOptions({
     ...(pictureOf(location) !== picture && { picture }),

@@ -6,7 +6,10 @@ import { closeDialog, openDialog } from '../ui/dialog.js';
 /** In milliseconds. */
 const UPDATE_EVERY = 100;
 
-/** @param {HTMLElement} host @param {import('../app/long-run.js').LongRun} run */
+/**
+ * @param {HTMLElement} host
+ * @param {import('../app/long-run.js').LongRun} run
+ */
 export function showProgress(host, run) {
   if (run.hasEnded) return;
   const body = openDialog(host, 'Simulating…', 'progress', () => run.cancel());

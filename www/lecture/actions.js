@@ -19,7 +19,11 @@ import { lectureTexts } from './texts/lecture.js';
  * @property {import('./poll.js').Poll} [poll]
  */
 
-/** What both a master and a lecture without one understand. @typedef {{ do: 'ask' | 'again' | 'pass' | 'return' } | { do: 'open', part: number }} TalkCommand */
+/**
+ * What both a master and a lecture without one understand.
+ *
+ * @typedef {{ do: 'ask' | 'again' | 'pass' | 'return' } | { do: 'open', part: number }} TalkCommand
+ */
 
 /**
  * @template [Command=TalkCommand]
@@ -32,7 +36,13 @@ import { lectureTexts } from './texts/lecture.js';
  * @property {boolean} [startsGroup]
  */
 
-/** Those that move through the lecture. @param {Talk} talk @param {string} tag of a language @returns {(Action | false)[]} */
+/**
+ * Those that move through the lecture.
+ *
+ * @param {Talk} talk
+ * @param {string} tag of a language
+ * @returns {(Action | false)[]}
+ */
 export function stepActions({ hasQuestion, poll, parts, place, isChanged }, tag) {
   const { audience, backToLecture, goTo } = lectureTexts(tag);
   const [asks, hasParts] = [hasQuestion && !poll, parts.length > 0];
@@ -46,7 +56,13 @@ export function stepActions({ hasQuestion, poll, parts, place, isChanged }, tag)
   ];
 }
 
-/** Those that concern only the windows. @param {{ maySteer: boolean, isPresenter: boolean }} window @param {string} tag @returns {(Action | false)[]} */
+/**
+ * Those that concern only the windows.
+ *
+ * @param {{ maySteer: boolean, isPresenter: boolean }} window
+ * @param {string} tag
+ * @returns {(Action | false)[]}
+ */
 export function windowActions({ maySteer, isPresenter }, tag) {
   const words = lectureTexts(tag);
   return [
@@ -58,7 +74,13 @@ export function windowActions({ maySteer, isPresenter }, tag) {
   ];
 }
 
-/** One list of the actions that are possible. @template Command @param {(Action<Command> | false)[][]} groups @returns {Action<Command>[]} */
+/**
+ * One list of the actions that are possible.
+ *
+ * @template Command
+ * @param {(Action<Command> | false)[][]} groups
+ * @returns {Action<Command>[]}
+ */
 export function joinGroups(groups) {
   const filled = groups.map((group) => group.flatMap((action) => action || [])).filter((group) => group.length > 0);
   return filled.flatMap((group, place) =>
@@ -66,7 +88,13 @@ export function joinGroups(groups) {
   );
 }
 
-/** The pages and parts of a lecture. @param {Talk} talk @param {Language} language @returns {Action[]} */
+/**
+ * The pages and parts of a lecture.
+ *
+ * @param {Talk} talk
+ * @param {Language} language
+ * @returns {Action[]}
+ */
 export function partActions({ parts }, { tag, translate }) {
   const { titlePage, lastPage } = lectureTexts(tag);
   const named = parts.map(({ title }, at) => ({
@@ -77,7 +105,11 @@ export function partActions({ parts }, { tag, translate }) {
   return pages.map((page, at) => ({ ...page, command: { do: 'open', part: at - 1 } }));
 }
 
-/** A key as the actions name it. @param {string} key in lower case */
+/**
+ * A key as the actions name it.
+ *
+ * @param {string} key in lower case
+ */
 export function keyName(key, { hasShift = false } = {}) {
   /** @type {Record<string, string>} */
   const names = { ' ': 'Space', escape: 'Esc', '.': 'B', pagedown: '→', arrowright: '→', pageup: '←', arrowleft: '←' };

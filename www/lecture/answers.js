@@ -14,7 +14,12 @@ const VERDICTS = [
 ];
 /** These claims would take the room of the reason. */
 const ASIDES = ['can-be-committed', 'other-entry'];
-/** In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or wins. @type {Record<string, boolean>} */
+/**
+ * In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or
+ * wins.
+ *
+ * @type {Record<string, boolean>}
+ */
 const OUTCOMES = { leads: true, 'would-win': true, 'would-lose': false };
 
 /**
@@ -37,8 +42,8 @@ export function entryLines(claims, { translate }) {
 }
 
 /**
- * For each node: whether it would win an election, and the first reason. One refusal alone need not decide it, so the others
- * are named, too.
+ * For each node: whether it would win an election, and the first reason. One refusal alone need not decide it, so the
+ * others are named, too.
  *
  * @param {AnswerClaim[]} claims
  * @param {Language} language

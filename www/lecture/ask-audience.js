@@ -5,12 +5,24 @@ import { pollAnswer, pollOf } from './poll.js';
 /** @import { PollQuestion as Question } from '../model/types.js' */
 /** @import { StoryPlayer } from '../story/player.js' */
 
-/** `hands` has what the presenter has counted in each vote. @typedef {import('./poll.js').Poll & { hands?: (number[] | undefined)[] }} Poll */
+/**
+ * `hands` has what the presenter has counted in each vote.
+ *
+ * @typedef {import('./poll.js').Poll & { hands?: (number[] | undefined)[] }} Poll
+ */
 
-/** The poll on a stage. @param {StoryPlayer} stage */
+/**
+ * The poll on a stage.
+ *
+ * @param {StoryPlayer} stage
+ */
 export const pollOn = (stage) => /** @type {{ poll?: Poll } | undefined} */ (stage.answer)?.poll;
 
-/** @param {StoryPlayer} stage @param {Poll} poll @param {string} [reason] */
+/**
+ * @param {StoryPlayer} stage
+ * @param {Poll} poll
+ * @param {string} [reason]
+ */
 function show(stage, poll, reason) {
   const { kind, choices, graded, phase, votes } = poll;
   const tickOf = (/** @type {number} */ at) => (graded?.choices[at].is_right ? 'right' : 'open');
@@ -19,7 +31,12 @@ function show(stage, poll, reason) {
   stage.showAnswer(Object.assign(pollAnswer(poll, stage.language, { reason, isInFigure }), { ticks, poll }));
 }
 
-/** Asks a question. If it is visible already, shows its answer. @param {StoryPlayer} stage @param {Question} question */
+/**
+ * Asks a question. If it is visible already, shows its answer.
+ *
+ * @param {StoryPlayer} stage
+ * @param {Question} question
+ */
 export async function askAudience(stage, question) {
   const poll = pollOn(stage);
   if (!poll || poll.graded) {
@@ -39,7 +56,13 @@ export function voteAgain(stage) {
   if (poll) show(stage, { ...poll, phase: 'open', vote: 2 });
 }
 
-/** Notes the hands of this vote. @param {StoryPlayer} stage @param {number[]} counts @param {boolean} isShown whether the class sees them at once */
+/**
+ * Notes the hands of this vote.
+ *
+ * @param {StoryPlayer} stage
+ * @param {number[]} counts
+ * @param {boolean} isShown whether the class sees them at once
+ */
 export function countHands(stage, counts, isShown) {
   const poll = pollOn(stage);
   if (!poll) return;
@@ -49,7 +72,12 @@ export function countHands(stage, counts, isShown) {
   show(stage, { ...poll, phase: isShown ? 'closed' : poll.phase, hands, votes });
 }
 
-/** Takes a poll back by one phase, and keeps its counts. @param {StoryPlayer} stage @returns {boolean} whether there was an earlier one */
+/**
+ * Takes a poll back by one phase, and keeps its counts.
+ *
+ * @param {StoryPlayer} stage
+ * @returns {boolean} whether there was an earlier one
+ */
 export function takeBack(stage) {
   const poll = pollOn(stage);
   if (!poll || poll.graded?.is_now === false || (poll.phase === 'open' && poll.vote === 1)) return false;

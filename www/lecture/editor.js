@@ -1,4 +1,5 @@
-// The dialog "Prepare a lecture": choose stories and scenes, order them, write own sentences, notes and questions, save, make a link.
+// The dialog "Prepare a lecture": choose stories and scenes, order them, write own sentences, notes and questions,
+// save, make a link.
 
 import { html, nothing, render } from 'lit-html';
 import { encodeLink } from '../app/share-link.js';
@@ -31,7 +32,13 @@ const [FIRST_LECTURE] = Object.keys(LECTURES);
 /** @param {Event} event */
 const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
 
-/** A story that cannot be read has no scenes, so that the user can still remove it. @param {string} text @param {App} app @returns {Story} */
+/**
+ * A story that cannot be read has no scenes, so that the user can still remove it.
+ *
+ * @param {string} text
+ * @param {App} app
+ * @returns {Story}
+ */
 function readStory(text, app) {
   try {
     return app.session.wasm.read_outline(text);
@@ -56,7 +63,12 @@ class LectureEditor {
   /** The lecture that a shipped one has replaced, until the next change. @type {LectureFile | undefined} */
   #replaced;
 
-  /** @param {App} app @param {HTMLElement} body @param {string} example @param {{ stories: ListedScenario[], lessons: import('./question-editor.js').Lesson[] }} offers */
+  /**
+   * @param {App} app
+   * @param {HTMLElement} body
+   * @param {string} example
+   * @param {{ stories: ListedScenario[], lessons: import('./question-editor.js').Lesson[] }} offers
+   */
   constructor(app, body, example, { stories, lessons }) {
     this.#app = app;
     this.#body = body;
@@ -65,7 +77,11 @@ class LectureEditor {
     this.#lecture = app.session.wasm.read_lecture(example);
   }
 
-  /** Opens the lecture of the last time, or the example. @param {string | null} saved */
+  /**
+   * Opens the lecture of the last time, or the example.
+   *
+   * @param {string | null} saved
+   */
   async open(saved) {
     const { wasm } = this.#app.session;
     this.#isLocked = isNewerPreference('lecture') || isNewerLecture(saved, wasm);
@@ -96,7 +112,11 @@ class LectureEditor {
     return writeLecture(this.#lecture);
   }
 
-  /** Changes the lecture, and keeps it for the next time. @param {() => void} change */
+  /**
+   * Changes the lecture, and keeps it for the next time.
+   *
+   * @param {() => void} change
+   */
   #change(change) {
     change();
     this.#result = '';
@@ -110,7 +130,10 @@ class LectureEditor {
     if (!this.#isLocked) savePreference('lecture', text);
   }
 
-  /** @param {number} at @param {number} to */
+  /**
+   * @param {number} at
+   * @param {number} to
+   */
   #move(at, to) {
     this.#change(() => {
       for (const list of [this.#lecture.part, this.#parts])
@@ -230,7 +253,11 @@ class LectureEditor {
     await this.#loadParts();
   }
 
-  /** @param {Part} part @param {Story} story @param {number} at */
+  /**
+   * @param {Part} part
+   * @param {Story} story
+   * @param {number} at
+   */
   #partTemplate(part, { title: original, scenes }, at) {
     const title = part.title || original;
     const rename = (/** @type {Event} */ event) =>
@@ -277,7 +304,10 @@ class LectureEditor {
     </li>`;
   }
 
-  /** @param {Part} part @param {Story['scenes'][number]} scene */
+  /**
+   * @param {Part} part
+   * @param {Story['scenes'][number]} scene
+   */
   #sceneTemplate(part, { id, sentence, notes }) {
     const number = Number(id) || id;
     const isShown = !part.skip.includes(number);

@@ -11,16 +11,29 @@ export const MAX_PARTS = 50;
 /** As in src/story/lecture/questions.rs. */
 export const MAX_CHOICES = 8;
 
-/** What a file and a projector call the choice at this place. @param {number} at */
+/**
+ * What a file and a projector call the choice at this place.
+ *
+ * @param {number} at
+ */
 export const letterAt = (at) => String.fromCharCode('A'.charCodeAt(0) + at);
 
-/** @param {string} name @param {string | undefined} text */
+/**
+ * @param {string} name
+ * @param {string | undefined} text
+ */
 const textLine = (name, text) => (text === undefined ? [] : [`${name} = ${tomlText(text)}`]);
 
-/** @param {'say' | 'note'} name @param {Record<string, string>} texts by scene */
+/**
+ * @param {'say' | 'note'} name
+ * @param {Record<string, string>} texts by scene
+ */
 const sceneLines = (name, texts) => Object.entries(texts).flatMap(([id, text]) => textLine(`${name}.${id}`, text));
 
-/** @param {string} name @param {string[]} texts */
+/**
+ * @param {string} name
+ * @param {string[]} texts
+ */
 const listLine = (name, texts) => `${name} = [${texts.map((text) => tomlText(text)).join(', ')}]`;
 
 /** @param {import('../model/types.js').LectureQuestion} question */

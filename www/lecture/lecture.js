@@ -1,7 +1,7 @@
 // Presents a lecture on the stage: a title page, several stories, and an end.
 //
-// The projector and the presenter's window run the same lecture. Whatever happens in one of them becomes a step in their
-// common list; see shared-steps.js. Each window has its own simulation and computes the same states.
+// The projector and the presenter's window run the same lecture. Whatever happens in one of them becomes a step in
+// their common list; see shared-steps.js. Each window has its own simulation and computes the same states.
 
 import { randomId } from '../ui/random-id.js';
 import { askAudience, countHands, pollOn, takeBack, voteAgain } from './ask-audience.js';
@@ -26,15 +26,17 @@ import { SharedSteps } from './shared-steps.js';
  */
 
 /**
- * Opens a place of the lecture, whatever was there before. Part -1 is the title page, and the part after the last one is
- * the end. With `text`, another run opens for a while: an answer to a question, or what the user did in the Lab.
+ * Opens a place of the lecture, whatever was there before. Part -1 is the title page, and the part after the last one
+ * is the end. With `text`, another run opens for a while: an answer to a question, or what the user did in the Lab.
  *
- * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number }} OpenStep
+ * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number }}
+ *   OpenStep
  */
 
 /**
- * `end` shows the end of the current scene at once. `answer` shows an answer in place of the sentence, or none. `ask` asks the
- * audience, and then shows the answer. In between, `count` notes the result of a vote, and `again` starts the second one.
+ * `end` shows the end of the current scene at once. `answer` shows an answer in place of the sentence, or none. `ask`
+ * asks the audience, and then shows the answer. In between, `count` notes the result of a vote, and `again` starts the
+ * second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
  *   | { do: 'answer', answer?: StageAnswer, isBack?: boolean } | { do: 'ask' | 'again' } | { do: 'count', counts: number[], isShown: boolean }} LectureStep
@@ -64,7 +66,11 @@ export class Lecture {
   /** Gets what `resume` needs to come back to this place. @type {(steps: LectureStep[]) => void} */
   onPlace = () => {};
 
-  /** @param {App} app @param {StoryPlayer} stage @param {import('./shared-steps.js').Channel} channel */
+  /**
+   * @param {App} app
+   * @param {StoryPlayer} stage
+   * @param {import('./shared-steps.js').Channel} channel
+   */
   constructor(app, stage, channel) {
     this.#app = app;
     this.#stage = stage;
@@ -102,13 +108,23 @@ export class Lecture {
     return this.#open({ lecture, part: -1, scene: 1 });
   }
 
-  /** Returns to a place. @param {LoadedLecture} lecture @param {LectureStep[]} steps from `onPlace` */
+  /**
+   * Returns to a place.
+   *
+   * @param {LoadedLecture} lecture
+   * @param {LectureStep[]} steps from `onPlace`
+   */
   async resume(lecture, steps) {
     for (const step of steps)
       await this.#steps.perform(step.do === 'open' ? { ...step, lecture } : step, { isReplay: true });
   }
 
-  /** Takes over the lecture of another window. @param {number} patience milliseconds @returns {Promise<boolean>} whether there is one */
+  /**
+   * Takes over the lecture of another window.
+   *
+   * @param {number} patience milliseconds
+   * @returns {Promise<boolean>} whether there is one
+   */
   join(patience) {
     return this.#steps.join(patience);
   }
@@ -131,7 +147,10 @@ export class Lecture {
     return text === undefined && (part < 0 || part >= (lecture?.parts.length ?? 0));
   }
 
-  /** The scene on screen, if a link to a shipped story shows the same. The title page and the end stand for the nearest part. */
+  /**
+   * The scene on screen, if a link to a shipped story shows the same. The title page and the end stand for the nearest
+   * part.
+   */
   get shippedScene() {
     const { part = -1, lecture } = this.#place ?? {};
     const { story, text = '' } = lecture?.parts[Math.max(0, Math.min(part, lecture.parts.length - 1))] ?? {};
@@ -144,7 +163,10 @@ export class Lecture {
     return this.#hash === this.#lastHash ? this.#questions[this.#answered] : undefined;
   }
 
-  /** Whether the next step asks. The lecturer's own questions are a part of the lecture, while those of a story are an offer. */
+  /**
+   * Whether the next step asks. The lecturer's own questions are a part of the lecture, while those of a story are an
+   * offer.
+   */
   get asksNext() {
     return this.question?.after !== undefined && !isUnanswered(pollOn(this.#stage));
   }
@@ -169,7 +191,10 @@ export class Lecture {
     else if (this.question) await this.#step({ do: 'ask' });
   }
 
-  /** @param {number[]} counts how many hands were raised for each choice @param {boolean} isShown at once */
+  /**
+   * @param {number[]} counts how many hands were raised for each choice
+   * @param {boolean} isShown at once
+   */
   countHands(counts, isShown) {
     return this.#step({ do: 'count', counts, isShown });
   }
@@ -223,7 +248,11 @@ export class Lecture {
     else if (part >= 0) await this.#open({ lecture, part: part - 1, scene: LAST_SCENE });
   }
 
-  /** Shows an answer in all windows, or the sentence again. @param {StageAnswer} [answer] */
+  /**
+   * Shows an answer in all windows, or the sentence again.
+   *
+   * @param {StageAnswer} [answer]
+   */
   showAnswer(answer) {
     return this.#steps.perform({ do: 'answer', answer });
   }
@@ -240,7 +269,11 @@ export class Lecture {
     await this.#open({ lecture, part, scene: this.#scene, text, start });
   }
 
-  /** Closes an answer, or returns to the lecture. @returns {boolean} whether anything else was visible */
+  /**
+   * Closes an answer, or returns to the lecture.
+   *
+   * @returns {boolean} whether anything else was visible
+   */
   close() {
     if (this.#stage.answer) this.showAnswer();
     else if (this.isInterrupted) this.returnToLecture();
@@ -270,7 +303,10 @@ export class Lecture {
     await this.#steps.perform(step);
   }
 
-  /** @param {LectureStep} step @param {{ isReplay: boolean }} how */
+  /**
+   * @param {LectureStep} step
+   * @param {{ isReplay: boolean }} how
+   */
   async #apply(step, { isReplay }) {
     this.#isApplying = true;
     if (step.do === 'change') this.#hasChanged = false;
@@ -301,7 +337,11 @@ export class Lecture {
     if (pollOn(this.#stage)?.graded) this.#answered += 1;
   }
 
-  /** A question whose answer is taken back can be asked again. @param {{ answer?: StageAnswer, isBack?: boolean }} step with `isBack`, a poll goes back only by one phase */
+  /**
+   * A question whose answer is taken back can be asked again.
+   *
+   * @param {{ answer?: StageAnswer, isBack?: boolean }} step with `isBack`, a poll goes back only by one phase
+   */
   #replaceAnswer({ answer, isBack }) {
     if (pollOn(this.#stage)?.graded) this.#answered = Math.max(0, this.#answered - 1);
     if (!isBack || !takeBack(this.#stage)) this.#stage.showAnswer(answer);

@@ -5,7 +5,12 @@ import { errorMessage } from '../model/format.js';
 
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
-/** Whether a newer version has written this lecture. @param {string | null | undefined} text @param {Wasm} wasm */
+/**
+ * Whether a newer version has written this lecture.
+ *
+ * @param {string | null | undefined} text
+ * @param {Wasm} wasm
+ */
 export function isNewerLecture(text, wasm) {
   try {
     wasm.read_lecture(text ?? '');

@@ -64,7 +64,11 @@ export class Pen {
     }
   }
 
-  /** Shows what a pointer does, here or in another window. @param {PenSignal} change */
+  /**
+   * Shows what a pointer does, here or in another window.
+   *
+   * @param {PenSignal} change
+   */
   show(change) {
     if ('clear' in change) {
       this.#lines.replaceChildren();

@@ -30,7 +30,12 @@ import { lectureTexts } from './texts/lecture.js';
  * @property {Question | null} [graded] once the answer may be seen
  */
 
-/** The first vote on a question. @param {Question} question @returns {Poll} */
+/**
+ * The first vote on a question.
+ *
+ * @param {Question} question
+ * @returns {Poll}
+ */
 export const pollOf = ({ text, kind, choices, after }) => ({
   phase: 'open',
   text,
@@ -42,20 +47,37 @@ export const pollOf = ({ text, kind, choices, after }) => ({
   votes: [],
 });
 
-/** Whether titles and rules must stay hidden, because they can give the answer away. @param {Poll} [poll] */
+/**
+ * Whether titles and rules must stay hidden, because they can give the answer away.
+ *
+ * @param {Poll} [poll]
+ */
 export const isUnanswered = (poll) => poll !== undefined && poll.phase !== 'revealed';
 
-/** A lecturer's own words stay as they are. @param {Poll} poll @param {Language} language */
+/**
+ * A lecturer's own words stay as they are.
+ *
+ * @param {Poll} poll
+ * @param {Language} language
+ */
 export const questionText = ({ text, labels }, { translate }) => (labels ? text : translate(text));
 
-/** The names of the right choices: `n1, n3`. @param {Question} question @param {Language} [language] */
+/**
+ * The names of the right choices: `n1, n3`.
+ *
+ * @param {Question} question
+ * @param {Language} [language]
+ */
 export const rightNames = ({ choices }, { tag, texts } = ENGLISH) =>
   choices
     .filter(({ is_right: isRight }) => isRight)
     .map(({ id }) => choiceLabel(id, texts.quiz))
     .join(', ') || lectureTexts(tag).audience.none;
 
-/** @param {Question} question @param {Language} [language] */
+/**
+ * @param {Question} question
+ * @param {Language} [language]
+ */
 export function reasonOf(question, { translate } = ENGLISH) {
   const { choices, after } = question;
   if (after !== undefined) return [...new Set(choices.flatMap((each) => (each.is_right ? each.reason : [])))].join(' ');
@@ -64,7 +86,12 @@ export function reasonOf(question, { translate } = ENGLISH) {
   return reasonFor(question, lengths.indexOf(Math.max(...lengths)), translate);
 }
 
-/** The choices, each with a bar for each vote. @param {Poll} poll @param {Language} language */
+/**
+ * The choices, each with a bar for each vote.
+ *
+ * @param {Poll} poll
+ * @param {Language} language
+ */
 export function choicesTemplate({ kind, choices, labels, votes, graded }, { tag, texts }) {
   const words = lectureTexts(tag).audience;
   const most = Math.max(1, ...votes.flatMap(({ counts }) => counts));
@@ -87,7 +114,12 @@ export function choicesTemplate({ kind, choices, labels, votes, graded }, { tag,
   </ul>`;
 }
 
-/** @param {Question} graded @param {Vote[]} votes @param {Language} language @param {string} [reason] */
+/**
+ * @param {Question} graded
+ * @param {Vote[]} votes
+ * @param {Language} language
+ * @param {string} [reason]
+ */
 export function answerTemplate(graded, votes, language, reason = reasonOf(graded, language)) {
   const words = lectureTexts(language.tag).audience;
   const shares = votes.flatMap(({ right = 0, answered }) => (answered ? words.share(right, answered) : []));

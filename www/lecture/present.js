@@ -25,7 +25,11 @@ export { isNewerLecture } from './load-lecture.js';
 /** The lecture of this window. Another one takes its place, in all windows. @type {Lecture | undefined} */
 let current;
 
-/** The text of a shipped lecture. @param {string} name */
+/**
+ * The text of a shipped lecture.
+ *
+ * @param {string} name
+ */
 export const fetchLecture = async (name) => (await fetchShipped(`../lectures/${name}.toml`)).text();
 
 /** A window that shows a lecture without a room. */
@@ -131,7 +135,11 @@ class LectureWindow {
     );
   }
 
-  /** The card covers the buttons of the stage, and a phone has no keys. @param {'title' | 'end'} card */
+  /**
+   * The card covers the buttons of the stage, and a phone has no keys.
+   *
+   * @param {'title' | 'end'} card
+   */
   #cardButtons(card) {
     const isTitle = card === 'title';
     const { tag, texts } = this.#language;
@@ -185,8 +193,9 @@ function markAddress(name, window) {
  * @param {App} app
  * @param {StoryPlayer} stage
  * @param {HTMLElement} page
- * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null }} source a lecture file
- *   with its name if it is a shipped one, or the ID of a lecture in another window. With both, the file opens only if there is no other window.
+ * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null
+ *   }} source a lecture file with its name if it is a shipped one, or the ID of a lecture in another window. With both,
+ *   the file opens only if there is no other window.
  */
 export async function openLecture(app, stage, page, { name, text, warning, presenter, projector }) {
   const isPresenter = Boolean(presenter);

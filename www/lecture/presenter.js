@@ -1,4 +1,5 @@
-// The presenter's window, with a room or without: what comes next, the notes, the question with its answer, and all actions.
+// The presenter's window, with a room or without: what comes next, the notes, the question with its answer, and all
+// actions.
 
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
@@ -20,7 +21,12 @@ import { lectureTexts } from './texts/lecture.js';
  * @property {import('./poll.js').Vote[]} votes also while the class votes
  */
 
-/** `Part 2 of 9: Who leads?` @param {Talk} talk @param {Language} language */
+/**
+ * `Part 2 of 9: Who leads?`
+ *
+ * @param {Talk} talk
+ * @param {Language} language
+ */
 export function partText({ place, part, parts, isChanged }, { tag, translate }) {
   if (place !== 'part') return '';
   if (isChanged) return lectureTexts(tag).isChanged;
@@ -29,7 +35,11 @@ export function partText({ place, part, parts, isChanged }, { tag, translate }) 
     .replace(/: $/, '');
 }
 
-/** @param {Talk} talk @param {string | undefined} sentence of the next scene @param {Language} language */
+/**
+ * @param {Talk} talk
+ * @param {string | undefined} sentence of the next scene
+ * @param {Language} language
+ */
 export function nextText({ place, part, parts, isChanged, end }, sentence, { tag, translate }) {
   if (place === 'end') return '';
   if (sentence !== undefined) return translate(sentence);
@@ -37,7 +47,11 @@ export function nextText({ place, part, parts, isChanged, end }, sentence, { tag
   return translate(parts[place === 'title' ? 0 : part + 1]?.title ?? end);
 }
 
-/** @param {Talk} talk @param {Notes} secrets @param {Language} language */
+/**
+ * @param {Talk} talk
+ * @param {Notes} secrets
+ * @param {Language} language
+ */
 export function notesTemplate(talk, { notes, next, question: coming, votes }, language) {
   const { tag, translate } = language;
   const words = lectureTexts(tag);
@@ -62,7 +76,13 @@ export function notesTemplate(talk, { notes, next, question: coming, votes }, la
     }`;
 }
 
-/** How long the lecture has taken, and the time of day. @param {number | undefined} start @param {() => void} reset @param {string} tag of a language */
+/**
+ * How long the lecture has taken, and the time of day.
+ *
+ * @param {number | undefined} start
+ * @param {() => void} reset
+ * @param {string} tag of a language
+ */
 export function clockTemplate(start, reset, tag) {
   const minutes = start === undefined ? 0 : (Date.now() - start) / 60_000;
   const clock = `${Math.floor(minutes)}:${String(Math.floor((minutes % 1) * 60)).padStart(2, '0')}`;
@@ -72,14 +92,19 @@ export function clockTemplate(start, reset, tag) {
   </p>`;
 }
 
-/** @template Command @param {Action<Command>} action @param {(action: Action<Command>) => unknown} run */
+/**
+ * @template Command
+ * @param {Action<Command>} action
+ * @param {(action: Action<Command>) => unknown} run
+ */
 export const actionButton = (action, run) =>
   html`<button type="button" aria-pressed=${action.isOn ?? nothing} @click=${() => run(action)}>
     ${action.label}${action.key ? html` <kbd aria-hidden="true">${action.key}</kbd>` : nothing}
   </button>`;
 
 /**
- * Where no phones count the answers, the presenter can. Each digit is noted at once, since the next key may come from a remote control.
+ * Where no phones count the answers, the presenter can. Each digit is noted at once, since the next key may come from a
+ * remote control.
  *
  * @param {import('./poll.js').Poll} poll
  * @param {(counts: number[], isShown: boolean) => unknown} note

@@ -1,7 +1,7 @@
 // The questions of one part in the dialog "Prepare a lecture": write one, or copy one from the lessons.
 //
-// The lecture is stored after each change, and its reader leaves out a question that is not whole. So a question begins whole, and
-// no control here can empty it.
+// The lecture is stored after each change, and its reader leaves out a question that is not whole. So a question begins
+// whole, and no control here can empty it.
 
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
@@ -13,9 +13,17 @@ import { texts as words } from './texts/en/editor.js';
 /** @typedef {import('../model/types.js').LectureQuestion} LectureQuestion */
 /** @typedef {{ text: string, choices: { text: string, isRight: boolean, why: string }[] }} LessonQuestion */
 /** @typedef {{ title: string, questions: LessonQuestion[] }} Lesson */
-/** Makes a change to the lecture, and draws it again. @typedef {(change: () => unknown) => void} Change */
+/**
+ * Makes a change to the lecture, and draws it again.
+ *
+ * @typedef {(change: () => unknown) => void} Change
+ */
 
-/** The questions of the lessons, in the language of the page. A site can lack the course. @returns {Promise<Lesson[]>} */
+/**
+ * The questions of the lessons, in the language of the page. A site can lack the course.
+ *
+ * @returns {Promise<Lesson[]>}
+ */
 export function fetchLessons() {
   const { lang } = document.documentElement;
   const path = `../learn/${lang === 'en' ? '' : `${lang}/`}questions.json`;
@@ -28,7 +36,12 @@ export function fetchLessons() {
 /** @param {LessonQuestion['choices'][number]} choice */
 const copyChoice = ({ text, isRight, why }) => ({ id: '', label: text, is_right: isRight, reason: why });
 
-/** The reader of the file works out the letters, the kind and the place. @param {LessonQuestion} question @returns {LectureQuestion} */
+/**
+ * The reader of the file works out the letters, the kind and the place.
+ *
+ * @param {LessonQuestion} question
+ * @returns {LectureQuestion}
+ */
 export const copyQuestion = ({ text, choices }) => ({
   text,
   choices: choices.map(copyChoice),
@@ -37,11 +50,21 @@ export const copyQuestion = ({ text, choices }) => ({
   after: 0,
 });
 
-/** @param {(value: string) => unknown} write @param {Change} change */
+/**
+ * @param {(value: string) => unknown} write
+ * @param {Change} change
+ */
 const onChange = (write, change) => (/** @type {Event} */ event) =>
   change(() => write(/** @type {HTMLInputElement} */ (event.currentTarget).value.trim()));
 
-/** Makes a change that adds or removes controls, and gives the focus to the last field that matches. @param {Change} change @param {() => unknown} edit @param {string} around the fields @param {string} field */
+/**
+ * Makes a change that adds or removes controls, and gives the focus to the last field that matches.
+ *
+ * @param {Change} change
+ * @param {() => unknown} edit
+ * @param {string} around the fields
+ * @param {string} field
+ */
 const andFocus = (change, edit, around, field) => (/** @type {Event} */ event) => {
   const group = /** @type {Element} */ (event.currentTarget).closest(around);
   change(edit);
@@ -50,7 +73,11 @@ const andFocus = (change, edit, around, field) => (/** @type {Event} */ event) =
   if (found instanceof HTMLInputElement) found.select();
 };
 
-/** @param {string} label @param {(event: Event) => unknown} remove @param {boolean} [isPossible] */
+/**
+ * @param {string} label
+ * @param {(event: Event) => unknown} remove
+ * @param {boolean} [isPossible]
+ */
 const removeButton = (label, remove, isPossible = true) =>
   html`<button
     type="button"
@@ -63,7 +90,11 @@ const removeButton = (label, remove, isPossible = true) =>
     ${icon('close')}
   </button>`;
 
-/** @param {LectureQuestion['choices']} choices @param {number} at @param {Change} change */
+/**
+ * @param {LectureQuestion['choices']} choices
+ * @param {number} at
+ * @param {Change} change
+ */
 function choiceTemplate(choices, at, change) {
   const [choice, letter] = [choices[at], letterAt(at)];
   const isOnlyRight = choices.every((each) => each.is_right === (each === choice));
@@ -98,7 +129,12 @@ function choiceTemplate(choices, at, change) {
   </li>`;
 }
 
-/** @param {LectureQuestion[]} questions @param {number} at @param {{ id: string, sentence: string }[]} scenes @param {Change} change */
+/**
+ * @param {LectureQuestion[]} questions
+ * @param {number} at
+ * @param {{ id: string, sentence: string }[]} scenes
+ * @param {Change} change
+ */
 function questionTemplate(questions, at, scenes, change) {
   const question = questions[at];
   const { choices } = question;
@@ -136,7 +172,12 @@ function questionTemplate(questions, at, scenes, change) {
   </fieldset>`;
 }
 
-/** @param {import('./lecture-file.js').Part} part @param {{ id: string, sentence: string }[]} scenes @param {Lesson[]} lessons @param {Change} change */
+/**
+ * @param {import('./lecture-file.js').Part} part
+ * @param {{ id: string, sentence: string }[]} scenes
+ * @param {Lesson[]} lessons
+ * @param {Change} change
+ */
 export function questionsTemplate(part, scenes, lessons, change) {
   const questions = (part.question ??= []);
   const offered = [words.example, ...lessons.flatMap((lesson) => lesson.questions)];

@@ -1,4 +1,5 @@
-// Questions that students ask in a lecture, each with its answer: a story, or what the simulation says about this moment.
+// Questions that students ask in a lecture, each with its answer: a story, or what the simulation says about this
+// moment.
 
 import { html, render } from 'lit-html';
 import { explain } from '../app/explain.js';
@@ -12,7 +13,11 @@ import { electionLines, entryLines } from './answers.js';
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/controls.js').StageAnswer} StageAnswer */
 
-/** The first scene of each story that belongs to the answer. @type {Record<string, { story: string, start?: string }>} */
+/**
+ * The first scene of each story that belongs to the answer.
+ *
+ * @type {Record<string, { story: string, start?: string }>}
+ */
 const STORIES = {
   oldLeader: { story: 'partition', start: '6' },
   oneWay: { story: 'leader_cannot_receive' },
@@ -86,7 +91,10 @@ export class Questions {
     });
   }
 
-  /** @param {string} name @param {{ node: string, index: number }} [entry] */
+  /**
+   * @param {string} name
+   * @param {{ node: string, index: number }} [entry]
+   */
   async #ask(name, entry) {
     const story = STORIES[name];
     if (story) {
@@ -110,7 +118,11 @@ export class Questions {
     return electionLines(explain(this.#app.session, 'elections').claims, this.#language);
   }
 
-  /** Explains an entry, or else the first one that is not committed. @param {{ node: string, index: number }} [entry] */
+  /**
+   * Explains an entry, or else the first one that is not committed.
+   *
+   * @param {{ node: string, index: number }} [entry]
+   */
   #explainEntry(entry) {
     const { committed, last_slot: last } = this.#app.session.view;
     if (!entry && last <= committed) return [lectureTexts(this.#language.tag).questions.allCommitted];

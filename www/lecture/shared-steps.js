@@ -2,7 +2,8 @@
 //
 // After each step the windows compare their hashes. A window that missed steps takes the list of another one and starts
 // again. If two windows stepped at the same time, or their hashes differ, the one with the higher name does so. A step
-// that leads to the same state from anywhere, such as "go to part 2", makes the list short: earlier steps are forgotten.
+// that leads to the same state from anywhere, such as "go to part 2", makes the list short: earlier steps are
+// forgotten.
 //
 // The channel can be anything that passes messages to all other windows. Here it is a BroadcastChannel, which works
 // without a network.
@@ -23,7 +24,10 @@
  *   | { kind: 'all', from: string, to: string, first: number, steps: Step[], hash: string }} Message
  */
 
-/** @typedef {Pick<BroadcastChannel, 'postMessage' | 'close'> & { onmessage: ((event: MessageEvent) => void) | null }} Channel */
+/**
+ * @typedef {Pick<BroadcastChannel, 'postMessage' | 'close'> & { onmessage: ((event: MessageEvent) => void) | null }}
+ *   Channel
+ */
 
 /** @template Step */
 export class SharedSteps {
@@ -74,7 +78,12 @@ export class SharedSteps {
     });
   }
 
-  /** Applies a step here and in all other windows. @param {Step} step @returns {Promise<void>} */
+  /**
+   * Applies a step here and in all other windows.
+   *
+   * @param {Step} step
+   * @returns {Promise<void>}
+   */
   perform(step, { isReplay = false } = {}) {
     return this.#enqueue(async () => {
       await this.#follower.apply(step, { isReplay });
@@ -87,7 +96,11 @@ export class SharedSteps {
     return this.#work;
   }
 
-  /** Tells other windows about a step that this one has applied already. @param {Step} step */
+  /**
+   * Tells other windows about a step that this one has applied already.
+   *
+   * @param {Step} step
+   */
   record(step) {
     return this.#enqueue(async () => this.#announce(step));
   }
@@ -102,7 +115,10 @@ export class SharedSteps {
     this.#channel.postMessage(message);
   }
 
-  /** @param {() => Promise<void>} task @returns {Promise<void>} */
+  /**
+   * @param {() => Promise<void>} task
+   * @returns {Promise<void>}
+   */
   #enqueue(task) {
     const result = this.#work.then(task);
     // An error belongs to the caller. The next task runs all the same.

@@ -1,7 +1,7 @@
 // Makes a story of any run, such as one of the Lab, so that it can be a part of a lecture.
 //
-// The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say` lines
-// between its steps. No step moves, so the story is the same run.
+// The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say`
+// lines between its steps. No step moves, so the story is the same run.
 
 import { editScenario } from '../app/edit-scenario.js';
 import { Session } from '../app/session.js';
@@ -23,7 +23,8 @@ const textsOf = (lines) => lines.map(({ text }) => text);
 /**
  * @param {import('../app/wasm.js').Wasm} wasm
  * @param {Session} current whose run stays as it is
- * @returns {Promise<string | undefined>} a scenario file with a title and scenes; undefined if nothing has happened in the run
+ * @returns {Promise<string | undefined>} a scenario file with a title and scenes; undefined if nothing has happened in
+ *   the run
  * @throws {Error} with a sentence
  */
 export async function tellRun(wasm, current) {

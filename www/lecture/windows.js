@@ -1,8 +1,8 @@
 // A window of a lecture, with a room or without: the projector, or the presenter's window with a small copy of it.
 //
-// This class has what is the same in both kinds of lecture: the keys, the presenter's panel, the clock, the pen and the black
-// screen. The last three concern only the windows of one browser, so they go directly from one to the other. What the lecture
-// shows is the business of the host: present.js, or room/screen.js.
+// This class has what is the same in both kinds of lecture: the keys, the presenter's panel, the clock, the pen and the
+// black screen. The last three concern only the windows of one browser, so they go directly from one to the other. What
+// the lecture shows is the business of the host: present.js, or room/screen.js.
 
 import { html, nothing, render } from 'lit-html';
 import { FORMATS, isNewer } from '../model/formats.js';
@@ -62,7 +62,11 @@ const COPY = { width: 0.61, height: 0.62 };
  * @property {() => unknown} [state] what the host of a new window must receive
  */
 
-/** The channel between the windows of a lecture. @param {string} id */
+/**
+ * The channel between the windows of a lecture.
+ *
+ * @param {string} id
+ */
 export function openChannel(id) {
   try {
     return new BroadcastChannel(`raft-playground lecture ${id}`);
@@ -72,7 +76,12 @@ export function openChannel(id) {
   }
 }
 
-/** What this tab keeps over a reload. @param {'lecture' | 'lecture-place' | 'lecture-clock'} name @param {string} [text] takes its place */
+/**
+ * What this tab keeps over a reload.
+ *
+ * @param {'lecture' | 'lecture-place' | 'lecture-clock'} name
+ * @param {string} [text] takes its place
+ */
 export function stored(name, text) {
   try {
     if (text !== undefined) sessionStorage.setItem(`raft-playground.${name}`, text);
@@ -83,7 +92,13 @@ export function stored(name, text) {
   }
 }
 
-/** The same for an object that belongs to one lecture. @param {'lecture-place' | 'lecture-clock'} name @param {string} id @param {object} [value] */
+/**
+ * The same for an object that belongs to one lecture.
+ *
+ * @param {'lecture-place' | 'lecture-clock'} name
+ * @param {string} id
+ * @param {object} [value]
+ */
 export function storedFor(name, id, value) {
   try {
     const kept = JSON.parse(stored(name, value && JSON.stringify({ format: FORMATS.lecture, id, ...value })) ?? '');
@@ -113,7 +128,8 @@ export class TalkWindow {
 
   /**
    * @param {HTMLElement} page the element of the stage
-   * @param {{ id: string, isPresenter: boolean, signal: AbortSignal }} options windows with the same ID show the same lecture
+   * @param {{ id: string, isPresenter: boolean, signal: AbortSignal }} options windows with the same ID show the same
+   *   lecture
    * @param {Host<Command>} host
    */
   constructor(page, { id, isPresenter, signal }, host) {
@@ -159,14 +175,21 @@ export class TalkWindow {
     return action?.local && all[action.local]();
   }
 
-  /** @param {string} title @param {Action<Command | TalkCommand>[]} actions */
+  /**
+   * @param {string} title
+   * @param {Action<Command | TalkCommand>[]} actions
+   */
   async #openMenu(title, actions) {
     const items = actions.map((each) => ({ ...each, label: each.isOn ? `✓ ${each.label}` : each.label }));
     const chosen = await openMenu(document.body, { x: innerWidth, y: innerHeight }, title, items);
     this.run(items.find((item) => item === chosen));
   }
 
-  /** Gives something to the hosts of both windows. @param {unknown} own */
+  /**
+   * Gives something to the hosts of both windows.
+   *
+   * @param {unknown} own
+   */
   share(own) {
     this.#share({ own });
   }
@@ -216,7 +239,11 @@ export class TalkWindow {
     if (!event.repeat) press();
   }
 
-  /** @param {string} name of a key @param {Talk} talk @param {Action<Command>[]} actions */
+  /**
+   * @param {string} name of a key
+   * @param {Talk} talk
+   * @param {Action<Command>[]} actions
+   */
   #meaningOf(name, talk, actions) {
     const { step, send, say, language } = this.#host;
     const action = actions.find(({ key }) => key === name);
@@ -252,12 +279,20 @@ export class TalkWindow {
     storedFor('lecture-clock', this.#id, { start });
   }
 
-  /** To the other window. @param {Signal} signal */
+  /**
+   * To the other window.
+   *
+   * @param {Signal} signal
+   */
   #tell(signal) {
     this.#channel?.postMessage(signal);
   }
 
-  /** To both windows. @param {Signal} signal */
+  /**
+   * To both windows.
+   *
+   * @param {Signal} signal
+   */
   #share(signal) {
     this.#tell(signal);
     this.#receive(signal);

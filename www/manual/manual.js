@@ -1,4 +1,5 @@
-// The script of the manual; tools/manual.mjs makes the pages. Without it, they lack only the search and the buttons that copy.
+// The script of the manual; tools/manual.mjs makes the pages. Without it, they lack only the search and the buttons
+// that copy.
 
 import { copyText } from '../ui/clipboard.js';
 import { connectSearch } from './search-box.js';
@@ -17,7 +18,11 @@ function addCopyButton(block) {
   block.append(button);
 }
 
-/** Scrolls only the sidebar, since the page may have been opened at an anchor. @param {HTMLElement} sidebar */
+/**
+ * Scrolls only the sidebar, since the page may have been opened at an anchor.
+ *
+ * @param {HTMLElement} sidebar
+ */
 function revealCurrentPage(sidebar) {
   const current = /** @type {HTMLElement | null} */ (sidebar.querySelector('[aria-current]'));
   if (current) sidebar.scrollTop = current.offsetTop - 0.75 * sidebar.clientHeight;

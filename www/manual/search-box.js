@@ -19,7 +19,11 @@ async function load() {
 /** @returns {Promise<((query: string) => Result[]) | undefined>} nothing after a failure; the next call tries again */
 const loadSearch = () => (loading ??= load()).catch(() => (loading = undefined));
 
-/** @template {keyof HTMLElementTagNameMap} Tag @param {Tag} tag @param {(Node | string)[]} children */
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {(Node | string)[]} children
+ */
 function element(tag, ...children) {
   const made = document.createElement(tag);
   made.append(...children);
@@ -35,7 +39,10 @@ function itemOf({ href, page, heading, passage }) {
   return element('li', link);
 }
 
-/** @param {string} query @param {Result[] | undefined} results */
+/**
+ * @param {string} query
+ * @param {Result[] | undefined} results
+ */
 function describe(query, results) {
   if (!results) return 'The search could not be loaded. Reload the page.';
   if (results.length === 0) return `Nothing found for “${query}”. Try fewer or other words.`;

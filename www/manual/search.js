@@ -3,7 +3,8 @@
 import MiniSearch from 'minisearch';
 
 /**
- * @typedef {{ href: string, page: string, heading: string, text: string }} Section `text` has a line for each paragraph or row
+ * @typedef {{ href: string, page: string, heading: string, text: string }} Section `text` has a line for each paragraph
+ *   or row
  * @typedef {Section & { passage: { text: string, isMatch: boolean }[] }} Result
  */
 
@@ -18,19 +19,35 @@ const [PASSAGE, LEAD] = [110, 30];
 
 /** @param {string} text */
 const wordsOf = (text) => text.split(WORD).filter((_, at) => at % 2 === 1);
-/** One spelling for "pre-vote", `pre_vote` and "PreVote". @param {string} word */
+/**
+ * One spelling for "pre-vote", `pre_vote` and "PreVote".
+ *
+ * @param {string} word
+ */
 const wholeOf = (word) => word.toLowerCase().replace(/([^-])[-_]/g, '$1');
 /** @param {string} word */
 const partsOf = (word) => word.toLowerCase().split(/[-_]/).filter(Boolean);
 /** @param {string} word */
 const termsOf = (word) => [...new Set([wholeOf(word), ...partsOf(word)])];
 
-/** The first cell of a row is what the row explains, such as an option. @param {Section} section */
+/**
+ * The first cell of a row is what the row explains, such as an option.
+ *
+ * @param {Section} section
+ */
 const namesIn = ({ text }) => (text.match(/^.*?(?= · )/gm) ?? []).join(' ');
-/** The beginning of a page says what all of it is about. @param {Section} section */
+/**
+ * The beginning of a page says what all of it is about.
+ *
+ * @param {Section} section
+ */
 const weightOf = ({ href }) => (FOR_FEW.test(href) ? 0.3 : /[#/]/.test(href) ? 1 : 1.25);
 
-/** @param {string} text of a section @param {string[]} terms that it has matched @returns {Result['passage']} */
+/**
+ * @param {string} text of a section
+ * @param {string[]} terms that it has matched
+ * @returns {Result['passage']}
+ */
 function passageOf(text, terms) {
   const matches = (/** @type {string} */ word) => termsOf(word).filter((term) => terms.includes(term));
   const lines = text.split('\n');
@@ -51,7 +68,10 @@ function passageOf(text, terms) {
   return piecesOf(`${start > 0 ? '… ' : ''}${line.slice(start, end)}${end < line.length ? ' …' : ''}`);
 }
 
-/** @param {Section[]} sections @returns {(query: string) => Result[]} the best comes first */
+/**
+ * @param {Section[]} sections
+ * @returns {(query: string) => Result[]} the best comes first
+ */
 export function createSearch(sections) {
   const index = new MiniSearch({
     fields: ['page', 'heading', 'names', 'text'],

@@ -31,8 +31,8 @@ export function eventSentence({ who, text }, nameOf) {
 }
 
 /**
- * What screen readers get with a caption: first each new leader since the last announcement. Some lead only for a moment, and have
- * no caption.
+ * What screen readers get with a caption: first each new leader since the last announcement. Some lead only for a
+ * moment, and have no caption.
  *
  * @param {EventLine[]} events oldest first
  * @param {EventLine} caption

@@ -5,7 +5,10 @@ const SAMPLE_SIZE = 1024;
 const LINE_FEED = 10;
 const [UTF_8, WINDOWS_1252] = ['utf-8', 'windows-1252'].map((name) => new TextDecoder(name));
 
-/** @param {Uint8Array} bytes @returns {string | undefined} the encoding that the file names, or shows by its zeros */
+/**
+ * @param {Uint8Array} bytes
+ * @returns {string | undefined} the encoding that the file names, or shows by its zeros
+ */
 function encodingOf(bytes) {
   const [first, second, third] = bytes;
   if (first === 0xef && second === 0xbb && third === 0xbf) return 'utf-8';
@@ -18,7 +21,11 @@ function encodingOf(bytes) {
   return hasZeros(0) ? 'utf-16be' : undefined;
 }
 
-/** Each line has its own encoding, because a file may have been joined from several. @param {Uint8Array} line */
+/**
+ * Each line has its own encoding, because a file may have been joined from several.
+ *
+ * @param {Uint8Array} line
+ */
 function decodeLine(line) {
   const text = UTF_8.decode(line);
   // Without `stream`, some versions of Node decode Latin-1 instead.

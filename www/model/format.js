@@ -26,16 +26,27 @@ export function formatDuration(micros) {
  */
 export const formatCount = (count, noun) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
-/** The message of whatever was thrown. @param {unknown} error */
+/**
+ * The message of whatever was thrown.
+ *
+ * @param {unknown} error
+ */
 export const errorMessage = (error) => (error instanceof Error ? error.message : String(error));
 
-/** `election-safety` as `election safety`. @param {string} name */
+/**
+ * `election-safety` as `election safety`.
+ *
+ * @param {string} name
+ */
 export const readableName = (name) => name.replaceAll('-', ' ');
 
 /** @param {string} text */
 export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** @param {string} text @param {number} max */
+/**
+ * @param {string} text
+ * @param {number} max
+ */
 export function truncate(text, max) {
   const letters = [...text];
   return letters.length > max ? `${letters.slice(0, max - 1).join('')}…` : text;

@@ -12,5 +12,8 @@ export const NEWER = {
   session: 'A newer version of this page saved your last session, so this one neither opens nor replaces it.',
 };
 
-/** @param {keyof typeof FORMATS} kind @param {unknown} format as it was found */
+/**
+ * @param {keyof typeof FORMATS} kind
+ * @param {unknown} format as it was found
+ */
 export const isNewer = (kind, format) => Number(format) > FORMATS[kind];

@@ -19,16 +19,29 @@ import { displayName } from './selectors.js';
  *   | { kind: 'link', from: string, to: string }} Thing
  */
 
-/** An entry in the log of a node. @typedef {{ kind: 'entry', id: string, index: number }} StoredEntry */
+/**
+ * An entry in the log of a node.
+ *
+ * @typedef {{ kind: 'entry', id: string, index: number }} StoredEntry
+ */
 
-/** A unique text for each thing. A link has the same key in both directions. @param {Thing} thing */
+/**
+ * A unique text for each thing. A link has the same key in both directions.
+ *
+ * @param {Thing} thing
+ */
 export function thingKey(thing) {
   if (thing.kind !== 'link') return `${thing.kind} ${thing.id}`;
   const [a, b] = [thing.from, thing.to].sort((x, y) => Number(x.slice(1)) - Number(y.slice(1)));
   return `link ${a} ${b}`;
 }
 
-/** The short name of a thing: `n4`, `client 2`, `RequestVote`. @param {Thing} thing @param {View} view */
+/**
+ * The short name of a thing: `n4`, `client 2`, `RequestVote`.
+ *
+ * @param {Thing} thing
+ * @param {View} view
+ */
 export function thingName(thing, view) {
   if (thing.kind === 'link') return `${displayName(view, thing.from)} – ${displayName(view, thing.to)}`;
   if (thing.kind === 'message') return view.messages.find(({ id }) => id === thing.id)?.kind ?? 'message';
@@ -56,7 +69,10 @@ export function menuHeading(thing, view, vocabulary) {
   };
 }
 
-/** @param {NodeCard} card @param {Vocabulary} vocabulary */
+/**
+ * @param {NodeCard} card
+ * @param {Vocabulary} vocabulary
+ */
 function nodeSentence({ name, up, node: { role, mark, epoch } }, vocabulary) {
   if (!up) return `${name} has crashed`;
   const when = epoch ? ` in ${vocabulary.epoch} ${epoch.text}` : '';
@@ -96,7 +112,11 @@ export function thingLabel(thing, view, vocabulary) {
   }
 }
 
-/** @param {StoredEntry} entry @param {View} view @param {Vocabulary | undefined} vocabulary */
+/**
+ * @param {StoredEntry} entry
+ * @param {View} view
+ * @param {Vocabulary | undefined} vocabulary
+ */
 function entryLabel({ id, index }, view, vocabulary) {
   const node = view.nodes.find((card) => card.id === id)?.node;
   // Without logs, the stage shows the store.
@@ -109,7 +129,8 @@ function entryLabel({ id, index }, view, vocabulary) {
 }
 
 /**
- * What a leader knows about the logs of the others: `nextIndex: n2 3, n3 3; matchIndex: n2 2, n3 2`. Empty for other nodes.
+ * What a leader knows about the logs of the others: `nextIndex: n2 3, n3 3; matchIndex: n2 2, n3 2`. Empty for other
+ * nodes.
  *
  * @param {NodeCard} card
  * @param {Vocabulary} vocabulary
@@ -121,13 +142,23 @@ export function peersLabel({ up, node: { peers } }, vocabulary) {
   return `${list('next')}; ${list('matched')}`;
 }
 
-/** What a thing is, and what a leader knows. @param {Thing | StoredEntry} thing @param {View} view @param {Vocabulary} vocabulary */
+/**
+ * What a thing is, and what a leader knows.
+ *
+ * @param {Thing | StoredEntry} thing
+ * @param {View} view
+ * @param {Vocabulary} vocabulary
+ */
 export function thingFacts(thing, view, vocabulary) {
   const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
   return [thingLabel(thing, view, vocabulary), card ? peersLabel(card, vocabulary) : ''].filter(Boolean).join('. ');
 }
 
-/** @param {NodeCard} card @param {Vocabulary | undefined} vocabulary @returns {string} */
+/**
+ * @param {NodeCard} card
+ * @param {Vocabulary | undefined} vocabulary
+ * @returns {string}
+ */
 export function nodeLabel(card, vocabulary) {
   const { node } = card;
   const parts = [card.name === card.id ? card.id : `${card.name} (${card.id})`];
@@ -138,7 +169,12 @@ export function nodeLabel(card, vocabulary) {
   return [...parts, ...nodeFacts(card, vocabulary)].join(', ');
 }
 
-/** What a server counts, knows and stores. @param {NodeCard} card @param {Vocabulary | undefined} vocabulary */
+/**
+ * What a server counts, knows and stores.
+ *
+ * @param {NodeCard} card
+ * @param {Vocabulary | undefined} vocabulary
+ */
 function nodeFacts(card, vocabulary) {
   const { node } = card;
   const parts = [];
@@ -162,7 +198,11 @@ function nodeFacts(card, vocabulary) {
   return parts;
 }
 
-/** @param {MessageCard} message @param {Vocabulary | undefined} vocabulary @returns {string} */
+/**
+ * @param {MessageCard} message
+ * @param {Vocabulary | undefined} vocabulary
+ * @returns {string}
+ */
 export function messageLabel(message, vocabulary) {
   const parts = [`${message.kind} from ${clientName(message.from)} to ${clientName(message.to)}`];
   if (message.label) parts.push(commandText(message.label));
@@ -174,12 +214,19 @@ export function messageLabel(message, vocabulary) {
   return parts.join(', ');
 }
 
-/** The number of a duplicate that the network made; 0 for the message itself. @param {string} id */
+/**
+ * The number of a duplicate that the network made; 0 for the message itself.
+ *
+ * @param {string} id
+ */
 export function copyNumber(id) {
   return Number(/\.(\d+)$/.exec(id)?.[1] ?? 0);
 }
 
-/** @param {ClientCard} client @returns {string} */
+/**
+ * @param {ClientCard} client
+ * @returns {string}
+ */
 export function clientLabel(client) {
   const { running, last } = client;
   const parts = [clientName(client.id)];
@@ -195,7 +242,12 @@ export function clientLabel(client) {
   return parts.join(', ');
 }
 
-/** @param {string} a @param {string} b @param {View} view @returns {string} */
+/**
+ * @param {string} a
+ * @param {string} b
+ * @param {View} view
+ * @returns {string}
+ */
 export function linkLabel(a, b, view) {
   const describe = (/** @type {string} */ from, /** @type {string} */ to) => {
     const link = view.links.find((each) => each.from === from && each.to === to);
@@ -210,7 +262,12 @@ export function linkLabel(a, b, view) {
   return `link between ${a} and ${b}, ${directions.filter(Boolean).join(', ')}`;
 }
 
-/** How a link differs from an ordinary one. @param {LinkProperties} link @param {LinkProperties} ordinary */
+/**
+ * How a link differs from an ordinary one.
+ *
+ * @param {LinkProperties} link
+ * @param {LinkProperties} ordinary
+ */
 export function linkDifferences(link, ordinary) {
   const parts = [];
   if (link.latency !== ordinary.latency) parts.push(link.latency);

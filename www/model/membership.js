@@ -24,10 +24,19 @@ export function membershipOf({ node }, id) {
   return node.learners.includes(id) ? PASSIVE_MEMBER : NON_MEMBER;
 }
 
-/** The members according to one node. @param {View} view @param {NodeCard} observer @returns {Memberships} */
+/**
+ * The members according to one node.
+ *
+ * @param {View} view
+ * @param {NodeCard} observer
+ * @returns {Memberships}
+ */
 export const membershipsOf = (view, observer) => new Map(view.nodes.map(({ id }) => [id, membershipOf(observer, id)]));
 
-/** @param {Memberships} memberships @param {number} membership */
+/**
+ * @param {Memberships} memberships
+ * @param {number} membership
+ */
 const idsWith = (memberships, membership) =>
   [...memberships].filter(([, each]) => each === membership).map(([id]) => id);
 
@@ -60,7 +69,10 @@ export function changeOneByOneSteps(leader, now, wanted) {
     .map(([id, membership]) => `tell ${leader} ${verbs[membership]} ${id}`);
 }
 
-/** @param {string[]} ids @returns {MemberSet} */
+/**
+ * @param {string[]} ids
+ * @returns {MemberSet}
+ */
 const withMajority = (ids) => ({ ids, needed: Math.floor(ids.length / 2) + 1 });
 
 /**
@@ -104,7 +116,11 @@ export function markJoiningNodes(view) {
   });
 }
 
-/** The slot that a leader commits next. @param {NodeCard} leader */
+/**
+ * The slot that a leader commits next.
+ *
+ * @param {NodeCard} leader
+ */
 export const nextSlotToCommit = ({ node }) => Math.min(node.committed + 1, node.last_slot);
 
 /**

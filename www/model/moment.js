@@ -1,11 +1,18 @@
 // A moment of a run, as people write it: a time such as `1.25 s` or `850 ms`, or an event such as `#312`.
 
-/** `time` is in microseconds. @typedef {{ time: number } | { step: number }} Moment */
+/**
+ * `time` is in microseconds.
+ *
+ * @typedef {{ time: number } | { step: number }} Moment
+ */
 
 /** In microseconds; a number without a unit is in seconds. */
 const UNITS = { us: 1, µs: 1, ms: 1000, s: 1e6, '': 1e6 };
 
-/** @param {string} text @returns {Moment | undefined} */
+/**
+ * @param {string} text
+ * @returns {Moment | undefined}
+ */
 export function parseMoment(text) {
   const event = /^\s*#\s*(\d{1,15})\s*$/.exec(text);
   if (event) return { step: Number(event[1]) };

@@ -2,14 +2,26 @@
 //
 // The simulation keeps its own words, because programs read them. Keys and values are the user's, and never change.
 
-/** `c2` as `client 2`. Other names stay. @param {string} id */
+/**
+ * `c2` as `client 2`. Other names stay.
+ *
+ * @param {string} id
+ */
 export const clientName = (id) => id.replace(/^c(?=\d+$)/, 'client ');
 
-/** The ID of a message, `n3->c2#9`, as `message from n3 to client 2`. @param {string} id */
+/**
+ * The ID of a message, `n3->c2#9`, as `message from n3 to client 2`.
+ *
+ * @param {string} id
+ */
 export const routeLabel = (id) =>
   id.replace(/^(\w+)->(\w+)#.*/, (_, from, to) => `message from ${clientName(from)} to ${clientName(to)}`);
 
-/** `put x 1` as `x=1`, and `get x` as `x=?`. Other texts stay. @param {string} command */
+/**
+ * `put x 1` as `x=1`, and `get x` as `x=?`. Other texts stay.
+ *
+ * @param {string} command
+ */
 export const commandText = (command) =>
   command.replace(/^put (\S+) (.+)$/s, '$1=$2').replace(/^get (\S+)( by \w+)?$/, '$1=?$2');
 
@@ -29,14 +41,17 @@ export function parseRequest(text) {
   return right === '?' ? { operation: 'get', key: left } : { operation: 'put', key: left, value: right };
 }
 
-/** A command without backticks stands at the start or after a mark, and so differs from English such as “to get votes”. */
+/**
+ * A command without backticks stands at the start or after a mark, and so differs from English such as “to get votes”.
+ */
 const BARE = String.raw`(^|[:,] |\(|\bc\d+(?:'s)? )`;
 
 /** @param {string} text */
 const keep = (text) => text;
 
 /**
- * Parts of a text, and what becomes of each. The first that matches at a place wins, so no later one sees a key or a value.
+ * Parts of a text, and what becomes of each. The first that matches at a place wins, so no later one sees a key or a
+ * value.
  *
  * @type {[pattern: RegExp, replace: (text: string, ...parts: string[]) => string][]}
  */

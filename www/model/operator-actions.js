@@ -19,10 +19,17 @@ const RESULTS = { add: FULL_MEMBER, learn: PASSIVE_MEMBER, remove: NON_MEMBER };
 /** The simulation runs at most this many nodes. */
 const MAX_NODES = 16;
 
-/** The id of the next node that can start, if there is room for one. @param {View} view */
+/**
+ * The id of the next node that can start, if there is room for one.
+ *
+ * @param {View} view
+ */
 export const nextNodeId = (view) => (view.nodes.length < MAX_NODES ? `n${view.nodes.length + 1}` : undefined);
 
-/** @param {View} view @returns {Action} */
+/**
+ * @param {View} view
+ * @returns {Action}
+ */
 export function startNodeAction(view) {
   const id = nextNodeId(view);
   return {

@@ -6,7 +6,12 @@
 /** @typedef {import('./types.js').LinkCard} LinkCard */
 /** @typedef {{ from: string, to: string, isBothWays: boolean }} Cut */
 
-/** The cut directions, as `n1->n3`. @param {readonly LinkCard[]} links @returns {Set<string>} */
+/**
+ * The cut directions, as `n1->n3`.
+ *
+ * @param {readonly LinkCard[]} links
+ * @returns {Set<string>}
+ */
 export function cutDirections(links) {
   return new Set(links.filter((link) => link.cut).map((link) => `${link.from}->${link.to}`));
 }
@@ -38,7 +43,11 @@ export function findPartitions(nodes, cuts) {
   return partitions.length > 1 ? partitions : [];
 }
 
-/** The step that splits the network into these groups, or heals it with only one. @param {string[][]} groups */
+/**
+ * The step that splits the network into these groups, or heals it with only one.
+ *
+ * @param {string[][]} groups
+ */
 export const stepForGroups = (groups) =>
   groups.length > 1 ? `partition ${groups.map((ids) => ids.join(' ')).join(' | ')}` : 'heal';
 

@@ -51,7 +51,11 @@ const LABEL_PADDING = 18;
 const OPEN_END = 26;
 const TIME_WIDTH = 84;
 
-/** An answer in one or two words. @param {ClientRequest} request */
+/**
+ * An answer in one or two words.
+ *
+ * @param {ClientRequest} request
+ */
 export function shortAnswer({ answer, returned }) {
   if (returned === undefined) return '?';
   return (answer ?? '').replace(/^key (.*): \S+$/, '$1');
@@ -253,7 +257,11 @@ export function firstOnPage({ requests, conflict }) {
   return Math.max(0, Math.min(lastPage, centered, from));
 }
 
-/** The verdict about a key as a sentence. @param {KeyReport} report */
+/**
+ * The verdict about a key as a sentence.
+ *
+ * @param {KeyReport} report
+ */
 export function describeVerdict({ key, verdict, requests, order, why }) {
   if (verdict === 'not_linearizable') return `Not linearizable: ${why}`;
   if (verdict === 'undecided') return `Undecided: too many requests for ${key} overlap.`;

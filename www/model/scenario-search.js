@@ -7,14 +7,22 @@
  *   scenes?: number }} ListedScenario
  */
 
-/** `protocol` is its title here. @typedef {Omit<ListedScenario, 'name' | 'scenes'>} Searched */
+/**
+ * `protocol` is its title here.
+ *
+ * @typedef {Omit<ListedScenario, 'name' | 'scenes'>} Searched
+ */
 
 /** What a word of the query counts, depending on where it occurs. */
 const WEIGHTS = { title: 8, keywords: 4, theme: 2, story: 1 };
 /** An extra for a query that is a whole keyword; later keywords get less. */
 const WHOLE_KEYWORD = 7;
 
-/** The words of a text in lower case and singular, each after a space: ` stale read`. @param {string} text */
+/**
+ * The words of a text in lower case and singular, each after a space: ` stale read`.
+ *
+ * @param {string} text
+ */
 const normalize = (text) =>
   (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) => ` ${word.replace(/(..[^s])s$/, '$1')}`).join('');
 

@@ -4,13 +4,20 @@
 
 const INSERTED = /^\d+[a-z]$/;
 
-/** @param {string[]} names of all scenes, empty where a scene has none @returns {string[]} such as 1, 2, 2a, 3 */
+/**
+ * @param {string[]} names of all scenes, empty where a scene has none
+ * @returns {string[]} such as 1, 2, 2a, 3
+ */
 export function sceneIds(names) {
   let number = 0;
   return names.map((name) => (INSERTED.test(name) ? name : String((number += 1))));
 }
 
-/** Whether any scene counts. @param {string[]} names of all scenes */
+/**
+ * Whether any scene counts.
+ *
+ * @param {string[]} names of all scenes
+ */
 export const isNumbered = (names) => names.some((name) => !INSERTED.test(name));
 
 /**
@@ -25,7 +32,8 @@ export function findScene(names, scene) {
 }
 
 /**
- * Where an address of the page leads. A number that no scene has leads to the end, as it does in a scenario without scenes.
+ * Where an address of the page leads. A number that no scene has leads to the end, as it does in a scenario without
+ * scenes.
  *
  * @param {string[]} names of all scenes
  * @param {string} scene as the address names it
@@ -37,5 +45,10 @@ export function findLinkedScene(names, scene) {
   return position || (number >= 1 ? names.length : number);
 }
 
-/** Whether a story numbers its scenes, but not as far as an address asks. @param {string[]} names of all scenes @param {string} scene */
+/**
+ * Whether a story numbers its scenes, but not as far as an address asks.
+ *
+ * @param {string[]} names of all scenes
+ * @param {string} scene
+ */
 export const isPastEnd = (names, scene) => isNumbered(names) && Number(scene) >= 1 && findScene(names, scene) === 0;

@@ -93,7 +93,11 @@ export const contradictionOf = ({ violation }, node, slot) =>
     .map(({ slot: at, value }) => (at && !slot ? `${at}: ${value}` : value))
     .join('; ');
 
-/** Whether a put replaces the value of its key. @param {import('./types.js').Settings} settings */
+/**
+ * Whether a put replaces the value of its key.
+ *
+ * @param {import('./types.js').Settings} settings
+ */
 export const overwrites = ({ overwrite }) => String(overwrite) === 'true';
 
 /**

@@ -18,7 +18,8 @@ import { displayName, findLastKey } from './selectors.js';
  * @property {string} label
  * @property {string} [key]
  * @property {string} [step] what the simulation does, as scripts write it; with a form, its beginning
- * @property {'request' | 'delay' | 'latency' | 'disk' | 'admin-command' | 'members' | 'recovery'} [form] what asks for the rest
+ * @property {'request' | 'delay' | 'latency' | 'disk' | 'admin-command' | 'members' | 'recovery'} [form] what asks for
+ *   the rest
  * @property {'put' | 'get' | 'delete'} [operation] for the form of a request
  * @property {string[]} [choices] for the form of an order
  * @property {string} [hint]
@@ -47,7 +48,12 @@ export function actionsFor(thing, view, vocabulary) {
   }
 }
 
-/** @param {string} id @param {View} view @param {Vocabulary | undefined} vocabulary @returns {Action[]} */
+/**
+ * @param {string} id
+ * @param {View} view
+ * @param {Vocabulary | undefined} vocabulary
+ * @returns {Action[]}
+ */
 function nodeActions(id, view, vocabulary) {
   const card = view.nodes.find((node) => node.id === id);
   if (!card) return [];
@@ -106,7 +112,11 @@ function nodeActions(id, view, vocabulary) {
   return actions;
 }
 
-/** @param {string} id @param {string | undefined} drift @returns {Action[]} */
+/**
+ * @param {string} id
+ * @param {string | undefined} drift
+ * @returns {Action[]}
+ */
 function clockActions(id, drift) {
   const same = (/** @type {string} */ speed) => (drift === speed ? `it is at ${speed} already` : undefined);
   return [
@@ -135,7 +145,11 @@ function reconnectAction(id, view, cuts) {
   return { label: healsOthers ? 'Reconnect (heals all links)' : 'Reconnect', key: 'P', step: 'heal' };
 }
 
-/** @param {string} id @param {View} view @returns {Action[]} */
+/**
+ * @param {string} id
+ * @param {View} view
+ * @returns {Action[]}
+ */
 function messageActions(id, view) {
   const message = view.messages.find((each) => each.id === id);
   const gone = message ? (message.lost === undefined ? undefined : 'it is lost') : 'it has arrived';
@@ -149,7 +163,12 @@ function messageActions(id, view) {
   ];
 }
 
-/** @param {string} from @param {string} to @param {View} view @returns {Action[]} */
+/**
+ * @param {string} from
+ * @param {string} to
+ * @param {View} view
+ * @returns {Action[]}
+ */
 function linkActions(from, to, view) {
   const cuts = cutDirections(view.links);
   const there = cuts.has(`${from}->${to}`);
@@ -170,7 +189,11 @@ function linkActions(from, to, view) {
   ];
 }
 
-/** @param {string} id @param {View} view @returns {Action[]} */
+/**
+ * @param {string} id
+ * @param {View} view
+ * @returns {Action[]}
+ */
 function clientActions(id, view) {
   /** @type {Action[]} */
   const actions = [

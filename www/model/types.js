@@ -1,7 +1,7 @@
 // The types of what the simulation hands to the page. They have the names of the Rust types.
 //
-// src/wasm/wasm.d.ts describes what the simulation returns, and src/wasm/input.d.ts what it accepts. Only this file names
-// them.
+// src/wasm/wasm.d.ts describes what the simulation returns, and src/wasm/input.d.ts what it accepts. Only this file
+// names them.
 
 /** @typedef {import('../../src/wasm/wasm.js').View} View */
 /** @typedef {import('../../src/wasm/input.js').Settings} Settings */
@@ -42,7 +42,11 @@
 /** @typedef {import('../../src/wasm/wasm.js').ViolationCard} ViolationCard */
 /** @typedef {import('../../src/wasm/wasm.js').CheckCard} CheckCard */
 /** @typedef {import('../../src/wasm/wasm.js').Gap} Gap */
-/** The name in www/stage/. @typedef {MessageCard} Message */
+/**
+ * The name in www/stage/.
+ *
+ * @typedef {MessageCard} Message
+ */
 
 // Time travel and branches.
 /** @typedef {import('../../src/wasm/input.js').SeekTarget} SeekTarget */
@@ -62,14 +66,24 @@
 /** @typedef {import('../../src/wasm/wasm.js').Narration} Narration */
 /** @typedef {import('../../src/wasm/wasm.js').Saying} Saying */
 /** @typedef {import('../../src/wasm/input.js').Operation} Operation */
-/** @typedef {{ client: string, operation: string, key: string, value?: string, to?: string, by?: string }} NewRequest */
+/**
+ * @typedef {{ client: string, operation: string, key: string, value?: string, to?: string, by?: string }} NewRequest
+ */
 /** @typedef {import('../../src/wasm/wasm.js').OptionCard} OptionCard */
 
 // Explanations, metrics and the history of the clients.
 /** @typedef {import('../../src/wasm/wasm.js').Explained} Answer */
 /** @typedef {import('../../src/wasm/wasm.js').AnswerClaim} AnswerClaim */
-/** What a translation needs of a claim. @typedef {Pick<AnswerClaim, 'kind' | 'values' | 'experiment'>} BareClaim */
-/** `claims` has those of the reason of each choice. @typedef {import('../../src/wasm/wasm.js').GradedQuestion & { claims?: BareClaim[][] }} GradedQuestion */
+/**
+ * What a translation needs of a claim.
+ *
+ * @typedef {Pick<AnswerClaim, 'kind' | 'values' | 'experiment'>} BareClaim
+ */
+/**
+ * `claims` has those of the reason of each choice.
+ *
+ * @typedef {import('../../src/wasm/wasm.js').GradedQuestion & { claims?: BareClaim[][] }} GradedQuestion
+ */
 /** @typedef {import('../../src/wasm/wasm.js').LectureQuestion} LectureQuestion */
 /**
  * What a class can be asked: the question of a story, or one of the lecturer, whose choices have labels.
@@ -103,7 +117,10 @@
 /** @typedef {import('../../src/wasm/wasm.js').Counterexample} Counterexample */
 
 // Exercises for learners.
-/** @typedef {import('../../src/wasm/wasm.js').ExerciseKind | import('../../src/wasm/wasm.js').LaterExerciseKind} ExerciseKind */
+/**
+ * @typedef {import('../../src/wasm/wasm.js').ExerciseKind | import('../../src/wasm/wasm.js').LaterExerciseKind}
+ *   ExerciseKind
+ */
 /** @typedef {import('../../src/wasm/wasm.js').ExerciseQuestion} ExerciseQuestion */
 /** @typedef {import('../../src/wasm/wasm.js').ExerciseNode} ExerciseNode */
 /** @typedef {import('../../src/wasm/wasm.js').ExerciseRequest} ExerciseRequest */

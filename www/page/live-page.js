@@ -25,10 +25,15 @@ const DIALOG_LINKS = new Map([
   ['lecture-editor', 'edit-lecture'],
 ]);
 
-/** @param {string} className @returns {HTMLElement} */
+/**
+ * @param {string} className
+ * @returns {HTMLElement}
+ */
 const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
 
-/** Loads the simulation, and meanwhile the modules that `start` waits for: afterwards, each would cost a request's time. */
+/**
+ * Loads the simulation, and meanwhile the modules that `start` waits for: afterwards, each would cost a request's time.
+ */
 export function load() {
   const modules = [
     import('../app/autosave.js'),
@@ -103,7 +108,10 @@ export async function start(wasm, { stage, door, resumes, earlyKeys }) {
   return views.scenes;
 }
 
-/** @param {App} app @param {import('./place.js').Place} place */
+/**
+ * @param {App} app
+ * @param {import('./place.js').Place} place
+ */
 async function loadAutosave(app, place) {
   const { Autosave, AutosaveStore } = await import('../app/autosave.js');
   return new Autosave(app, new AutosaveStore(), new AutosaveStore(() => storageOfEntry(place.id)));
@@ -138,7 +146,10 @@ class Dialogs {
   /** @type {Promise<import('../app/autosave.js').Autosave> | undefined} */
   autosave;
 
-  /** @param {App} app @param {import('./place.js').Place} place */
+  /**
+   * @param {App} app
+   * @param {import('./place.js').Place} place
+   */
   constructor(app, place) {
     const host = this.#host;
     const add = (/** @type {string} */ name, /** @type {(request?: any) => Promise<unknown>} */ open) =>

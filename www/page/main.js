@@ -1,4 +1,5 @@
-// The page: plays the front door or a story from its recording, until live-page.js has loaded and has started the cluster.
+// The page: plays the front door or a story from its recording, until live-page.js has loaded and has started the
+// cluster.
 
 import { Door } from '../door/door.js';
 import { errorMessage } from '../model/format.js';
@@ -10,13 +11,19 @@ import { isFullScreen, recedeWhenIdle } from '../ui/projector.js';
 import { showStartError } from '../ui/start-errors.js';
 import { loadFirstStyles, loadLateStyles } from '../ui/styles.js';
 
-/** @param {string} className @returns {HTMLElement} */
+/**
+ * @param {string} className
+ * @returns {HTMLElement}
+ */
 const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
 
 const { dataset } = document.documentElement;
 const earlyKeys = new AbortController();
 
-/** @param {unknown} error @returns {never} */
+/**
+ * @param {unknown} error
+ * @returns {never}
+ */
 function failToLoad(error) {
   throw new Error(`The cluster could not be loaded: ${errorMessage(error)}. Reload the page.`, { cause: error });
 }

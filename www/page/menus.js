@@ -11,7 +11,13 @@ import { isDark, isLargeText } from '../ui/theme.js';
 
 const root = document.documentElement;
 
-/** @param {App} app @param {string} label @param {string} name of a command @param {boolean} [startsGroup] @returns {Command} */
+/**
+ * @param {App} app
+ * @param {string} label
+ * @param {string} name of a command
+ * @param {boolean} [startsGroup]
+ * @returns {Command}
+ */
 const command = (app, label, name, startsGroup) => ({
   label,
   key: keyLabel(name),
@@ -19,7 +25,12 @@ const command = (app, label, name, startsGroup) => ({
   run: () => app.run(name),
 });
 
-/** The same place in another language. @param {string} tag @returns {Command} */
+/**
+ * The same place in another language.
+ *
+ * @param {string} tag
+ * @returns {Command}
+ */
 const inLanguage = (tag) => ({
   label: new Intl.DisplayNames(tag, { type: 'language' }).of(tag) ?? tag,
   run() {
@@ -29,7 +40,10 @@ const inLanguage = (tag) => ({
   },
 });
 
-/** @param {App} app @returns {Command[]} */
+/**
+ * @param {App} app
+ * @returns {Command[]}
+ */
 export function moreMenu(app) {
   const { view, lecture } = root.dataset;
   const words = pageTexts(view === 'stage' ? root.lang : 'en');
@@ -53,7 +67,12 @@ export function moreMenu(app) {
   ];
 }
 
-/** @param {App} app @param {string | undefined} link to what is on screen; undefined if the browser cannot make it @param {Element} status tells that it was copied @returns {Command[]} */
+/**
+ * @param {App} app
+ * @param {string | undefined} link to what is on screen; undefined if the browser cannot make it
+ * @param {Element} status tells that it was copied
+ * @returns {Command[]}
+ */
 export function shareMenu(app, link, status) {
   const words = pageTexts(root.lang);
   const copy = async () => {

@@ -1,12 +1,17 @@
 // Keeps the address up to date with the run and its view.
 //
-// Opening a view or a run adds an entry to the browser's history, and a change of the scene replaces it. Back loads the page
-// again, which opens the run that the tab has kept for that entry. So there is one way to reach a place, and not two.
+// Opening a view or a run adds an entry to the browser's history, and a change of the scene replaces it. Back loads the
+// page again, which opens the run that the tab has kept for that entry. So there is one way to reach a place, and not
+// two.
 
 import { writeSettings } from '../app/url-options.js';
 import { currentEntry, newEntry, pageUrl, replaceAddress, replaceOptions, withOptions } from '../ui/address.js';
 
-/** What the page shows. @typedef {{ view: string, isDoor: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown */
+/**
+ * What the page shows.
+ *
+ * @typedef {{ view: string, isDoor: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown
+ */
 
 const root = document.documentElement;
 /** These say how the page looks, and so stay when another run opens. */
@@ -24,7 +29,10 @@ export class Place {
   /** Saves the run under its entry. */
   save = () => {};
 
-  /** @param {import('../app/app.js').App} app @param {() => Shown} describe */
+  /**
+   * @param {import('../app/app.js').App} app
+   * @param {() => Shown} describe
+   */
   constructor(app, describe) {
     this.#app = app;
     this.#describe = describe;
@@ -67,7 +75,12 @@ export class Place {
     this.#id = currentEntry()?.id;
   }
 
-  /** Gives a dialog that is a place of its own an address, for as long as it is open. @param {string} option @param {Element | null} dialog */
+  /**
+   * Gives a dialog that is a place of its own an address, for as long as it is open.
+   *
+   * @param {string} option
+   * @param {Element | null} dialog
+   */
   addDialog(option, dialog) {
     if (!new URLSearchParams(location.search).has(option)) {
       this.save();

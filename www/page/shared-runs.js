@@ -11,7 +11,10 @@ export class SharedRuns {
   /** The run that was open when a link could not be read. @type {number | undefined} */
   #unreadAt;
 
-  /** @param {App} app @param {import('./place.js').Place} place */
+  /**
+   * @param {App} app
+   * @param {import('./place.js').Place} place
+   */
   constructor(app, place) {
     this.#app = app;
     // The user has been at an entry that has an ID, and place.js returns there.

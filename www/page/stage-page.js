@@ -15,10 +15,17 @@ import { findHeader, showTitle } from './header.js';
 /** These parts of the address open a lecture. */
 export const LECTURE_OPTIONS = ['lecture', 'presenter', 'projector'];
 
-/** @param {HTMLElement} root @param {import('../texts/languages.js').Language} language @param {import('../story/surroundings.js').Host['goLive']} goLive */
+/**
+ * @param {HTMLElement} root
+ * @param {import('../texts/languages.js').Language} language
+ * @param {import('../story/surroundings.js').Host['goLive']} goLive
+ */
 export function createStage(root, language, goLive) {
   const { why, whyHint } = pageTexts(language.tag);
-  /** @param {string} panel @returns {(button?: Element) => void} */
+  /**
+   * @param {string} panel
+   * @returns {(button?: Element) => void}
+   */
   const show = (panel) => (button) => stage.whenLive(({ app }) => app.show(panel, { button }), false, panel);
   const tools = () => [
     { name: 'why', label: why, hint: whyHint, isExpanded: root.dataset.panel === 'rules', run: show('stage-rules') },
@@ -53,7 +60,8 @@ export async function playRecording(stage, keys) {
   if (!recording || recording.task) return;
   stage.open(recording);
   showTitle(stage.language.translate(recording.title));
-  // The live run needs the story's text. Fetched only after the simulation, it would delay the first action by a request.
+  // The live run needs the story's text. Fetched only after the simulation, it would delay the first action by a
+  // request.
   const preload = {
     rel: 'preload',
     as: 'fetch',
@@ -65,7 +73,12 @@ export async function playRecording(stage, keys) {
   await openScene(stage, query.get('scene'));
 }
 
-/** Steps work at once. All other keys are pressed again when the app is there. @param {StoryPlayer} stage @param {KeyboardEvent} event */
+/**
+ * Steps work at once. All other keys are pressed again when the app is there.
+ *
+ * @param {StoryPlayer} stage
+ * @param {KeyboardEvent} event
+ */
 function handleEarlyKey(stage, event) {
   const { command } = commandFor(event, focusContextOf(event.target), readPreference('keys') !== 'off') ?? {};
   if (!command || event.defaultPrevented) return;
@@ -74,7 +87,10 @@ function handleEarlyKey(stage, event) {
   else stage.whenLive(() => document.dispatchEvent(new KeyboardEvent('keydown', event)), command in COMMANDS);
 }
 
-/** @param {StoryPlayer} stage @param {string | null} scene as an address names it */
+/**
+ * @param {StoryPlayer} stage
+ * @param {string | null} scene as an address names it
+ */
 export async function openScene(stage, scene) {
   if (!scene) return;
   const position = findLinkedScene(stage.scenes.names, scene);

@@ -6,7 +6,10 @@ const PREFIX = `${KEY}.entry.`;
 /** Back finds the runs of this many entries. An older one opens from its address. */
 const MAX_ENTRIES = 20;
 
-/** @param {string | undefined} id of the entry; earlier releases had none, and kept one run for the whole tab @returns {Storage} */
+/**
+ * @param {string | undefined} id of the entry; earlier releases had none, and kept one run for the whole tab
+ * @returns {Storage}
+ */
 export function storageOfEntry(id) {
   const own = id ? PREFIX + id : KEY;
   /** @param {string} value */

@@ -21,7 +21,10 @@ import { toggleBlackScreen, toggleFullScreen } from '../ui/projector.js';
 const SETTINGS = ['theme', 'text', 'keys', 'hint'];
 const VIEWS = ['stage', 'lab', 'break'];
 
-/** @param {string} className @returns {HTMLElement} */
+/**
+ * @param {string} className
+ * @returns {HTMLElement}
+ */
 const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`.${className}`));
 
 export class Views {
@@ -37,10 +40,19 @@ export class Views {
   #questions;
   #door;
   #page = find('stage-page');
-  /** The shipped story that runs, unless the user has changed it. @type {{ name: string, runId: number } | undefined} */
+  /**
+   * The shipped story that runs, unless the user has changed it.
+   *
+   * @type {{ name: string, runId: number } | undefined}
+   */
   #story;
 
-  /** @param {App} app @param {import('../story/player.js').StoryPlayer} stage with a recording, or still empty @param {import('../door/door.js').Door | undefined} door @param {() => boolean} hasUnreadLink */
+  /**
+   * @param {App} app
+   * @param {import('../story/player.js').StoryPlayer} stage with a recording, or still empty
+   * @param {import('../door/door.js').Door | undefined} door
+   * @param {() => boolean} hasUnreadLink
+   */
   constructor(app, stage, door, hasUnreadLink) {
     this.#door = door;
     this.#app = app;
@@ -173,7 +185,8 @@ export class Views {
   /**
    * Opens a shipped lecture, a lecture file, or the lecture of another window.
    *
-   * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null }} source
+   * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string |
+   *   null }} source
    */
   async #openLecture({ name, text, warning, presenter, projector } = { name: 'ten_minutes' }) {
     const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
@@ -267,13 +280,20 @@ export class Views {
     await showQrCode(find('dialogs'), this.#app.session, this.#shippedScene);
   }
 
-  /** @param {HTMLElement} button @param {import('../ui/menu.js').Command[]} commands */
+  /**
+   * @param {HTMLElement} button
+   * @param {import('../ui/menu.js').Command[]} commands
+   */
   async #openMenu(button, commands) {
     const [{ openButtonMenu }] = await Promise.all([import('../ui/menu.js'), loadLateStyles()]);
     await openButtonMenu(button, commands);
   }
 
-  /** Safari copies only right after a click, so the link is made before the menu opens. @param {HTMLElement} button */
+  /**
+   * Safari copies only right after a click, so the link is made before the menu opens.
+   *
+   * @param {HTMLElement} button
+   */
   async #openShareMenu(button) {
     const { linkTo } = await import('./dialogs/links.js');
     const link = await linkTo(this.#app, this.#shippedScene).catch(() => undefined);
@@ -299,7 +319,10 @@ export class Views {
     return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || vocabulary.title;
   }
 
-  /** @param {boolean} hasUnreadLink @returns {import('./place.js').Shown} */
+  /**
+   * @param {boolean} hasUnreadLink
+   * @returns {import('./place.js').Shown}
+   */
   #describe(hasUnreadLink) {
     const view = this.#current;
     const isDoor = this.#door?.isOpen ?? false;

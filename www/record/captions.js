@@ -1,5 +1,5 @@
-// The prewritten caption of a recorded scene: the action, and what has come of it. Both are read from the views before and
-// after the scene, so the caption is true of the picture in which the scene ends.
+// The prewritten caption of a recorded scene: the action, and what has come of it. Both are read from the views before
+// and after the scene, so the caption is true of the picture in which the scene ends.
 
 import { findLeader } from '../model/selectors.js';
 import { frameOf, requestText } from '../stage/frame.js';
@@ -8,7 +8,11 @@ import { frameOf, requestText } from '../stage/frame.js';
 /** @typedef {import('../model/types.js').NodeCard} NodeCard */
 /** @typedef {import('./texts.js').Words} Words */
 
-/** The text of a step, with its parts if it is a valid one. @typedef {{ text: string } & Partial<import('../model/types.js').StepParts>} Step */
+/**
+ * The text of a step, with its parts if it is a valid one.
+ *
+ * @typedef {{ text: string } & Partial<import('../model/types.js').StepParts>} Step
+ */
 
 /** A second consequence is told only if the caption stays this short. */
 const SHORT = 64;
@@ -19,7 +23,13 @@ const termOf = (card) => card?.node.epoch?.number ?? 0;
 /** @param {NodeCard} card */
 const isLeading = ({ up, node }) => up && node.mark === 'crown';
 
-/** Whether a node follows a leader, in that one's term. @param {View} view @param {string} id @param {string} leader */
+/**
+ * Whether a node follows a leader, in that one's term.
+ *
+ * @param {View} view
+ * @param {string} id
+ * @param {string} leader
+ */
 function follows({ nodes }, id, leader) {
   const [one, other] = [id, leader].map((name) => nodes.find((card) => card.id === name));
   return one?.node.role === 'follower' && termOf(one) === termOf(other) && one.node.leader === leader;
@@ -74,7 +84,14 @@ export function describeStep({ text, verb, arguments: [first = '', ...rest] = []
   }
 }
 
-/** What has become of the request that this step has sent. @param {Step} step @param {View} before @param {View} after @param {Words} words */
+/**
+ * What has become of the request that this step has sent.
+ *
+ * @param {Step} step
+ * @param {View} before
+ * @param {View} after
+ * @param {Words} words
+ */
 function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
   const [earlier, client] = [before, after].map(({ clients }) => clients.find((each) => each.id === id));
   if (!earlier || !client) return undefined;
@@ -92,7 +109,13 @@ function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcome
   return deposed && client.leader ? outcomes.retried(deposed.id, client.leader) : outcomes.committed;
 }
 
-/** What has changed in the cluster, the most important first. @param {View} before @param {View} after @param {Words} words */
+/**
+ * What has changed in the cluster, the most important first.
+ *
+ * @param {View} before
+ * @param {View} after
+ * @param {Words} words
+ */
 function describeChanges(before, after, { outcomes }) {
   const leader = findLeader(after);
   const pairs = after.nodes.map((card, at) => ({ card, old: before.nodes[at] }));
@@ -120,7 +143,12 @@ function describeChanges(before, after, { outcomes }) {
   ];
 }
 
-/** @param {{ step: Step, isHeld?: boolean }} scene @param {View} before @param {View} after @param {Words} words */
+/**
+ * @param {{ step: Step, isHeld?: boolean }} scene
+ * @param {View} before
+ * @param {View} after
+ * @param {Words} words
+ */
 export function writeCaption({ step, isHeld }, before, after, words) {
   const [, action] = describeStep(step, before, words);
   if (isHeld) return action;

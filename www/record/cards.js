@@ -11,7 +11,11 @@ const ROWS = 4;
 const ROW = 9;
 const CANYON = 12;
 
-/** The marks of the stage without their words. @param {import('../stage/frame.js').Frame} frame */
+/**
+ * The marks of the stage without their words.
+ *
+ * @param {import('../stage/frame.js').Frame} frame
+ */
 function thumbnail({ nodes, cuts, committed }) {
   const ids = nodes.map(({ id }) => id);
   const found = findPartitions(ids, new Set(cuts));

@@ -19,7 +19,10 @@ import { MAX_TEXT, SERVER_COUNTS, newStory } from './story-file.js';
 /** @typedef {import('./story-file.js').Story} Story */
 /** @typedef {import('./texts.js').Words} Words */
 
-/** @param {HTMLElement} body @param {string} selector */
+/**
+ * @param {HTMLElement} body
+ * @param {string} selector
+ */
 const fieldOf = (body, selector) => /** @type {HTMLInputElement} */ (body.querySelector(selector));
 
 /**
@@ -43,7 +46,12 @@ function ask(host, title, template) {
   });
 }
 
-/** @param {HTMLElement} host @param {Words} words @param {number} count of later scenes @returns {Promise<boolean | undefined>} whether they stay */
+/**
+ * @param {HTMLElement} host
+ * @param {Words} words
+ * @param {number} count of later scenes
+ * @returns {Promise<boolean | undefined>} whether they stay
+ */
 export const askAboutLater = (host, { later }, count) =>
   ask(
     host,
@@ -179,7 +187,12 @@ export async function showResult(host, { result: words }, draft, { onTitle, addT
     done = { file: words.saved(name) };
     draw();
   };
-  /** @param {'link' | 'file' | 'figure'} name @param {string} text @param {number} rows @param {unknown} [more] buttons */
+  /**
+   * @param {'link' | 'file' | 'figure'} name
+   * @param {string} text
+   * @param {number} rows
+   * @param {unknown} [more] buttons
+   */
   const section = (name, text, rows, more) => {
     const copy = async () => {
       done = { [name]: await copyText(text, fieldOf(body, `[name="${name}"]`), words) };

@@ -1,7 +1,8 @@
-// The story that is being recorded: its scenes as the user has made them, what happens in each, and undo. It knows no DOM.
+// The story that is being recorded: its scenes as the user has made them, what happens in each, and undo. It knows no
+// DOM.
 //
-// A change makes a new story, which is played again from the first scene that differs. A scene whose step is refused then
-// stays in the story, and the others play without it.
+// A change makes a new story, which is played again from the first scene that differs. A scene whose step is refused
+// then stays in the story, and the others play without it.
 
 import { frameOf } from '../stage/frame.js';
 import { recorderTexts } from './texts.js';
@@ -70,19 +71,31 @@ export class Draft {
     return this.story.scenes[at].caption?.text ?? this.played[at].caption;
   }
 
-  /** Whether the scene has another outcome than when the user wrote its caption. @param {number} at */
+  /**
+   * Whether the scene has another outcome than when the user wrote its caption.
+   *
+   * @param {number} at
+   */
   isOutdated(at) {
     const { caption } = this.story.scenes[at];
     return caption !== undefined && !this.played[at].refusal && caption.replaces !== this.played[at].outcome;
   }
 
-  /** Whether the question of a scene lacks the next scene, which has its answer. @param {number} at */
+  /**
+   * Whether the question of a scene lacks the next scene, which has its answer.
+   *
+   * @param {number} at
+   */
   lacksAnswer(at) {
     const { question } = this.story.scenes[at];
     return this.#nextOf(at) < 0 && findOffer(this.#offersAt(at), question)?.isPrediction === true;
   }
 
-  /** Whether the question of a scene is about something that the scene no longer has. @param {number} at */
+  /**
+   * Whether the question of a scene is about something that the scene no longer has.
+   *
+   * @param {number} at
+   */
   hasUnfitQuestion(at) {
     const { question } = this.story.scenes[at];
     return question !== undefined && !this.played[at].refusal && !findOffer(this.#offersAt(at), question);
@@ -93,7 +106,11 @@ export class Draft {
     return offerQuestions(this.played[at].view, this.#words);
   }
 
-  /** The next scene that can be played, or -1. @param {number} at */
+  /**
+   * The next scene that can be played, or -1.
+   *
+   * @param {number} at
+   */
   #nextOf(at) {
     return this.played.findIndex(({ refusal }, index) => index > at && !refusal);
   }
@@ -125,12 +142,21 @@ export class Draft {
 
   // ------------------------------------------------------------------------------------------------ changes
 
-  /** Takes another story, at its last scene. @param {Story} story */
+  /**
+   * Takes another story, at its last scene.
+   *
+   * @param {Story} story
+   */
   open(story) {
     return this.#change(story, story.scenes.length - 1);
   }
 
-  /** Takes the story of a file. @param {string} text @returns {Promise<boolean>} false if the recorder has not written it so */
+  /**
+   * Takes the story of a file.
+   *
+   * @param {string} text
+   * @returns {Promise<boolean>} false if the recorder has not written it so
+   */
   async openFile(text) {
     const file = readStory(this.#session.wasm, text);
     if (!file) return false;
@@ -207,18 +233,28 @@ export class Draft {
     this.#field = '';
   }
 
-  /** @param {Partial<Scene>} change of the current scene, which does not change what happens @param {string} [field] */
+  /**
+   * @param {Partial<Scene>} change of the current scene, which does not change what happens
+   * @param {string} [field]
+   */
   #edit(change, field) {
     const scenes = this.story.scenes.map((scene, at) => (at === this.current ? { ...scene, ...change } : scene));
     this.#keep({ ...this.story, scenes }, this.played, this.current, field);
   }
 
-  /** @param {Story} story @param {number} current */
+  /**
+   * @param {Story} story
+   * @param {number} current
+   */
   async #change(story, current) {
     this.#keep(story, await this.#play(story), current);
   }
 
-  /** @param {Story} story @param {Played[]} played @param {number} current */
+  /**
+   * @param {Story} story
+   * @param {Played[]} played
+   * @param {number} current
+   */
   #keep(story, played, current, field = '') {
     if (this.played.length > 0 && !(field && field === this.#field))
       this.#history.push({ story: this.story, current: this.current });
@@ -228,7 +264,9 @@ export class Draft {
 
   // ------------------------------------------------------------------------------------------------ questions
 
-  /** The questions that fit the current scene, each with its answer unless that lies in a scene that is still to come. */
+  /**
+   * The questions that fit the current scene, each with its answer unless that lies in a scene that is still to come.
+   */
   async questions() {
     const [now, next] = [this.current, this.#nextOf(this.current)];
     const offers = this.#offersAt(now);
@@ -245,7 +283,10 @@ export class Draft {
 
   // ------------------------------------------------------------------------------------------------ playing
 
-  /** @param {Story} story @returns {Promise<Played[]>} */
+  /**
+   * @param {Story} story
+   * @returns {Promise<Played[]>}
+   */
   async #play(story) {
     const differs = (/** @type {Scene} */ { step, isHeld = false }, /** @type {number} */ at) =>
       at >= this.played.length ||
@@ -261,7 +302,12 @@ export class Draft {
     return played;
   }
 
-  /** Takes the session to the end of these scenes, by playing their file. @param {Story} story @param {Played[]} played */
+  /**
+   * Takes the session to the end of these scenes, by playing their file.
+   *
+   * @param {Story} story
+   * @param {Played[]} played
+   */
   async #reach({ servers, scenes }, played) {
     const session = this.#session;
     if (this.#reached && this.#reached === played.at(-1)) return;
@@ -276,7 +322,11 @@ export class Draft {
     this.#reached = played.at(-1);
   }
 
-  /** @param {Scene} scene @param {boolean} isFirst @returns {Promise<Played>} */
+  /**
+   * @param {Scene} scene
+   * @param {boolean} isFirst
+   * @returns {Promise<Played>}
+   */
   async #playScene(scene, isFirst) {
     const session = this.#session;
     const words = this.#words;
@@ -309,7 +359,11 @@ export class Draft {
     };
   }
 
-  /** Plays the consequences of an action, as far as one scene can show them. @param {number} from the steps before it */
+  /**
+   * Plays the consequences of an action, as far as one scene can show them.
+   *
+   * @param {number} from the steps before it
+   */
   async #letTimePass(from) {
     const session = this.#session;
     playOut(session);
@@ -328,5 +382,9 @@ export class Draft {
   }
 }
 
-/** @param {string} text @param {Played} played @returns {Scene['caption']} */
+/**
+ * @param {string} text
+ * @param {Played} played
+ * @returns {Scene['caption']}
+ */
 const ownCaption = (text, { caption, outcome }) => (text && text !== caption ? { text, replaces: outcome } : undefined);

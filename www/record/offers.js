@@ -6,11 +6,21 @@ import { requestText } from '../stage/frame.js';
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('./texts.js').Words} Words */
 /** @typedef {import('./story-file.js').Question} Question */
-/** `isPrediction`: whether the next scene has the answer. @typedef {Question & { isPrediction: boolean }} Offer */
+/**
+ * `isPrediction`: whether the next scene has the answer.
+ *
+ * @typedef {Question & { isPrediction: boolean }} Offer
+ */
 
 const KEYS = 'xyzabcdefghijklmnopqrstuvw';
 
-/** The buttons keep their places: one that is not possible has no step. @param {View} view @param {Words} words @returns {{ label: string, step?: string }[]} */
+/**
+ * The buttons keep their places: one that is not possible has no step.
+ *
+ * @param {View} view
+ * @param {Words} words
+ * @returns {{ label: string, step?: string }[]}
+ */
 export function offerActions(view, { actions }) {
   const leader = findLeader(view)?.id;
   const ids = view.nodes.map(({ id }) => id).sort((a, b) => Number(b === leader) - Number(a === leader));
@@ -28,7 +38,11 @@ export function offerActions(view, { actions }) {
   ];
 }
 
-/** A write with a key that the story has not used: `y=2`. @param {{ step: import('./captions.js').Step }[]} scenes */
+/**
+ * A write with a key that the story has not used: `y=2`.
+ *
+ * @param {{ step: import('./captions.js').Step }[]} scenes
+ */
 export function offerWrite(scenes) {
   const used = scenes.flatMap(({ step }) => (step.verb === 'put' ? [step.arguments?.[1]] : []));
   return `${[...KEYS].find((key) => !used.includes(key)) ?? `k${used.length}`}=${used.length + 1}`;
@@ -48,13 +62,25 @@ export function writeStep(typed, view, { client, to = findLeader(view)?.id } = {
   return key && `put ${id} ${key} ${value}${to ? ` to ${to}` : ''}`;
 }
 
-/** The index in a condition changes with the scenes before it. @param {Question} question */
+/**
+ * The index in a condition changes with the scenes before it.
+ *
+ * @param {Question} question
+ */
 const kindOf = ({ condition, entry = '' }) => `${condition.replace(/committed \d+/, 'committed')} ${entry}`;
 
-/** @template {Question} T @param {T[]} offers @param {Question} [question] in any words */
+/**
+ * @template {Question} T
+ * @param {T[]} offers
+ * @param {Question} [question] in any words
+ */
 export const findOffer = (offers, question) => question && offers.find((offer) => kindOf(offer) === kindOf(question));
 
-/** @param {View} view at the end of the scene @param {Words} words @returns {Offer[]} */
+/**
+ * @param {View} view at the end of the scene
+ * @param {Words} words
+ * @returns {Offer[]}
+ */
 export function offerQuestions(view, { questions }) {
   const slots = view.nodes.flatMap(({ node }) => node.slots);
   const newest = slots.filter(({ index }) => index === view.last_slot);

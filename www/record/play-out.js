@@ -4,7 +4,12 @@ import { wordSaying } from '../story/words.js';
 
 /** @typedef {import('../app/session.js').Session} Session */
 
-/** Plays all consequences of the last action at once. @param {Session} session @returns {{ isCalm: boolean, sentences: string[] }} */
+/**
+ * Plays all consequences of the last action at once.
+ *
+ * @param {Session} session
+ * @returns {{ isCalm: boolean, sentences: string[] }}
+ */
 export function playOut(session) {
   /** @type {import('../model/types.js').Scene[]} */
   const scenes = session.query((core) => core.cut_consequences()) ?? [];

@@ -1,6 +1,7 @@
 // Records a story: each action on the stage becomes a scene, whose caption is edited where the audience will read it.
 //
-// The recorder takes the place of the page's view and has a cluster of its own, so the run of the page is still there when it closes.
+// The recorder takes the place of the page's view and has a cluster of its own, so the run of the page is still there
+// when it closes.
 
 import { html, nothing, render } from 'lit-html';
 import { Session } from '../app/session.js';
@@ -113,7 +114,10 @@ class Recorder {
     this.#render();
   }
 
-  /** @param {(view: View) => string | undefined} stepFor is asked when its turn comes @param {string} [ifNone] */
+  /**
+   * @param {(view: View) => string | undefined} stepFor is asked when its turn comes
+   * @param {string} [ifNone]
+   */
   #act(stepFor, ifNone) {
     return this.#do(async () => {
       const draft = this.#draft;
@@ -147,7 +151,10 @@ class Recorder {
     return offerWrite(this.#draft.played);
   }
 
-  /** @param {Thing} thing @param {{ x: number, y: number }} at */
+  /**
+   * @param {Thing} thing
+   * @param {{ x: number, y: number }} at
+   */
   async #openMenu(thing, at) {
     if (thing.kind === 'entry') return;
     // The action comes after the end of the scene, so the user must see that.
@@ -168,7 +175,11 @@ class Recorder {
     else if (action) this.#act(() => action.step);
   }
 
-  /** Plays a scene again. @param {(current: number) => number} choose */
+  /**
+   * Plays a scene again.
+   *
+   * @param {(current: number) => number} choose
+   */
   #goTo(choose) {
     return this.#do(() => {
       const draft = this.#draft;
@@ -345,7 +356,11 @@ class Recorder {
   }
 }
 
-/** @param {HTMLElement} host @param {import('../app/app.js').App} app @param {import('../story/player.js').StoryPlayer} stage of the page */
+/**
+ * @param {HTMLElement} host
+ * @param {import('../app/app.js').App} app
+ * @param {import('../story/player.js').StoryPlayer} stage of the page
+ */
 export async function openRecorder(host, app, stage) {
   const wasm = await loadWasm();
   if (host.querySelector('.recorder')) return;

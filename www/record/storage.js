@@ -1,5 +1,5 @@
-// Keeps the story that is being recorded: for a reload of this tab, and for the next visit. A story replaces only the one
-// that it continues; what another tab has recorded meanwhile moves to a list, which the dialog “New” offers.
+// Keeps the story that is being recorded: for a reload of this tab, and for the next visit. A story replaces only the
+// one that it continues; what another tab has recorded meanwhile moves to a list, which the dialog “New” offers.
 
 import { FORMATS, isNewer } from '../model/formats.js';
 import { MAX_SCENES, SERVER_COUNTS } from './story-file.js';
@@ -12,7 +12,10 @@ const MAX_EARLIER = 9;
 /** The tab comes first, because another one may record another story. */
 const STORES = [() => sessionStorage, () => localStorage];
 
-/** @param {() => Storage} store @returns {any} */
+/**
+ * @param {() => Storage} store
+ * @returns {any}
+ */
 function read(store, key = KEY) {
   try {
     return JSON.parse(store().getItem(key) ?? '');
@@ -37,10 +40,19 @@ export const loadStory = (stores = STORES) => stores.map((store) => read(store))
 /** @param {Story} story */
 const serialize = (story) => JSON.stringify({ ...story, format: FORMATS.story });
 
-/** Newest first. @param {() => Storage} store @returns {Story[]} */
+/**
+ * Newest first.
+ *
+ * @param {() => Storage} store
+ * @returns {Story[]}
+ */
 const listStories = (store) => [read(store), read(store, EARLIER)].flat().filter(isStory);
 
-/** The stories that the browser keeps beside this one. @param {Story} story */
+/**
+ * The stories that the browser keeps beside this one.
+ *
+ * @param {Story} story
+ */
 export const otherStories = (story, stores = STORES) =>
   listStories(stores[1]).filter((other) => other.scenes.length > 1 && serialize(other) !== serialize(story));
 

@@ -13,40 +13,64 @@ import { tomlText } from '../model/toml.js';
  * @typedef {object} Scene
  * @property {string} step such as `crash n1`; empty if only time passes, and in the first scene
  * @property {boolean} [isHeld] whether the scene ends before any time passes
- * @property {{ text: string, replaces: string }} [caption] the user's own, with the English prewritten one of that moment
+ * @property {{ text: string, replaces: string }} [caption] the user's own, with the English prewritten one of that
+ *   moment
  * @property {Question} [question] comes after the scene
  */
 
-/** @typedef {{ text: string, condition: string, entry?: string }} Question `condition` as in an `ask` line; `entry` is the one that it names */
+/**
+ * @typedef {{ text: string, condition: string, entry?: string }} Question `condition` as in an `ask` line; `entry` is
+ *   the one that it names
+ */
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 /** @typedef {{ title: string, servers: number, scenes: Scene[] }} Story */
-/** @typedef {{ caption: string, step: string, until?: number, question?: Question }} WrittenScene `until` is in microseconds */
+/**
+ * @typedef {{ caption: string, step: string, until?: number, question?: Question }} WrittenScene `until` is in
+ *   microseconds
+ */
 
 /** In characters. Three lines of the stage hold about as many. */
 export const MAX_TEXT = 160;
 export const MAX_SCENES = 50;
 export const SERVER_COUNTS = [3, 4, 5, 7];
 
-/** Those that the recorder has written, the present one first. Their rules differ only for a node that is added again. */
+/**
+ * Those that the recorder has written, the present one first. Their rules differ only for a node that is added again.
+ */
 const FORMATS = [5, 4];
 /** Every story begins with a leader. */
 const PRELUDE = ['timeout n1', 'settle'];
 
-/** @param {number} servers @returns {Story} */
+/**
+ * @param {number} servers
+ * @returns {Story}
+ */
 export const newStory = (servers) => ({ title: '', servers, scenes: [{ step: '', isHeld: true }] });
 
-/** A text as one line of a script has it, where every gap is one space. @param {string} text */
+/**
+ * A text as one line of a script has it, where every gap is one space.
+ *
+ * @param {string} text
+ */
 export const cleanText = (text) =>
   [...text.replace(/[\s\p{Cc}\p{Cs}\ufffe\uffff]+/gu, ' ').trim()].slice(0, MAX_TEXT).join('').trim();
 
 /** @param {Question} question */
 export const askLine = ({ text, condition }) => `ask "${text}" ${condition}`;
 
-/** The last entry of a scenario file. Between ''' nothing needs an escape, but nothing can have one. @param {string} lines */
+/**
+ * The last entry of a scenario file. Between ''' nothing needs an escape, but nothing can have one.
+ *
+ * @param {string} lines
+ */
 const scriptEntry = (lines) =>
   lines.includes("'''") ? `script = ${tomlText(lines)}\n` : `script = '''\n${lines}\n'''\n`;
 
-/** @param {string} title @param {number} servers @param {WrittenScene[]} scenes */
+/**
+ * @param {string} title
+ * @param {number} servers
+ * @param {WrittenScene[]} scenes
+ */
 export function writeStory(title, servers, scenes) {
   const blocks = scenes.map(({ caption, step, until, question }) => [
     `say "${caption}"`,
@@ -65,7 +89,12 @@ export function writeStory(title, servers, scenes) {
   return `${settings.join('\n')}\n${scriptEntry([PRELUDE, ...blocks].map((lines) => lines.join('\n')).join('\n\n'))}`;
 }
 
-/** The entries of a file as they are typed. @param {Wasm} wasm @param {string} text */
+/**
+ * The entries of a file as they are typed.
+ *
+ * @param {Wasm} wasm
+ * @param {string} text
+ */
 function entriesOf(wasm, text) {
   const { format, script = '', ...others } = Object.fromEntries(wasm.scenario_entries(text));
   const lines = String(script)
@@ -81,8 +110,8 @@ function entriesOf(wasm, text) {
  *
  * @param {Wasm} wasm
  * @param {string} text
- * @returns {{ title: string, servers: number, scenes: WrittenScene[] } | undefined} undefined if the recorder would lose a
- *   setting or a line of it
+ * @returns {{ title: string, servers: number, scenes: WrittenScene[] } | undefined} undefined if the recorder would
+ *   lose a setting or a line of it
  */
 export function readStory(wasm, text) {
   try {

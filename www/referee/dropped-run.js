@@ -8,7 +8,11 @@ const [DATABASE, STORE] = ['raft-playground.test-run', 'files'];
 /** The file names its format within so many bytes. */
 const SAMPLE = 1024;
 
-/** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
+/**
+ * @template T
+ * @param {IDBRequest<T>} request
+ * @returns {Promise<T>}
+ */
 const resultOf = (request) =>
   new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
@@ -22,7 +26,10 @@ async function openStore(mode) {
   return (await resultOf(request)).transaction(STORE, mode).objectStore(STORE);
 }
 
-/** @param {File} file @returns {Promise<string>} the address that opens it, or that asks for it if the browser stores nothing */
+/**
+ * @param {File} file
+ * @returns {Promise<string>} the address that opens it, or that asks for it if the browser stores nothing
+ */
 export async function keepRun(file) {
   const id = randomId();
   try {
@@ -36,13 +43,20 @@ export async function keepRun(file) {
   return `./test.html?dropped=${id}`;
 }
 
-/** @param {string} id @returns {Promise<File | undefined>} */
+/**
+ * @param {string} id
+ * @returns {Promise<File | undefined>}
+ */
 export const findRun = (id) =>
   openStore('readonly')
     .then((store) => resultOf(store.get(id)))
     .catch(() => undefined);
 
-/** Whether `raft-playground test` has written a file. It begins as a history in JSON does. @param {File} file */
+/**
+ * Whether `raft-playground test` has written a file. It begins as a history in JSON does.
+ *
+ * @param {File} file
+ */
 export const isTestRun = (file) =>
   file
     .slice(0, SAMPLE)

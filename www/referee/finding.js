@@ -1,4 +1,5 @@
-// What the panel beside a test run says: a finding, and messages as the program wrote them. All texts of the file stay texts.
+// What the panel beside a test run says: a finding, and messages as the program wrote them. All texts of the file stay
+// texts.
 
 import { html, nothing } from 'lit-html';
 import { formatTime } from '../diagram/picture.js';
@@ -7,14 +8,23 @@ import { plainText } from '../texts/languages.js';
 /** @typedef {import('../model/types.js').TestMessage} TestMessage */
 /** @typedef {import('../model/types.js').TestFinding} TestFinding */
 
-/** @param {string} title @param {unknown} content is left out if it is empty */
+/**
+ * @param {string} title
+ * @param {unknown} content is left out if it is empty
+ */
 const part = (title, content) => (content ? [html`<h3>${title}</h3>`, content] : nothing);
 
-/** @param {string} label @param {string} text */
+/**
+ * @param {string} label
+ * @param {string} text
+ */
 const code = (label, text) =>
   text && html`<pre class="scroll" tabindex="0" role="group" aria-label=${label}>${text}</pre>`;
 
-/** @param {TestMessage[]} messages @param {TestMessage[]} [shown] those on the stage */
+/**
+ * @param {TestMessage[]} messages
+ * @param {TestMessage[]} [shown] those on the stage
+ */
 export const messageList = (messages, shown = []) =>
   html`<ol class="messages">
     ${messages.map(
@@ -28,7 +38,10 @@ export const messageList = (messages, shown = []) =>
     )}
   </ol>`;
 
-/** @param {TestFinding} finding @param {TestMessage[]} shown the messages on the stage */
+/**
+ * @param {TestFinding} finding
+ * @param {TestMessage[]} shown the messages on the stage
+ */
 export function findingPart({ rule, certain, node, text, messages, likely, output }, shown) {
   const lesson = html`<a href="./learn/${rule.lesson}.html">Read the lesson on this rule</a>`;
   const bug = rule.bug && html`<a href="./?view=break&bug=${rule.bug}">See such a mistake do harm</a>`;

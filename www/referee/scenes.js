@@ -7,7 +7,9 @@ import { RecordedScenes } from '../story/recorded-scenes.js';
 
 /** @typedef {import('../model/types.js').TestScene} TestScene */
 /** @typedef {import('../model/types.js').TestOutline} TestOutline */
-/** @typedef {InstanceType<Awaited<ReturnType<typeof import('../app/wasm.js').loadWorkerPackage>>['TestRun']>} TestRun */
+/**
+ * @typedef {InstanceType<Awaited<ReturnType<typeof import('../app/wasm.js').loadWorkerPackage>>['TestRun']>} TestRun
+ */
 
 export class TestScenes extends RecordedScenes {
   #run;
@@ -16,7 +18,11 @@ export class TestScenes extends RecordedScenes {
   /** The messages of the current scene. @type {TestScene['messages']} */
   messages = [];
 
-  /** @param {TestRun} run @param {TestOutline} outline @param {number} [finding] its index; none for the whole run */
+  /**
+   * @param {TestRun} run
+   * @param {TestOutline} outline
+   * @param {number} [finding] its index; none for the whole run
+   */
   constructor(run, outline, finding) {
     const { starts } = finding === undefined ? outline : outline.findings[finding];
     const scenes = starts.map(() => ({ name: '', sentence: '', frames: [] }));
@@ -39,7 +45,10 @@ export class TestScenes extends RecordedScenes {
     this.messages = messages;
   }
 
-  /** @override @param {number} number */
+  /**
+   * @override
+   * @param {number} number
+   */
   goTo(number) {
     // A new object would play the last scene again.
     if (number > this.total && this.isOver) return undefined;
@@ -48,7 +57,11 @@ export class TestScenes extends RecordedScenes {
     return undefined;
   }
 
-  /** Shows a single step, from which Back and Next go on. @param {number} step */
+  /**
+   * Shows a single step, from which Back and Next go on.
+   *
+   * @param {number} step
+   */
   goToStep(step) {
     this.number = 1 + this.#starts.slice(1).filter((start) => start <= step).length;
     this.#show(this.#run.moment(step));

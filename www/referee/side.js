@@ -25,7 +25,12 @@ export class SidePanel {
   #rules = new RulesPanel(this.#hosts.rules, rulesTexts('en'));
   #diagram;
 
-  /** @param {HTMLElement} root @param {import('../story/player.js').StoryPlayer} player @param {{ run: import('./scenes.js').TestRun, outline: import('./scenes.js').TestOutline }} file @param {AbortSignal} signal */
+  /**
+   * @param {HTMLElement} root
+   * @param {import('../story/player.js').StoryPlayer} player
+   * @param {{ run: import('./scenes.js').TestRun, outline: import('./scenes.js').TestOutline }} file
+   * @param {AbortSignal} signal
+   */
   constructor(root, player, { run, outline }, signal) {
     this.#root = root;
     this.#player = player;
@@ -42,14 +47,22 @@ export class SidePanel {
     return /** @type {TestScenes} */ (this.#player.scenes);
   }
 
-  /** During a motion, the first key would only end that. @param {TestScenes} scenes */
+  /**
+   * During a motion, the first key would only end that.
+   *
+   * @param {TestScenes} scenes
+   */
   async #showAtRest(scenes) {
     this.#player.pause();
     await this.#player.open(scenes);
     this.#player.finishMotion();
   }
 
-  /** Plays the proof of a finding, or else the whole run. @param {number} [index] */
+  /**
+   * Plays the proof of a finding, or else the whole run.
+   *
+   * @param {number} [index]
+   */
   #tell(index) {
     const finding = index === undefined ? undefined : this.#outline.findings[index];
     this.#finding = index ?? this.#finding;

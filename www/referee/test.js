@@ -1,7 +1,7 @@
 // The page that plays a run which `raft-playground test` has saved: the user's own program, and the rule that it broke.
 //
-// src/referee/show/ makes views and scenes of the file, and the story player, the diagram and the rules show them as they show a
-// simulation. That code is only in the package of the workers, so this is a page of its own.
+// src/referee/show/ makes views and scenes of the file, and the story player, the diagram and the rules show them as
+// they show a simulation. That code is only in the package of the workers, so this is a page of its own.
 //
 // `?run=NAME` opens the file that `serve` offers, and `?dropped=ID` the one that was dropped on another page.
 
@@ -56,7 +56,10 @@ function showRun(title) {
   document.title = `${title ?? find('.no-run h1').textContent} · Raft Playground`;
 }
 
-/** @param {File | Promise<File>} file @returns {Promise<boolean>} whether it has opened */
+/**
+ * @param {File | Promise<File>} file
+ * @returns {Promise<boolean>} whether it has opened
+ */
 async function open(file) {
   closer.abort();
   const { signal: closed } = (closer = new AbortController());
@@ -102,7 +105,11 @@ async function findDropped(id) {
   return file;
 }
 
-/** Only the keys of the player have a meaning here. @param {string} command */
+/**
+ * Only the keys of the player have a meaning here.
+ *
+ * @param {string} command
+ */
 function runKey(command) {
   const isKnown = command in player.commands && !find('.stage-page').hidden;
   if (isKnown) player.commands[command]();

@@ -1,8 +1,9 @@
-// The connection of a page to its master: the latest state, commands with their replies, and a new socket after each loss.
+// The connection of a page to its master: the latest state, commands with their replies, and a new socket after each
+// loss.
 //
-// The master runs the simulation and owns the state of a room, and a page only shows it. Each message of the master replaces
-// what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone that has slept needs no
-// history: it connects again, and shows the end of the newest scene.
+// The master runs the simulation and owns the state of a room, and a page only shows it. Each message of the master
+// replaces what the page knew of that kind (protocol.d.ts), and a new socket gets the current ones. So a phone that has
+// slept needs no history: it connects again, and shows the end of the newest scene.
 //
 // Losing the socket is ordinary, since phones lock their screens and change networks. One timer drives the whole cycle:
 //
@@ -10,8 +11,9 @@
 //      │                   │                     │
 //      └───────────────────┴─────────────────────┴── close, bye or no answer ──▶ pause ──▶ opening
 //
-// A page says who it is with one secret: a participant's random token, the presenter's key, or a ticket that is traded for the
-// key. A browser lets a socket set no header of its own, so the secret travels as a subprotocol, and stays out of the address.
+// A page says who it is with one secret: a participant's random token, the presenter's key, or a ticket that is traded
+// for the key. A browser lets a socket set no header of its own, so the secret travels as a subprotocol, and stays out
+// of the address.
 
 import { unzlibSync } from 'fflate';
 import { roomTexts } from './texts/room.js';
@@ -23,7 +25,9 @@ import { unpackScene } from './unpack-scene.js';
 const PROTOCOL = 'raft-room-1';
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
 const FINAL = ['no-room', 'wrong-key', 'version', 'replaced'];
-/** The pause before an attempt doubles from `first` to `longest`. A master that has refused gets the longest at once. */
+/**
+ * The pause before an attempt doubles from `first` to `longest`. A master that has refused gets the longest at once.
+ */
 const BACKOFF = { first: 500, longest: 8000 };
 /** A socket can die without an event. So it gets a ping after a silence, which is shorter while the user waits. */
 const SILENCE = { idle: 15_000, waiting: 2000 };
@@ -35,8 +39,8 @@ const KEY = 'key';
 export class Disconnected extends Error {}
 
 /**
- * Reads a secret, writes it, or with `null` removes it. Its name has the path of the site, because several masters can share an
- * origin. A browser that forbids `localStorage` may still let a tab remember it.
+ * Reads a secret, writes it, or with `null` removes it. Its name has the path of the site, because several masters can
+ * share an origin. A browser that forbids `localStorage` may still let a tab remember it.
  */
 function storedSecret(/** @type {string} */ name, /** @type {string | null | undefined} */ value = undefined) {
   const item = `raft-playground.room ${location.pathname.replace(/room\/[^/]*$/, '')} ${name}`;
@@ -100,7 +104,10 @@ export class Connection {
   /** @type {Map<number, { resolve: (result: unknown) => void, reject: (error: Error) => void }>} */
   #waiting = new Map();
 
-  /** @param {{ code?: string, as: 'participant' | 'presenter', onChange: () => void }} options without a key, a presenter is a screen */
+  /**
+   * @param {{ code?: string, as: 'participant' | 'presenter', onChange: () => void }} options without a key, a
+   *   presenter is a screen
+   */
   constructor({ code, as, onChange }) {
     this.#code = code;
     this.#onChange = onChange;
@@ -294,7 +301,10 @@ export class Connection {
     this.#waiting.clear();
   }
 
-  /** @param {number} millis @param {() => void} run */
+  /**
+   * @param {number} millis
+   * @param {() => void} run
+   */
   #after(millis, run) {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(run, millis);

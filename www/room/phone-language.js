@@ -1,11 +1,18 @@
-// The language of a phone. The translations of all stories would be a third of what it may load, so its bundle leaves them
-// out (see tools/bundle.mjs), and it fetches them story by story.
+// The language of a phone. The translations of all stories would be a third of what it may load, so its bundle leaves
+// them out (see tools/bundle.mjs), and it fetches them story by story.
 
 import { loadLanguage } from '../texts/languages.js';
 
-/** @typedef {import('../texts/languages.js').Language & { loadStories?: (room: import('./protocol.js').Room) => void }} PhoneLanguage */
+/**
+ * @typedef {import('../texts/languages.js').Language & { loadStories?: (room: import('./protocol.js').Room) => void }}
+ *   PhoneLanguage
+ */
 
-/** @param {string} tag @param {() => void} onChange when more sentences have arrived @returns {Promise<PhoneLanguage>} */
+/**
+ * @param {string} tag
+ * @param {() => void} onChange when more sentences have arrived
+ * @returns {Promise<PhoneLanguage>}
+ */
 export async function loadPhoneLanguage(tag, onChange) {
   const language = await loadLanguage(tag);
   if (language.tag === 'en') return language;

@@ -20,7 +20,10 @@ export class PhonePoll {
   /** The choice whose reason the user has asked for. */
   #explained = '';
 
-  /** @param {Pick<import('./connection.js').Connection, 'room' | 'you' | 'isOnline' | 'send'>} master @param {() => void} onChange */
+  /**
+   * @param {Pick<import('./connection.js').Connection, 'room' | 'you' | 'isOnline' | 'send'>} master
+   * @param {() => void} onChange
+   */
   constructor(master, onChange) {
     this.#master = master;
     this.#onChange = onChange;
@@ -30,7 +33,11 @@ export class PhonePoll {
     return this.#master.room?.poll;
   }
 
-  /** Once the poll is closed, only what has arrived counts. @returns {string[] | undefined} */
+  /**
+   * Once the poll is closed, only what has arrived counts.
+   *
+   * @returns {string[] | undefined}
+   */
   get chosen() {
     return this.#poll?.phase === 'open' && this.#wanted ? this.#wanted.choices : this.#master.you?.answer;
   }
@@ -76,7 +83,11 @@ export class PhonePoll {
     this.#onChange();
   }
 
-  /** Chooses something or takes it back; after the poll, asks for its reason. @param {string} [id] without one: nothing */
+  /**
+   * Chooses something or takes it back; after the poll, asks for its reason.
+   *
+   * @param {string} [id] without one: nothing
+   */
   choose(id) {
     const { phase, choices = [] } = this.#poll ?? {};
     /** @type {string[]} */
@@ -98,7 +109,12 @@ export class PhonePoll {
     if (thing && 'id' in thing) this.choose(thing.kind === 'entry' ? String(thing.index) : thing.id);
   }
 
-  /** What has become of the user's answer, and whether that is good. @param {Language} language @returns {[string, '' | 'ok' | 'failed']} */
+  /**
+   * What has become of the user's answer, and whether that is good.
+   *
+   * @param {Language} language
+   * @returns {[string, '' | 'ok' | 'failed']}
+   */
   status(language) {
     const texts = phoneTexts(language.tag).poll;
     const { phase, vote } = this.#poll ?? {};

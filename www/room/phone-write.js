@@ -24,7 +24,10 @@ export class PhoneWrite {
   #master;
   #onChange;
   #isSending = false;
-  /** @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (texts: ReturnType<typeof phoneTexts>['write']) => string } | undefined} */
+  /**
+   * @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (texts: ReturnType<typeof phoneTexts>['write']) =>
+   *   string } | undefined}
+   */
   #error;
   /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
   #scene;
@@ -33,7 +36,10 @@ export class PhoneWrite {
   /** Where in each list the choice begins, from 0 to 1. Otherwise most of a class would write the same. */
   #start = { key: Math.random(), value: Math.random() };
 
-  /** @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} master @param {() => void} onChange */
+  /**
+   * @param {Pick<import('./connection.js').Connection, 'room' | 'scene' | 'you' | 'isOnline' | 'send'>} master
+   * @param {() => void} onChange
+   */
   constructor(master, onChange) {
     this.#master = master;
     this.#onChange = onChange;
@@ -93,7 +99,11 @@ export class PhoneWrite {
     return [write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer), 'failed'];
   }
 
-  /** Names the client in the picture that carries the write, up to the scene with its answer. @param {Language} language */
+  /**
+   * Names the client in the picture that carries the write, up to the scene with its answer.
+   *
+   * @param {Language} language
+   */
   look(language) {
     const { client, answer } = this.#master.you?.write ?? {};
     const { scene } = this.#master;
@@ -106,7 +116,12 @@ export class PhoneWrite {
     return this.#marked.look;
   }
 
-  /** The form is only hidden, so that it keeps what the user has typed. @param {Language} language @param {{ isOpen: boolean, isMoving: boolean }} state */
+  /**
+   * The form is only hidden, so that it keeps what the user has typed.
+   *
+   * @param {Language} language
+   * @param {{ isOpen: boolean, isMoving: boolean }} state
+   */
   template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
     const [status, mood] = this.status(language, { isMoving });
@@ -122,14 +137,20 @@ export class PhoneWrite {
         autocorrect="off"
         spellcheck="false"
       />`;
-    /** @param {'key' | 'value'} name @param {string[]} words */
+    /**
+     * @param {'key' | 'value'} name
+     * @param {string[]} words
+     */
     const list = (name, words) => {
       const first = words[Math.floor(this.#start[name] * words.length)];
       return html`<select id="write-${name}" name=${name} aria-describedby="write-status">
         ${words.map((word) => html`<option value=${word} ?selected=${word === first}>${word}</option>`)}
       </select>`;
     };
-    /** @param {'key' | 'value'} name @param {string[]} words */
+    /**
+     * @param {'key' | 'value'} name
+     * @param {string[]} words
+     */
     const field = (name, words) =>
       html`<div><label for="write-${name}">${texts[name]}</label>${freeText ? input(name) : list(name, words)}</div>`;
     const submit = onSubmit((_, form) => this.submit(form));
@@ -141,7 +162,13 @@ export class PhoneWrite {
   }
 }
 
-/** A disc over the figure of a client. @param {import('../stage/canvas.js').Canvas} canvas @param {string} client @param {string} word */
+/**
+ * A disc over the figure of a client.
+ *
+ * @param {import('../stage/canvas.js').Canvas} canvas
+ * @param {string} client
+ * @param {string} word
+ */
 function paintName(canvas, client, word) {
   const { transform } = canvas.marks.find(({ key }) => key === `client ${client}`) ?? {};
   if (!transform) return;

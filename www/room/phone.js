@@ -1,10 +1,12 @@
 // The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
 //
-// A phone has no simulation, because a whole class loads this page at once over one network. It gets finished scenes from the
-// master and draws them with the stage (room-stage.js). The page of a team and the translations load only where they are needed.
+// A phone has no simulation, because a whole class loads this page at once over one network. It gets finished scenes
+// from the master and draws them with the stage (room-stage.js). The page of a team and the translations load only
+// where they are needed.
 //
-// Every change, from the master or from the user, ends in `update`, which draws the whole page from the connection's state.
-// phone-poll.js and phone-write.js keep only what the master does not know yet, such as an answer that is on its way.
+// Every change, from the master or from the user, ends in `update`, which draws the whole page from the connection's
+// state. phone-poll.js and phone-write.js keep only what the master does not know yet, such as an answer that is on its
+// way.
 
 import { html, nothing, render } from 'lit-html';
 import { LANGUAGES } from '#languages';
@@ -89,7 +91,10 @@ function codeForm() {
   </form>`;
 }
 
-/** @param {string} title @param {unknown} [more] */
+/**
+ * @param {string} title
+ * @param {unknown} [more]
+ */
 const cover = (title, more) =>
   html`<div class="phone-cover">
     <h2>${title}</h2>

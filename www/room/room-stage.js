@@ -88,7 +88,11 @@ export class RoomStage {
     if (room?.poll && !room.poll.graded && this.isMoving) this.finish();
   }
 
-  /** @param {Scene} scene @param {string} run @param {{ isFinished: boolean, look: Look }} how */
+  /**
+   * @param {Scene} scene
+   * @param {string} run
+   * @param {{ isFinished: boolean, look: Look }} how
+   */
   #begin(scene, run, { isFinished, look }) {
     // A slow phone can be behind. The sentence of its scene must still come.
     if (this.isMoving) this.finish();
@@ -103,7 +107,11 @@ export class RoomStage {
     this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
   }
 
-  /** Marks nodes as the choices of a question. @param {Map<string, import('../stage/shapes.js').Tick>} [ticks] */
+  /**
+   * Marks nodes as the choices of a question.
+   *
+   * @param {Map<string, import('../stage/shapes.js').Tick>} [ticks]
+   */
   setTicks(ticks) {
     if (`${[...(ticks ?? [])]}` !== `${[...(this.#ticks ?? [])]}`) this.#player.setTicks(ticks);
     this.#ticks = ticks;

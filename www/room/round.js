@@ -8,7 +8,10 @@ import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 /** @typedef {import('./connection.js').Connection} Connection */
 /** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
-/** @param {Connection} master @param {{ tag: string }} language */
+/**
+ * @param {Connection} master
+ * @param {{ tag: string }} language
+ */
 export function roundTemplate(master, language) {
   const { round } = master.room ?? {};
   if (!round) return nothing;
@@ -18,7 +21,13 @@ export function roundTemplate(master, language) {
   </section>`;
 }
 
-/** It does not tell how a team leans, or the others would copy. @param {Connection} master @param {Decision[]} decisions @param {TeamTexts} texts */
+/**
+ * It does not tell how a team leans, or the others would copy.
+ *
+ * @param {Connection} master
+ * @param {Decision[]} decisions
+ * @param {TeamTexts} texts
+ */
 function progress(master, decisions, texts) {
   const row = (/** @type {Decision} */ { node, isSkipped }) => {
     const { size = 0, decided = 0 } = master.tally?.teams[node] ?? {};
@@ -44,13 +53,22 @@ function progress(master, decisions, texts) {
     </ul>`;
 }
 
-/** How many have said what the node does, and how many have decided. @param {Decision} decision */
+/**
+ * How many have said what the node does, and how many have decided.
+ *
+ * @param {Decision} decision
+ */
 function agreement({ outcome }) {
   const { yes = 0, no = 0, raft = false } = outcome ?? {};
   return { same: raft ? yes : no, all: yes + no, raft };
 }
 
-/** There is room for one rule: that of a node which breaks it, or of the team that erred most, or of a no. @param {Decision[]} decisions @param {TeamTexts} texts */
+/**
+ * There is room for one rule: that of a node which breaks it, or of the team that erred most, or of a no.
+ *
+ * @param {Decision[]} decisions
+ * @param {TeamTexts} texts
+ */
 function outcomes(decisions, texts) {
   const rows = decisions.map((decision) => {
     const [{ same, all, raft }, verdict] = [agreement(decision), verdictOf(decision, texts)];

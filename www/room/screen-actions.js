@@ -15,7 +15,8 @@ import { roomTexts } from './texts/room.js';
  * What the forward key does. It also asks the questions and ends the room, because a remote control has no other key.
  *
  * @param {Room} room
- * @param {boolean} wantsQuestion whether a question is worth asking: the lecturer has written it, or somebody has joined
+ * @param {boolean} wantsQuestion whether a question is worth asking: the lecturer has written it, or somebody has
+ *   joined
  * @param {Language} language
  * @returns {ScreenAction | undefined}
  */

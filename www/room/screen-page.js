@@ -13,14 +13,26 @@ import { isLocal, qrImage } from '../ui/qr-image.js';
 /** @typedef {import('./protocol.js').Tally} Tally */
 /** @typedef {import('../texts/languages.js').Language} Language */
 
-/** Pages without a figure. @param {Room} room */
+/**
+ * Pages without a figure.
+ *
+ * @param {Room} room
+ */
 export const isPage = ({ place, state }) => place === 'title' || place === 'end' || state === 'stopped';
 
-/** @param {Room} room @param {Language} language */
+/**
+ * @param {Room} room
+ * @param {Language} language
+ */
 export const titleOf = ({ title, name, parts }, { tag, translate }) =>
   parts.length > 0 ? translate(title || name) : roomTexts(tag).class;
 
-/** The address that leads into a room, and what stands before the code if a student types it. @param {string} site @param {string} code */
+/**
+ * The address that leads into a room, and what stands before the code if a student types it.
+ *
+ * @param {string} site
+ * @param {string} code
+ */
 export function joinAddress(site, code) {
   const url = `${site.replace(/\/$/, '')}/${code}`;
   // A browser that gets no scheme finds plain http by itself, but not https on another port than its own.
@@ -31,7 +43,12 @@ export function joinAddress(site, code) {
 /** Each answer draws the page again, and a QR code takes milliseconds. */
 let last = { url: '', image: '' };
 
-/** @param {string} site @param {Room} room @param {number} joined @param {Language} language */
+/**
+ * @param {string} site
+ * @param {Room} room
+ * @param {number} joined
+ * @param {Language} language
+ */
 export function joinTemplate(site, room, joined, language) {
   const { tag, translate } = language;
   const words = screenTexts(tag);
@@ -54,13 +71,25 @@ export function joinTemplate(site, room, joined, language) {
   </section>`;
 }
 
-/** Where the room is. A title could give an answer away, so during a question latecomers get the address instead. @param {Room} room @param {string} site @param {Language} language */
+/**
+ * Where the room is. A title could give an answer away, so during a question latecomers get the address instead.
+ *
+ * @param {Room} room
+ * @param {string} site
+ * @param {Language} language
+ */
 export function placeText(room, site, language) {
   if (isUnanswered(room.poll)) return `${joinAddress(site, room.code).start}${room.code}`;
   return room.place === 'class' ? roomTexts(language.tag).class : partText(room, language);
 }
 
-/** What the class does now, or is about to do, in two lines at most. @param {Room} room @param {Tally | undefined} tally @param {string} tag */
+/**
+ * What the class does now, or is about to do, in two lines at most.
+ *
+ * @param {Room} room
+ * @param {Tally | undefined} tally
+ * @param {string} tag
+ */
 export function statusText({ poll, round, writes, teams, plays, hasQuestion }, tally, tag) {
   const words = screenTexts(tag);
   const { joined = 0, queued = 0, answered: soFar = 0 } = tally ?? {};
@@ -73,12 +102,20 @@ export function statusText({ poll, round, writes, teams, plays, hasQuestion }, t
   return lines.filter(Boolean).slice(0, 2).join('\n');
 }
 
-/** @param {string} failure in English @param {string | undefined} invariant the one that is broken @param {Language} language */
+/**
+ * @param {string} failure in English
+ * @param {string | undefined} invariant the one that is broken
+ * @param {Language} language
+ */
 export function failureText(failure, invariant, { translate }) {
   return plainText(translate(failure, invariant ? { kind: 'broken', values: { invariant } } : undefined));
 }
 
-/** Makes the letters of a card smaller until a long text fits. @param {HTMLElement} card */
+/**
+ * Makes the letters of a card smaller until a long text fits.
+ *
+ * @param {HTMLElement} card
+ */
 export function fitCard(card) {
   for (let percent = 100; percent >= 50; percent -= 5) {
     card.style.fontSize = `${percent}%`;

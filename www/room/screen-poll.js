@@ -3,7 +3,11 @@
 import { fitSize, round, smallSize, textAt, textWidth } from '../stage/text.js';
 
 /** @typedef {import('./protocol.js').Poll} Poll */
-/** `share` is 1 for the most frequent answer. @typedef {{ id: string, count: number, share: number, isRight: boolean }} Bar */
+/**
+ * `share` is 1 for the most frequent answer.
+ *
+ * @typedef {{ id: string, count: number, share: number, isRight: boolean }} Bar
+ */
 
 /** The size of the number above a bar, in the units of the stage. */
 const COUNT_SIZE = 5.4;
@@ -20,7 +24,13 @@ export function barsOf(choices, counts, graded) {
   return counts?.map((count, at) => ({ id: choices[at], count, share: count / most, isRight: isRight(at) })) ?? [];
 }
 
-/** The `paintMore` of a look. @param {Bar[]} bars @param {string} ofYou @returns {(canvas: import('../stage/canvas.js').Canvas) => void} */
+/**
+ * The `paintMore` of a look.
+ *
+ * @param {Bar[]} bars
+ * @param {string} ofYou
+ * @returns {(canvas: import('../stage/canvas.js').Canvas) => void}
+ */
 export const paintBars = (bars, ofYou) => (canvas) => {
   const { u, radius, headY, columnWidth } = canvas.layout;
   // All bars begin above the place of a crown, so that they can be compared, and stay there when a node wins.

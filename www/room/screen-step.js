@@ -4,7 +4,12 @@ import { html } from 'lit-html';
 import { screenTexts } from './texts/screen.js';
 import { onSubmit } from './on-submit.js';
 
-/** It keeps a step that was refused. @param {(step: string) => Promise<unknown>} send returns nothing then @param {string} tag */
+/**
+ * It keeps a step that was refused.
+ *
+ * @param {(step: string) => Promise<unknown>} send returns nothing then
+ * @param {string} tag
+ */
 export function stepForm(send, tag) {
   const words = screenTexts(tag);
   const submit = onSubmit(async ({ value: step }, form) => {

@@ -3,9 +3,9 @@
 //   screen.html?code=KQ7M               the projector
 //   screen.html?code=KQ7M&view=notes    the presenter's window
 //
-// Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a poll, is a
-// command to the master, and shows only when the master has answered. The keys, the presenter's panel and what concerns only the
-// projector are those of every lecture; see lecture/windows.js.
+// Both windows are this script, each with its own connection. Whatever the class must share, such as the scene or a
+// poll, is a command to the master, and shows only when the master has answered. The keys, the presenter's panel and
+// what concerns only the projector are those of every lecture; see lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../model/format.js';
@@ -43,7 +43,9 @@ import { takeHome } from './take-home.js';
 
 /** How long a refusal stays, in milliseconds. */
 const NOTICE = 6000;
-/** A hasty press must neither end the room nor close a poll without answers. So both ignore the forward key this long. */
+/**
+ * A hasty press must neither end the room nor close a poll without answers. So both ignore the forward key this long.
+ */
 const CONFIRM_DELAY = 1000;
 
 class RoomScreen {
@@ -67,7 +69,11 @@ class RoomScreen {
   #lastForward = Promise.resolve();
   #askedAt = -Infinity;
 
-  /** @param {string} code @param {Language} language @param {{ isPresenter: boolean }} window */
+  /**
+   * @param {string} code
+   * @param {Language} language
+   * @param {{ isPresenter: boolean }} window
+   */
   constructor(code, language, { isPresenter }) {
     this.#language = language;
     this.#isPresenter = isPresenter;
@@ -81,7 +87,10 @@ class RoomScreen {
     if (!isPresenter) recedeWhenIdle();
   }
 
-  /** @param {string} code @returns {import('../lecture/windows.js').Host<Command>} */
+  /**
+   * @param {string} code
+   * @returns {import('../lecture/windows.js').Host<Command>}
+   */
   #host(code) {
     const { tag, translate } = this.#language;
     return {
@@ -164,7 +173,10 @@ class RoomScreen {
     };
   }
 
-  /** @param {Thing} thing @param {{ x: number, y: number }} at */
+  /**
+   * @param {Thing} thing
+   * @param {{ x: number, y: number }} at
+   */
   async #openThingMenu(thing, at) {
     const { view } = this.#stage;
     if (!view || !this.#maySteer || thing.kind === 'entry' || thing.kind === 'link') return;
@@ -176,7 +188,11 @@ class RoomScreen {
     if (chosen && chosen.step) this.#send({ do: 'step', step: chosen.step });
   }
 
-  /** A click on a node opens its menu. A control gives the focus back, so that the next key is a shortcut again. @param {MouseEvent} event */
+  /**
+   * A click on a node opens its menu. A control gives the focus back, so that the next key is a shortcut again.
+   *
+   * @param {MouseEvent} event
+   */
   #handleClick({ target, detail, clientX: x, clientY: y }) {
     const { isText, isModal } = focusContextOf(document.activeElement);
     if (detail === 0 || isText || isModal || isMenuOpen()) return;
@@ -201,7 +217,11 @@ class RoomScreen {
     this.#lastForward = this.#lastForward.then(press, press);
   }
 
-  /** Shows a refusal, and returns nothing then. @param {Command} command */
+  /**
+   * Shows a refusal, and returns nothing then.
+   *
+   * @param {Command} command
+   */
   async #send(command) {
     if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
     if (command.do === 'ask' || command.do === 'again') this.#askedAt = performance.now();
@@ -214,7 +234,10 @@ class RoomScreen {
     }
   }
 
-  /** @param {string} text @returns {undefined} */
+  /**
+   * @param {string} text
+   * @returns {undefined}
+   */
   #say(text) {
     clearTimeout(this.#notice.timer);
     this.#notice = { text, timer: text ? Number(setTimeout(() => this.#say(''), NOTICE)) : 0 };
@@ -243,7 +266,12 @@ class RoomScreen {
     );
   }
 
-  /** Draws the scene, with bars above its nodes. @param {Room} room @returns the answer, once the scene has shown it */
+  /**
+   * Draws the scene, with bars above its nodes.
+   *
+   * @param {Room} room
+   * @returns the answer, once the scene has shown it
+   */
   #showScene(room) {
     const { scene } = this.#master;
     const { poll } = room;

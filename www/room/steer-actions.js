@@ -9,13 +9,19 @@ export class Actions {
   /** The places that wait for the master. There, a double click acts once. @type {Set<string>} */
   #busy = new Set();
 
-  /** @param {import('./connection.js').Connection} master @param {() => void} draw */
+  /**
+   * @param {import('./connection.js').Connection} master
+   * @param {() => void} draw
+   */
   constructor(master, draw) {
     this.master = master;
     this.draw = draw;
   }
 
-  /** @param {string} place @param {() => Promise<unknown>} action its result is shown if it is a text */
+  /**
+   * @param {string} place
+   * @param {() => Promise<unknown>} action its result is shown if it is a text
+   */
   async run(place, action) {
     if (this.#busy.has(place)) return;
     this.#busy.add(place);

@@ -1,4 +1,5 @@
-// The detail view of what is selected in the tree: a room, a run, a client or a request. It has the box that injects a step.
+// The detail view of what is selected in the tree: a room, a run, a client or a request. It has the box that injects a
+// step.
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage, formatCount, formatDuration, formatMoment } from '../model/format.js';
@@ -12,7 +13,11 @@ import { takeHome } from './take-home.js';
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./steer-tree.js').Row} Row */
 
-/** @param {string} name @param {string[]} heads @param {unknown[][]} rows */
+/**
+ * @param {string} name
+ * @param {string[]} heads
+ * @param {unknown[][]} rows
+ */
 const table = (name, heads, rows) =>
   html`<div class="scroll" tabindex="0" role="region" aria-label=${name}>
     <table class="plain ${name.toLowerCase()}">
@@ -91,7 +96,10 @@ export class Detail {
   /** @param {RoomSummary} room */
   #room({ code, name, title, state, definition, joined, place, sentence, now, nodes, failure, epoch: word = 'epoch' }) {
     const { master } = this.#actions;
-    /** @param {string} label @param {() => Promise<unknown>} action */
+    /**
+     * @param {string} label
+     * @param {() => Promise<unknown>} action
+     */
     const button = (label, action) => html`<button @click=${() => this.#actions.run(code, action)}>${label}</button>`;
     const send = (/** @type {'next' | 'back' | 'stop' | 'remove' | 'results' | 'runs'} */ command) =>
       master.send({ do: command, room: code });
@@ -141,7 +149,10 @@ export class Detail {
       }`;
   }
 
-  /** @param {Row} row @param {import('./protocol.d.ts').ClientSummary} client */
+  /**
+   * @param {Row} row
+   * @param {import('./protocol.d.ts').ClientSummary} client
+   */
   #client({ room, run }, { id, requests, answered, mean, deviation, latest }) {
     return html`<h3>${room.code}${run && `, ${run.name}`}: ${clientName(id)}</h3>
       <p>${formatCount(requests, 'request')}, ${answered} answered</p>
@@ -159,7 +170,11 @@ export class Detail {
       )}`;
   }
 
-  /** @param {Row} row @param {NonNullable<Row['client']>} client @param {NonNullable<Row['request']>} request */
+  /**
+   * @param {Row} row
+   * @param {NonNullable<Row['client']>} client
+   * @param {NonNullable<Row['request']>} request
+   */
   #request(row, client, { number, text, at, answer, duration: micros }) {
     this.#load(row, client.id, number);
     const { messages = [], error = '' } = this.#history.id === row.id ? this.#history : {};
@@ -181,7 +196,13 @@ export class Detail {
       )}`;
   }
 
-  /** Asks again whenever the run has changed, but only once at a time. @param {Row} row @param {string} client @param {number} request */
+  /**
+   * Asks again whenever the run has changed, but only once at a time.
+   *
+   * @param {Row} row
+   * @param {string} client
+   * @param {number} request
+   */
   async #load({ id, room, run }, client, request) {
     const { master, draw } = this.#actions;
     const state = JSON.stringify(run ?? [room.now, room.place, room.steps, room.nodes]);

@@ -12,7 +12,12 @@ import { openDialog } from '../ui/dialog.js';
 /** The master's limit. Much larger files would end the connection. */
 const MAX_BYTES = 2 * 2 ** 20;
 
-/** Applies all files or none. @param {Actions} actions @param {File[]} chosen */
+/**
+ * Applies all files or none.
+ *
+ * @param {Actions} actions
+ * @param {File[]} chosen
+ */
 export const applyFiles = (actions, chosen) =>
   actions.run('apply', async () => {
     if (chosen.length === 0) throw new Error('Only files can be applied. Save the text as a .toml file first.');
@@ -35,10 +40,18 @@ export const applyFiles = (actions, chosen) =>
     return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...guesses, ...warnings].join('\n');
   });
 
-/** @param {Actions} actions @param {Overview} overview @param {(code: string) => void} onStart */
+/**
+ * @param {Actions} actions
+ * @param {Overview} overview
+ * @param {(code: string) => void} onStart
+ */
 export function programsTemplate(actions, { definitions, shipped }, onStart) {
   const { master } = actions;
-  /** @param {string} title @param {unknown} about @param {{ definition?: string, revision?: number }} which */
+  /**
+   * @param {string} title
+   * @param {unknown} about
+   * @param {{ definition?: string, revision?: number }} which
+   */
   const program = (title, about, which, { isPrimary = false } = {}) => {
     const start = async () =>
       onStart(/** @type {{ code: string }} */ (await master.send({ do: 'start', ...which })).code);
@@ -53,7 +66,10 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
       </button>
     </div>`;
   };
-  /** @param {string} name @param {number} revision */
+  /**
+   * @param {string} name
+   * @param {number} revision
+   */
   const showText = (name, revision) =>
     actions.run('apply', async () => {
       const text = await master.send({ do: 'definition', name, revision });

@@ -9,8 +9,17 @@ import { clientName, commandText } from '../model/names.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./protocol.d.ts').ClientSummary} Client */
-/** `run` is one that is not on screen. `isOld` says that the master no longer lists the request. @typedef {{ room: RoomSummary, run?: RoomSummary['otherRuns'][0], client?: Client, request?: Client['latest'][0], isOld?: boolean }} Subject */
-/** `id` is a path: `KQ7M-c1-7` or `KQ7M-part-2-c1-7`. @typedef {Subject & { id: string, label: string, hint: string, children: Item[] }} Item */
+/**
+ * `run` is one that is not on screen. `isOld` says that the master no longer lists the request.
+ *
+ * @typedef {{ room: RoomSummary, run?: RoomSummary['otherRuns'][0], client?: Client, request?: Client['latest'][0],
+ *   isOld?: boolean }} Subject
+ */
+/**
+ * `id` is a path: `KQ7M-c1-7` or `KQ7M-part-2-c1-7`.
+ *
+ * @typedef {Subject & { id: string, label: string, hint: string, children: Item[] }} Item
+ */
 /** @typedef {Item & { level: number, place: number, size: number, isOpen: boolean }} Row */
 
 export class Tree {
@@ -45,7 +54,10 @@ export class Tree {
     this.#chosen ||= this.selected?.id ?? '';
   }
 
-  /** @param {RoomSummary} room @returns {Item} */
+  /**
+   * @param {RoomSummary} room
+   * @returns {Item}
+   */
   #roomItem(room) {
     const runs = room.otherRuns.map((run) => {
       const id = `${room.code}-${run.name}`;
@@ -57,7 +69,11 @@ export class Tree {
     return { room, id, label, hint: room.state, children: [...clients, ...runs] };
   }
 
-  /** @param {string} parent its ID @param {Subject & { client: Client }} subject @returns {Item} */
+  /**
+   * @param {string} parent its ID
+   * @param {Subject & { client: Client }} subject
+   * @returns {Item}
+   */
   #clientItem(parent, subject) {
     const { client } = subject;
     const id = `${parent}-${client.id}`;
@@ -75,7 +91,12 @@ export class Tree {
     return { ...subject, id, label: clientName(client.id), hint: formatCount(client.requests, 'request'), children };
   }
 
-  /** Keeps what matches, with all that is above and below it. @param {Item[]} items @returns {Item[]} */
+  /**
+   * Keeps what matches, with all that is above and below it.
+   *
+   * @param {Item[]} items
+   * @returns {Item[]}
+   */
   #filter(items) {
     return items.flatMap((item) => {
       if (`${item.label} ${item.hint}`.toLowerCase().includes(this.search)) return [item];
@@ -84,7 +105,11 @@ export class Tree {
     });
   }
 
-  /** @param {Item[]} items @param {number} level @returns {Row[]} */
+  /**
+   * @param {Item[]} items
+   * @param {number} level
+   * @returns {Row[]}
+   */
   #flatten(items, level) {
     return items.flatMap((item, at) => {
       const isOpen = item.children.length > 0 && (this.#toggled.get(item.id) ?? (this.search !== '' || level === 1));
@@ -97,7 +122,10 @@ export class Tree {
     return this.search ? this.#openInSearch : this.#open;
   }
 
-  /** @param {string} key @returns {boolean} whether it is a key of the tree */
+  /**
+   * @param {string} key
+   * @returns {boolean} whether it is a key of the tree
+   */
   press(key) {
     const { rows, selected: row } = this;
     if (!row) return false;

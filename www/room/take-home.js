@@ -8,9 +8,16 @@ import { roomTexts } from './texts/room.js';
 import { saveFile } from '../ui/save-file.js';
 
 /** @import { Room, SavedRun } from './protocol.js' */
-/** @typedef {{ send(command: { do: 'runs' }): Promise<any>, runs?: { runs: SavedRun[] }, room?: Pick<Room, 'code' | 'state' | 'scene'> }} Master */
+/**
+ * @typedef {{ send(command: { do: 'runs' }): Promise<any>, runs?: { runs: SavedRun[] }, room?: Pick<Room, 'code' |
+ *   'state' | 'scene'> }} Master
+ */
 
-/** The runs stay here after the master has gone. @type {{ key: string, runs: Promise<(SavedRun & { link?: string })[]> } | undefined} */
+/**
+ * The runs stay here after the master has gone.
+ *
+ * @type {{ key: string, runs: Promise<(SavedRun & { link?: string })[]> } | undefined}
+ */
 let fetched;
 
 /** @param {Master} master */
@@ -21,13 +28,22 @@ async function fetchRuns(master) {
   return Promise.all(runs.map(async (run) => ({ ...run, link: await encodeLink(run.text).catch(() => undefined) })));
 }
 
-/** `raft-KQ7M-2026-04-01-part-2.toml`, with the user's own date. @param {string | undefined} code @param {string} run */
+/**
+ * `raft-KQ7M-2026-04-01-part-2.toml`, with the user's own date.
+ *
+ * @param {string | undefined} code
+ * @param {string} run
+ */
 export function fileName(code, run, now = new Date()) {
   const date = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => `${part}`.padStart(2, '0'));
   return `${['raft', code, ...date, run].join('-')}.toml`;
 }
 
-/** Asks the master when it first renders, and after a failure with each render. @param {Master} master */
+/**
+ * Asks the master when it first renders, and after a failure with each render.
+ *
+ * @param {Master} master
+ */
 export function takeHome(master, translate = (/** @type {string} */ title) => title) {
   const { home } = roomTexts();
   const key = `${master.room?.code} ${master.room?.state} ${master.room?.scene}`;

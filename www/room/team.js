@@ -19,7 +19,10 @@ const MESSAGES = { vote: 'RequestVote', append: 'AppendEntries', commit: 'succes
 /** A cross and a tick. */
 const MARKS = ['M8 8l8 8m0-8l-8 8', 'M7 12.5l3.5 3.5L17 8.5'];
 
-/** @param {Connection} master @param {{ tag: string }} language */
+/**
+ * @param {Connection} master
+ * @param {{ tag: string }} language
+ */
 export function teamTemplate(master, language) {
   const team = master.you?.team;
   if (!team) return nothing;
@@ -28,7 +31,11 @@ export function teamTemplate(master, language) {
   const { round } = master.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
   const { log, commitIndex } = card;
-  /** The newest entry is on top, and a gap stands for those that the card leaves out. @param {{ isCommitted: boolean }} part */
+  /**
+   * The newest entry is on top, and a gap stands for those that the card leaves out.
+   *
+   * @param {{ isCommitted: boolean }} part
+   */
   const rows = ({ isCommitted }) => {
     const isHere = (/** @type {number} */ index) => index <= commitIndex === isCommitted;
     return log
@@ -79,17 +86,27 @@ export function teamTemplate(master, language) {
   </section>`;
 }
 
-/** @param {string} node @param {number} term @param {TeamTexts} texts */
+/**
+ * @param {string} node
+ * @param {number} term
+ * @param {TeamTexts} texts
+ */
 const disc = (node, term, texts) =>
   html`<div class="team-disc ${epochClass({ number: term })}"><b>${node}</b> ${texts.term(term)}</div>`;
 
-/** @param {Omit<LogEntry, 'index'>} entry @param {TeamTexts} texts */
+/**
+ * @param {Omit<LogEntry, 'index'>} entry
+ * @param {TeamTexts} texts
+ */
 const entryTemplate = ({ term, text }, texts) =>
   html`<div class="team-entry ${epochClass({ number: term })}">
     <b>${text === 'noop' ? 'no-op' : requestText(text)}</b> <span>${texts.term(term)}</span>
   </div>`;
 
-/** @param {Question} question @param {TeamTexts} texts */
+/**
+ * @param {Question} question
+ * @param {TeamTexts} texts
+ */
 function messageTemplate({ kind, from, term, index, logTerm, entries, count, leaderCommit }, texts) {
   const quiet = (/** @type {string} */ text) => html`<div class="team-quiet">${text}</div>`;
   const named = (/** @type {string} */ words, /** @type {string} */ field) => [
@@ -109,7 +126,14 @@ function messageTemplate({ kind, from, term, index, logTerm, entries, count, lea
   return html`<div class="team-message"><b>${MESSAGES[kind]}</b>${disc(from, term, texts)}${fields[kind]()}</div>`;
 }
 
-/** What a leader knows of the logs of one group of voters. @param {Card} card @param {number} group @param {Question | undefined} question @param {TeamTexts} texts */
+/**
+ * What a leader knows of the logs of one group of voters.
+ *
+ * @param {Card} card
+ * @param {number} group
+ * @param {Question | undefined} question
+ * @param {TeamTexts} texts
+ */
 function matches({ voters, matchIndex }, group, question, texts) {
   const cell = (/** @type {string} */ node) => {
     const news = question?.kind === 'commit' && question.from === node ? ` → ${question.index}` : '';
@@ -119,9 +143,18 @@ function matches({ voters, matchIndex }, group, question, texts) {
     <div class="team-matches">${voters[group].map(cell)}</div>`;
 }
 
-/** @param {Connection} master @param {Team} team @param {Question} question @param {Decision | undefined} decision @param {TeamTexts} texts */
+/**
+ * @param {Connection} master
+ * @param {Team} team
+ * @param {Question} question
+ * @param {Decision | undefined} decision
+ * @param {TeamTexts} texts
+ */
 function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, decision, texts) {
-  /** @param {boolean} yes @param {Event} event */
+  /**
+   * @param {boolean} yes
+   * @param {Event} event
+   */
   const decide = async (yes, { currentTarget }) => {
     const button = /** @type {HTMLElement} */ (currentTarget);
     const alert = /** @type {Element} */ (button.parentElement?.querySelector('[role=alert]'));
@@ -156,7 +189,11 @@ function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, deci
     </details>`;
 }
 
-/** @param {Team} team @param {Decision} decision @param {TeamTexts} texts */
+/**
+ * @param {Team} team
+ * @param {Decision} decision
+ * @param {TeamTexts} texts
+ */
 function outcomeTemplate({ yes: chosen }, decision, texts) {
   const { kind, outcome: { yes = 0, no = 0, raft = false } = {} } = decision;
   const verdict = verdictOf(decision, texts);

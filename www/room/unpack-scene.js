@@ -2,7 +2,12 @@
 
 /** @typedef {import('./protocol.js').Scene} Scene */
 
-/** Views share the parts that are equal, so nobody may change them. @param {any} message of the master @returns {Scene} */
+/**
+ * Views share the parts that are equal, so nobody may change them.
+ *
+ * @param {any} message of the master
+ * @returns {Scene}
+ */
 export function unpackScene({ tables, ...scene }) {
   const pick = (/** @type {any[]} */ table, /** @type {number[]} */ places) => places.map((place) => table[place]);
   const nodes = tables.nodes.map((/** @type {[any, number]} */ [card, log]) => ({

@@ -8,7 +8,11 @@ import { readReport } from '../rules/report.js';
 /** @typedef {import('./protocol.js').Decision} Decision */
 /** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
-/** The rules of each decision in the order of their checks, with the sections that Figure 2 cites. @type {Record<string, Record<string, string>>} */
+/**
+ * The rules of each decision in the order of their checks, with the sections that Figure 2 cites.
+ *
+ * @type {Record<string, Record<string, string>>}
+ */
 export const CHECKS = {
   vote: { newerTerm: '§5.1', voteTerm: '§5.1', vote: '§5.2, §5.4' },
   append: { appendTerm: '§5.1', previousEntry: '§5.3' },
@@ -16,8 +20,8 @@ export const CHECKS = {
 };
 
 /**
- * The last check that the node has reached is the one that decides. `deviates` says that an option or an injected bug has made
- * the node break a rule, so that its decision is not Raft's.
+ * The last check that the node has reached is the one that decides. `deviates` says that an option or an injected bug
+ * has made the node break a rule, so that its decision is not Raft's.
  *
  * @param {Decision} decision
  * @param {TeamTexts} texts
@@ -38,7 +42,13 @@ export function verdictOf({ kind, outcome }, { rules: texts, newTerm }) {
   return { checks, last, deviates, sentence: last.sentence, note: [...notes, ...beyond].filter(Boolean).join(' ') };
 }
 
-/** A rule, with its values once it was applied. @param {string} kind @param {{ rule: string, lines?: string[] }} check @param {TeamTexts} texts */
+/**
+ * A rule, with its values once it was applied.
+ *
+ * @param {string} kind
+ * @param {{ rule: string, lines?: string[] }} check
+ * @param {TeamTexts} texts
+ */
 export const ruleTemplate = (kind, { rule, lines = [] }, texts) =>
   html`<div class="verdict-rule">
     <div>
@@ -48,6 +58,11 @@ export const ruleTemplate = (kind, { rule, lines = [] }, texts) =>
     ${lines.map((line) => html`<div class="verdict-values">${values(line)}</div>`)}
   </div>`;
 
-/** A bar that is filled to this share. @param {number} some @param {number} all */
+/**
+ * A bar that is filled to this share.
+ *
+ * @param {number} some
+ * @param {number} all
+ */
 export const barTemplate = (some, all) =>
   html`<span class="verdict-bar" aria-hidden="true"><i .style=${`width: ${(100 * some) / (all || 1)}%`}></i></span>`;

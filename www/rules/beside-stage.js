@@ -5,7 +5,12 @@ import { StageCauses } from './stage-causes.js';
 import { StageRules } from './stage-rules.js';
 import { rulesTexts } from './texts.js';
 
-/** Opens the panel, or closes it. @param {HTMLElement} root of a stage @param {import('../story/player.js').StoryPlayer} player */
+/**
+ * Opens the panel, or closes it.
+ *
+ * @param {HTMLElement} root of a stage
+ * @param {import('../story/player.js').StoryPlayer} player
+ */
 export function toggleRules(root, player) {
   const texts = rulesTexts(player.language.tag);
   const side = toggleSidePanel(root, 'rules', texts.why);

@@ -6,7 +6,11 @@ import { pageNamesWithCode } from '../texts/names.js';
 
 /** @import { Answer, View } from '../model/types.js' */
 /** @import { Language } from '../texts/languages.js' */
-/** `name` stays the same from scene to scene, and `question` is for `explain`. @typedef {{ name: string, question: string, label: string }} Question */
+/**
+ * `name` stays the same from scene to scene, and `question` is for `explain`.
+ *
+ * @typedef {{ name: string, question: string, label: string }} Question
+ */
 /** @typedef {{ text: string, section: string }} Line */
 
 /**
@@ -35,7 +39,11 @@ export function questionsAt(view, words, entry) {
   ];
 }
 
-/** A translation tells the event of a violation as the stage does. @param {import('../model/types.js').BareClaim} claim */
+/**
+ * A translation tells the event of a violation as the stage does.
+ *
+ * @param {import('../model/types.js').BareClaim} claim
+ */
 const sourceOf = (claim) => (claim.values.event === 'violation' ? { ...claim, kind: 'broken' } : [claim]);
 
 /**
@@ -47,7 +55,10 @@ const sourceOf = (claim) => (claim.values.event === 'violation' ? { ...claim, ki
  * @returns {{ reasons: Line[], events: (Line & { steps: number })[] }}
  */
 export function wordAnswer({ claims, chain }, { view, events }, language) {
-  /** @param {string} text @param {import('../model/types.js').BareClaim} claim */
+  /**
+   * @param {string} text
+   * @param {import('../model/types.js').BareClaim} claim
+   */
   const say = (text, claim) =>
     pageNamesWithCode(language.translate(text, sourceOf(claim)), language).replace(/^[a-z](?!\d|\S*=)/, (first) =>
       first.toUpperCase(),

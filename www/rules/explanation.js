@@ -51,7 +51,12 @@ export function questionsAbout(thing, view) {
   }
 }
 
-/** What other panels highlight. @param {ChainLink[]} chain @returns {Causes} */
+/**
+ * What other panels highlight.
+ *
+ * @param {ChainLink[]} chain
+ * @returns {Causes}
+ */
 export function findCauses(chain) {
   const numbers = chain.flatMap(({ event_numbers: [first, last] }) =>
     first > 0 ? Array.from({ length: last - first + 1 }, (_, i) => first + i) : [],
@@ -59,10 +64,19 @@ export function findCauses(chain) {
   return { numbers: new Set(numbers), times: [...new Set(chain.map(({ at }) => at))] };
 }
 
-/** The same question at the same moment has the same futures. @param {Origin} origin @param {AnswerClaim} claim */
+/**
+ * The same question at the same moment has the same futures.
+ *
+ * @param {Origin} origin
+ * @param {AnswerClaim} claim
+ */
 const futureKey = ({ script }, { schedule, experiment }) => `${script}${experiment?.script ?? schedule}`;
 
-/** The time of each cause, or its number, as the bar counts, if the one before it shows the same time. @param {ChainLink[]} chain */
+/**
+ * The time of each cause, or its number, as the bar counts, if the one before it shows the same time.
+ *
+ * @param {ChainLink[]} chain
+ */
 export const momentLabels = (chain) =>
   chain.map(({ at, steps }, index) =>
     index > 0 && formatMoment(chain[index - 1].at) === formatMoment(at) ? `event ${steps}` : formatMoment(at),
@@ -148,7 +162,11 @@ export class ExplanationView {
     return future && this.#belongsToAnswer(future) ? future.start : Infinity;
   }
 
-  /** Whether this moment of the answer's run is on screen. @param {number} steps */
+  /**
+   * Whether this moment of the answer's run is on screen.
+   *
+   * @param {number} steps
+   */
   #isAt(steps) {
     return this.#app.session.view.steps === steps && steps <= this.#sharedSteps;
   }
@@ -163,7 +181,11 @@ export class ExplanationView {
     return future !== undefined && future.origin.script === this.#answer?.origin.script;
   }
 
-  /** @param {AnswerClaim} claim @param {Origin} origin @param {HTMLElement} button */
+  /**
+   * @param {AnswerClaim} claim
+   * @param {Origin} origin
+   * @param {HTMLElement} button
+   */
   async #showFuture(claim, origin, button) {
     const future = this.#futures.get(futureKey(origin, claim)) ?? new Future(this.#app, origin, claim);
     this.#futures.set(futureKey(origin, claim), future);

@@ -33,16 +33,31 @@ export const TWO_LINES = ['vote', 'previousEntry', 'followCommit', 'countVotes',
  * @property {(keyof Texts['notes'] | false)[]} [notes] on what the core does beyond it
  */
 
-/** @param {number} a @param {number} b */
+/**
+ * @param {number} a
+ * @param {number} b
+ */
 const compare = (a, b) => (a < b ? '<' : a > b ? '>' : '=');
-/** @param {number} first @param {number} last */
+/**
+ * @param {number} first
+ * @param {number} last
+ */
 const slice = (first, last) => `log[*${first === last ? first : `${first}…${last}`}*]`;
-/** @param {number} before @param {number} after */
+/**
+ * @param {number} before
+ * @param {number} after
+ */
 const change = (before, after) => (before === after ? `*${after}*` : `*${before} → ${after}*`);
 /** @param {number} bits */
 const names = (bits) => nodesOf(bits).join(' ') || '–';
 
-/** How many voters are in a set; in a joint configuration also of the old ones. @param {number} bits @param {Values} values @param {Texts} texts */
+/**
+ * How many voters are in a set; in a joint configuration also of the old ones.
+ *
+ * @param {number} bits
+ * @param {Values} values
+ * @param {Texts} texts
+ */
 function count(bits, { voters, oldVoters }, { words }) {
   const counts = [voters, oldVoters].filter(Boolean).map((all) => [bits & all, all].map((set) => nodesOf(set).length));
   return {
@@ -52,7 +67,12 @@ function count(bits, { voters, oldVoters }, { words }) {
   };
 }
 
-/** The first check of both requests. @param {string} result @returns {Judge} */
+/**
+ * The first check of both requests.
+ *
+ * @param {string} result
+ * @returns {Judge}
+ */
 const checkTerm =
   (result) =>
   ({ term, own, passes }, { node }, { said }) => ({
@@ -63,7 +83,11 @@ const checkTerm =
     sentence: passes ? said.termAccepted(node, term) : said.termRefused(node, term, own),
   });
 
-/** Gets the last record of its rule. @typedef {(values: Values, report: Report, texts: Texts) => Outcome} Judge */
+/**
+ * Gets the last record of its rule.
+ *
+ * @typedef {(values: Values, report: Report, texts: Texts) => Outcome} Judge
+ */
 
 /** @type {Record<string, Judge>} */
 const RULES = {
@@ -261,7 +285,11 @@ const RULES = {
  * @property {boolean} isRoutine whether it only keeps the cluster alive, as a heartbeat and its answer do
  */
 
-/** @param {Report} report @param {Texts} texts @returns {Lighting} */
+/**
+ * @param {Report} report
+ * @param {Texts} texts
+ * @returns {Lighting}
+ */
 export function light(report, texts) {
   const { records } = report;
   /** @type {Map<string, Outcome>} */

@@ -1,7 +1,7 @@
 // "Show me": plays the schedule or the experiment of a claim as a branch of its own.
 //
-// A copy of the run takes the steps and is then added as a branch. So the user's branch stays as it is, even at its live end,
-// and the new one is complete if the playing stops early.
+// A copy of the run takes the steps and is then added as a branch. So the user's branch stays as it is, even at its
+// live end, and the new one is complete if the playing stops early.
 
 import { errorMessage, truncate } from '../model/format.js';
 import { reword } from '../model/names.js';
@@ -22,7 +22,10 @@ const MINOR_VERBS = ['drop', 'flush'];
 const MOMENTS_SHOWN = 12;
 const MAX_NAME = 80;
 
-/** @param {AnswerClaim} claim @param {import('../app/session.js').Session} session */
+/**
+ * @param {AnswerClaim} claim
+ * @param {import('../app/session.js').Session} session
+ */
 function branchName({ kind, values, experiment }, { view, vocabulary }) {
   const faults = (experiment?.faults ?? []).map(({ text, values: { at } }) =>
     reword(text).replace(/\.$/, at ? ` at ${at}` : ''),
@@ -84,7 +87,11 @@ export class Future {
   /** @type {number | undefined} */
   branch;
 
-  /** @param {App} app @param {Origin} origin @param {AnswerClaim} claim */
+  /**
+   * @param {App} app
+   * @param {Origin} origin
+   * @param {AnswerClaim} claim
+   */
   constructor(app, origin, claim) {
     this.#app = app;
     this.origin = origin;
@@ -139,13 +146,21 @@ export class Future {
     this.#app.update();
   }
 
-  /** Returns to the branch of the question. @param {number} [steps] another moment than that of the question */
+  /**
+   * Returns to the branch of the question.
+   *
+   * @param {number} [steps] another moment than that of the question
+   */
   leave(steps = this.origin.steps) {
     this.stop();
     return this.#goTo(this.origin.branch, steps);
   }
 
-  /** Adds the branch, unless it is there already. @returns {Promise<boolean>} whether it is there */
+  /**
+   * Adds the branch, unless it is there already.
+   *
+   * @returns {Promise<boolean>} whether it is there
+   */
   async #add() {
     const { session, player } = this.#app;
     player.pause();
@@ -186,14 +201,20 @@ export class Future {
     return text;
   }
 
-  /** @param {number | undefined} branch @param {number} steps */
+  /**
+   * @param {number | undefined} branch
+   * @param {number} steps
+   */
   #goTo(branch, steps) {
     const { session } = this.#app;
     const seek = () => (session.view.steps === steps ? undefined : session.seekStep(steps));
     return this.#travel(() => session.switchBranch(branch ?? 0) ?? seek());
   }
 
-  /** @param {() => import('../app/session.js').ErrorText | Promise<import('../app/session.js').ErrorText>} go @returns {Promise<boolean>} whether it arrived */
+  /**
+   * @param {() => import('../app/session.js').ErrorText | Promise<import('../app/session.js').ErrorText>} go
+   * @returns {Promise<boolean>} whether it arrived
+   */
   async #travel(go) {
     return this.#app.finish('inspector', await this.#app.player.travel(go));
   }

@@ -19,7 +19,11 @@ import { NUMBERED, SECTIONS, TWO_LINES, light } from './figure-2.js';
  * @property {unknown} [controls] stand before the names of sender and receiver
  */
 
-/** A line of values; see figure-2.js. @param {string} line */
+/**
+ * A line of values; see figure-2.js.
+ *
+ * @param {string} line
+ */
 export const values = (line) =>
   line.split(/(\*.*?\*|\{\d+\})/).map((part) => {
     const inner = part.slice(1, -1);
@@ -27,7 +31,10 @@ export const values = (line) =>
     return part.startsWith('*') ? html`<b>${inner}</b>` : part;
   });
 
-/** @param {string} rule @param {Lighting} [lighting] */
+/**
+ * @param {string} rule
+ * @param {Lighting} [lighting]
+ */
 function classOf(rule, lighting) {
   const outcome = lighting?.outcomes.get(rule);
   if (!outcome) return '';
@@ -48,7 +55,11 @@ export class RulesPanel {
   /** @type {string | undefined} */
   #lit;
 
-  /** @param {HTMLElement} host @param {Texts} texts @param {HTMLElement} [causes] which someone else fills */
+  /**
+   * @param {HTMLElement} host
+   * @param {Texts} texts
+   * @param {HTMLElement} [causes] which someone else fills
+   */
   constructor(host, texts, causes) {
     this.#causes = causes;
     this.#showsCauses = causes !== undefined;
@@ -141,7 +152,13 @@ export class RulesPanel {
       </div>`;
   }
 
-  /** A section with a light for each of its rules. @param {string} name @param {string[]} rules @param {Lighting} [lighting] */
+  /**
+   * A section with a light for each of its rules.
+   *
+   * @param {string} name
+   * @param {string[]} rules
+   * @param {Lighting} [lighting]
+   */
   #button(name, rules, lighting) {
     const open = () => {
       this.#open = name;
@@ -154,7 +171,12 @@ export class RulesPanel {
     </button>`;
   }
 
-  /** The rules of the open section. @param {Lighting} [lighting] @param {string} [only] one of them */
+  /**
+   * The rules of the open section.
+   *
+   * @param {Lighting} [lighting]
+   * @param {string} [only] one of them
+   */
   #rules(lighting, only) {
     const texts = this.#texts;
     const rules = SECTIONS[/** @type {keyof typeof SECTIONS} */ (this.#open)];
@@ -175,7 +197,11 @@ export class RulesPanel {
     </ul>`;
   }
 
-  /** Only a real program can light what must be on disk, by forgetting it. @param {Lighting} [lighting] */
+  /**
+   * Only a real program can light what must be on disk, by forgetting it.
+   *
+   * @param {Lighting} [lighting]
+   */
   #state(lighting) {
     return this.#texts.state.map(
       ([place, variables], at) =>

@@ -2,7 +2,11 @@
 
 import { html, nothing } from 'lit-html';
 
-/** Whether "Show me" can play a claim. @param {import('../model/types.js').AnswerClaim} claim */
+/**
+ * Whether "Show me" can play a claim.
+ *
+ * @param {import('../model/types.js').AnswerClaim} claim
+ */
 export const hasFuture = ({ schedule, experiment }) => schedule.length > 0 || experiment !== undefined;
 
 /** @param {unknown[]} reasons */

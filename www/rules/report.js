@@ -5,7 +5,11 @@ import { RECORDS } from './records.js';
 /** What the core does beyond Figure 2. */
 export const BEYOND = RECORDS.flatMap(([name, ...values]) => (values.length === 0 ? [name] : []));
 
-/** A yes is 1, something missing is 0, and a set of nodes has the bit of each node's number. @typedef {Record<string, number>} Values */
+/**
+ * A yes is 1, something missing is 0, and a set of nodes has the bit of each node's number.
+ *
+ * @typedef {Record<string, number>} Values
+ */
 
 /**
  * @typedef {object} Report
@@ -15,10 +19,17 @@ export const BEYOND = RECORDS.flatMap(([name, ...values]) => (values.length === 
  * @property {Record<string, Values[] | undefined>} records by name, each in the order of the core
  */
 
-/** The nodes in a set. @param {number} bits */
+/**
+ * The nodes in a set.
+ *
+ * @param {number} bits
+ */
 export const nodesOf = (bits) => [...bits.toString(2)].reverse().flatMap((bit, id) => (bit === '1' ? [`n${id}`] : []));
 
-/** @param {number[]} [numbers] `rules` of a view or of a frame @returns {Report | undefined} nothing if no rule has fired */
+/**
+ * @param {number[]} [numbers] `rules` of a view or of a frame
+ * @returns {Report | undefined} nothing if no rule has fired
+ */
 export function readReport(numbers = []) {
   /** @type {Report['records']} */
   const records = {};

@@ -43,7 +43,11 @@ export class StageCauses {
     return 'app' in scenes ? `${scenes.app.session.runId} ${scenes.number} ${scenes.current?.from}` : '';
   }
 
-  /** The run is at the end of its scene already, so an earlier answer would tell what has not shown yet. @param {import('../stage/frame.js').Frame} frame on screen */
+  /**
+   * The run is at the end of its scene already, so an earlier answer would tell what has not shown yet.
+   *
+   * @param {import('../stage/frame.js').Frame} frame on screen
+   */
   follow(frame) {
     /** @type {{ frames?: (typeof frame)[], isIdle?: boolean }} */
     const { frames, isIdle } = this.#player.scenes.current ?? {};
@@ -51,7 +55,11 @@ export class StageCauses {
     if (hasEnded && !this.#isVisiting && this.#scene !== this.#answered) this.#answer();
   }
 
-  /** A click on an entry asks about it. @param {Event} event */
+  /**
+   * A click on an entry asks about it.
+   *
+   * @param {Event} event
+   */
   #followClick({ target }) {
     if (!(target instanceof SVGElement) || !this.#player.entry) return;
     this.#chosen = undefined;
@@ -87,7 +95,11 @@ export class StageCauses {
     /** @type {HTMLSelectElement} */ (this.#host.querySelector('select')).value = asked.name;
   }
 
-  /** @param {import('../app/app.js').App} app @param {string} question @param {ReturnType<typeof explain>} answer */
+  /**
+   * @param {import('../app/app.js').App} app
+   * @param {string} question
+   * @param {ReturnType<typeof explain>} answer
+   */
   #answerTemplate(app, question, answer) {
     const { reasons, events } = wordAnswer(answer, app.session, this.#player.language);
     const reason = (/** @type {(typeof reasons)[number]} */ { text, section }, /** @type {number} */ index) => {

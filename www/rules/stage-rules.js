@@ -8,7 +8,11 @@ import { rulesTexts } from './texts.js';
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
-/** `index` is that of its frame. @typedef {{ index: number, report: import('./report.js').Report }} Step */
+/**
+ * `index` is that of its frame.
+ *
+ * @typedef {{ index: number, report: import('./report.js').Report }} Step
+ */
 
 /**
  * The steps of a scene that fire a rule. As on the stage, heartbeats count only if nothing else happens.
@@ -25,7 +29,11 @@ export function stepsOf(frames) {
   return telling.length > 0 ? telling : steps;
 }
 
-/** What the last rule of some scenes has reported. @param {{ frames: Frame[] }[]} scenes */
+/**
+ * What the last rule of some scenes has reported.
+ *
+ * @param {{ frames: Frame[] }[]} scenes
+ */
 export function lastReport(scenes) {
   for (const { frames } of [...scenes].reverse()) {
     const report = stepsOf(frames).at(-1)?.report ?? readReport(frames[0]?.rules);
@@ -49,7 +57,12 @@ export class StageRules {
   /** The step that the reader has chosen, until it shows. @type {Frame | undefined} */
   #awaited;
 
-  /** @param {HTMLElement} host @param {StoryPlayer} player @param {import('./figure-2.js').Texts} texts @param {HTMLElement} [causes] see `RulesPanel` */
+  /**
+   * @param {HTMLElement} host
+   * @param {StoryPlayer} player
+   * @param {import('./figure-2.js').Texts} texts
+   * @param {HTMLElement} [causes] see `RulesPanel`
+   */
   constructor(host, player, texts, causes) {
     this.#player = player;
     this.#panel = new RulesPanel(host, texts, causes);
@@ -82,7 +95,11 @@ export class StageRules {
     this.#awaited = undefined;
   }
 
-  /** Only a step forwards moves. @param {number} at a place in `#steps` */
+  /**
+   * Only a step forwards moves.
+   *
+   * @param {number} at a place in `#steps`
+   */
   #goTo(at) {
     const step = this.#steps[at];
     if (!step) return;
@@ -107,12 +124,19 @@ export class StageRules {
     await this.#player.back();
   }
 
-  /** @param {Step['report'] | undefined} report @param {boolean} isResting */
+  /**
+   * @param {Step['report'] | undefined} report
+   * @param {boolean} isResting
+   */
   #show(report, isResting) {
     const texts = this.#texts;
     const { scenes } = this.#player;
     const isRaft = 'app' in scenes ? scenes.app.session.vocabulary.protocol === 'raft' : scenes.epoch === 'term';
-    /** @param {string} label @param {string} path @param {() => unknown} run */
+    /**
+     * @param {string} label
+     * @param {string} path
+     * @param {() => unknown} run
+     */
     const button = (label, path, run) =>
       html`<button type="button" title=${label} aria-label=${label} @click=${run}>
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg>

@@ -1,7 +1,7 @@
 // Keeps all files of the hosted page, so that it works without a network after the first visit.
 //
-// tools/site.mjs writes the list of files before this text. Each file is stored under its name and its checksum. So an update
-// loads only what has changed, and a page that is open never gets a file of another version.
+// tools/site.mjs writes the list of files before this text. Each file is stored under its name and its checksum. So an
+// update loads only what has changed, and a page that is open never gets a file of another version.
 
 const worker = /** @type {any} */ (self);
 /** The checksum of each file, as in the attribute `integrity`. @type {Record<string, string>} */
@@ -15,7 +15,11 @@ const PATIENCE = worker.patience;
 /** @param {string} name */
 const keyOf = (name) => `${scope}${name}?${encodeURIComponent(files[name])}`;
 
-/** The name of a file in the list. Some hosts leave out `.html`, and a folder stands for its index. @param {string} url */
+/**
+ * The name of a file in the list. Some hosts leave out `.html`, and a folder stands for its index.
+ *
+ * @param {string} url
+ */
 function nameOf(url) {
   const path = url.startsWith(scope) ? url.slice(scope.length).replace(/[?#].*/, '') : undefined;
   const names = [path, `${path}index.html`, `${path}.html`];
@@ -26,8 +30,8 @@ async function install() {
   const cache = await caches.open(CACHE);
   const stored = new Set((await cache.keys()).map(({ url }) => url));
   const load = async (/** @type {string} */ name) => {
-    // The browser refuses a file with another checksum, for example while the host is being updated. Then the worker is not
-    // installed, and the next visit tries again.
+    // The browser refuses a file with another checksum, for example while the host is being updated. Then the worker is
+    // not installed, and the next visit tries again.
     const response = await fetch(scope + name, { cache: 'no-cache', integrity: files[name] });
     if (!response.ok) throw new Error(`${name} is missing`);
     // A copy, because a browser refuses a stored page that was redirected.
@@ -48,7 +52,10 @@ async function activate() {
 /** @param {number} millis */
 const wait = (millis) => new Promise((done) => setTimeout(done, millis));
 
-/** Whether a new version is ready, after asking the host for one. On a slow network it goes on loading for a later reload. */
+/**
+ * Whether a new version is ready, after asking the host for one. On a slow network it goes on loading for a later
+ * reload.
+ */
 async function hasUpdate() {
   const { registration } = worker;
   await Promise.race([registration.update().catch(() => {}), wait(PATIENCE.answer)]);
@@ -60,7 +67,10 @@ async function hasUpdate() {
   return Boolean(registration.waiting);
 }
 
-/** A page that hands over to the new version, and then loads again. It keeps asking, or it could stay blank if no change follows. */
+/**
+ * A page that hands over to the new version, and then loads again. It keeps asking, or it could stay blank if no change
+ * follows.
+ */
 const HAND_OVER = `<!doctype html><meta name="color-scheme" content="light dark" /><link rel="icon" href="data:," /><script>
 const workers = navigator.serviceWorker;
 let timer;
@@ -75,7 +85,10 @@ workers.oncontrollerchange = reload;
 ask();
 </script>`;
 
-/** @param {Request} request @param {string} name */
+/**
+ * @param {Request} request
+ * @param {string} name
+ */
 async function answer(request, name) {
   const isReload = request.mode === 'navigate' && ['no-cache', 'reload'].includes(request.cache);
   // A new version waits until no page is open. A reload of the only page counts as that.

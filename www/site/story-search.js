@@ -1,10 +1,13 @@
-// The script of the page Stories; see tools/gallery-page.mjs. The page contains every result, so the search loads nothing, and
-// after Back the results are there when the browser scrolls to the old place.
+// The script of the page Stories; see tools/gallery-page.mjs. The page contains every result, so the search loads
+// nothing, and after Back the results are there when the browser scrolls to the old place.
 
 import { AutosaveStore } from '../app/autosave-store.js';
 import { searchScenarios } from '../model/scenario-search.js';
 
-/** @param {string} selector @param {ParentNode} [parent] */
+/**
+ * @param {string} selector
+ * @param {ParentNode} [parent]
+ */
 const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector));
 
 const field = /** @type {HTMLInputElement} */ (find('[type="search"]'));

@@ -1,8 +1,8 @@
 // Turns the frames of a scene into dated changes: when each message leaves and arrives, and when each node changes.
 //
-// The simulation's own times do not matter here. A message that causes something arrives before it, what is sent together
-// flies together, and everything rests at the end. All times are milliseconds from the start of the scene. So the picture
-// of any time can be computed: forwards, backwards or as a still.
+// The simulation's own times do not matter here. A message that causes something arrives before it, what is sent
+// together flies together, and everything rests at the end. All times are milliseconds from the start of the scene. So
+// the picture of any time can be computed: forwards, backwards or as a still.
 
 import { findPartitions } from '../model/partitions.js';
 import { trackTimer } from './timers.js';
@@ -48,7 +48,9 @@ import { trackTimer } from './timers.js';
  * @property {number} place among the answers that the receiver counts, from 0
  */
 
-/** @typedef {{ groups: string[][], cuts: string[] }} Network `groups` are the partitions; one group if there are none */
+/**
+ * @typedef {{ groups: string[][], cuts: string[] }} Network `groups` are the partitions; one group if there are none
+ */
 
 /**
  * @typedef {object} Animation
@@ -69,11 +71,13 @@ import { trackTimer } from './timers.js';
  * How a scene is shown, if not as part of a story.
  *
  * @typedef {object} Look
- * @property {boolean} [isSteady] as a cluster that just runs: with every heartbeat, and without a pause before or after it
+ * @property {boolean} [isSteady] as a cluster that just runs: with every heartbeat, and without a pause before or after
+ *   it
  * @property {boolean} [showsAll] whether no heartbeat and no reply is left out
  * @property {boolean} [showsClient] whether the first client is there before its first request
  * @property {string} [clientName] in place of its number, if one client stands for many
- * @property {(canvas: import('./canvas.js').Canvas) => void} [paintMore] adds marks; paint-hints.js reads the next three
+ * @property {(canvas: import('./canvas.js').Canvas) => void} [paintMore] adds marks; paint-hints.js reads the next
+ *   three
  * @property {boolean} [hasLabels] whether grey words name the marks
  * @property {string} [callout] an invitation above the leader
  * @property {string} [calloutNode] the node that it points at instead
@@ -105,14 +109,24 @@ const FULL_COUNT = 600;
 /** From one round of heartbeats to the next: in a steady cluster, and in a story. */
 const [STEADY_BEAT, BEAT] = [2000, 1400];
 
-/** The last change of a track up to a time. @template T @param {Track<T>} track @param {number} time */
+/**
+ * The last change of a track up to a time.
+ *
+ * @template T
+ * @param {Track<T>} track
+ * @param {number} time
+ */
 export function changeAt(track, time) {
   let i = track.length - 1;
   while (i > 0 && track[i].at > time) i -= 1;
   return { at: track[i].at, value: track[i].value, before: track[Math.max(0, i - 1)].value };
 }
 
-/** @param {Frame[]} frames one before the scene, and one after each of its steps @param {Look} [look] @returns {Animation} */
+/**
+ * @param {Frame[]} frames one before the scene, and one after each of its steps
+ * @param {Look} [look]
+ * @returns {Animation}
+ */
 export function animate(frames, look = {}) {
   const director = new Director(frames, look);
   for (let i = 1; i < frames.length; i++) director.add(frames[i - 1], frames[i]);
@@ -151,7 +165,10 @@ class Director {
   /** What each node has counted. It stays visible after the node has won or committed. @type {Map<string, Count[]>} */
   #counts;
 
-  /** @param {Frame[]} frames @param {Look} look */
+  /**
+   * @param {Frame[]} frames
+   * @param {Look} look
+   */
   constructor(frames, look) {
     const [first] = frames;
     const start = -Infinity;
@@ -171,13 +188,20 @@ class Director {
     for (const message of first.messages) if (!message.isLost) this.#resume(message);
   }
 
-  /** @param {string} node @param {Entry} entry @param {number} from */
+  /**
+   * @param {string} node
+   * @param {Entry} entry
+   * @param {number} from
+   */
   #store(node, entry, from, { isSnapshot = false } = {}) {
     const [committedAt, refusedAt] = [entry.isCommitted, entry.isRefused].map((is) => (is ? from : Infinity));
     this.#entries.push({ node, entry, from, until: Infinity, fusedAt: Infinity, committedAt, refusedAt, isSnapshot });
   }
 
-  /** @param {Frame} before @param {Frame} after */
+  /**
+   * @param {Frame} before
+   * @param {Frame} after
+   */
   add(before, after) {
     const remaining = new Map(after.messages.map((message) => [message.id, message]));
     const known = new Set(before.messages.map(({ id }) => id));
@@ -213,7 +237,12 @@ class Director {
     this.#restsAt = Math.max(this.#restsAt, settled);
   }
 
-  /** Lets a message arrive. @param {FrameMessage} message @returns {number} when its receiver reacts */
+  /**
+   * Lets a message arrive.
+   *
+   * @param {FrameMessage} message
+   * @returns {number} when its receiver reacts
+   */
   #land(message) {
     const flight = this.#flights.get(message.id);
     const last = this.#landed.get(message.to) ?? -Infinity;
@@ -232,7 +261,10 @@ class Director {
   /**
    * The yes that completes a count may start the next one in the same step. Then the full count shows first.
    *
-   * @param {FrameMessage} message @param {Frame} before @param {Frame} after @param {number} at
+   * @param {FrameMessage} message
+   * @param {Frame} before
+   * @param {Frame} after
+   * @param {number} at
    * @returns {number} for how long
    */
   #showFullCount(message, before, after, at) {
@@ -248,8 +280,8 @@ class Director {
   }
 
   /**
-   * The node with its count. When a node has won or committed, it stops counting: the count stays, and counts later answers.
-   * The two majorities that end a change of members stay until another node stores the next entry.
+   * The node with its count. When a node has won or committed, it stops counting: the count stays, and counts later
+   * answers. The two majorities that end a change of members stay until another node stores the next entry.
    *
    * @param {FrameNode} node
    * @param {FrameMessage | undefined} message what the node has just received, perhaps
@@ -311,7 +343,12 @@ class Director {
     return end;
   }
 
-  /** @param {FrameNode} old @param {FrameNode} node @param {number} at @returns {number} how long it takes */
+  /**
+   * @param {FrameNode} old
+   * @param {FrameNode} node
+   * @param {number} at
+   * @returns {number} how long it takes
+   */
   #changeLog(old, node, at) {
     let duration = 0;
     const entries = new Map(node.entries.map((entry) => [entry.index, entry]));
@@ -346,7 +383,11 @@ class Director {
     return Math.max(hasGrown ? duration + DROP : 0, isNewSnapshot ? FUSE : 0);
   }
 
-  /** @param {FrameMessage} message @param {number} start @param {FrameMessage | undefined} cause the message that it answers */
+  /**
+   * @param {FrameMessage} message
+   * @param {number} start
+   * @param {FrameMessage | undefined} cause the message that it answers
+   */
   #send(message, start, cause) {
     const isQuiet = message.kind === 'yes' && cause !== undefined && this.#isQuiet(cause) && !this.#look.showsAll;
     if (isQuiet || (message.kind === 'ping' && !this.#shownPings.has(message.id))) {
@@ -358,7 +399,11 @@ class Director {
     this.#restsAt = Math.max(this.#restsAt, start + FLIGHT / 2);
   }
 
-  /** A message of an earlier scene rests in the air until something happens to it. @param {FrameMessage} message */
+  /**
+   * A message of an earlier scene rests in the air until something happens to it.
+   *
+   * @param {FrameMessage} message
+   */
   #resume(message) {
     const { id, kind, to } = message;
     // A yes that nobody counts probably answers a heartbeat, and the scene before has left it out.
@@ -375,7 +420,11 @@ class Director {
     return message.kind === 'ping' || this.#hidden.has(message.id);
   }
 
-  /** When an entry was committed. Another node may store it only after that. @param {StoredEntry} stored */
+  /**
+   * When an entry was committed. Another node may store it only after that.
+   *
+   * @param {StoredEntry} stored
+   */
   #committedAt({ entry, committedAt }) {
     const change = this.#committed.find(({ value }) => value >= entry.index);
     return Math.max(committedAt, change?.at ?? committedAt);
@@ -409,13 +458,23 @@ class Director {
   }
 }
 
-/** A count after a message. @param {Count} count @param {FrameMessage} message */
+/**
+ * A count after a message.
+ *
+ * @param {Count} count
+ * @param {FrameMessage} message
+ */
 const withYes = (count, { kind, from }) =>
   kind === 'yes' && count.voters.includes(from) && !count.granted.includes(from)
     ? { ...count, granted: [...count.granted, from] }
     : count;
 
-/** The node that starts an election in a step without a message. @param {Frame} before @param {Frame} after */
+/**
+ * The node that starts an election in a step without a message.
+ *
+ * @param {Frame} before
+ * @param {Frame} after
+ */
 const findExpired = (before, after) =>
   after.nodes.find(
     ({ id, isUp, mark }) =>
@@ -426,8 +485,8 @@ const findExpired = (before, after) =>
   )?.id;
 
 /**
- * Heartbeats would bury a story. So a scene shows those that change a role or are refused, and its last rounds only if no
- * other message flies.
+ * Heartbeats would bury a story. So a scene shows those that change a role or are refused, and its last rounds only if
+ * no other message flies.
  *
  * @param {Frame[]} frames
  * @param {Look} look
@@ -451,10 +510,17 @@ function findShownPings(frames, { isSteady, showsAll }) {
   return new Set([...shown.flat(), ...causes].filter(({ kind }) => kind === 'ping').map(({ id }) => id));
 }
 
-/** Whether a message is part of the story. @param {FrameMessage} message */
+/**
+ * Whether a message is part of the story.
+ *
+ * @param {FrameMessage} message
+ */
 const isTelling = ({ kind }) => kind !== 'ping' && kind !== 'yes';
 
-/** @param {Frame} frame @returns {Network} */
+/**
+ * @param {Frame} frame
+ * @returns {Network}
+ */
 function networkOf({ nodes, cuts }) {
   const ids = nodes.map(({ id }) => id);
   const position = (/** @type {string[]} */ group) =>
@@ -464,7 +530,10 @@ function networkOf({ nodes, cuts }) {
   return { groups: groups.length > 0 ? groups : [ids], cuts };
 }
 
-/** @param {Frame} before @param {Frame} after */
+/**
+ * @param {Frame} before
+ * @param {Frame} after
+ */
 const hasVisibleChange = (before, after) =>
   before.committed !== after.committed ||
   before.cuts.join() !== after.cuts.join() ||
@@ -472,8 +541,14 @@ const hasVisibleChange = (before, after) =>
   after.nodes.some((node, i) => !sameNode(before.nodes[i], node)) ||
   after.clients.some((client, i) => !sameClient(before.clients[i], client));
 
-/** @param {FrameNode} a @param {FrameNode} b */
+/**
+ * @param {FrameNode} a
+ * @param {FrameNode} b
+ */
 const sameNode = (a, b) => a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** @param {FrameClient | undefined} a @param {FrameClient} b */
+/**
+ * @param {FrameClient | undefined} a
+ * @param {FrameClient} b
+ */
 const sameClient = (a, b) => a?.request === b.request && a?.answer === b.answer;

@@ -21,7 +21,12 @@ export class Canvas {
   /** The messages that no other may cover. @type {[box: import('./routes.js').Box, label: string][]} */
   messages = [];
 
-  /** @param {Animation} animation @param {number} time on the clock of the animation @param {Layout} layout @param {import('./picture.js').PictureOptions} options */
+  /**
+   * @param {Animation} animation
+   * @param {number} time on the clock of the animation
+   * @param {Layout} layout
+   * @param {import('./picture.js').PictureOptions} options
+   */
   constructor(animation, time, layout, options) {
     this.animation = animation;
     this.time = time;
@@ -53,7 +58,13 @@ export class Canvas {
     this.marks.push({ key, layer, content: this.style + content, draw, classes, transform, opacity, thing, standsFor });
   }
 
-  /** The transform of a mark: its place is in pixels, its shapes are in units. @param {number} x @param {number} y @param {number} [scale] */
+  /**
+   * The transform of a mark: its place is in pixels, its shapes are in units.
+   *
+   * @param {number} x
+   * @param {number} y
+   * @param {number} [scale]
+   */
   at(x, y, scale = 1) {
     return `translate(${round(x)} ${round(y)}) scale(${round(scale * this.layout.u)})`;
   }

@@ -5,17 +5,42 @@
 
 /** @param {number} value */
 export const clamp = (value) => Math.max(0, Math.min(1, value));
-/** Starts and ends slowly. @param {number} share from 0 to 1 */
+/**
+ * Starts and ends slowly.
+ *
+ * @param {number} share from 0 to 1
+ */
 export const ease = (share) => share * share * (3 - 2 * share);
-/** @param {number} a @param {number} b @param {number} share */
+/**
+ * @param {number} a
+ * @param {number} b
+ * @param {number} share
+ */
 export const mix = (a, b, share) => a + (b - a) * share;
-/** How far a change has come, from 0 to 1. @param {number} time @param {number} start @param {number} duration */
+/**
+ * How far a change has come, from 0 to 1.
+ *
+ * @param {number} time
+ * @param {number} start
+ * @param {number} duration
+ */
 export const progress = (time, start, duration) => (start === -Infinity ? 1 : ease(clamp((time - start) / duration)));
 
-/** @param {Point} a @param {Point} b @param {number} share @returns {Point} */
+/**
+ * @param {Point} a
+ * @param {Point} b
+ * @param {number} share
+ * @returns {Point}
+ */
 export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, b.y, share) });
 
-/** Cuts a curve in two: the part behind a message, and the part ahead. @param {Curve} curve @param {number} share @returns {[Curve, Curve]} */
+/**
+ * Cuts a curve in two: the part behind a message, and the part ahead.
+ *
+ * @param {Curve} curve
+ * @param {number} share
+ * @returns {[Curve, Curve]}
+ */
 export function split([a, b, c, d], share) {
   const ab = between(a, b, share);
   const bc = between(b, c, share);
@@ -29,7 +54,11 @@ export function split([a, b, c, d], share) {
   ];
 }
 
-/** @param {Curve} curve @param {number} share of the way @returns {Point} */
+/**
+ * @param {Curve} curve
+ * @param {number} share of the way
+ * @returns {Point}
+ */
 export const pointAt = (curve, share) => split(curve, share)[1][0];
 
 /** @param {Point} point */

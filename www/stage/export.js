@@ -10,7 +10,12 @@ const PROPERTIES = [
   ...['opacity', 'visibility', 'font-family', 'font-size', 'font-weight', 'text-anchor'],
 ];
 
-/** Turns the styles of a picture into attributes of its copy. @param {Element} from @param {Element} to */
+/**
+ * Turns the styles of a picture into attributes of its copy.
+ *
+ * @param {Element} from
+ * @param {Element} to
+ */
 export function copyStyles(from, to) {
   const style = getComputedStyle(from);
   for (const name of PROPERTIES) {
@@ -62,7 +67,11 @@ export function exportSvg(root) {
   return { text: showControls(new XMLSerializer().serializeToString(copy)), width, height };
 }
 
-/** @param {ReturnType<typeof exportSvg>} picture @param {number} [scale] pixels for each unit @returns {Promise<Blob>} */
+/**
+ * @param {ReturnType<typeof exportSvg>} picture
+ * @param {number} [scale] pixels for each unit
+ * @returns {Promise<Blob>}
+ */
 export async function toPng({ text, width, height }, scale = 2) {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(text)}`;

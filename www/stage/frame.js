@@ -22,11 +22,15 @@ import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/memb
  * @property {string} digest entries with the same digest are equal
  * @property {boolean} isCommitted
  * @property {boolean} [isRefused] whether the store refused its command. The entry is committed all the same.
- * @property {{ first: number, isSkipped: boolean }} [retry] if the entry `first` has the same request, and whether a session keeps
- *   it from taking effect twice
+ * @property {{ first: number, isSkipped: boolean }} [retry] if the entry `first` has the same request, and whether a
+ *   session keeps it from taking effect twice
  */
 
-/** What a node counts: answers to its candidacy, or nodes that store an entry. @typedef {{ voters: string[], granted: string[], refused: string[], needed: number }} Count */
+/**
+ * What a node counts: answers to its candidacy, or nodes that store an entry.
+ *
+ * @typedef {{ voters: string[], granted: string[], refused: string[], needed: number }} Count
+ */
 
 /**
  * @typedef {object} FrameNode
@@ -80,8 +84,8 @@ import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/memb
  * @typedef {object} Frame
  * @property {number} step how many steps led to it
  * @property {number} time virtual microseconds
- * @property {Record<string, [started: number, due: number]>} timers the election timers that run, by node. They are not part of
- *   the nodes, which a recording repeats whenever they change.
+ * @property {Record<string, [started: number, due: number]>} timers the election timers that run, by node. They are not
+ *   part of the nodes, which a recording repeats whenever they change.
  * @property {number} committed the highest index that any node has committed so far
  * @property {FrameNode[]} nodes
  * @property {FrameClient[]} clients
@@ -94,7 +98,10 @@ import { abbreviateMembers, findObserver, markJoiningNodes } from '../model/memb
 /** More clients that wait at once are a crowd. */
 const MAX_WAITING = 4;
 
-/** @param {View} view @returns {Frame} */
+/**
+ * @param {View} view
+ * @returns {Frame}
+ */
 export function frameOf(view) {
   const cuts = view.links.filter((link) => link.cut).map(({ from, to }) => `${from}->${to}`);
   const cutSet = new Set(cuts);
@@ -112,13 +119,21 @@ export function frameOf(view) {
   };
 }
 
-/** @param {NodeCard} card @returns {[string, [number, number]][]} */
+/**
+ * @param {NodeCard} card
+ * @returns {[string, [number, number]][]}
+ */
 function electionTimer({ id, up, timers, node }) {
   const timer = up && ['plain', 'seeking'].includes(node.mark) && timers.find(({ name }) => name === 'election');
   return timer ? [[id, [timer.started, timer.due]]] : [];
 }
 
-/** @param {NodeCard} card @param {View} view @param {Set<string>} cuts @returns {FrameNode} */
+/**
+ * @param {NodeCard} card
+ * @param {View} view
+ * @param {Set<string>} cuts
+ * @returns {FrameNode}
+ */
 function frameNode(card, view, cuts) {
   const { id, name, up, paused, node } = card;
   const isLeader = up && node.mark === 'crown';
@@ -150,22 +165,33 @@ function frameNode(card, view, cuts) {
 }
 
 /**
- * The first claim of a violation is about the offender, and the others are evidence. Two leaders of one term claim the same.
+ * The first claim of a violation is about the offender, and the others are evidence. Two leaders of one term claim the
+ * same.
  *
- * @param {string} id @param {Pick<View, 'violation'>} view
+ * @param {string} id
+ * @param {Pick<View, 'violation'>} view
  */
 export function isOffender(id, { violation }) {
   const claims = violation?.claims.filter(({ node }) => node) ?? [];
   return claims.some(({ node, value }) => node === id && value === claims[0].value);
 }
 
-/** @param {NodeCard['node']['slots'][number]} slot @param {View} view @returns {Pick<Entry, 'retry'> | undefined} */
+/**
+ * @param {NodeCard['node']['slots'][number]} slot
+ * @param {View} view
+ * @returns {Pick<Entry, 'retry'> | undefined}
+ */
 function retryOf({ index, epoch }, { retries }) {
   const found = retries?.find((retry) => retry.slot === index && retry.epoch === epoch.number);
   return found && { retry: { first: found.first, isSkipped: found.is_skipped } };
 }
 
-/** Whether the node that knows best counts a node as a member. Only Raft has members that change. @param {NodeCard} card @param {View} view */
+/**
+ * Whether the node that knows best counts a node as a member. Only Raft has members that change.
+ *
+ * @param {NodeCard} card
+ * @param {View} view
+ */
 function isMember({ id }, view) {
   const node = findObserver(view)?.node;
   if (!node?.facts.some(({ name }) => name === 'members')) return true;
@@ -173,13 +199,19 @@ function isMember({ id }, view) {
   return members.length === 0 || members.includes(id);
 }
 
-/** @param {NodeCard['node']['slots'][number]} slot @returns {Entry} */
+/**
+ * @param {NodeCard['node']['slots'][number]} slot
+ * @returns {Entry}
+ */
 export const frameEntry = ({ index, epoch, text, kind, digest, committed }) => ({
   ...{ index, epoch, digest, isCommitted: committed },
   ...wordsOf(kind === 'empty' ? 'noop' : text),
 });
 
-/** @param {NodeCard['node']} node @returns {Pick<FrameNode, 'snapshot' | 'incoming'>} */
+/**
+ * @param {NodeCard['node']} node
+ * @returns {Pick<FrameNode, 'snapshot' | 'incoming'>}
+ */
 function snapshotsOf({ snapshot, first_slot: first, facts }) {
   const arriving = facts.find(({ name }) => name === 'snapshot on its way');
   const [index, received, total] = arriving?.value.match(/\d+/g)?.map(Number) ?? [];
@@ -190,7 +222,12 @@ function snapshotsOf({ snapshot, first_slot: first, facts }) {
   };
 }
 
-/** The text of an entry or a message, with shorter wordings if it is long. @param {string} content @returns {{ text: string, labels?: string[] }} */
+/**
+ * The text of an entry or a message, with shorter wordings if it is long.
+ *
+ * @param {string} content
+ * @returns {{ text: string, labels?: string[] }}
+ */
 function wordsOf(content) {
   const text = content === 'noop' ? 'no-op' : requestText(content);
   const [, verb, rest] = /^(members|delete|up to) (.*)/.exec(text) ?? [];
@@ -207,7 +244,11 @@ function wordsOf(content) {
   return { text, labels: [...labels, 'config', 'cfg'] };
 }
 
-/** Without logs, a column shows the store. Equal values have the same color. @param {[string, string][]} store */
+/**
+ * Without logs, a column shows the store. Equal values have the same color.
+ *
+ * @param {[string, string][]} store
+ */
 function storeAsEntries(store) {
   const entries = store.map(([key, value], at) => {
     const text = `${key}=${value}`;
@@ -217,7 +258,11 @@ function storeAsEntries(store) {
   return { last: entries.length, entries };
 }
 
-/** `put x 7` as `x=7`. @param {string} text */
+/**
+ * `put x 7` as `x=7`.
+ *
+ * @param {string} text
+ */
 export function requestText(text) {
   const [verb, key, value] = text.split(' ');
   if (/^\d+ entries$/.test(text)) return `+${verb}`;
@@ -226,7 +271,13 @@ export function requestText(text) {
   return text;
 }
 
-/** Whether a leader can exchange messages with a majority, and no other leader has a higher epoch. @param {NodeCard} leader @param {View} view @param {Set<string>} cuts */
+/**
+ * Whether a leader can exchange messages with a majority, and no other leader has a higher epoch.
+ *
+ * @param {NodeCard} leader
+ * @param {View} view
+ * @param {Set<string>} cuts
+ */
 function canReachMajority(leader, view, cuts) {
   const epoch = leader.node.epoch?.number ?? 0;
   const isNewer = (/** @type {NodeCard} */ card) =>
@@ -240,15 +291,20 @@ function canReachMajority(leader, view, cuts) {
   return leader.node.quorums.every((ids) => ids.filter(reaches).length >= quorumOf(leader.node, ids));
 }
 
-/** How many of these voters a node needs: a majority, unless an injected bug lowers it. @param {NodeCard['node']} node @param {string[]} voters */
+/**
+ * How many of these voters a node needs: a majority, unless an injected bug lowers it.
+ *
+ * @param {NodeCard['node']} node
+ * @param {string[]} voters
+ */
 function quorumOf({ facts, quorums }, voters) {
   const lowered = facts.find(({ name }) => name === 'quorum')?.value.match(/\d+(?= of)/g);
   return Number(lowered?.[quorums.indexOf(voters)] ?? Math.floor(voters.length / 2) + 1);
 }
 
 /**
- * What a node counts: answers to its own candidacy, or the nodes that store the next entry of a leader. An entry of an earlier
- * epoch is not counted, since its number of copies does not commit it (Raft §5.4.2).
+ * What a node counts: answers to its own candidacy, or the nodes that store the next entry of a leader. An entry of an
+ * earlier epoch is not counted, since its number of copies does not commit it (Raft §5.4.2).
  *
  * @param {NodeCard} card
  * @returns {Count[]}
@@ -277,7 +333,10 @@ function countsOf({ id, node }) {
   return countGroups(stored, []);
 }
 
-/** @param {ClientCard} client @returns {FrameClient} */
+/**
+ * @param {ClientCard} client
+ * @returns {FrameClient}
+ */
 function frameClient({ id, running, last, leader }) {
   const to = running?.to ?? leader;
   const [verb, key] = (running ?? last)?.text.split(' ') ?? [];
@@ -297,11 +356,18 @@ function frameClient({ id, running, last, leader }) {
   return { id, to, request, isOk: false, failure, answer: `${failure === 'not found' ? key : request} ${failure}` };
 }
 
-/** The errors of the store in few words. @param {string} answer */
+/**
+ * The errors of the store in few words.
+ *
+ * @param {string} answer
+ */
 const failureText = (answer) =>
   answer.replace(/^key already exists: .*/, 'refused').replace(/^key not found: .*/, 'not found');
 
-/** @param {Message} message @returns {FrameMessage} */
+/**
+ * @param {Message} message
+ * @returns {FrameMessage}
+ */
 export function frameMessage(message) {
   const { id, from, to, label, epoch, lost, held } = message;
   return {
@@ -314,7 +380,10 @@ export function frameMessage(message) {
   };
 }
 
-/** @param {Message} message @returns {MessageKind} */
+/**
+ * @param {Message} message
+ * @returns {MessageKind}
+ */
 function messageKind({ shape, reply, sign }) {
   if (shape === 'tag') return reply ? 'answer' : 'request';
   if (reply) return sign === 'minus' ? 'no' : 'yes';

@@ -71,7 +71,13 @@ export function groundOutline(layout, columns, openness) {
   return roundedPath(points, 1.2 * u);
 }
 
-/** How deep canyons are while partitions form or heal. @param {boolean} isSplit @param {boolean} wasSplit @param {number} since milliseconds since the change */
+/**
+ * How deep canyons are while partitions form or heal.
+ *
+ * @param {boolean} isSplit
+ * @param {boolean} wasSplit
+ * @param {number} since milliseconds since the change
+ */
 export function canyonOpenness(isSplit, wasSplit, since) {
   if (since === Infinity) return isSplit ? 1 : 0;
   if (isSplit) return wasSplit ? 1 : ease(clamp((since - 900) / 800));

@@ -1,7 +1,7 @@
 // What moves in a series of pictures, with as few keyframes as possible.
 //
-// Each piece is one element that is there for some time. Its tracks say how each attribute changes. Between two keyframes a
-// program that shows the file interpolates, so moments that it would compute anyway are left out.
+// Each piece is one element that is there for some time. Its tracks say how each attribute changes. Between two
+// keyframes a program that shows the file interpolates, so moments that it would compute anyway are left out.
 
 import { mix } from './curves.js';
 
@@ -16,20 +16,24 @@ import { mix } from './curves.js';
  * @property {Mark} mark as it was at first
  * @property {Shape[]} shapes
  * @property {{ from: number, until: number }[]} spans when it is there
- * @property {Map<string, Keyframe[]>} tracks `opacity`, `translate`, `scale`, `rotate`, and `0 d` for an attribute of the first shape
+ * @property {Map<string, Keyframe[]>} tracks `opacity`, `translate`, `scale`, `rotate`, and `0 d` for an attribute of
+ *   the first shape
  */
 
 const NUMBER = /-?\d*\.?\d+/g;
 const numbersOf = (/** @type {string} */ text) => (text.match(NUMBER) ?? []).map(Number);
 
-/** How much a value may differ from the real one. A picture is about 800 wide, and lengths in a mark are larger on screen. */
+/**
+ * How much a value may differ from the real one. A picture is about 800 wide, and lengths in a mark are larger on
+ * screen.
+ */
 const TOLERANCES = { translate: 0.4, rotate: 0.5, scale: 0.04, opacity: 0.03 };
 const IN_PICTURE = 0.8;
 const IN_MARK = 0.08;
 
 /**
- * The moments at which a movement changes its direction: all others lie between them on a line, or nearly so (the algorithm of
- * Ramer, Douglas and Peucker).
+ * The moments at which a movement changes its direction: all others lie between them on a line, or nearly so (the
+ * algorithm of Ramer, Douglas and Peucker).
  *
  * @param {{ time: number }[]} moments
  * @param {number[][]} values at each moment
@@ -50,7 +54,12 @@ export function corners(moments, values, tolerance, first = 0, last = moments.le
   return [...before, ...corners(moments, values, tolerance, farthest, last).slice(1)];
 }
 
-/** The attributes of a mark and its shapes whose numbers can change. @param {Mark} mark @param {Shape[]} shapes */
+/**
+ * The attributes of a mark and its shapes whose numbers can change.
+ *
+ * @param {Mark} mark
+ * @param {Shape[]} shapes
+ */
 function valuesOf({ transform, opacity }, shapes) {
   /** @type {Record<string, string>} */
   const values = { opacity: String(opacity) };
@@ -66,7 +75,12 @@ function valuesOf({ transform, opacity }, shapes) {
   return values;
 }
 
-/** Equal for shapes that differ only in numbers. @param {Mark} mark @param {Shape[]} shapes */
+/**
+ * Equal for shapes that differ only in numbers.
+ *
+ * @param {Mark} mark
+ * @param {Shape[]} shapes
+ */
 const formOf = ({ key, classes }, shapes) =>
   JSON.stringify([
     ...[key, classes],
@@ -76,14 +90,23 @@ const formOf = ({ key, classes }, shapes) =>
     ]),
   ]);
 
-/** Adds a keyframe. A value that stays needs only two. @param {Keyframe[]} track @param {number} time @param {string} text */
+/**
+ * Adds a keyframe. A value that stays needs only two.
+ *
+ * @param {Keyframe[]} track
+ * @param {number} time
+ * @param {string} text
+ */
 function add(track, time, text) {
   const [before, last] = track.slice(-2);
   if (last && before.text === text && last.text === text) last.time = time;
   else track.push({ time, text });
 }
 
-/** @param {Sample[]} samples in the order of their time @returns {Piece[]} from back to front in each layer */
+/**
+ * @param {Sample[]} samples in the order of their time
+ * @returns {Piece[]} from back to front in each layer
+ */
 export function findPieces(samples) {
   /** @type {Map<string, Piece & { last: number }>} */
   const pieces = new Map();

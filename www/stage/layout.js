@@ -1,8 +1,8 @@
 // Where things are on the stage, for a size in pixels.
 //
-// Each node is a column. Its head is in the sky, its log grows from the ground. `u` is the unit of length: about a hundredth
-// of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing jumps; only
-// the rows of long logs scroll.
+// Each node is a column. Its head is in the sky, its log grows from the ground. `u` is the unit of length: about a
+// hundredth of the height, or less if columns are narrow. The layout is the same for a whole scene, so that nothing
+// jumps; only the rows of long logs scroll.
 
 import { progress } from './curves.js';
 import { NO_OP, twoLines } from './log-shapes.js';
@@ -23,12 +23,15 @@ import { smallSize, textWidth } from './text.js';
  * @property {number} floor the lower edge of the first row
  * @property {number} top where the sky begins, below the sentence
  * @property {number} rows how many are shown
- * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of sight
+ * @property {number} firstRow the index of the lowest entry that is shown; a fraction while that entry sinks out of
+ *   sight
  * @property {number} canyonWidth
  * @property {number} statusHeight between a head and the highest row: the room for its role and its counts
  * @property {number} numbersX the middle of the numbers of the rows
- * @property {boolean} isBare whether the logs are long and mostly without commands, so that such an entry shows only its epoch
- * @property {{ size: number, x: number, isBelow: boolean }} word where the ground says what it means: beside the logs or below them
+ * @property {boolean} isBare whether the logs are long and mostly without commands, so that such an entry shows only
+ *   its epoch
+ * @property {{ size: number, x: number, isBelow: boolean }} word where the ground says what it means: beside the logs
+ *   or below them
  * @property {number} minText the size of the smallest text, in units
  * @property {number} minRow the lowest row with a text that can be read
  */
@@ -67,7 +70,13 @@ const SCROLL = 250;
  * @property {boolean} [isJoint] whether a node counts two majorities in the scene
  */
 
-/** The unit that the height allows, and the place of the word on the ground. @param {Room & Content} size @param {boolean} isBare @param {boolean} isTall */
+/**
+ * The unit that the height allows, and the place of the word on the ground.
+ *
+ * @param {Room & Content} size
+ * @param {boolean} isBare
+ * @param {boolean} isTall
+ */
 function scaleOf({ width, height, top, bottom, nodes, lastEntry }, isBare, isTall) {
   const space = height - bottom - top;
   // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
@@ -162,7 +171,12 @@ export function scrollRows(layout, { entries }, time) {
   return { ...layout, topRow, firstRow: Math.max(1, topRow - layout.rows + 1) };
 }
 
-/** The upper edge of the row of an entry. @param {Layout} layout @param {number} index */
+/**
+ * The upper edge of the row of an entry.
+ *
+ * @param {Layout} layout
+ * @param {number} index
+ */
 export const rowY = ({ floor, rowHeight, firstRow }, index) => floor - rowHeight * (index - firstRow + 1);
 
 /**

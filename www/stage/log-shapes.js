@@ -10,16 +10,28 @@ const GAP = 0.45;
 /** The text of an entry without a command. */
 export const NO_OP = 'no-op';
 
-/** @param {number} width @param {number} height */
+/**
+ * @param {number} width
+ * @param {number} height
+ */
 const boxOf = (width, height) => ({
   ...{ x: round(-width / 2), y: GAP, rx: 0.9 },
   ...{ width: round(width), height: round(height - 2 * GAP) },
 });
 
-/** The height of an entry with two lines. @param {Pick<Pen, 'min'>} pen */
+/**
+ * The height of an entry with two lines.
+ *
+ * @param {Pick<Pen, 'min'>} pen
+ */
 export const twoLines = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
 
-/** What an entry says if an earlier one has the same request. @param {NonNullable<Entry['retry']>} retry @param {Pen} pen */
+/**
+ * What an entry says if an earlier one has the same request.
+ *
+ * @param {NonNullable<Entry['retry']>} retry
+ * @param {Pen} pen
+ */
 const retryTexts = ({ isSkipped }, pen) =>
   [isSkipped ? 'retry, no effect' : 'retry, runs again', 'retry'].map((text) => say(pen, text));
 

@@ -50,14 +50,22 @@ export function drawMessage({ kind, text, labels = [text], epoch }, pen, isWordl
   return drawPill(`${style}-pill`, `${style}-text`, texts, 12 * small, pen);
 }
 
-/** @param {Shape[]} shapes @param {number} height @returns {Shape[]} */
+/**
+ * @param {Shape[]} shapes
+ * @param {number} height
+ * @returns {Shape[]}
+ */
 const centered = (shapes, height) =>
   shapes.map(([tag, attributes, text]) => [tag, { ...attributes, y: round(Number(attributes.y) - height / 2) }, text]);
 
 /**
  * A text in a box that is as wide as it needs to be.
  *
- * @param {string} boxClass @param {string} textClass @param {string[]} texts from long to short @param {number} most its width at most @param {Pen} pen
+ * @param {string} boxClass
+ * @param {string} textClass
+ * @param {string[]} texts from long to short
+ * @param {number} most its width at most
+ * @param {Pen} pen
  * @returns {Shape[]} none if the text is optional and does not fit
  */
 export function drawPill(boxClass, textClass, texts, most, pen) {

@@ -8,7 +8,11 @@ import { fit, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 
-/** The `paintMore` of a look with `hasLabels` or a `callout`. Stories do without this file. @param {Canvas} canvas */
+/**
+ * The `paintMore` of a look with `hasLabels` or a `callout`. Stories do without this file.
+ *
+ * @param {Canvas} canvas
+ */
 export function paintHints(canvas) {
   const { hasLabels, callout } = canvas.options;
   if (hasLabels) paintLabels(canvas);
@@ -48,9 +52,11 @@ function paintLabels(canvas) {
 }
 
 /**
- * The middle of a box that moves sideways until it is in the picture and clear of the clients. Undefined if there is no room.
+ * The middle of a box that moves sideways until it is in the picture and clear of the clients. Undefined if there is no
+ * room.
  *
- * @param {Canvas} canvas @param {import('./routes.js').Box} box
+ * @param {Canvas} canvas
+ * @param {import('./routes.js').Box} box
  */
 function findRoom({ clientBoxes, layout: { width } }, [x, y, dx, dy]) {
   const beside = clientBoxes.filter((box) => Math.abs(box[1] - y) < box[3] + dy);
@@ -60,7 +66,12 @@ function findRoom({ clientBoxes, layout: { width } }, [x, y, dx, dy]) {
   return places.find((place) => beside.every((box) => Math.abs(box[0] - place) + 0.01 >= box[2] + dx));
 }
 
-/** A bubble that points at a node, by default at the leader. @param {Canvas} canvas @param {string} callout */
+/**
+ * A bubble that points at a node, by default at the leader.
+ *
+ * @param {Canvas} canvas
+ * @param {string} callout
+ */
 function paintCallout(canvas, callout) {
   const { u, width, radius, top, isTall } = canvas.layout;
   const leader = [...canvas.nodes.values()].find(({ isUp, mark, isDeposed }) => isUp && mark === 'crown' && !isDeposed);

@@ -11,9 +11,16 @@ import { epochTexts, label, round, say, smallSize, textAt } from './text.js';
 /** @typedef {import('./animation.js').StoredEntry} StoredEntry */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
-/** `level` is that of the ground. @typedef {{ x: number, y: number, node: FrameNode, log: StoredEntry[], level: number, group: number }} Column */
+/**
+ * `level` is that of the ground.
+ *
+ * @typedef {{ x: number, y: number, node: FrameNode, log: StoredEntry[], level: number, group: number }} Column
+ */
 
-/** @param {Canvas} canvas @returns {string} the outline of the ground */
+/**
+ * @param {Canvas} canvas
+ * @returns {string} the outline of the ground
+ */
 export function paintLogs(canvas) {
   const { animation, time, layout } = canvas;
   const { since, now, before } = canvas.network;
@@ -47,7 +54,12 @@ export function paintLogs(canvas) {
   return outline;
 }
 
-/** The ground says what it means, as soon as it holds an entry. @param {Canvas} canvas @param {number} level its highest */
+/**
+ * The ground says what it means, as soon as it holds an entry.
+ *
+ * @param {Canvas} canvas
+ * @param {number} level its highest
+ */
 function paintGroundWord(canvas, level) {
   const { layout, pen } = canvas;
   const { word, floor, firstRow, rowHeight } = layout;
@@ -65,10 +77,18 @@ function paintGroundWord(canvas, level) {
   });
 }
 
-/** A row fades while it sinks below the floor. @param {Canvas['layout']} layout @param {number} index */
+/**
+ * A row fades while it sinks below the floor.
+ *
+ * @param {Canvas['layout']} layout
+ * @param {number} index
+ */
 const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
 
-/** @param {Canvas} canvas @param {Column[]} columns from left to right */
+/**
+ * @param {Canvas} canvas
+ * @param {Column[]} columns from left to right
+ */
 function paintRowNumbers(canvas, columns) {
   const { layout, pen } = canvas;
   const { rowHeight, firstRow, numbersX, topRow } = layout;
@@ -86,7 +106,10 @@ function paintRowNumbers(canvas, columns) {
   }
 }
 
-/** @param {Canvas} canvas @param {Column} column */
+/**
+ * @param {Canvas} canvas
+ * @param {Column} column
+ */
 function paintColumn(canvas, column) {
   const { time, layout } = canvas;
   const { x, y, node, log } = column;
@@ -111,7 +134,12 @@ function paintColumn(canvas, column) {
   if (canvas.marks.length === marksBefore && node.last > 0) paintLogEnd(canvas, column);
 }
 
-/** A log that ends below the rows would look empty, so it says which entries it has. @param {Canvas} canvas @param {Column} column */
+/**
+ * A log that ends below the rows would look empty, so it says which entries it has.
+ *
+ * @param {Canvas} canvas
+ * @param {Column} column
+ */
 function paintLogEnd(canvas, { x, node: { id, last } }) {
   const { layout, pen } = canvas;
   const width = canvas.units(layout.blockWidth);
@@ -124,7 +152,12 @@ function paintLogEnd(canvas, { x, node: { id, last } }) {
   });
 }
 
-/** A snapshot of which only parts have arrived. @param {Canvas} canvas @param {Column} column */
+/**
+ * A snapshot of which only parts have arrived.
+ *
+ * @param {Canvas} canvas
+ * @param {Column} column
+ */
 function paintIncoming(canvas, { x, node }) {
   const { layout } = canvas;
   const { incoming, last } = node;
@@ -142,18 +175,32 @@ function paintIncoming(canvas, { x, node }) {
   });
 }
 
-/** @param {FrameNode} node @param {StoredEntry} stored */
+/**
+ * @param {FrameNode} node
+ * @param {StoredEntry} stored
+ */
 const classesOf = ({ isUp, isOutside }, { entry }) =>
   `entry ${epochClass(entry.epoch)}${isUp && !isOutside ? '' : ' faded'}`;
 
-/** In a long log of epochs, an entry without a command shows only its epoch. @param {Canvas} canvas @param {StoredEntry['entry']} entry */
+/**
+ * In a long log of epochs, an entry without a command shows only its epoch.
+ *
+ * @param {Canvas} canvas
+ * @param {StoredEntry['entry']} entry
+ */
 const bareEntry = ({ layout, pen }, { text, epoch }) =>
   layout.isBare && text === NO_OP && epoch.text ? { text, labels: epochTexts(epoch, pen) } : undefined;
 
 /** @param {StoredEntry} stored */
 const keyOf = ({ node, entry, from }) => `entry ${node} ${entry.index} ${entry.digest}${from > 0 ? ` ${from}` : ''}`;
 
-/** The entries below it fuse into a stone. @param {Canvas} canvas @param {Column} column @param {StoredEntry} stored */
+/**
+ * The entries below it fuse into a stone.
+ *
+ * @param {Canvas} canvas
+ * @param {Column} column
+ * @param {StoredEntry} stored
+ */
 function paintSnapshot(canvas, { x, node }, stored) {
   const { time, layout, pen } = canvas;
   const { entry, from, until } = stored;
@@ -181,7 +228,11 @@ function paintSnapshot(canvas, { x, node }, stored) {
   });
 }
 
-/** @param {Canvas} canvas @param {Column} column @param {StoredEntry} stored */
+/**
+ * @param {Canvas} canvas
+ * @param {Column} column
+ * @param {StoredEntry} stored
+ */
 function paintEntry(canvas, { x, y, node, level }, stored) {
   const { time, layout } = canvas;
   const { entry, from, refusedAt } = stored;
@@ -213,9 +264,12 @@ function paintEntry(canvas, { x, y, node, level }, stored) {
 }
 
 /**
- * Strikes an entry out, then lifts it between the log and the head. It stays in sight until the next scene, if there is room.
+ * Strikes an entry out, then lifts it between the log and the head. It stays in sight until the next scene, if there is
+ * room.
  *
- * @param {Canvas} canvas @param {Column} column @param {StoredEntry} stored
+ * @param {Canvas} canvas
+ * @param {Column} column
+ * @param {StoredEntry} stored
  */
 function paintOverwritten(canvas, { x, node, log }, stored) {
   const { time, layout, pen } = canvas;

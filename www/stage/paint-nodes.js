@@ -43,7 +43,11 @@ export function paintNodes(canvas) {
   });
 }
 
-/** @param {Canvas} canvas @param {import('./curves.js').Point} head @param {{ at: number, value: FrameNode, before: FrameNode }} change */
+/**
+ * @param {Canvas} canvas
+ * @param {import('./curves.js').Point} head
+ * @param {{ at: number, value: FrameNode, before: FrameNode }} change
+ */
 function paintHead(canvas, { x, y }, { at, value: node, before }) {
   const { time, layout } = canvas;
   const { id, name, isUp, isPaused, mark, epoch, isDeposed, isBroken } = node;

@@ -40,7 +40,11 @@ export function paintSky(canvas) {
   }
 }
 
-/** A link that is cut inside a partition is a path that breaks off. @param {Canvas} canvas */
+/**
+ * A link that is cut inside a partition is a path that breaks off.
+ *
+ * @param {Canvas} canvas
+ */
 function paintCuts(canvas) {
   const { groups, cuts } = canvas.network.now;
   const links = cuts.map((cut) => cut.split('->'));
@@ -60,7 +64,13 @@ function paintCuts(canvas) {
   }
 }
 
-/** What a client waits for, or the answer that it got in this scene. @param {Canvas} canvas @param {string} id @param {number} width */
+/**
+ * What a client waits for, or the answer that it got in this scene.
+ *
+ * @param {Canvas} canvas
+ * @param {string} id
+ * @param {number} width
+ */
 function drawNote({ animation, time, pen }, id, width) {
   const { at, value } = changeAt(animation.clients.get(id) ?? [], time);
   const { request, answer, failure } = value;
@@ -73,7 +83,10 @@ function drawNote({ animation, time, pen }, id, width) {
   return drawPill('client-box', 'client-name', [...texts, ''], width, pen);
 }
 
-/** @param {Canvas} canvas @returns {Box[]} the room that they take */
+/**
+ * @param {Canvas} canvas
+ * @returns {Box[]} the room that they take
+ */
 function paintClients(canvas) {
   const { animation, time, layout, pen, options } = canvas;
   const { u } = layout;
@@ -118,7 +131,13 @@ function paintClients(canvas) {
   });
 }
 
-/** @param {Canvas} canvas @param {string} id @param {Curve} curve @param {number} share how much of it is behind the message @param {number} opacity */
+/**
+ * @param {Canvas} canvas
+ * @param {string} id
+ * @param {Curve} curve
+ * @param {number} share how much of it is behind the message
+ * @param {number} opacity
+ */
 function paintPath(canvas, id, curve, share, opacity) {
   if (opacity === 0) return;
   const [behind, ahead] = split(curve, share).map(curvePath);
@@ -136,7 +155,12 @@ function paintPath(canvas, id, curve, share, opacity) {
   });
 }
 
-/** @param {Canvas} canvas @param {Flight} flight @param {Curve} route @param {boolean} isBusy */
+/**
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Curve} route
+ * @param {boolean} isBusy
+ */
 function paintFlight(canvas, flight, route, isBusy) {
   const { time } = canvas;
   const { message, start, end, isLost, isWaiting, isResumed, isCounted } = flight;
@@ -187,7 +211,10 @@ function paintFlight(canvas, flight, route, isBusy) {
 /**
  * Older messages come first. A label must not cover another one, and in a crowd no message may cover any other.
  *
- * @param {Canvas} canvas @param {import('./text.js').Shape[]} shapes @param {import('./curves.js').Point} place @param {number} scale
+ * @param {Canvas} canvas
+ * @param {import('./text.js').Shape[]} shapes
+ * @param {import('./curves.js').Point} place
+ * @param {number} scale
  * @returns {boolean} whether the room was free
  */
 function claimRoom({ animation, layout, messages }, shapes, { x, y }, scale) {
@@ -202,7 +229,12 @@ function claimRoom({ animation, layout, messages }, shapes, { x, y }, scale) {
   return true;
 }
 
-/** Where a counted yes lands: on the next free disc, or in a band in the column of the voter. @param {Canvas} canvas @param {Flight} flight */
+/**
+ * Where a counted yes lands: on the next free disc, or in a band in the column of the voter.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ */
 function discOf(canvas, { message: { from, to }, place }) {
   const { u, radius, columnWidth, headY } = canvas.layout;
   const { counts = [] } = canvas.nodes.get(to) ?? {};

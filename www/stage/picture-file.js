@@ -1,8 +1,8 @@
-// A scene as an SVG file that needs nothing else: no script, no style sheet, no font. It moves in browsers, also where a page
-// may not run scripts, such as in a README on GitHub.
+// A scene as an SVG file that needs nothing else: no script, no style sheet, no font. It moves in browsers, also where
+// a page may not run scripts, such as in a README on GitHub.
 //
-// The file contains the scene twice: in motion, and as a still for printers, for programs that know no animations and for
-// people who do not want them. Only browsers read its styles, so the still has its colors in attributes, too.
+// The file contains the scene twice: in motion, and as a still for printers, for programs that know no animations and
+// for people who do not want them. Only browsers read its styles, so the still has its colors in attributes, too.
 
 import { oneLine } from '../model/control-characters.js';
 import { animate } from './animation.js';
@@ -16,7 +16,10 @@ import { drawMarks, element, escapeXml } from './to-svg.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./picture.js').Picture} Picture */
-/** @typedef {{ epoch: string, scenes: { sentence: string, frames: Frame[], look?: import('./animation.js').Look }[] }} Story `epoch` is the word for it, such as `term` */
+/**
+ * @typedef {{ epoch: string, scenes: { sentence: string, frames: Frame[], look?: import('./animation.js').Look }[] }}
+ *   Story `epoch` is the word for it, such as `term`
+ */
 
 /**
  * @typedef {object} FileOptions
@@ -69,7 +72,10 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
   );
 }
 
-/** @param {string} sentence @returns {import('./picture.js').Mark} */
+/**
+ * @param {string} sentence
+ * @returns {import('./picture.js').Mark}
+ */
 const sentenceMark = (sentence) => ({
   ...{ key: 'sentence', layer: 'hints', classes: 'sentence', transform: '', opacity: 1, content: sentence },
   draw: () => sentenceShapes(sentence, ROOM),
@@ -78,7 +84,8 @@ const sentenceMark = (sentence) => ({
 /**
  * Scenes one after the other, again and again, as the content of an SVG element.
  *
- * @param {{ duration: number, draw: (time: number) => Picture, isSteady?: boolean }[]} shots a steady one has no rest after it
+ * @param {{ duration: number, draw: (time: number) => Picture, isSteady?: boolean }[]} shots a steady one has no rest
+ *   after it
  * @param {string} [id] of the ground, if a page has several pictures
  */
 export function drawMotion(shots, id = 'ground') {

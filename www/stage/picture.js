@@ -24,7 +24,11 @@ import { paintSky } from './paint-sky.js';
  * @property {string} [standsFor] the key of the mark that gets its clicks
  */
 
-/** From back to front. @typedef {'columns' | 'ground' | 'entries' | 'paths' | 'heads' | 'clients' | 'messages' | 'hints'} Layer */
+/**
+ * From back to front.
+ *
+ * @typedef {'columns' | 'ground' | 'entries' | 'paths' | 'heads' | 'clients' | 'messages' | 'hints'} Layer
+ */
 /** @type {readonly Layer[]} */
 export const LAYERS = ['columns', 'ground', 'entries', 'paths', 'heads', 'clients', 'messages', 'hints'];
 

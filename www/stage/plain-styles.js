@@ -1,5 +1,5 @@
-// Works out what a style sheet gives to the elements of a picture, so that a file can have it in attributes. Most programs
-// that draw SVG, such as librsvg, know no variables and would paint everything black.
+// Works out what a style sheet gives to the elements of a picture, so that a file can have it in attributes. Most
+// programs that draw SVG, such as librsvg, know no variables and would paint everything black.
 
 /** @typedef {{ tag: string, classes: string[] }} Step a part of a selector, or an element */
 /** @typedef {{ steps: Step[], declarations: string[][] }} Rule */
@@ -8,7 +8,10 @@ const AT_RULE = /@[^{}]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
 /** A variable, with a fallback in which there is no other one. */
 const VARIABLE = /var\((--[\w-]+)(?:,([^()]*))?\)/;
 
-/** @param {string} text such as `path.crown.seeking` or `path crown seeking` @returns {Step} */
+/**
+ * @param {string} text such as `path.crown.seeking` or `path crown seeking`
+ * @returns {Step}
+ */
 function parseStep(text) {
   const [tag, ...classes] = text.split(/[. ]/);
   return { tag, classes };
@@ -18,7 +21,10 @@ function parseStep(text) {
 const specificity = ({ steps }) =>
   steps.reduce((sum, { tag, classes }) => sum + 100 * classes.length + (tag ? 1 : 0), 0);
 
-/** @param {string} css without nesting @returns {Rule[]} those that win come last */
+/**
+ * @param {string} css without nesting
+ * @returns {Rule[]} those that win come last
+ */
 function parseRules(css) {
   const plain = css.replace(AT_RULE, '').replace(/:is\(\.stage, ?\.stage-marks\)/g, '.stage');
   const rules = [...plain.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) => {
@@ -28,7 +34,10 @@ function parseRules(css) {
   return rules.sort((a, b) => specificity(a) - specificity(b));
 }
 
-/** @param {Step[]} steps of a selector @param {Step[]} path from the root to an element */
+/**
+ * @param {Step[]} steps of a selector
+ * @param {Step[]} path from the root to an element
+ */
 function matches(steps, path) {
   let at = steps.length - 1;
   for (const [distance, { tag, classes }] of [...path].reverse().entries()) {
@@ -40,7 +49,11 @@ function matches(steps, path) {
   return false;
 }
 
-/** @param {string} value @param {Record<string, string>} variables @returns {string} */
+/**
+ * @param {string} value
+ * @param {Record<string, string>} variables
+ * @returns {string}
+ */
 function resolve(value, variables) {
   const resolved = value.replace(VARIABLE, (_, name, fallback = '') =>
     (variables[name] ?? 'initial') === 'initial' ? fallback : variables[name],

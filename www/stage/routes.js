@@ -7,21 +7,33 @@ import { smallSize } from './text.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./curves.js').Curve} Curve */
-/** The middle of a box, and half of its width and height. @typedef {[x: number, y: number, dx: number, dy: number]} Box */
+/**
+ * The middle of a box, and half of its width and height.
+ *
+ * @typedef {[x: number, y: number, dx: number, dy: number]} Box
+ */
 
 /** Where a message may rest, as shares of its way, the best first. */
 export const REST_SHARES = [0.55, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2];
 
-/** @param {Box} a @param {Box} b */
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
 export const overlap = (a, b) => Math.abs(a[0] - b[0]) < a[2] + b[2] && Math.abs(a[1] - b[1]) < a[3] + b[3];
 
-/** Half of the width and of the height of a message. @param {import('./text.js').Shape[]} shapes @param {number} scale pixels for each unit */
+/**
+ * Half of the width and of the height of a message.
+ *
+ * @param {import('./text.js').Shape[]} shapes
+ * @param {number} scale pixels for each unit
+ */
 export const halfSize = ([[, { r, width, height }]], scale) =>
   [width, height].map((length) => Number(r ?? Number(length) / 2) * scale);
 
 /**
- * Clients stand side by side at the top. `name` is the room for the name below a client, and `note` that for its request on
- * its right, both in units.
+ * Clients stand side by side at the top. `name` is the room for the name below a client, and `note` that for its
+ * request on its right, both in units.
  *
  * @param {Canvas} canvas
  * @param {string} id
@@ -101,8 +113,8 @@ export function routeOf(canvas, { from, to, kind }, isLost = false) {
 const known = new WeakMap();
 
 /**
- * Where messages rest at the start and at the end of the scene, as shares of their ways. One for which there is no free place
- * is missing.
+ * Where messages rest at the start and at the end of the scene, as shares of their ways. One for which there is no free
+ * place is missing.
  *
  * @param {Canvas} canvas
  * @param {(canvas: Canvas) => Box[]} findTaken what else is in the sky
@@ -121,7 +133,11 @@ export function restsOf({ animation, sceneLayout: layout, options }, findTaken) 
   return found.rests;
 }
 
-/** @param {Canvas} canvas @param {Flight[]} flights @param {Box[]} taken */
+/**
+ * @param {Canvas} canvas
+ * @param {Flight[]} flights
+ * @param {Box[]} taken
+ */
 function findRests(canvas, flights, taken) {
   const { u, radius, width, top } = canvas.layout;
   for (const [id, { x, y }] of canvas.heads) {

@@ -133,13 +133,21 @@ export class ScenePlayer {
     cue.run();
   }
 
-  /** Changes the labels and the invitation while the scene goes on. @param {Look} look */
+  /**
+   * Changes the labels and the invitation while the scene goes on.
+   *
+   * @param {Look} look
+   */
   setLook(look) {
     this.#stage.look = look;
     this.draw();
   }
 
-  /** Marks nodes as choices of a question. @param {Map<string, import('./shapes.js').Tick>} [ticks] */
+  /**
+   * Marks nodes as choices of a question.
+   *
+   * @param {Map<string, import('./shapes.js').Tick>} [ticks]
+   */
   setTicks(ticks = new Map()) {
     if (ticks.size === 0 && this.#stage.ticks.size === 0) return;
     this.#stage.ticks = ticks;
@@ -163,7 +171,10 @@ export class ScenePlayer {
     this.#requestFrame();
   }
 
-  /** @param {number} time @param {{ isStill?: boolean }} [how] */
+  /**
+   * @param {number} time
+   * @param {{ isStill?: boolean }} [how]
+   */
   #drawAt(time, how) {
     this.#stage.draw(Math.max(0, time), how);
     this.#runCue();

@@ -17,14 +17,21 @@ class Describer {
   #translate;
   words;
 
-  /** @param {string} epochWord `term` in Raft @param {Language} language */
+  /**
+   * @param {string} epochWord `term` in Raft
+   * @param {Language} language
+   */
   constructor(epochWord, { tag, translate }) {
     this.#epochWord = translate(epochWord);
     this.#translate = translate;
     this.words = tableTexts(tag);
   }
 
-  /** `leader, term 2` @param {FrameNode} node */
+  /**
+   * `leader, term 2`
+   *
+   * @param {FrameNode} node
+   */
   stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside }) {
     const { words } = this;
     const role = this.#translate(name);
@@ -39,7 +46,11 @@ class Describer {
     ].join(', ');
   }
 
-  /** `1: x=7, term 1, committed` @param {Entry} entry */
+  /**
+   * `1: x=7, term 1, committed`
+   *
+   * @param {Entry} entry
+   */
   entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
     const { committed, notCommitted, refused, skipped, repeated } = this.words;
     const state = isRefused ? refused : isCommitted ? committed : notCommitted;
@@ -61,7 +72,12 @@ class Describer {
     return parts.join('; ') || words.empty;
   }
 
-  /** What is not about one node alone. @param {Frame} start @param {Frame} end */
+  /**
+   * What is not about one node alone.
+   *
+   * @param {Frame} start
+   * @param {Frame} end
+   */
   sentencesOf(start, end) {
     const { words } = this;
     const ids = end.nodes.map(({ id }) => id);
@@ -92,7 +108,12 @@ class Describer {
     ];
   }
 
-  /** What is new in a node. @param {FrameNode | undefined} before @param {FrameNode} after */
+  /**
+   * What is new in a node.
+   *
+   * @param {FrameNode | undefined} before
+   * @param {FrameNode} after
+   */
   changesOf(before, after) {
     const { words } = this;
     if (!before) return words.newNode;

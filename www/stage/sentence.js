@@ -12,7 +12,11 @@ const FULL = 0.96;
 /** Smaller letters are harder to read than two lines. */
 const SMALLEST = 0.8;
 
-/** Breaks a text near its middle. @param {string} text */
+/**
+ * Breaks a text near its middle.
+ *
+ * @param {string} text
+ */
 function halve(text) {
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
   const middle = text.length / 2;

@@ -1,7 +1,7 @@
 // The marks of nodes and clients: heads, crowns, timers and counts, as SVG elements around their own origin.
 //
-// One rule holds for every mark: solid is settled by a majority, dashed or hollow is only claimed so far. Lengths are in
-// units (see layout.js); the group of a mark scales them to pixels.
+// One rule holds for every mark: solid is settled by a majority, dashed or hollow is only claimed so far. Lengths are
+// in units (see layout.js); the group of a mark scales them to pixels.
 
 import { epochTexts, label, round, say, smallSize } from './text.js';
 
@@ -14,7 +14,13 @@ const CROWN = 'M-18 0L-21 -22L-9.5 -12L0 -27L9.5 -12L21 -22L18 0Z';
 /** From the rim of a head to the middle of its timer. */
 const TIMER_GAP = 1.1;
 
-/** A crown that stands on a head of this radius. @param {string} kind `leader`, `seeking` or `deposed` @param {number} radius @returns {Shape} */
+/**
+ * A crown that stands on a head of this radius.
+ *
+ * @param {string} kind `leader`, `seeking` or `deposed`
+ * @param {number} radius
+ * @returns {Shape}
+ */
 export const crown = (kind, radius) => [
   'path',
   { class: `crown ${kind}`, d: CROWN, transform: `translate(0 ${round(0.3 - radius)}) scale(0.23)` },
@@ -57,7 +63,13 @@ export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroke
   return shapes;
 }
 
-/** The election timer around a head. @param {number} radius of the head @param {number} left from 1 to 0 @returns {Shape[]} */
+/**
+ * The election timer around a head.
+ *
+ * @param {number} radius of the head
+ * @param {number} left from 1 to 0
+ * @returns {Shape[]}
+ */
 export function drawTimer(radius, left) {
   const r = round(radius + TIMER_GAP);
   const dashes = `${round(2 * Math.PI * r * left)} ${Math.ceil(2 * Math.PI * r)}`;
@@ -67,7 +79,14 @@ export function drawTimer(radius, left) {
   ];
 }
 
-/** A person, with a name below. @param {string[]} names from long to short @param {number} width @param {Pen} pen @returns {Shape[]} */
+/**
+ * A person, with a name below.
+ *
+ * @param {string[]} names from long to short
+ * @param {number} width
+ * @param {Pen} pen
+ * @returns {Shape[]}
+ */
 export function drawClient(names, width, pen) {
   const small = smallSize(pen);
   return [
@@ -80,13 +99,18 @@ export function drawClient(names, width, pen) {
 }
 
 /**
- * How a choice is marked: `open` and `chosen` before the answer is checked; after that `right` and `wrong` for what the reader
- * chose, and `missed` for what they should have chosen.
+ * How a choice is marked: `open` and `chosen` before the answer is checked; after that `right` and `wrong` for what the
+ * reader chose, and `missed` for what they should have chosen.
  *
  * @typedef {'open' | 'chosen' | 'right' | 'wrong' | 'missed'} Tick
  */
 
-/** A box to tick on a node, for a question. @param {Tick} tick @returns {Shape[]} */
+/**
+ * A box to tick on a node, for a question.
+ *
+ * @param {Tick} tick
+ * @returns {Shape[]}
+ */
 export function drawTick(tick) {
   const sign = tick === 'wrong' ? 'M-1.1 -1.1L1.1 1.1M1.1 -1.1L-1.1 1.1' : 'M-1.3 0L-0.3 1.1L1.4 -1.1';
   const d = tick === 'open' ? '' : sign;
@@ -96,7 +120,13 @@ export function drawTick(tick) {
   ];
 }
 
-/** The role of a node, from the rim of its head downwards. @param {FrameNode} node @param {number} width of the column @param {Pen} pen */
+/**
+ * The role of a node, from the rim of its head downwards.
+ *
+ * @param {FrameNode} node
+ * @param {number} width of the column
+ * @param {Pen} pen
+ */
 export function drawRole({ isUp, isPaused, role, mark, isDeposed }, width, pen) {
   const word = say(pen, !isUp ? 'crashed' : isPaused ? 'paused' : role);
   const isStrong = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
@@ -106,17 +136,37 @@ export function drawRole({ isUp, isPaused, role, mark, isDeposed }, width, pen) 
   return label(isStrong ? 'role strong' : 'role', [word, ...shorter, ''], 0, 2 + smallSize(pen) / 2, 3, width, pen);
 }
 
-/** The middle of a row of discs or of a band, below the rim of a head. @param {number} row from 0 @param {number} rows @param {Pen} pen */
+/**
+ * The middle of a row of discs or of a band, below the rim of a head.
+ *
+ * @param {number} row from 0
+ * @param {number} rows
+ * @param {Pen} pen
+ */
 export function countY(row, rows, pen) {
   const small = smallSize(pen);
   return round(rows > 1 ? 4.3 + 1.5 * small + row * (small + 3.2) : 4.3 + small);
 }
 
-/** Where a disc of a count is. @param {Pick<Count, 'voters'>} count @param {number} place from 0 @param {number} width */
+/**
+ * Where a disc of a count is.
+ *
+ * @param {Pick<Count, 'voters'>} count
+ * @param {number} place from 0
+ * @param {number} width
+ */
 export const discX = ({ voters }, place, width) =>
   round((place - (voters.length - 1) / 2) * Math.min(3.9, (width * 0.92) / voters.length));
 
-/** One disc for each voter: `●●○○○`. @param {Count} count @param {number} y @param {number} width @param {number} [x] of the middle @returns {Shape[]} */
+/**
+ * One disc for each voter: `●●○○○`.
+ *
+ * @param {Count} count
+ * @param {number} y
+ * @param {number} width
+ * @param {number} [x] of the middle
+ * @returns {Shape[]}
+ */
 export function drawCount(count, y, width, x = 0) {
   const { voters, granted, refused } = count;
   const r = round(Math.min(1.55, (width * 0.37) / voters.length));
@@ -129,7 +179,14 @@ export function drawCount(count, y, width, x = 0) {
 /** The two groups of voters during a change of members. */
 export const GROUPS = ['old', 'new'];
 
-/** What a node counts, below its role. @param {Count[]} counts @param {number} width of the column @param {Pen} pen @returns {Shape[]} */
+/**
+ * What a node counts, below its role.
+ *
+ * @param {Count[]} counts
+ * @param {number} width of the column
+ * @param {Pen} pen
+ * @returns {Shape[]}
+ */
 export function drawCounts(counts, width, pen) {
   const small = smallSize(pen);
   return counts.flatMap((count, row) => {

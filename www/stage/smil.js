@@ -1,5 +1,5 @@
-// Writes a piece with its keyframes as SVG elements that move by themselves (SMIL animations). All browsers play them, also in an
-// image. Safari cannot change the shape of a path with CSS.
+// Writes a piece with its keyframes as SVG elements that move by themselves (SMIL animations). All browsers play them,
+// also in an image. Safari cannot change the shape of a path with CSS.
 
 import { element, escapeXml } from './to-svg.js';
 
@@ -21,14 +21,25 @@ function animation(tag, attributes, keyframes, total) {
   return element(tag, { ...attributes, dur: `${total / 1000}s`, repeatCount: 'indefinite', keyTimes, values }, '');
 }
 
-/** Fills the time before the first and after the last keyframe. @param {Keyframe[]} track @param {number} total */
+/**
+ * Fills the time before the first and after the last keyframe.
+ *
+ * @param {Keyframe[]} track
+ * @param {number} total
+ */
 const fill = (track, total) => [
   ...(track[0].time > 0 ? [{ time: 0, text: track[0].text }] : []),
   ...track,
   { time: total, text: track[track.length - 1].text },
 ];
 
-/** When a piece is there. @param {Piece} piece @param {number} total @returns {Keyframe[]} */
+/**
+ * When a piece is there.
+ *
+ * @param {Piece} piece
+ * @param {number} total
+ * @returns {Keyframe[]}
+ */
 function visibility({ spans }, total) {
   const changes = spans.flatMap(({ from, until }) => [
     { time: from, text: 'inline' },
@@ -37,7 +48,12 @@ function visibility({ spans }, total) {
   return [...(spans[0].from > 0 ? [{ time: 0, text: 'none' }] : []), ...changes].filter(({ time }) => time < total);
 }
 
-/** @param {Piece} piece @param {number} total milliseconds until everything repeats @param {string} mask the ID of that of the ground @returns {string} */
+/**
+ * @param {Piece} piece
+ * @param {number} total milliseconds until everything repeats
+ * @param {string} mask the ID of that of the ground
+ * @returns {string}
+ */
 export function drawPiece(piece, total, mask) {
   const { mark, shapes, tracks } = piece;
   const trackOf = (/** @type {string} */ name) => tracks.get(name) ?? [];

@@ -25,14 +25,18 @@ import { LAYERS, drawPicture } from './picture.js';
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./picture.js').Mark} Mark */
 /** @typedef {import('./animation.js').Look} Look */
-/** What can be selected. @typedef {NonNullable<Mark['thing']>} Thing */
+/**
+ * What can be selected.
+ *
+ * @typedef {NonNullable<Mark['thing']>} Thing
+ */
 
 /**
  * @typedef {object} StageHandlers
  * @property {(thing: Thing | undefined, how: { opensMenu: boolean }) => void} onSelect
  * @property {(thing: Thing, at: { x: number, y: number }) => void} onMenu
- * @property {(thing: Thing) => string} [labelOf] the accessible name of a thing. Without it, the figure is a picture: a click opens
- *   no menu, and screen readers read only the table of the scene.
+ * @property {(thing: Thing) => string} [labelOf] the accessible name of a thing. Without it, the figure is a picture: a
+ *   click opens no menu, and screen readers read only the table of the scene.
  * @property {(groups: string[][]) => void} [onPartition] after a node was dragged to another place
  */
 
@@ -65,7 +69,11 @@ export class Stage {
   /** Translates the words in the picture. */
   translate = (/** @type {string} */ text) => text;
 
-  /** @param {HTMLElement} host its padding is the room for the sentence and the buttons @param {StageHandlers} handlers @param {AbortSignal} signal */
+  /**
+   * @param {HTMLElement} host its padding is the room for the sentence and the buttons
+   * @param {StageHandlers} handlers
+   * @param {AbortSignal} signal
+   */
   constructor(host, handlers, signal) {
     this.#host = host;
     this.#handlers = handlers;
@@ -99,12 +107,21 @@ export class Stage {
     return this.#animation && changeAt(this.#animation.frames, this.#time * this.#animation.pace).value;
   }
 
-  /** When a frame of the scene shows, in milliseconds. @param {number} index */
+  /**
+   * When a frame of the scene shows, in milliseconds.
+   *
+   * @param {number} index
+   */
   timeOf(index) {
     return this.#animation ? this.#animation.frames[index].at / this.#animation.pace : 0;
   }
 
-  /** Shows a scene from its start. @param {Frame[]} frames @param {string} epochWord `term` in Raft */
+  /**
+   * Shows a scene from its start.
+   *
+   * @param {Frame[]} frames
+   * @param {string} epochWord `term` in Raft
+   */
   show(frames, epochWord) {
     this.#frames = frames;
     this.#epochWord = epochWord;
@@ -118,7 +135,10 @@ export class Stage {
     for (const { element, mark } of this.#renderer.drawn.values()) this.#setName(element, mark);
   }
 
-  /** @param {number} time milliseconds from the start of the scene @param {{ isStill?: boolean }} [how] whether the paths of all messages are visible */
+  /**
+   * @param {number} time milliseconds from the start of the scene
+   * @param {{ isStill?: boolean }} [how] whether the paths of all messages are visible
+   */
   draw(time, { isStill = false } = {}) {
     this.#time = time;
     this.#isStill = isStill;
@@ -138,7 +158,10 @@ export class Stage {
     this.#renderer.render(picture.marks, this.#size);
   }
 
-  /** @param {SVGElement} element @param {Mark} mark */
+  /**
+   * @param {SVGElement} element
+   * @param {Mark} mark
+   */
   #setUp(element, { thing, classes, layer }) {
     if (thing && this.#handlers.labelOf) {
       element.setAttribute('role', 'button');
@@ -150,7 +173,10 @@ export class Stage {
       this.#renderer.layers[layer].append(createSvg('g', { 'clip-path': `url(#${this.#clipId})` }, element));
   }
 
-  /** @param {SVGElement} element @param {Mark} mark */
+  /**
+   * @param {SVGElement} element
+   * @param {Mark} mark
+   */
   #setName(element, { thing }) {
     if (thing && this.#handlers.labelOf) element.setAttribute('aria-label', this.#handlers.labelOf(thing));
   }
@@ -161,7 +187,11 @@ export class Stage {
     return layoutScene(this.#frames, /** @type {Animation} */ (this.#animation), room);
   }
 
-  /** Highlights the mark with this key. @param {string} [key] */
+  /**
+   * Highlights the mark with this key.
+   *
+   * @param {string} [key]
+   */
   #highlight(key) {
     if (this.#selected !== undefined) this.#renderer.elementOf(this.#selected)?.removeAttribute('data-selected');
     if (key !== undefined) this.#renderer.elementOf(key)?.setAttribute('data-selected', '');
@@ -198,7 +228,11 @@ export class Stage {
     });
   }
 
-  /** Up and down move between things. Left and right belong to the scenes. @param {KeyboardEvent} event */
+  /**
+   * Up and down move between things. Left and right belong to the scenes.
+   *
+   * @param {KeyboardEvent} event
+   */
   #handleKey(event) {
     if (event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return;
     const mark = this.#markAt(event.target);
@@ -210,7 +244,10 @@ export class Stage {
     event.stopPropagation();
   }
 
-  /** @param {Mark | undefined} mark @param {number} step */
+  /**
+   * @param {Mark | undefined} mark
+   * @param {number} step
+   */
   #moveFocus(mark, step) {
     const things = [...this.#renderer.drawn.values()].map((drawn) => drawn.mark).filter(({ thing }) => thing);
     const isNode = (/** @type {Mark} */ { thing }) => thing?.kind === 'node';
@@ -222,13 +259,19 @@ export class Stage {
     this.#choose(next);
   }
 
-  /** @param {Mark | undefined} mark @param {{ opensMenu: boolean }} [how] */
+  /**
+   * @param {Mark | undefined} mark
+   * @param {{ opensMenu: boolean }} [how]
+   */
   #choose(mark, how = { opensMenu: false }) {
     this.#highlight(mark?.key);
     this.#handlers.onSelect(mark?.thing, how);
   }
 
-  /** @param {EventTarget | null} target @param {{ x: number, y: number }} [at] */
+  /**
+   * @param {EventTarget | null} target
+   * @param {{ x: number, y: number }} [at]
+   */
   #openMenu(target, at) {
     const mark = this.#markAt(target);
     if (!mark?.thing) return;
@@ -237,7 +280,10 @@ export class Stage {
     this.#handlers.onMenu(mark.thing, at ?? { x: box?.right ?? 0, y: box?.top ?? 0 });
   }
 
-  /** @param {EventTarget | null} target @returns {Mark | undefined} */
+  /**
+   * @param {EventTarget | null} target
+   * @returns {Mark | undefined}
+   */
   #markAt(target) {
     const found = this.#renderer.markAt(target);
     const mark = found?.standsFor ? this.#renderer.drawn.get(found.standsFor)?.mark : found;

@@ -14,7 +14,14 @@
 /** @param {number} value */
 export const round = (value) => Math.round(value * 100) / 100;
 
-/** @param {string} className @param {string} text @param {number} x @param {number} y the baseline @param {number} size @returns {Shape} */
+/**
+ * @param {string} className
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y the baseline
+ * @param {number} size
+ * @returns {Shape}
+ */
 export const textAt = (className, text, x, y, size) => [
   'text',
   { class: className, x: round(x), y: round(y), 'font-size': round(size) },
@@ -32,10 +39,21 @@ const estimate = (/** @type {string} */ letter) => {
 const ASCII = Array.from({ length: 128 }, (_, code) => estimate(String.fromCharCode(code)));
 const widthOf = (/** @type {string} */ letter) => ASCII[letter.charCodeAt(0)] ?? estimate(letter);
 
-/** How wide a text is at most, in the unit of its size. @param {string} text @param {number} size */
+/**
+ * How wide a text is at most, in the unit of its size.
+ *
+ * @param {string} text
+ * @param {number} size
+ */
 export const textWidth = (text, size) => [...text].reduce((sum, letter) => sum + widthOf(letter), 0) * size;
 
-/** The largest size up to `size` at which a text fits. @param {string} text @param {number} size @param {number} width */
+/**
+ * The largest size up to `size` at which a text fits.
+ *
+ * @param {string} text
+ * @param {number} size
+ * @param {number} width
+ */
 export const fitSize = (text, size, width) => Math.min(size, width / (textWidth(text, 1) || 1));
 
 /** A shorter wording is better than letters that shrink by more than this. */
@@ -63,7 +81,13 @@ export function fit(texts, size, width, { min = 0 }) {
 /**
  * A text around a point. See `fit`.
  *
- * @param {string} className @param {string[]} texts @param {number} x @param {number} y @param {number} size @param {number} width @param {Pen} pen
+ * @param {string} className
+ * @param {string[]} texts
+ * @param {number} x
+ * @param {number} y
+ * @param {number} size
+ * @param {number} width
+ * @param {Pen} pen
  * @returns {Shape[]}
  */
 export function label(className, texts, x, y, size, width, pen) {
@@ -71,12 +95,26 @@ export function label(className, texts, x, y, size, width, pen) {
   return found.text ? [textAt(className, found.text, x, y + 0.36 * found.size, found.size)] : [];
 }
 
-/** The size of secondary text, in units. @param {Pick<Pen, 'min'>} pen */
+/**
+ * The size of secondary text, in units.
+ *
+ * @param {Pick<Pen, 'min'>} pen
+ */
 export const smallSize = ({ min = 0 }) => Math.max(3, min);
 
-/** A word of the picture in the reader's language. @param {Pen} pen @param {string} text */
+/**
+ * A word of the picture in the reader's language.
+ *
+ * @param {Pen} pen
+ * @param {string} text
+ */
 export const say = ({ translate }, text) => translate?.(text) ?? text;
 
-/** `term 2` and `t2`. @param {{ text: string } | undefined} epoch @param {Pen} pen */
+/**
+ * `term 2` and `t2`.
+ *
+ * @param {{ text: string } | undefined} epoch
+ * @param {Pen} pen
+ */
 export const epochTexts = (epoch, { epochWord }) =>
   epoch?.text ? [`${epochWord} ${epoch.text}`, `${epochWord.charAt(0)}${epoch.text}`] : [];

@@ -3,16 +3,32 @@
 import { clamp, mix } from './curves.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
-/** What is left of a timer, from 1 to 0; undefined while it does not run. @typedef {{ at: number, left: number | undefined }[]} TimerTrack */
-/** `expired` is the node whose timer caused the step. @typedef {{ at: number, frame: Frame, expired?: string }} TimedStep */
+/**
+ * What is left of a timer, from 1 to 0; undefined while it does not run.
+ *
+ * @typedef {{ at: number, left: number | undefined }[]} TimerTrack
+ */
+/**
+ * `expired` is the node whose timer caused the step.
+ *
+ * @typedef {{ at: number, frame: Frame, expired?: string }} TimedStep
+ */
 
 /** In milliseconds. */
 const REFILL = 250;
 
-/** @param {[number, number] | undefined} timer @param {Frame} frame */
+/**
+ * @param {[number, number] | undefined} timer
+ * @param {Frame} frame
+ */
 export const leftOf = (timer, { time }) => timer && clamp((timer[1] - time) / (timer[1] - timer[0] || 1));
 
-/** @param {string} id of a node @param {TimedStep[]} steps the first is the start of the scene @param {number} end @returns {TimerTrack} */
+/**
+ * @param {string} id of a node
+ * @param {TimedStep[]} steps the first is the start of the scene
+ * @param {number} end
+ * @returns {TimerTrack}
+ */
 export function trackTimer(id, steps, end) {
   let timer = steps[0].frame.timers[id];
   const track = [{ at: 0, left: leftOf(timer, steps[0].frame) }];
@@ -32,7 +48,10 @@ export function trackTimer(id, steps, end) {
   return track;
 }
 
-/** @param {TimerTrack} track @param {number} time */
+/**
+ * @param {TimerTrack} track
+ * @param {number} time
+ */
 export function timerAt(track, time) {
   const next = track.findIndex(({ at }) => at > time);
   const [from, to] = [track.at(next < 0 ? -1 : next - 1), track[next]];

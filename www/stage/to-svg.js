@@ -10,7 +10,11 @@ const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 export const escapeXml = (/** @type {unknown} */ value) =>
   showControls(String(value)).replace(/[&<>"]/g, (character) => ENTITIES[character]);
 
-/** @param {string} tag @param {Record<string, unknown>} attributes empty ones are left out @param {string} content */
+/**
+ * @param {string} tag
+ * @param {Record<string, unknown>} attributes empty ones are left out
+ * @param {string} content
+ */
 export function element(tag, attributes, content) {
   const set = Object.entries(attributes).filter(([, value]) => value !== '' && value !== undefined);
   const start = `<${tag}${set.map(([name, value]) => ` ${name}="${escapeXml(value)}"`).join('')}`;
@@ -21,7 +25,8 @@ export function element(tag, attributes, content) {
  * The content of an SVG element.
  *
  * @param {Picture} picture
- * @param {(...path: string[]) => Record<string, string>} [paint] more attributes for a mark or a shape in it, by their tags and classes
+ * @param {(...path: string[]) => Record<string, string>} [paint] more attributes for a mark or a shape in it, by their
+ *   tags and classes
  */
 export const drawMarks = ({ marks }, paint = () => ({})) =>
   LAYERS.flatMap((layer) => marks.filter((mark) => mark.layer === layer))

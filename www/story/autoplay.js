@@ -9,7 +9,11 @@ import { prefersStillness } from '../ui/motion.js';
 const READING = 42;
 
 export class Autoplay {
-  /** `all`: scene after scene. `consequences`: only until the cluster is calm. @type {'all' | 'consequences' | undefined} */
+  /**
+   * `all`: scene after scene. `consequences`: only until the cluster is calm.
+   *
+   * @type {'all' | 'consequences' | undefined}
+   */
   mode;
   /** Whether a calm cluster goes on with heartbeats. */
   keepsRunning = false;
@@ -17,7 +21,10 @@ export class Autoplay {
   #start;
   #readAt = 0;
 
-  /** @param {Autoplay['mode']} mode @param {Scene} [start] */
+  /**
+   * @param {Autoplay['mode']} mode
+   * @param {Scene} [start]
+   */
   begin(mode, start) {
     this.mode = mode;
     this.#start = start;
@@ -34,7 +41,10 @@ export class Autoplay {
     return this.mode ? Math.max(0, this.#readAt - performance.now()) : 0;
   }
 
-  /** @param {string} sentence which is new on screen @param {number} speed */
+  /**
+   * @param {string} sentence which is new on screen
+   * @param {number} speed
+   */
   show(sentence, speed) {
     this.#readAt = performance.now() + (READING * sentence.length) / speed;
   }
@@ -71,6 +81,10 @@ export class Autoplay {
 export const wordsBefore = (scene, last) =>
   last?.event && !last.isState && last.to === scene.from ? last : (scene.meanwhile ?? { sentence: '' });
 
-/** Whether the reader is about to act: a menu or a dialog is open, or a node is held. @param {HTMLElement} root */
+/**
+ * Whether the reader is about to act: a menu or a dialog is open, or a node is held.
+ *
+ * @param {HTMLElement} root
+ */
 export const isReaderBusy = (root) =>
   Boolean(/** @type {ParentNode} */ (root.getRootNode()).querySelector('[role="menu"], dialog[open], .stage :active'));

@@ -9,7 +9,11 @@ import { suggestChanges } from './suggestions.js';
 
 /** @typedef {import('../ui/action-bar.js').BarButton} BarButton */
 
-/** What a view puts into the bar, in place of the usual. @typedef {{ tools?: () => BarButton[], track?: () => unknown, openMenu?: BarButton['run'] }} OwnParts */
+/**
+ * What a view puts into the bar, in place of the usual.
+ *
+ * @typedef {{ tools?: () => BarButton[], track?: () => unknown, openMenu?: BarButton['run'] }} OwnParts
+ */
 
 /**
  * @typedef {object} Bar
@@ -21,10 +25,19 @@ import { suggestChanges } from './suggestions.js';
  * @property {import('./task.js').Task} [task]
  */
 
-/** The speeds of a stage, as the bar offers them. @param {string} tag of a language @returns {[number, string][]} */
+/**
+ * The speeds of a stage, as the bar offers them.
+ *
+ * @param {string} tag of a language
+ * @returns {[number, string][]}
+ */
 export const speedChoices = (tag) => SPEEDS.map((speed) => [speed, `${speed.toLocaleString(tag)}×`]);
 
-/** Nobody knows how many scenes follow an action, or the end of a story. @param {{ number: number, total?: number, isScripted?: boolean }} scenes */
+/**
+ * Nobody knows how many scenes follow an action, or the end of a story.
+ *
+ * @param {{ number: number, total?: number, isScripted?: boolean }} scenes
+ */
 export const knownTotal = ({ number, total = 0, isScripted }) =>
   isScripted === false || number > total ? undefined : total;
 
@@ -61,7 +74,12 @@ export function storyButtons(bar) {
   )}`;
 }
 
-/** A short cut for the pointer: Back and Next reach the same scenes. @param {Bar['player']} player @param {number} total */
+/**
+ * A short cut for the pointer: Back and Next reach the same scenes.
+ *
+ * @param {Bar['player']} player
+ * @param {number} total
+ */
 function sceneTrack(player, total) {
   const { number, current } = player.scenes;
   const isBroken = (current && 'verdict' in current) || current?.frames.at(-1)?.nodes.some((node) => node.isBroken);
@@ -74,7 +92,10 @@ function sceneTrack(player, total) {
   </div>`;
 }
 
-/** @param {Bar} bar @returns {BarButton[]} */
+/**
+ * @param {Bar} bar
+ * @returns {BarButton[]}
+ */
 function changes({ player, task }) {
   const frame = player.scenes.current?.frames.at(-1);
   const state = { allows: task?.allows, isSettled: player.isSettled && !player.isMoving };
@@ -85,7 +106,12 @@ function changes({ player, task }) {
   }));
 }
 
-/** Renders buttons. If the one with the focus goes, the nearest in meaning takes it. @param {unknown} buttons @param {HTMLElement} bar */
+/**
+ * Renders buttons. If the one with the focus goes, the nearest in meaning takes it.
+ *
+ * @param {unknown} buttons
+ * @param {HTMLElement} bar
+ */
 export function renderButtons(buttons, bar) {
   const focused = focusedElement();
   // After a click no button keeps the focus, so that keys are shortcuts again.

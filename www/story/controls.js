@@ -19,15 +19,31 @@ import { ENGLISH, plainText } from '../texts/languages.js';
 /** So many letters of an answer fit into a row. */
 const ANSWER_WIDTH = 70;
 
-/** @param {string} label @param {() => unknown} run @param {string} [hint] @param {string} [className] */
+/**
+ * @param {string} label
+ * @param {() => unknown} run
+ * @param {string} [hint]
+ * @param {string} [className]
+ */
 export const button = (label, run, hint, className) =>
   html`<button type="button" class=${className ?? nothing} title=${hint ?? nothing} @click=${run}>${label}</button>`;
 
-/** @param {string} state @param {string} text @param {boolean} [isSolved] @param {unknown} [counts] */
+/**
+ * @param {string} state
+ * @param {string} text
+ * @param {boolean} [isSolved]
+ * @param {unknown} [counts]
+ */
 export const taskTitle = (state, text, isSolved, counts) =>
   html`<strong class=${isSolved ? 'task solved' : 'task'}><span>${state}</span> ${text} ${counts}</strong>`;
 
-/** Makes room for an answer, or takes the room back. @param {HTMLElement} root @param {StageAnswer | undefined} answer @param {Language} language */
+/**
+ * Makes room for an answer, or takes the room back.
+ *
+ * @param {HTMLElement} root
+ * @param {StageAnswer | undefined} answer
+ * @param {Language} language
+ */
 export function layOutAnswer(root, answer, { texts, translate }) {
   root.toggleAttribute('data-answer', answer !== undefined);
   root.toggleAttribute('data-covered', Boolean(answer?.coversFigure));
@@ -74,14 +90,23 @@ export function annotate(sentence, open, onTap, { glossary } = ENGLISH) {
   });
 }
 
-/** What a word of a sentence means. @param {string} word @param {Language} [language] */
+/**
+ * What a word of a sentence means.
+ *
+ * @param {string} word
+ * @param {Language} [language]
+ */
 export const meaningOf = (word, { glossary } = ENGLISH) =>
   glossary.find(([pattern]) => word !== '' && pattern.test(word))?.[1];
 
 /** No sentence gets smaller letters, in pixels. */
 const SMALLEST = 11;
 
-/** Makes the letters of a sentence smaller until it fits into its room above the figure. @param {HTMLElement} sentence */
+/**
+ * Makes the letters of a sentence smaller until it fits into its room above the figure.
+ *
+ * @param {HTMLElement} sentence
+ */
 export function fitSentence(sentence) {
   sentence.style.removeProperty('font-size');
   const { fontSize, minHeight } = getComputedStyle(sentence);

@@ -1,5 +1,5 @@
-// What the Lab's table says about the servers in each frame of a live run. The session is at the end of a scene while that
-// still moves, and a frame has only what the picture shows, because recordings store it.
+// What the Lab's table says about the servers in each frame of a live run. The session is at the end of a scene while
+// that still moves, and a frame has only what the picture shows, because recordings store it.
 
 import { frameOf } from '../stage/frame.js';
 
@@ -10,7 +10,12 @@ import { frameOf } from '../stage/frame.js';
 /** @type {WeakMap<Frame, ServerRow[]>} */
 const rows = new WeakMap();
 
-/** Without the log, since a run keeps thousands of frames. @param {NodeCard} card @returns {ServerRow} */
+/**
+ * Without the log, since a run keeps thousands of frames.
+ *
+ * @param {NodeCard} card
+ * @returns {ServerRow}
+ */
 function rowOf({ id, name, up, paused, isolated, node }) {
   const { role, epoch, committed, store } = node;
   return { id, name, up, paused, isolated, node: { role, epoch, committed, store } };
@@ -23,5 +28,8 @@ export function frameWithServers(view) {
   return frame;
 }
 
-/** @param {Frame} frame @returns {ServerRow[] | undefined} undefined for a frame of a recording */
+/**
+ * @param {Frame} frame
+ * @returns {ServerRow[] | undefined} undefined for a frame of a recording
+ */
 export const serversIn = (frame) => rows.get(frame);

@@ -11,7 +11,11 @@
  * @returns {import('../stage/stage.js').StageHandlers}
  */
 export function figureHandlers(player, isInteractive, { chooser, tell }) {
-  /** For what is of no use once the reader has gone on. @param {(live: import('./live-scenes.js').LiveScenes) => unknown} action */
+  /**
+   * For what is of no use once the reader has gone on.
+   *
+   * @param {(live: import('./live-scenes.js').LiveScenes) => unknown} action
+   */
   const whileInScene = (action) => {
     const { number } = player.scenes;
     player.whenLive((live) => live.number === number && action(live), false);
@@ -44,7 +48,10 @@ export function figureHandlers(player, isInteractive, { chooser, tell }) {
 /** How fast scenes can play. */
 export const SPEEDS = [0.5, 1, 2, 4];
 
-/** @param {import('./player.js').StoryPlayer} player @param {1 | -1} direction */
+/**
+ * @param {import('./player.js').StoryPlayer} player
+ * @param {1 | -1} direction
+ */
 const changeSpeed = (player, direction) =>
   void (player.speed = SPEEDS[SPEEDS.indexOf(player.speed) + direction] ?? player.speed);
 

@@ -19,7 +19,11 @@ export class LiveScenes extends Scenes {
     return this.app.session.vocabulary.epoch;
   }
 
-  /** Why the consequences of an action have stopped, unless the sentence says so. @param {typeof import('../texts/en/stage.js').texts.time} texts */
+  /**
+   * Why the consequences of an action have stopped, unless the sentence says so.
+   *
+   * @param {typeof import('../texts/en/stage.js').texts.time} texts
+   */
   haltText({ held, busy, slow }) {
     const { ending = '', bound = 0 } = this.current ?? {};
     /** @type {Record<string, string>} */
@@ -43,18 +47,29 @@ export class LiveScenes extends Scenes {
     return thingLabel(thing, this.app.session.view, this.app.session.vocabulary);
   }
 
-  /** @param {Thing | undefined} thing @returns {string} what it is, and what a node knows */
+  /**
+   * @param {Thing | undefined} thing
+   * @returns {string} what it is, and what a node knows
+   */
   select(thing) {
     this.app.select(thing?.kind === 'entry' ? undefined : thing);
     return thing ? thingFacts(thing, this.app.session.view, this.app.session.vocabulary) : '';
   }
 
-  /** Splits the network, or heals it with only one group. @param {string[][]} groups */
+  /**
+   * Splits the network, or heals it with only one group.
+   *
+   * @param {string[][]} groups
+   */
   partition(groups) {
     this.app.apply('caption', stepForGroups(groups));
   }
 
-  /** Lets a client write a new value. @param {string} [to] a node */
+  /**
+   * Lets a client write a new value.
+   *
+   * @param {string} [to] a node
+   */
   write(to) {
     const { key, value } = suggestWrite(this.app.session.view, this.app.session.settings);
     this.app.submit({ client: 'c1', operation: 'put', to, key, value });

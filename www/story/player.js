@@ -15,7 +15,11 @@ import { Surroundings } from './surroundings.js';
 /** @typedef {import('./controls.js').StageAnswer} StageAnswer */
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 
-/** The step on screen, and the scene that it belongs to. @typedef {{ frame: Frame, scene: StoryPlayer['scene'] }} Shown */
+/**
+ * The step on screen, and the scene that it belongs to.
+ *
+ * @typedef {{ frame: Frame, scene: StoryPlayer['scene'] }} Shown
+ */
 
 export class StoryPlayer {
   #root;
@@ -26,7 +30,11 @@ export class StoryPlayer {
   #autoplay = new Autoplay();
   /** @type {import('./autoplay.js').Scene | undefined} */
   #shown;
-  /** The sentence that stays until the picture reaches the step which the scene tells. @type {import('./autoplay.js').Words | undefined} */
+  /**
+   * The sentence that stays until the picture reaches the step which the scene tells.
+   *
+   * @type {import('./autoplay.js').Words | undefined}
+   */
   #earlier;
   /** Whether the figure shows only one step of the scene. */
   #showsOneStep = false;
@@ -46,7 +54,8 @@ export class StoryPlayer {
   /** @type {Set<() => void>} */
   #listeners = new Set();
   /**
-   * Takes the steps in place of the story, because a lecture has more than one. `close` returns whether it had been left.
+   * Takes the steps in place of the story, because a lecture has more than one. `close` returns whether it had been
+   * left.
    *
    * @type {{ next(): unknown, playOn?(): unknown, back(): unknown, close(): boolean } | undefined}
    */
@@ -55,7 +64,10 @@ export class StoryPlayer {
   entry;
   commands = keyCommands(this);
 
-  /** @param {HTMLElement} root contains elements with the classes `sentence`, `stage` and `stage-controls` @param {import('./surroundings.js').Host} host */
+  /**
+   * @param {HTMLElement} root contains elements with the classes `sentence`, `stage` and `stage-controls`
+   * @param {import('./surroundings.js').Host} host
+   */
   constructor(root, host) {
     this.#root = root;
     this.#host = host;
@@ -96,14 +108,22 @@ export class StoryPlayer {
     return this.#source.scenes;
   }
 
-  /** Shows a recording, or a live run in place of one. @param {SceneSource['scenes']} scenes */
+  /**
+   * Shows a recording, or a live run in place of one.
+   *
+   * @param {SceneSource['scenes']} scenes
+   */
   open(scenes) {
     this.#source.open(scenes);
     this.setVisible(this.isVisible);
     return this.#source.move(() => undefined);
   }
 
-  /** Replaces the recording with a live run of the same story, while the scene goes on moving. @param {LiveScenes} live */
+  /**
+   * Replaces the recording with a live run of the same story, while the scene goes on moving.
+   *
+   * @param {LiveScenes} live
+   */
   async continueWith(live) {
     // The reader can step on while the run catches up.
     let number;
@@ -113,7 +133,13 @@ export class StoryPlayer {
     this.#motion.updateNames();
   }
 
-  /** Does something as soon as the run is live. @param {(live: LiveScenes) => unknown} action @param {boolean} [isChange] of the cluster @param {string} [name] see `SceneSource` */
+  /**
+   * Does something as soon as the run is live.
+   *
+   * @param {(live: LiveScenes) => unknown} action
+   * @param {boolean} [isChange] of the cluster
+   * @param {string} [name] see `SceneSource`
+   */
   whenLive(action, isChange = true, name = undefined) {
     if (this.#source.recorded) {
       this.pause();
@@ -138,7 +164,11 @@ export class StoryPlayer {
     return this.#source.isVisible;
   }
 
-  /** Nothing moves while the stage is hidden, and the clock of the Lab rests while it is not. @param {boolean} isVisible */
+  /**
+   * Nothing moves while the stage is hidden, and the clock of the Lab rests while it is not.
+   *
+   * @param {boolean} isVisible
+   */
   setVisible(isVisible) {
     this.#source.isVisible = this.#motion.isVisible = isVisible;
     const app = this.#source.live?.app;
@@ -202,7 +232,10 @@ export class StoryPlayer {
     this.#render();
   }
 
-  /** @param {Frame[]} frames all of the scene, or some @param {{ isFinished: boolean }} how */
+  /**
+   * @param {Frame[]} frames all of the scene, or some
+   * @param {{ isFinished: boolean }} how
+   */
   #draw(frames, { isFinished }) {
     this.#showsOneStep = frames !== this.#shown?.frames;
     if (isFinished || this.#showsOneStep) this.#earlier = undefined;
@@ -217,13 +250,22 @@ export class StoryPlayer {
     this.#motion.setLook({ ...look, isSteady: this.#shown?.isIdle });
   }
 
-  /** Plays only the step to one frame of the current scene, and rests there. @param {number} index @param {boolean} [isFinished] */
+  /**
+   * Plays only the step to one frame of the current scene, and rests there.
+   *
+   * @param {number} index
+   * @param {boolean} [isFinished]
+   */
   showStep(index, isFinished = false) {
     this.pause();
     if (this.#shown) this.#draw(this.#shown.frames.slice(Math.max(0, index - 1), index + 1), { isFinished });
   }
 
-  /** Shows the moment after a step of a live run, within the scene that has it. @param {number} step */
+  /**
+   * Shows the moment after a step of a live run, within the scene that has it.
+   *
+   * @param {number} step
+   */
   async goToStep(step) {
     this.pause();
     await this.#source.move(() => this.#source.live?.goTo(this.#source.live.numberAt(step)), { isFinished: true });
@@ -237,14 +279,22 @@ export class StoryPlayer {
     if (frame) for (const listener of this.#watchers) listener({ frame, scene: this.scene });
   }
 
-  /** Tells the step on screen, now and whenever it changes. @param {(shown: Shown) => void} listener @returns {() => void} ends that */
+  /**
+   * Tells the step on screen, now and whenever it changes.
+   *
+   * @param {(shown: Shown) => void} listener
+   * @returns {() => void} ends that
+   */
   watch(listener) {
     this.#watchers.add(listener);
     if (this.#frame) listener({ frame: this.#frame, scene: this.scene });
     return () => this.#watchers.delete(listener);
   }
 
-  /** @param {() => void} listener called when anything but the figure may have changed, such as `isPlaying` @returns {() => void} ends that */
+  /**
+   * @param {() => void} listener called when anything but the figure may have changed, such as `isPlaying`
+   * @returns {() => void} ends that
+   */
   subscribe(listener) {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -297,7 +347,11 @@ export class StoryPlayer {
     this.#render();
   }
 
-  /** Goes to a scene, or to the last one, and shows it at its end. @param {number} number from 1 */
+  /**
+   * Goes to a scene, or to the last one, and shows it at its end.
+   *
+   * @param {number} number from 1
+   */
   async goTo(number) {
     await this.#source.move(() => this.scenes.goTo(number), { isFinished: true });
     this.finishMotion();
@@ -319,7 +373,12 @@ export class StoryPlayer {
     return number > 0;
   }
 
-  /** Makes a live run end with a verdict. @param {Parameters<LiveScenes['tellUpTo']>[0]} findVerdict @param {{ isFinished: boolean }} how */
+  /**
+   * Makes a live run end with a verdict.
+   *
+   * @param {Parameters<LiveScenes['tellUpTo']>[0]} findVerdict
+   * @param {{ isFinished: boolean }} how
+   */
   tellUpTo(findVerdict, how) {
     return this.#source.move(() => this.#source.live?.tellUpTo(findVerdict), how);
   }
@@ -340,8 +399,8 @@ export class StoryPlayer {
   /**
    * Plays the next scene. While a scene moves, goes only to its end, as a slide does. An answer disappears first.
    *
-   * @param {{ skipsMotion?: boolean }} [how] whether to go on from that end: a click that leaves the sentence and the number
-   *   of the scene as they are seems to be lost
+   * @param {{ skipsMotion?: boolean }} [how] whether to go on from that end: a click that leaves the sentence and the
+   *   number of the scene as they are seems to be lost
    */
   next({ skipsMotion = false } = {}) {
     return this.#source.step(() => {
@@ -350,7 +409,10 @@ export class StoryPlayer {
     });
   }
 
-  /** Not if the end of the scene can bring words that nobody has seen yet, and not in a lecture, whose windows step together. */
+  /**
+   * Not if the end of the scene can bring words that nobody has seen yet, and not in a lecture, whose windows step
+   * together.
+   */
   get #canSkipMotion() {
     return !this.#earlier && !this.#task && !this.#showsOneStep && !this.sequence;
   }
@@ -405,7 +467,11 @@ export class StoryPlayer {
     return this.#source.move(() => this.scenes.back(), { isFinished: true });
   }
 
-  /** Goes forwards or back by whole scenes, also while one moves. @param {number} count */
+  /**
+   * Goes forwards or back by whole scenes, also while one moves.
+   *
+   * @param {number} count
+   */
   async step(count) {
     for (let i = 0; i < Math.abs(count); i += 1) {
       await this.whenReady();
@@ -421,7 +487,10 @@ export class StoryPlayer {
     this.#begin(this.keepsRunning || (this.halt && !this.sequence) ? 'consequences' : 'all', this.#shown);
   }
 
-  /** @param {Autoplay['mode']} mode @param {import('./autoplay.js').Scene} [start] */
+  /**
+   * @param {Autoplay['mode']} mode
+   * @param {import('./autoplay.js').Scene} [start]
+   */
   #begin(mode, start) {
     this.#autoplay.begin(mode, start);
     this.#motion.rests = mode !== 'consequences';
@@ -475,7 +544,11 @@ export class StoryPlayer {
     return this.#answer;
   }
 
-  /** Shows an answer in place of the sentence, or the sentence again. @param {StageAnswer} [answer] */
+  /**
+   * Shows an answer in place of the sentence, or the sentence again.
+   *
+   * @param {StageAnswer} [answer]
+   */
   showAnswer(answer) {
     this.#answer = answer;
     this.pause();
@@ -483,7 +556,10 @@ export class StoryPlayer {
 
   // ------------------------------------------------------------------------------------------------ around the figure
 
-  /** @param {string} controls @param {boolean} hasQuestions whether the reader gets the questions of the story */
+  /**
+   * @param {string} controls
+   * @param {boolean} hasQuestions whether the reader gets the questions of the story
+   */
   setControls(controls, hasQuestions) {
     this.#around.controls = controls;
     this.#questions.isOn = hasQuestions;
@@ -496,7 +572,11 @@ export class StoryPlayer {
     this.#render();
   }
 
-  /** Shows an error until the next scene. @param {string} error */
+  /**
+   * Shows an error until the next scene.
+   *
+   * @param {string} error
+   */
   setError(error) {
     this.#around.error = error;
     this.#render();

@@ -11,7 +11,11 @@ export class StoryQuestions {
   /** The question after the current scene, or before it while the scene shows the answer. @type {Quiz | undefined} */
   quiz;
 
-  /** @param {import('./player.js').StoryPlayer} player @param {import('./surroundings.js').Host} host @param {() => void} render */
+  /**
+   * @param {import('./player.js').StoryPlayer} player
+   * @param {import('./surroundings.js').Host} host
+   * @param {() => void} render
+   */
   constructor(player, host, render) {
     this.#player = player;
     this.#host = host;
@@ -27,13 +31,20 @@ export class StoryQuestions {
     return true;
   }
 
-  /** @param {Quiz} quiz @param {string} id what the reader chooses as an answer */
+  /**
+   * @param {Quiz} quiz
+   * @param {string} id what the reader chooses as an answer
+   */
   choose(quiz, id) {
     quiz.toggle(id);
     this.#render();
   }
 
-  /** If the next scene shows the answer, that one plays first. @param {Quiz} quiz */
+  /**
+   * If the next scene shows the answer, that one plays first.
+   *
+   * @param {Quiz} quiz
+   */
   async check(quiz) {
     if (quiz.isChecked) return;
     quiz.check();

@@ -11,10 +11,21 @@ import { pageNames } from '../texts/names.js';
 /** @type {Record<Tick, string>} */
 export const SIGNS = { open: '', chosen: '•', right: '✓', wrong: '✗', missed: '○' };
 
-/** What a choice is called. @param {string} id @param {{ yes: string, no: string }} words */
+/**
+ * What a choice is called.
+ *
+ * @param {string} id
+ * @param {{ yes: string, no: string }} words
+ */
 export const choiceLabel = (id, { yes, no }) => ({ yes, no })[id] ?? id;
 
-/** Why a choice is right or wrong. A lecturer's own words stay as they are. @param {Question} question @param {number} at its place among the choices @param {Language['translate']} translate */
+/**
+ * Why a choice is right or wrong. A lecturer's own words stay as they are.
+ *
+ * @param {Question} question
+ * @param {number} at its place among the choices
+ * @param {Language['translate']} translate
+ */
 export const reasonFor = ({ choices, claims }, at, translate) =>
   choices[at]?.label
     ? choices[at].reason
@@ -31,7 +42,11 @@ export class Quiz {
     this.question = question;
   }
 
-  /** Chooses something, or takes it back. After the check, shows why it is right or wrong. @param {string} id */
+  /**
+   * Chooses something, or takes it back. After the check, shows why it is right or wrong.
+   *
+   * @param {string} id
+   */
   toggle(id) {
     const { kind, choices } = this.question;
     if (!choices.some((choice) => choice.id === id)) return;
@@ -54,26 +69,41 @@ export class Quiz {
     return this.#chosen.size > 0;
   }
 
-  /** @param {{ id: string, is_right: boolean }} choice @returns {Tick} */
+  /**
+   * @param {{ id: string, is_right: boolean }} choice
+   * @returns {Tick}
+   */
   tickOf({ id, is_right: isRight }) {
     const isChosen = this.#chosen.has(id);
     if (!this.isChecked) return isChosen ? 'chosen' : 'open';
     return isChosen ? (isRight ? 'right' : 'wrong') : isRight ? 'missed' : 'open';
   }
 
-  /** The marks on the nodes of the figure. @returns {Map<string, Tick>} */
+  /**
+   * The marks on the nodes of the figure.
+   *
+   * @returns {Map<string, Tick>}
+   */
   get ticks() {
     const { kind, choices } = this.question;
     return new Map(kind === 'nodes' ? choices.map((choice) => [choice.id, this.tickOf(choice)]) : []);
   }
 
-  /** Why one choice is right or wrong. @param {Language} language */
+  /**
+   * Why one choice is right or wrong.
+   *
+   * @param {Language} language
+   */
   reason({ translate }) {
     const at = this.question.choices.findIndex(({ id }) => id === this.#explained);
     return reasonFor(this.question, at, translate);
   }
 
-  /** Whether the answer was right, and the reason. @param {Language} language */
+  /**
+   * Whether the answer was right, and the reason.
+   *
+   * @param {Language} language
+   */
   feedback(language) {
     return `${language.texts.quiz[this.isRight ? 'right' : 'wrong']} ${this.reason(language)}`;
   }

@@ -1,14 +1,22 @@
-// The scenes of a shipped story, or of the front door, without the simulation, from the recording that tools/recordings.mjs has made.
+// The scenes of a shipped story, or of the front door, without the simulation, from the recording that
+// tools/recordings.mjs has made.
 
 import { routeLabel } from '../model/names.js';
 import { sceneIds } from '../model/scene-ids.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { unpackRecording } from './recording.js';
 
-/** Whether a scenario is a shipped story. @param {string} name */
+/**
+ * Whether a scenario is a shipped story.
+ *
+ * @param {string} name
+ */
 export const isRecorded = (name) => Object.hasOwn(recordings, name);
 
-/** @param {string} name of a story that is recorded @returns {Promise<any>} its module */
+/**
+ * @param {string} name of a story that is recorded
+ * @returns {Promise<any>} its module
+ */
 export const importRecording = (name) => recordings[/** @type {keyof typeof recordings} */ (name)]();
 
 /** @param {string} name of a story that is recorded */
@@ -84,7 +92,11 @@ export class RecordedScenes {
     return this.current.question;
   }
 
-  /** A recording knows less than a live run. @param {import('../stage/stage.js').Thing} thing */
+  /**
+   * A recording knows less than a live run.
+   *
+   * @param {import('../stage/stage.js').Thing} thing
+   */
   labelOf(thing) {
     if (thing.kind === 'link') return '';
     if (thing.kind === 'message') return routeLabel(thing.id);
@@ -92,7 +104,12 @@ export class RecordedScenes {
     return node ? `${node.name}, ${node.isUp ? node.role : 'crashed'}` : thing.id;
   }
 
-  /** Ends a scene after an event. @param {import('../model/moment.js').Moment} moment @returns {boolean} whether the recording has it */
+  /**
+   * Ends a scene after an event.
+   *
+   * @param {import('../model/moment.js').Moment} moment
+   * @returns {boolean} whether the recording has it
+   */
   goToMoment(moment) {
     const step = 'step' in moment ? moment.step : Infinity;
     const at = this.#scenes.findIndex(({ frames }) => frames.some((frame) => frame.step === step));

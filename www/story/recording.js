@@ -3,7 +3,12 @@
 // Two frames differ in little. So a file has the first frame, and then only what changes from each frame to the next.
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
-/** `question` comes after the scene. The front door records more of a live scene than a story does. @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./scenes.js').StoryScene>} RecordedScene */
+/**
+ * `question` comes after the scene. The front door records more of a live scene than a story does.
+ *
+ * @typedef {{ sentence: string, name: string, frames: Frame[] } & Partial<import('./scenes.js').StoryScene>}
+ *   RecordedScene
+ */
 
 /**
  * @typedef {object} Recording
@@ -16,11 +21,14 @@
 /** The story of a stage whose address names none, and of an element without attributes. */
 export const FIRST_STORY = 'election';
 
-/** @typedef {Omit<Recording, 'scenes'> & { scenes: (Omit<RecordedScene, 'frames'> & { frames: object[] })[] }} SmallRecording */
+/**
+ * @typedef {Omit<Recording, 'scenes'> & { scenes: (Omit<RecordedScene, 'frames'> & { frames: object[] })[] }}
+ *   SmallRecording
+ */
 
 /**
- * Applies a change that tools/pack-recording.mjs has found. What it does not name stays, and null removes a field. In a list, a
- * number takes over the old item at that place, and a pair takes it over with a change.
+ * Applies a change that tools/pack-recording.mjs has found. What it does not name stays, and null removes a field. In a
+ * list, a number takes over the old item at that place, and a pair takes it over with a change.
  *
  * @param {any} old
  * @param {any} change
@@ -42,7 +50,10 @@ function applyChange(old, change) {
   return now;
 }
 
-/** @param {SmallRecording} recording @returns {Recording} */
+/**
+ * @param {SmallRecording} recording
+ * @returns {Recording}
+ */
 export function unpackRecording({ scenes, ...texts }) {
   /** @type {Frame} */
   let last;

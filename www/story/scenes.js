@@ -1,7 +1,8 @@
 // Tells a run in scenes: one idea at a time.
 //
-// A script starts scenes with `say "..."`. In every other run, and after the reader has acted, src/story/ cuts the scenes
-// and chooses their sentences. This file keeps the scenes of a run in a row. A scene remembers its frames, so that it can be shown again without the simulation.
+// A script starts scenes with `say "..."`. In every other run, and after the reader has acted, src/story/ cuts the
+// scenes and chooses their sentences. This file keeps the scenes of a run in a row. A scene remembers its frames, so
+// that it can be shown again without the simulation.
 
 import { whenReady } from '../app/time-slice.js';
 import { isOffender } from '../stage/frame.js';
@@ -56,14 +57,22 @@ const MAX_RETOLD = 400;
 /** Of a counterexample, at most this many steps before its moment are told, and as many after it. */
 const MAX_TOLD = 10_000;
 
-/** Moves a simulation to a step that has happened. @param {import('../app/wasm.js').Core} core @param {number} step */
+/**
+ * Moves a simulation to a step that has happened.
+ *
+ * @param {import('../app/wasm.js').Core} core
+ * @param {number} step
+ */
 export function viewAt(core, step) {
   core.start_seek('steps', step);
   while (core.continue_seek(1e6) === undefined);
   return /** @type {import('../model/types.js').View} */ (core.view(undefined));
 }
 
-/** @param {StoryScene} scene @param {Verdict} verdict */
+/**
+ * @param {StoryScene} scene
+ * @param {Verdict} verdict
+ */
 function endWith(scene, verdict) {
   const { sentence, violation } = verdict;
   const first = scene.frames.filter(({ step }) => step < (violation?.steps ?? scene.to)).length;
@@ -139,7 +148,11 @@ export class Scenes {
     return this.#runId !== this.#session.runId;
   }
 
-  /** Forgets the scenes of another run. @returns {boolean} whether another run has opened */
+  /**
+   * Forgets the scenes of another run.
+   *
+   * @returns {boolean} whether another run has opened
+   */
   sync() {
     if (!this.isOutdated) return false;
     this.#runId = this.#session.runId;
@@ -170,7 +183,11 @@ export class Scenes {
     return this.isSettled && ending === 'calm' && !this.#hasScript && !this.#scenes[this.number];
   }
 
-  /** Goes to the next scene. @returns {Promise<ErrorText>} */
+  /**
+   * Goes to the next scene.
+   *
+   * @returns {Promise<ErrorText>}
+   */
   async next() {
     this.sync();
     const session = this.#session;
@@ -200,7 +217,11 @@ export class Scenes {
     return this.#addFuture('round');
   }
 
-  /** Plays the lines up to the next `say`. @returns {Promise<ErrorText>} */
+  /**
+   * Plays the lines up to the next `say`.
+   *
+   * @returns {Promise<ErrorText>}
+   */
   async #playScene() {
     const session = this.#session;
     const { steps } = session.view;
@@ -213,7 +234,12 @@ export class Scenes {
     return error ?? (this.#scenes[this.#current].failure = session.scriptPosition.failed);
   }
 
-  /** Goes to a scene, or as far as the script leads. @param {number} number @returns {Promise<ErrorText>} */
+  /**
+   * Goes to a scene, or as far as the script leads.
+   *
+   * @param {number} number
+   * @returns {Promise<ErrorText>}
+   */
   async goTo(number) {
     const hasMore = () => this.number < this.#scenes.length || (!this.isOver && this.current?.ending !== 'calm');
     let error;
@@ -253,7 +279,11 @@ export class Scenes {
     return (await session.seekStep(moment)) ?? this.catchUp();
   }
 
-  /** The number of the scene so far that shows a step, or of the nearest one. @param {number} step */
+  /**
+   * The number of the scene so far that shows a step, or of the nearest one.
+   *
+   * @param {number} step
+   */
   numberAt(step) {
     return this.#scenes.findIndex(({ to }) => to >= step) + 1 || this.#scenes.length;
   }
@@ -292,7 +322,11 @@ export class Scenes {
     return this.#scenes[this.number]?.event;
   }
 
-  /** Adds scenes for what has happened to the run since the current one. @returns {Promise<ErrorText>} */
+  /**
+   * Adds scenes for what has happened to the run since the current one.
+   *
+   * @returns {Promise<ErrorText>}
+   */
   async catchUp() {
     const session = this.#session;
     const { view, outline, scriptPosition } = session;
@@ -322,13 +356,21 @@ export class Scenes {
     return error;
   }
 
-  /** Forgets the scenes from the first one that fails a test. @param {(scene: StoryScene) => boolean} test */
+  /**
+   * Forgets the scenes from the first one that fails a test.
+   *
+   * @param {(scene: StoryScene) => boolean} test
+   */
   #keep(test) {
     this.#scenes = this.#scenes.filter(test);
     this.#current = Math.min(this.#current, this.#scenes.length - 1);
   }
 
-  /** Goes back by exactly one scene. @returns {Promise<ErrorText>} */
+  /**
+   * Goes back by exactly one scene.
+   *
+   * @returns {Promise<ErrorText>}
+   */
   async back() {
     this.sync();
     if (this.#current <= 0) return 'This is the first scene.';
@@ -337,7 +379,12 @@ export class Scenes {
     return error;
   }
 
-  /** Goes to the end of a scene. @param {{ to: number, now: number }} end @param {number} [budget] see `Session.travel` */
+  /**
+   * Goes to the end of a scene.
+   *
+   * @param {{ to: number, now: number }} end
+   * @param {number} [budget] see `Session.travel`
+   */
   #seek({ to, now }, budget) {
     const session = this.#session;
     const go = (/** @type {'steps' | 'time'} */ goal, /** @type {number} */ value) =>
@@ -349,12 +396,23 @@ export class Scenes {
     });
   }
 
-  /** The steps after `from` as one scene. @param {number} from @returns {Cut | undefined} */
+  /**
+   * The steps after `from` as one scene.
+   *
+   * @param {number} from
+   * @returns {Cut | undefined}
+   */
   #cutAction(from) {
     return this.#session.query((core) => core.cut_action(from, this.current?.lastEvent ?? 0));
   }
 
-  /** Adds the scene that the script has played. @param {number} from a step @param {number} line its first @returns {Promise<ErrorText>} */
+  /**
+   * Adds the scene that the script has played.
+   *
+   * @param {number} from a step
+   * @param {number} line its first
+   * @returns {Promise<ErrorText>}
+   */
   async #addScripted(from, line) {
     const session = this.#session;
     const { view, outline, scriptPosition } = session;
@@ -374,7 +432,12 @@ export class Scenes {
     return undefined;
   }
 
-  /** The lines of a kind that the script has played from a line on. @param {number} line @param {'note' | 'ask'} wanted */
+  /**
+   * The lines of a kind that the script has played from a line on.
+   *
+   * @param {number} line
+   * @param {'note' | 'ask'} wanted
+   */
   #playedSince(line, wanted) {
     const { outline, scriptPosition } = this.#session;
     return outline.lines.slice(line, scriptPosition.next).filter(({ kind, wait }) => kind === wanted && !wait);
@@ -387,7 +450,11 @@ export class Scenes {
     return question ? { question, ungraded: question.is_now ? undefined : asked } : {};
   }
 
-  /** Adds what the user has just done. @param {StoryScene} last */
+  /**
+   * Adds what the user has just done.
+   *
+   * @param {StoryScene} last
+   */
   #addAction(last) {
     const scene = this.#film(this.#cutAction(last.to), this.#session.view.now);
     if (!scene) return '';
@@ -417,7 +484,12 @@ export class Scenes {
     return failure;
   }
 
-  /** Lets the cluster go on for a scene. @param {'news' | 'opening' | 'round'} extent @returns {ErrorText} */
+  /**
+   * Lets the cluster go on for a scene.
+   *
+   * @param {'news' | 'opening' | 'round'} extent
+   * @returns {ErrorText}
+   */
   #addFuture(extent) {
     const { current, isScripted } = this;
     const { steps: from, now } = this.#session.view;

@@ -1,5 +1,6 @@
-// Where the player gets its scenes: from a recording, or from a live run. Both have `current`, `number`, `next`, `back`,
-// `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits until there is one.
+// Where the player gets its scenes: from a recording, or from a live run. Both have `current`, `number`, `next`,
+// `back`, `goTo`, `idle` and `question`. Only a live run can be changed, so what the reader does to a recording waits
+// until there is one.
 
 import { errorMessage } from '../model/format.js';
 
@@ -9,10 +10,11 @@ import { errorMessage } from '../model/format.js';
 
 /**
  * @typedef {object} Listener
- * @property {(action: { isChange: boolean }) => Promise<LiveScenes | undefined>} goLive the run that continues the recording at
- *   its current scene
+ * @property {(action: { isChange: boolean }) => Promise<LiveScenes | undefined>} goLive the run that continues the
+ *   recording at its current scene
  * @property {(live: LiveScenes) => Promise<void>} onRun before the first scene of each live run
- * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without a motion
+ * @property {(how: { isFinished: boolean }) => void} onMove `isFinished`: whether to show the end of the scene, without
+ *   a motion
  * @property {(error: string) => void} onError
  */
 
@@ -60,7 +62,10 @@ export class SceneSource {
     this.live?.app.subscribe(() => this.whenReady());
   }
 
-  /** @param {() => ErrorText | Promise<ErrorText>} move through the scenes @param {{ isFinished?: boolean }} [how] */
+  /**
+   * @param {() => ErrorText | Promise<ErrorText>} move through the scenes
+   * @param {{ isFinished?: boolean }} [how]
+   */
   move(move, { isFinished = false } = {}) {
     const run = async () => {
       let error = await move();
@@ -93,7 +98,12 @@ export class SceneSource {
     return this.#steps;
   }
 
-  /** After a failure the next in line still has its turn. @param {Promise<unknown> | undefined} last @param {() => Promise<void>} run */
+  /**
+   * After a failure the next in line still has its turn.
+   *
+   * @param {Promise<unknown> | undefined} last
+   * @param {() => Promise<void>} run
+   */
   #after(last, run) {
     return Promise.resolve(last)
       .then(run)
@@ -110,7 +120,11 @@ export class SceneSource {
     return this.isVisible && !this.live?.app.session.isTravelling;
   }
 
-  /** After another run has opened, or something else than a move has changed this one. @param {LiveScenes} live */
+  /**
+   * After another run has opened, or something else than a move has changed this one.
+   *
+   * @param {LiveScenes} live
+   */
   async #follow(live) {
     if (!live.sync() && live.current) return live.catchUp();
     await this.#listener.onRun(live);

@@ -2,7 +2,11 @@
 
 /** @typedef {Pick<import('./live-scenes.js').LiveScenes, 'app' | 'write' | 'partition'>} Target */
 /** @typedef {(live: Target) => unknown} Change */
-/** `change` is missing while it is impossible. @typedef {{ name: string, label: string, short: string, change?: Change }} Suggestion */
+/**
+ * `change` is missing while it is impossible.
+ *
+ * @typedef {{ name: string, label: string, short: string, change?: Change }} Suggestion
+ */
 
 /**
  * Each button keeps its place, so that nothing moves under the pointer.
@@ -17,7 +21,12 @@
 export function suggestChanges({ nodes, cuts }, { texts: { things } }, { allows = () => true, isSettled = true } = {}) {
   const leaders = nodes.filter(({ isUp, mark }) => isUp && mark === 'crown');
   const leader = leaders.sort((a, b) => (b.epoch?.number ?? 0) - (a.epoch?.number ?? 0)).at(0)?.id;
-  /** @param {keyof things} name @param {string} step its first word @param {Change} [change] @returns {Suggestion[]} */
+  /**
+   * @param {keyof things} name
+   * @param {string} step its first word
+   * @param {Change} [change]
+   * @returns {Suggestion[]}
+   */
   const offer = (name, step, change) =>
     allows(step) ? [{ name, label: things[name][0], short: things[name][1], change }] : [];
   const needsRestart = nodes.some(({ isUp }) => !isUp) && isSettled && !(leader && allows('crash'));
@@ -33,7 +42,12 @@ export function suggestChanges({ nodes, cuts }, { texts: { things } }, { allows 
   ];
 }
 
-/** The leader ends up in the largest minority, with its neighbors. @param {string | undefined} leader @param {string[]} ids */
+/**
+ * The leader ends up in the largest minority, with its neighbors.
+ *
+ * @param {string | undefined} leader
+ * @param {string[]} ids
+ */
 function cutOff(leader, ids) {
   const size = Math.max(1, Math.floor((ids.length - 1) / 2));
   const start = Math.max(0, ids.indexOf(leader ?? '') - size + 1);

@@ -53,7 +53,11 @@ export class Surroundings {
   /** @type {import('./buttons.js').OwnParts} */
   own = {};
 
-  /** @param {HTMLElement} root @param {Pick<import('./buttons.js').Bar, 'player' | 'source' | 'host'>} parts @param {Actions} actions */
+  /**
+   * @param {HTMLElement} root
+   * @param {Pick<import('./buttons.js').Bar, 'player' | 'source' | 'host'>} parts
+   * @param {Actions} actions
+   */
   constructor(root, parts, actions) {
     this.#root = root;
     this.#parts = parts;
@@ -68,14 +72,21 @@ export class Surroundings {
     return /** @type {HTMLElement} */ (this.#root.querySelector(`:scope > .${name}`));
   }
 
-  /** Forgets the message. @returns {boolean} whether there was one */
+  /**
+   * Forgets the message.
+   *
+   * @returns {boolean} whether there was one
+   */
   clear() {
     const hasAny = Boolean(this.#word || this.facts || this.error);
     this.#word = this.facts = this.error = '';
     return hasAny;
   }
 
-  /** @param {Quiz | undefined} quiz @param {import('./task.js').Task | undefined} task */
+  /**
+   * @param {Quiz | undefined} quiz
+   * @param {import('./task.js').Task | undefined} task
+   */
   render(quiz, task) {
     const { player, source } = this.#parts;
     const { language } = player;
@@ -96,7 +107,10 @@ export class Surroundings {
     );
   }
 
-  /** @param {Quiz | undefined} quiz @param {import('./task.js').Task | undefined} task */
+  /**
+   * @param {Quiz | undefined} quiz
+   * @param {import('./task.js').Task | undefined} task
+   */
   #heading(quiz, task) {
     const { player } = this.#parts;
     const { language, halt } = player;

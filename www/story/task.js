@@ -1,4 +1,5 @@
-// The task of a scenario on the stage: what to reach, how far the reader is, and help. docs/scenarios.md explains tasks.
+// The task of a scenario on the stage: what to reach, how far the reader is, and help. docs/scenarios.md explains
+// tasks.
 
 import { html, nothing } from 'lit-html';
 import { button, taskTitle } from './controls.js';
@@ -24,7 +25,11 @@ export class Task {
   /** @type {GoalCard | undefined} */
   #goal;
 
-  /** @param {App} app @param {import('../texts/languages.js').Language} language @param {TaskActions} actions */
+  /**
+   * @param {App} app
+   * @param {import('../texts/languages.js').Language} language
+   * @param {TaskActions} actions
+   */
   constructor(app, language, actions) {
     this.#app = app;
     this.#language = language;
@@ -45,10 +50,18 @@ export class Task {
     return this.#goal !== undefined;
   }
 
-  /** Whether the limits leave room for a step. @param {string} word its first one */
+  /**
+   * Whether the limits leave room for a step.
+   *
+   * @param {string} word its first one
+   */
   allows = (word) => !this.#goal?.limits.some(({ step, most, used }) => used >= most && [word, 'steps'].includes(step));
 
-  /** What a limit counts. Of the admin commands, the stage offers those that the script uses. @param {string} step */
+  /**
+   * What a limit counts. Of the admin commands, the stage offers those that the script uses.
+   *
+   * @param {string} step
+   */
   #nameOf(step) {
     const { steps } = this.#language.texts.task;
     if (step !== 'tell') return steps[step] ?? step;

@@ -10,7 +10,12 @@ import { translateKind } from '../texts/phrases.js';
 /** @import { Narration, Saying, View } from '../model/types.js' */
 /** @import { StoryScene } from './scenes.js' */
 
-/** A node or a link in a list: `acceptor 1`, `n1→n2`, `n1–n2`. @param {string} item as a script writes it @param {View} view */
+/**
+ * A node or a link in a list: `acceptor 1`, `n1→n2`, `n1–n2`.
+ *
+ * @param {string} item as a script writes it
+ * @param {View} view
+ */
 const listItem = (item, view) =>
   item
     .replace(/n\d+/g, (id) => displayName(view, id))

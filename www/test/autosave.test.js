@@ -14,7 +14,10 @@ import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
-/** @param {Storage} storage of the browser @param {Storage} [own] of the tab, which makes this a reload */
+/**
+ * @param {Storage} storage of the browser
+ * @param {Storage} [own] of the tab, which makes this a reload
+ */
 async function openTab(storage, own) {
   const session = new Session(wasm, {});
   const app = new App(session, new Player(session));
@@ -31,7 +34,11 @@ async function storageWithWork() {
   return storage;
 }
 
-/** The steps of each session, newest first. @param {Autosave} autosave */
+/**
+ * The steps of each session, newest first.
+ *
+ * @param {Autosave} autosave
+ */
 const stepsIn = ({ sessions }) =>
   sessions.map(({ branches, current }) => branches[current].text.match(/crash n\d/g)?.join(', '));
 

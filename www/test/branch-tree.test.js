@@ -11,7 +11,10 @@ import {
 /** @typedef {import('../dialogs/branch-tree.js').BranchNode} BranchNode */
 /** @typedef {import('../model/types.js').Difference} Difference */
 
-/** @param {number} id @param {number} [parent] */
+/**
+ * @param {number} id
+ * @param {number} [parent]
+ */
 const branch = (id, parent, special = {}) => ({
   ...{ id, parent, name: `b${id}`, fork: 0, fork_steps: 0 },
   ...{ end: 3_400_000, end_steps: 700, manual_steps: 2, current: id === 1 },
@@ -20,7 +23,10 @@ const branch = (id, parent, special = {}) => ({
 
 test('branches without a parent, or with a deleted one, are roots', () => {
   const tree = buildBranchTree([branch(1), branch(2, 1), branch(5, 2), branch(6, 1), branch(7, 4)]);
-  /** @param {BranchNode[]} nodes @returns {string} */
+  /**
+   * @param {BranchNode[]} nodes
+   * @returns {string}
+   */
   const format = (nodes) => nodes.map((node) => `${node.branch.id}(${format(node.children)})`).join(' ');
   assert.equal(format(tree), '1(2(5()) 6()) 7()');
 });

@@ -3,7 +3,11 @@ import { test } from 'node:test';
 import { STAYS, eventSentence, eventsToAnnounce, nextCaption } from '../model/captions.js';
 import { paperUrl } from '../rules/citation.js';
 
-/** Events by their weights: d is detail, s is story, k is key. @param {string} weights */
+/**
+ * Events by their weights: d is detail, s is story, k is key.
+ *
+ * @param {string} weights
+ */
 const eventsOf = (weights) =>
   [...weights].map((letter, i) => ({
     number: i + 1,
@@ -12,7 +16,11 @@ const eventsOf = (weights) =>
     section: '',
     weight: /** @type {'detail' | 'story' | 'key'} */ ({ d: 'detail', s: 'story', k: 'key' }[letter]),
   }));
-/** The number of the event in the caption after some frames. @param {[wall: number, weights: string][]} frames */
+/**
+ * The number of the event in the caption after some frames.
+ *
+ * @param {[wall: number, weights: string][]} frames
+ */
 function captionAfter(frames, isPlaying = true) {
   /** @type {import('../model/captions.js').Caption | undefined} */
   let caption;

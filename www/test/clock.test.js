@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Clock, DEFAULT_SPEED, MAX_SPEED, MIN_SPEED, isDue, nextSpeed, speedText } from '../app/clock.js';
 
-/** A clock that plays from wall time 0 on. @param {number} speed */
+/**
+ * A clock that plays from wall time 0 on.
+ *
+ * @param {number} speed
+ */
 function startClock(speed) {
   const clock = new Clock();
   clock.speed = speed;

@@ -8,7 +8,12 @@ import { COLOR_COUNT, epochClass } from '../model/epoch-colors.js';
 
 const css = readFileSync(new URL('../styles/tokens.css', import.meta.url), 'utf8');
 
-/** The light and the dark variant of a color. @param {string} name @returns {[string, string]} */
+/**
+ * The light and the dark variant of a color.
+ *
+ * @param {string} name
+ * @returns {[string, string]}
+ */
 function readColor(name) {
   const hex = '#[0-9a-f]{6}';
   // A page around the element can replace some.
@@ -18,7 +23,11 @@ function readColor(name) {
   return [found[1] ?? found[3], found[2] ?? found[3]];
 }
 
-/** Linear red, green and blue, from 0 to 1. @param {string} hex */
+/**
+ * Linear red, green and blue, from 0 to 1.
+ *
+ * @param {string} hex
+ */
 const linearRgb = (hex) =>
   [1, 3, 5].map((i) => {
     const c = parseInt(hex.slice(i, i + 2), 16) / 255;
@@ -26,13 +35,22 @@ const linearRgb = (hex) =>
   });
 /** @param {string} hex */
 const luminance = (hex) => linearRgb(hex).reduce((sum, c, i) => sum + c * [0.2126, 0.7152, 0.0722][i], 0);
-/** The contrast as WCAG defines it. @param {string} a @param {string} b */
+/**
+ * The contrast as WCAG defines it.
+ *
+ * @param {string} a
+ * @param {string} b
+ */
 function contrast(a, b) {
   const [high, low] = [luminance(a), luminance(b)].sort((x, y) => y - x);
   return (high + 0.05) / (low + 0.05);
 }
 
-/** @param {string} front @param {string} back @param {number} min */
+/**
+ * @param {string} front
+ * @param {string} back
+ * @param {number} min
+ */
 function checkContrast(front, back, min) {
   for (const theme of [0, 1]) {
     const [a, b] = [readColor(front)[theme], readColor(back)[theme]];
@@ -82,7 +100,11 @@ test('color-blind people can distinguish epochs that follow each other', () => {
   }
 });
 
-/** CIE L*a*b*: its distances match what people see. @param {number[]} rgb linear */
+/**
+ * CIE L*a*b*: its distances match what people see.
+ *
+ * @param {number[]} rgb linear
+ */
 function toLab([r, g, b]) {
   const xyz = [
     (0.4124 * r + 0.3576 * g + 0.1805 * b) / 0.9505,

@@ -8,7 +8,10 @@ const events = /** @type {import('../model/types.js').EventLine[]} */ ([
   { number: 3, at: 3, text: 'All links are healed', section: '', weight: 'key' },
 ]);
 const nameOf = (/** @type {string} */ id) => (id === 'n4' ? 'leader 1' : id);
-/** @param {boolean} withDetails @param {string} [query] */
+/**
+ * @param {boolean} withDetails
+ * @param {string} [query]
+ */
 const filter = (withDetails, query = '') =>
   filterEvents(events, withDetails, query, nameOf).map(({ number }) => number);
 

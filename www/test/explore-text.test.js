@@ -18,7 +18,10 @@ const LIMITS = [
 ];
 const bounds = defaultBounds(LIMITS);
 
-/** @param {Partial<JobStatus>} [special] @returns {JobStatus} */
+/**
+ * @param {Partial<JobStatus>} [special]
+ * @returns {JobStatus}
+ */
 const createStatus = (special) => ({
   ...{ status: 'running', states: 1, max_states: 1_000_000, moves: 9, depth: 3 },
   ...{ waiting: 4, renamings: 6, memory: 3_145_728 },

@@ -5,7 +5,11 @@ import { fakeStorage, useStorage } from './fake-storage.js';
 
 const banner = { setAttribute() {} };
 
-/** A new page with a clock that the test moves. @param {import('node:test').TestContext} t */
+/**
+ * A new page with a clock that the test moves.
+ *
+ * @param {import('node:test').TestContext} t
+ */
 export function fakePage(t, address = 'https://a.org/raft/room/?code=KQ7M') {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const fetch = t.mock.method(globalThis, 'fetch', () => new Promise(() => {}));

@@ -1,6 +1,10 @@
 // The browser's storage, for tests in Node.
 
-/** A storage with room for a number of characters. @param {Record<string, string>} [content] */
+/**
+ * A storage with room for a number of characters.
+ *
+ * @param {Record<string, string>} [content]
+ */
 export function fakeStorage(content = {}, room = Infinity) {
   const items = new Map(Object.entries(content));
   return {
@@ -22,7 +26,11 @@ export function fakeStorage(content = {}, room = Infinity) {
   };
 }
 
-/** Makes it the storage of the page. @param {Record<string, string>} [content] */
+/**
+ * Makes it the storage of the page.
+ *
+ * @param {Record<string, string>} [content]
+ */
 export function useStorage(content) {
   const storage = fakeStorage(content);
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });

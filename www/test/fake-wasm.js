@@ -3,7 +3,10 @@
 
 import { samples, vocabulary } from './sample-views.js';
 
-/** @returns {{ wasm: import('../app/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is not freed */
+/**
+ * @returns {{ wasm: import('../app/wasm.js').Wasm, countRuns(): number }} `countRuns` counts the runs whose memory is
+ *   not freed
+ */
 export function createFakeWasm() {
   const counts = [
     { name: 'num_nodes', label: 'nodes', min: 1, max: 9, value: 5 },
@@ -36,7 +39,10 @@ export function createFakeWasm() {
       this.#events.push({ number, at: this.#now, who: 'n1', text: `Event ${number}`, section: '§1', weight });
       return true;
     }
-    /** @param {string} goal @param {number} value */
+    /**
+     * @param {string} goal
+     * @param {number} value
+     */
     start_seek(goal, value) {
       this.#goal = { goal, value };
     }

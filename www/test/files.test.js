@@ -6,7 +6,10 @@ import { wasm } from './packages.js';
 
 const MAX_BYTES = 10 * 2 ** 20;
 const TEXT = 'num_nodes = 3\n# → ü\n';
-/** @param {BlobPart} content @param {string} [name] */
+/**
+ * @param {BlobPart} content
+ * @param {string} [name]
+ */
 const createFile = (content, name = 'mine.toml') => new File([content], name);
 /** @param {{ files?: File[], text?: string }} content */
 const createTransfer = ({ files = [], text = '' }) => ({ files, text });

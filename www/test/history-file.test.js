@@ -11,7 +11,11 @@ import { JudgedHistory, initSync } from '../pkg/fast/fast.js';
 
 initSync({ module: readFileSync(new URL('../pkg/fast/fast_bg.wasm', import.meta.url)) });
 
-/** Opens a file as the worker does. @returns the first report, and a function that asks for another */
+/**
+ * Opens a file as the worker does.
+ *
+ * @returns the first report, and a function that asks for another
+ */
 function open(content, model, { size = content.length, effort = 1 } = {}) {
   const start = historyJobs(JudgedHistory, () => new Uint8Array(Buffer.from(content)).buffer);
   const ask = (request) => start({ size: WINDOW_SIZE, ...request }).status();

@@ -1,7 +1,11 @@
 // Scenario texts that an attacker could put into a link: damaged scenarios, and texts that try to freeze the page, to
 // crash it or to run a script in it. The same number gives the same text, so that a failure can be repeated.
 
-/** Random numbers that are the same in each run. @param {number} seed */
+/**
+ * Random numbers that are the same in each run.
+ *
+ * @param {number} seed
+ */
 export function createRandom(seed) {
   let state = Math.imul(seed + 1, 2654435761) >>> 0;
   return (/** @type {number} */ below) => {
@@ -82,10 +86,19 @@ const LINES = [
   'traffic on',
 ];
 
-/** @template T @param {Random} random @param {readonly T[]} list */
+/**
+ * @template T
+ * @param {Random} random
+ * @param {readonly T[]} list
+ */
 const pick = (random, list) => list[random(list.length)];
 
-/** Removes, inserts, repeats or replaces a few pieces. @param {Random} random @param {string} text */
+/**
+ * Removes, inserts, repeats or replaces a few pieces.
+ *
+ * @param {Random} random
+ * @param {string} text
+ */
 function damage(random, text) {
   let copy = text;
   for (let edits = 1 + random(3); edits > 0; edits -= 1) {
@@ -118,7 +131,12 @@ function damage(random, text) {
   return copy;
 }
 
-/** Settings with extreme values. @param {Random} random @param {number} share of 10 that are set */
+/**
+ * Settings with extreme values.
+ *
+ * @param {Random} random
+ * @param {number} share of 10 that are set
+ */
 const extremeSettings = (random, share) =>
   Object.entries(SETTINGS)
     .filter(() => random(10) < share)

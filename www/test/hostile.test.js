@@ -26,7 +26,12 @@ test('a text from an attacker opens or gets an error, and never takes long', () 
   let opened = 0;
   for (let number = FIRST; number < FIRST + COUNT; number += 1) {
     const text = hostileText(number, scenarios).slice(0, MAX_BYTES);
-    /** @template T @param {string} name @param {() => T} call @returns {T} */
+    /**
+     * @template T
+     * @param {string} name
+     * @param {() => T} call
+     * @returns {T}
+     */
     const measure = (name, call) => {
       const before = process.cpuUsage();
       try {

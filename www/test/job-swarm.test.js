@@ -8,7 +8,8 @@ import { SwarmJob } from '../break/job-swarm.js';
 /**
  * Stands for the fuzzer in wasm. Each step runs one seed, or shrinks a failure by one.
  *
- * The settings: the seeds that `fail`, the one that `throws`, and the seed before which the exploration finds a `schedule`.
+ * The settings: the seeds that `fail`, the one that `throws`, and the seed before which the exploration finds a
+ * `schedule`.
  */
 function createFuzzer({ settings: { fail = [], throws, schedule }, seed: first, only }, passed) {
   const stride = only?.stride ?? 1;

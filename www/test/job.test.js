@@ -3,7 +3,11 @@ import test from 'node:test';
 import { WorkerJob } from '../app/job.js';
 import { JobRunner } from '../app/job-runner.js';
 
-/** A job that is done after some slices; with -1 it fails. @param {number} slices */
+/**
+ * A job that is done after some slices; with -1 it fails.
+ *
+ * @param {number} slices
+ */
 const createJob = (slices) => ({
   worked: 0,
   isFreed: false,
@@ -25,7 +29,11 @@ const createJob = (slices) => ({
   },
 });
 
-/** A runner with a clock that advances 30 ms at each look. @param {Record<string, any>} jobs by kind */
+/**
+ * A runner with a clock that advances 30 ms at each look.
+ *
+ * @param {Record<string, any>} jobs by kind
+ */
 function createRunner(jobs) {
   /** @type {any[]} */
   const reports = [];

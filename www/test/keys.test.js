@@ -5,9 +5,15 @@ import { DESCRIPTIONS } from '../page/dialogs/help.js';
 import { KEYS, commandFor, keyLabel, shortcutKey } from '../ui/keys.js';
 
 const noFocus = { isText: false, isControl: false, usesArrows: false, usesPages: false, isModal: false };
-/** @param {string} key @param {object} [modifiers] */
+/**
+ * @param {string} key
+ * @param {object} [modifiers]
+ */
 const press = (key, modifiers = {}) => ({ key, ctrlKey: false, altKey: false, metaKey: false, ...modifiers });
-/** @param {string} key @param {object} [focus] */
+/**
+ * @param {string} key
+ * @param {object} [focus]
+ */
 const commandOf = (key, focus = {}) => commandFor(press(key), { ...noFocus, ...focus })?.command;
 
 test('keys that users know keep their commands', () => {

@@ -1,4 +1,5 @@
-// Which folder may import which: a file imports only from its own layer and from later ones, and no imports go in a circle.
+// Which folder may import which: a file imports only from its own layer and from later ones, and no imports go in a
+// circle.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

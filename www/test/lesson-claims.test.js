@@ -1,4 +1,5 @@
-// The claims of the lessons that no figure asserts. Each is a scenario in tests/lesson-claims/, whose first line quotes its lesson.
+// The claims of the lessons that no figure asserts. Each is a scenario in tests/lesson-claims/, whose first line quotes
+// its lesson.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';

@@ -19,7 +19,11 @@ const totalsOverTime = (/** @type {object} */ special) => ({
   ...{ committed: [0, 0], led: [0, 0], ...special },
 });
 
-/** Two nodes after half a second. @returns {any} */
+/**
+ * Two nodes after half a second.
+ *
+ * @returns {any}
+ */
 const createMetrics = () => ({
   ...{ now: 500_000, interval: INTERVAL, times: [250_000, 500_000], commit: EMPTY, answer: EMPTY, leader_periods: [] },
   nodes: [

@@ -13,7 +13,10 @@ const FILES = ['www', 'tools']
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((path) => join(folder, path).replaceAll('\\', '/')))
   .filter((path) => /\.(m?js|css|html|json)$/.test(path) && !/^www\/(pkg|test)\/|\/target\//.test(path));
 
-/** @param {string} path @param {string} tag */
+/**
+ * @param {string} path
+ * @param {string} tag
+ */
 const isTextOf = (path, tag) => new RegExp(`/texts/${tag}[/.]`).test(path);
 
 test('only the texts of a translation name its tag', () => {

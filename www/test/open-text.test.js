@@ -6,7 +6,11 @@ import { encodeLink } from '../app/share-link.js';
 import { Playground, wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
-/** Runs to the goal in one go. @param {Playground} run */
+/**
+ * Runs to the goal in one go.
+ *
+ * @param {Playground} run
+ */
 function finishTravel(run) {
   for (;;) {
     const arrived = run.continue_seek(1000);
@@ -21,7 +25,12 @@ function openText(text) {
   return run;
 }
 
-/** What the user reads if a text does not open. @param {string} text @returns {string | undefined} */
+/**
+ * What the user reads if a text does not open.
+ *
+ * @param {string} text
+ * @returns {string | undefined}
+ */
 function errorOf(text) {
   try {
     const run = Playground.open_text(text, () => {});

@@ -17,11 +17,22 @@ import { nextNodeId } from '../model/operator-actions.js';
 import { actionsFor } from '../model/thing-actions.js';
 import { node, paxosVocabulary, peer, samples, view, vocabulary } from './sample-views.js';
 
-/** @param {string} id @param {any} shown @param {any} [words] */
+/**
+ * @param {string} id
+ * @param {any} shown
+ * @param {any} [words]
+ */
 const menuOf = (id, shown, words = vocabulary) => actionsFor({ kind: 'node', id }, shown, words);
-/** @param {string} id @param {any} shown @param {string} label */
+/**
+ * @param {string} id
+ * @param {any} shown
+ * @param {string} label
+ */
 const entryOf = (id, shown, label) => menuOf(id, shown).find((action) => action.label === label);
-/** @param {any} shown @param {string} id */
+/**
+ * @param {any} shown
+ * @param {string} id
+ */
 const cardOf = (shown, id) => shown.nodes.find((/** @type {any} */ card) => card.id === id);
 
 const members = { quorums: [['n1', 'n2', 'n3']], learners: ['n4'] };

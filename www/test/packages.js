@@ -12,10 +12,19 @@ export const { Playground } = exported;
 /** What `loadWasm` gives to the page. @type {import('../app/wasm.js').Wasm} */
 export const wasm = { ...exported, memory };
 
-/** Opens a scenario at its start, whatever its warnings are. @param {string} text */
+/**
+ * Opens a scenario at its start, whatever its warnings are.
+ *
+ * @param {string} text
+ */
 export const openText = (text) => Playground.open_text(text, () => {});
 
-/** Plays the whole script of a scenario. @param {string} text @returns {string | undefined} why it has failed */
+/**
+ * Plays the whole script of a scenario.
+ *
+ * @param {string} text
+ * @returns {string | undefined} why it has failed
+ */
 export function play(text) {
   const core = openText(text);
   core.tick(0);
@@ -27,7 +36,12 @@ export function play(text) {
   return failed;
 }
 
-/** A story as a lecture shows it. @param {string} text of a scenario @param {object} changes keys of a part */
+/**
+ * A story as a lecture shows it.
+ *
+ * @param {string} text of a scenario
+ * @param {object} changes keys of a part
+ */
 export function applyPart(text, changes) {
   const part = [{ text, skip: [], say: {}, note: {}, ...changes }];
   return wasm.prepare_lecture(writeLecture({ title: '', subtitle: '', end: '', part }), [text]).parts[0].text;

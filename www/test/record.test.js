@@ -28,7 +28,11 @@ async function record(steps, servers = 5, language = words) {
 const captionsOf = (draft) => draft.played.map((_, at) => draft.captionOf(at));
 const stepsOf = (draft) => draft.story.scenes.map(({ step }) => step).slice(1);
 
-/** Opens the file as the command line does, and compares each scene. @returns its questions */
+/**
+ * Opens the file as the command line does, and compares each scene.
+ *
+ * @returns its questions
+ */
 async function playFile(draft) {
   const session = newSession();
   assert.equal(await session.open(draft.text), undefined);

@@ -3,7 +3,11 @@ import { test } from 'node:test';
 import { recoveryActions } from '../lab/model/recovery-actions.js';
 import { paxosVocabulary, samples, vocabulary } from './sample-views.js';
 
-/** @param {string} id @param {any} view @param {any} words */
+/**
+ * @param {string} id
+ * @param {any} view
+ * @param {any} words
+ */
 const possibleSteps = (id, view, words) =>
   recoveryActions(id, view, words).flatMap(({ step, disabledReason }) => (disabledReason ? [] : step));
 

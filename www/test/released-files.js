@@ -7,7 +7,12 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../tests/released/', import.meta.url));
 
-/** The file of this name from each release that has one. @param {string} name @param {'page' | 'js' | 'stored' | 'test-runs' | '.'} [folder] */
+/**
+ * The file of this name from each release that has one.
+ *
+ * @param {string} name
+ * @param {'page' | 'js' | 'stored' | 'test-runs' | '.'} [folder]
+ */
 export function releasedFiles(name, folder = 'page') {
   const files = readdirSync(root)
     .map((release) => ({ release, path: join(root, release, folder, name) }))

@@ -18,11 +18,20 @@ const FOLDERS = readdirSync(RELEASED)
 /** @param {string} path */
 const read = (path) => readFileSync(new URL(path, RELEASED), 'utf8');
 
-/** The hash of each link and branch of a release. @param {string} folder @returns {Record<string, string>} */
+/**
+ * The hash of each link and branch of a release.
+ *
+ * @param {string} folder
+ * @returns {Record<string, string>}
+ */
 const openedHashes = (folder) =>
   Object.fromEntries(Array.from(read(`${folder}opened.txt`).matchAll(/^(\S+) (\w{16})$/gm), (row) => row.slice(1)));
 
-/** Opens a link or a text, as if it was dropped. @param {string} dropped */
+/**
+ * Opens a link or a text, as if it was dropped.
+ *
+ * @param {string} dropped
+ */
 async function open(dropped) {
   const session = new Session(wasm, {});
   const { text, error } = await readPastedText(dropped);

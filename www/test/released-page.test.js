@@ -24,7 +24,10 @@ const offered = { kinds: Object.keys(KINDS), levels: LEVELS, count: COUNT };
 const ruleLists = (await readLessons()).flatMap(ruleListsOf);
 const stored = releasedFiles('storage.json').map(({ release, text }) => ({ release, ...JSON.parse(text) }));
 
-/** @param {string | null | undefined} text of the lecture that this release wrote @param {string} release */
+/**
+ * @param {string | null | undefined} text of the lecture that this release wrote
+ * @param {string} release
+ */
 function assertLecture(text, release) {
   const { title, part } = wasm.read_lecture(text ?? '');
   assert.deepEqual({ title, part }, stored.find((each) => each.release === release).meant.lecture);

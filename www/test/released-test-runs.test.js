@@ -1,7 +1,7 @@
 // The runs that `raft-playground test` of each release has saved open in the web app as they did in that release.
 //
-// tests/released/RELEASE/test-runs/opened.json has what the release showed for each run beside it. It leaves out our own
-// captions, which may change.
+// tests/released/RELEASE/test-runs/opened.json has what the release showed for each run beside it. It leaves out our
+// own captions, which may change.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

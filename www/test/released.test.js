@@ -1,5 +1,6 @@
-// What each release offered to JavaScript still works: its programs run, and its names exist. Both are in tests/released/.
-// tests/e2e/released.spec.js has what needs a browser, and tests/crates/released.test.js what needs the program or npm.
+// What each release offered to JavaScript still works: its programs run, and its names exist. Both are in
+// tests/released/. tests/e2e/released.spec.js has what needs a browser, and tests/crates/released.test.js what needs
+// the program or npm.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -30,7 +30,10 @@ const createRequest = (client, text, call, returned, answer) => ({
   ...{ asked: momentOf(call), ended: returned === undefined ? undefined : momentOf(returned) },
 });
 
-/** @param {Partial<KeyReport>} special @returns {KeyReport} */
+/**
+ * @param {Partial<KeyReport>} special
+ * @returns {KeyReport}
+ */
 const createReport = (special) => ({
   ...{ key: 'a', requests: [0], verdict: 'linearizable', order: [], conflict: [] },
   ...special,

@@ -1,5 +1,5 @@
-// The rules that the core reports in runs with random faults: their values are those of the cluster before and after the step,
-// and Figure 2 demands what the node has done.
+// The rules that the core reports in runs with random faults: their values are those of the cluster before and after
+// the step, and Figure 2 demands what the node has done.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

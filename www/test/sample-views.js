@@ -47,7 +47,12 @@ export const vocabulary = {
   membership_labels: ['votes', 'learns', 'is not a member'],
 };
 
-/** @param {string} verb @param {string} names @param {boolean} leaderOnly @param {string} label */
+/**
+ * @param {string} verb
+ * @param {string} names
+ * @param {boolean} leaderOnly
+ * @param {string} label
+ */
 function command(verb, names, leaderOnly, label) {
   return { verb, names, leader_only: leaderOnly, label, sentence: `${label}.`, section: '§1' };
 }
@@ -164,7 +169,12 @@ export function view(special = {}) {
   });
 }
 
-/** What a leader knows about another node. @param {string} id @param {number} matched */
+/**
+ * What a leader knows about another node.
+ *
+ * @param {string} id
+ * @param {number} matched
+ */
 export const peer = (id, matched, special = {}) => ({
   ...{ node: id, next: matched + 1, matched, state: 'replicate', in_flight: 0, bytes: 0 },
   ...special,
@@ -261,7 +271,12 @@ export const paxos = view({
   ],
 });
 
-/** @param {string} id @param {string} name @param {string} role @param {string} mark */
+/**
+ * @param {string} id
+ * @param {string} name
+ * @param {string} role
+ * @param {string} mark
+ */
 function paxosNode(id, name, role, mark) {
   const store = role === 'replica' ? [] : undefined;
   const tally =

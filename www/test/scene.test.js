@@ -9,23 +9,40 @@ import { client, message, node, paxosVocabulary, samples, view, vocabulary } fro
 /** @typedef {import('../lab/ring/scene.js').Scene} Scene */
 /** @typedef {import('../lab/ring/scene.js').Figure} Figure */
 
-/** @param {any} shown @param {any} [options] */
+/**
+ * @param {any} shown
+ * @param {any} [options]
+ */
 const sceneOf = (shown, options) =>
   buildScene(shown, { viewport: VIEWPORTS.wide, vocabulary: /** @type {any} */ (vocabulary), ...options });
-/** @param {Figure[]} figures @param {string} name */
+/**
+ * @param {Figure[]} figures
+ * @param {string} name
+ */
 const keysWithClass = (figures, name) =>
   figures.filter(({ classes }) => classes.split(' ').includes(name)).map(({ key }) => key);
-/** @param {Scene} scene @param {string} key */
+/**
+ * @param {Scene} scene
+ * @param {string} key
+ */
 function find(scene, key) {
   const figures = [scene.nodes, scene.messages, scene.clients, scene.links].flat();
   return /** @type {Figure} */ (figures.find((figure) => figure.key === key));
 }
 /** @param {Figure} figure */
 const textsOf = (figure) => figure.draw().flatMap(([, , text]) => text ?? []);
-/** The classes of the elements that match. @param {Figure} figure @param {RegExp} pattern */
+/**
+ * The classes of the elements that match.
+ *
+ * @param {Figure} figure
+ * @param {RegExp} pattern
+ */
 const partsOf = (figure, pattern) =>
   figure.draw().flatMap(([, attributes]) => (pattern.test(String(attributes.class)) ? attributes.class : []));
-/** @param {Figure} figure @param {string} name */
+/**
+ * @param {Figure} figure
+ * @param {string} name
+ */
 const hasPart = (figure, name) => partsOf(figure, new RegExp(`^${name}$`)).length > 0;
 
 test('each sample has a scene in each viewport, with unique keys and valid numbers', () => {

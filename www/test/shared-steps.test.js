@@ -35,7 +35,12 @@ class Network {
   }
 }
 
-/** A window whose state is the list of letters since the last "reset". @param {Network} network @param {string} name */
+/**
+ * A window whose state is the list of letters since the last "reset".
+ *
+ * @param {Network} network
+ * @param {string} name
+ */
 function openWindow(network, name) {
   const window = {
     text: '',

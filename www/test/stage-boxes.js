@@ -11,7 +11,11 @@ export const ROOMS = {
   'figure on a phone': { width: 360, height: 450, top: 72, bottom: 88 },
 };
 
-/** The box of a shape in pixels. @returns {{ left: number, right: number, top: number, bottom: number }} */
+/**
+ * The box of a shape in pixels.
+ *
+ * @returns {{ left: number, right: number, top: number, bottom: number }}
+ */
 export function boxOf([tag, attributes, text], [x0, y0, scale]) {
   const { x = 0, y = 0, cx = 0, cy = 0, r = 0, width = 0, height = 0, 'font-size': size, class: name } = attributes;
   let edges = tag === 'rect' ? [x, x + width, y, y + height] : [cx - r, cx + r, cy - r, cy + r];

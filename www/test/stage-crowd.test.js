@@ -1,4 +1,5 @@
-// The stage stays readable while a class writes: at each moment of a scene every log shows something, and no messages pile up.
+// The stage stays readable while a class writes: at each moment of a scene every log shows something, and no messages
+// pile up.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,7 +1,8 @@
-// Every word on the stage can be read: in each shipped scenario, at each size, no text overlaps, is cut off or is under 11 px.
+// Every word on the stage can be read: in each shipped scenario, at each size, no text overlaps, is cut off or is under
+// 11 px.
 //
-// It looks at the pictures that stand still: the start and the end of a scene. In between, it looks at the marks that rest.
-// Widths are those that stage/text.js estimates, which are larger than the real ones.
+// It looks at the pictures that stand still: the start and the end of a scene. In between, it looks at the marks that
+// rest. Widths are those that stage/text.js estimates, which are larger than the real ones.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,7 +21,11 @@ const PART = 19;
 const INSIDE = [0.3, 0.5, 0.7];
 const isSmall = ({ width }) => width < 1000;
 
-/** What is wrong with the texts of a picture. @param {import('../stage/picture.js').Picture} picture */
+/**
+ * What is wrong with the texts of a picture.
+ *
+ * @param {import('../stage/picture.js').Picture} picture
+ */
 function findFaults({ marks }, { width, height, top, bottom }) {
   const faults = [];
   const texts = [];
@@ -51,7 +56,9 @@ function findFaults({ marks }, { width, height, top, bottom }) {
   return faults;
 }
 
-/** The marks that are where they are in a picture that stands still. While the ground rises, an entry is drawn twice. */
+/**
+ * The marks that are where they are in a picture that stands still. While the ground rises, an entry is drawn twice.
+ */
 function restingMarks({ marks }, stills) {
   const places = new Set(stills.flatMap((still) => still.marks.map(({ key, transform }) => key + transform)));
   return marks.filter(

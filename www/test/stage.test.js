@@ -1,4 +1,5 @@
-// The stage tells what the simulation does: messages arrive before what they cause, and a picture depends only on its time.
+// The stage tells what the simulation does: messages arrive before what they cause, and a picture depends only on its
+// time.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +13,10 @@ import { record } from './stage-runs.js';
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 
-/** @param {Frame[]} frames @param {{ width?: number, height?: number }} [size] */
+/**
+ * @param {Frame[]} frames
+ * @param {{ width?: number, height?: number }} [size]
+ */
 function layoutOf(frames, { width = 1280, height = 720 } = {}) {
   const lastEntry = Math.max(...frames.flatMap(({ nodes }) => nodes.map(({ last }) => last)));
   return layoutStage({ width, height, top: 80, bottom: 65, nodes: frames[0].nodes.length, lastEntry, partitions: 2 });

@@ -1,10 +1,10 @@
-// The lectures in tests/released/RELEASE/lectures/ show what their release showed. src/room/tests/stored_lectures.rs asks
-// the same of a room.
+// The lectures in tests/released/RELEASE/lectures/ show what their release showed. src/room/tests/stored_lectures.rs
+// asks the same of a room.
 //
-// The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of the
-// story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come from
-// today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The lecturer's
-// questions are listed without their position `after`, which changes when a story gets more scenes.
+// The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of
+// the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come
+// from today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The
+// lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -27,7 +27,11 @@ const load = (text) => loadLecture(text, wasm, async (name) => shippedStory(name
 /** @type {Record<string, Record<string, string[]>>} */
 const SPLIT = JSON.parse(read('tests/split-scenes.json'));
 
-/** The scenes by their IDs. `start` counts the lines before a scene that are no texts. @param {string} text */
+/**
+ * The scenes by their IDs. `start` counts the lines before a scene that are no texts.
+ *
+ * @param {string} text
+ */
 function scenesOf(text) {
   const lines = String(parse(text).script)
     .split('\n')
@@ -38,7 +42,11 @@ function scenesOf(text) {
   return new Map(scenes.map(({ sentence, notes }, at) => [ids[at], { start: says[at] - at, sentence, notes }]));
 }
 
-/** @param {string} release @param {{ scenario?: string, text?: string }} part @param {ShownScene[]} shown */
+/**
+ * @param {string} release
+ * @param {{ scenario?: string, text?: string }} part
+ * @param {ShownScene[]} shown
+ */
 function expectedScenes(release, { scenario = '', text }, shown) {
   const story = scenesOf(text ?? shippedStory(scenario));
   return shown.flatMap(({ scene, say, note }) => {

@@ -53,7 +53,11 @@ const COUNTS = { two: 2, three: 3, four: 4, five: 5 };
 const COUNT = '(two|three|four|five)';
 const pattern = (text) => new RegExp(text.replaceAll('NODES', NODES).replaceAll('COUNT', COUNT), 'gi');
 
-/** What a sentence says about the end of its scene, and a frame does not show. @returns {string[]} */
+/**
+ * What a sentence says about the end of its scene, and a frame does not show.
+ *
+ * @returns {string[]}
+ */
 export function contradictions({ sentence, frames }) {
   const { nodes, committed, cuts, clients } = frames.at(-1);
   const named = (text) => text.match(/n\d+/g).map((id) => nodes.find((node) => node.id === id));

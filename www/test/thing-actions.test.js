@@ -6,11 +6,18 @@ import { cuts, message, node, samples, view, vocabulary } from './sample-views.j
 
 const { quiet, faulty, partitioned } = samples;
 
-/** @param {any} thing @param {any} shown */
+/**
+ * @param {any} thing
+ * @param {any} shown
+ */
 const menuOf = (thing, shown) => actionsFor(thing, shown, /** @type {any} */ (vocabulary));
 /** @param {import('../model/thing-actions.js').Action[]} actions */
 const possibleSteps = (actions) => actions.flatMap(({ step, disabledReason }) => (step && !disabledReason ? step : []));
-/** @param {any} thing @param {any} shown @param {string} label */
+/**
+ * @param {any} thing
+ * @param {any} shown
+ * @param {string} label
+ */
 const reasonOf = (thing, shown, label) => menuOf(thing, shown).find((action) => action.label === label)?.disabledReason;
 /** @param {string} id */
 const nodeThing = (id) => ({ kind: 'node', id });

@@ -20,7 +20,11 @@ const MS = 1000;
 const S = 1_000_000;
 const SIZE = { width: 500, digitWidth: 9 };
 
-/** @param {number} ms @param {import('../model/types.js').Landmark} kind @param {number} [count] */
+/**
+ * @param {number} ms
+ * @param {import('../model/types.js').Landmark} kind
+ * @param {number} [count]
+ */
 const keyEvent = (ms, kind, count = 1) => ({ at: ms * MS, steps: ms, kind, count });
 
 const data = {
@@ -40,7 +44,10 @@ const data = {
   ],
 };
 
-/** @param {number} [now] @param {number} [width] */
+/**
+ * @param {number} [now]
+ * @param {number} [width]
+ */
 const layout = (now = data.end, width = 500) => layoutTrack(data, now, 5 * S, { ...SIZE, width }, 'term');
 
 test('a track is longer than the run, and has a minimum', () => {

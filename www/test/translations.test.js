@@ -7,7 +7,11 @@ import { figuresOf, readLessons } from '../../tools/lesson-files.mjs';
 import { ruleListsOf } from '../../tools/lesson-end.mjs';
 import { terms } from '../course/texts/en/terms.js';
 
-/** What must be equal in all languages. @param {import('../../tools/book.mjs').Lesson} lesson */
+/**
+ * What must be equal in all languages.
+ *
+ * @param {import('../../tools/book.mjs').Lesson} lesson
+ */
 const shapeOf = (lesson) => ({
   headings: lesson.text.match(/^## /gm)?.length,
   figures: figuresOf(lesson.text),

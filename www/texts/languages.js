@@ -1,9 +1,9 @@
 // Finds words by the tag of a language. No code names a translation, so a new one needs only new files.
 //
-// The folders beside this file are the languages. They hold what the stage and the simulation say, and `loadLanguage` makes a
-// `Language` of one. Each product keeps its own words in its folder `texts/`, and registers them with `translated`. English is
-// a part of the product's script, whereas a translation loads only for a reader of that language. Since drawing cannot wait,
-// whoever loads a product later also waits for its words, with `withTexts`.
+// The folders beside this file are the languages. They hold what the stage and the simulation say, and `loadLanguage`
+// makes a `Language` of one. Each product keeps its own words in its folder `texts/`, and registers them with
+// `translated`. English is a part of the product's script, whereas a translation loads only for a reader of that
+// language. Since drawing cannot wait, whoever loads a product later also waits for its words, with `withTexts`.
 
 import { chooseLanguage } from './choose-language.js';
 import { glossary, texts } from './en/stage.js';
@@ -13,25 +13,37 @@ import { glossary, texts } from './en/stage.js';
  * @property {string} tag `en`
  * @property {typeof texts} texts
  * @property {typeof glossary} glossary
- * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[]) => string} translate
- *   what a shipped story or the simulation says; other texts stay as they are. `source` is the event or the refusal that the text
- *   tells, or the claims that it consists of.
+ * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[]) =>
+ *   string} translate what a shipped story or the simulation says; other texts stay as they are. `source` is the event
+ *   or the refusal that the text tells, or the claims that it consists of.
  */
 
 /** @import { Kinds, Phrases } from './phrases.js' */
-/** What the `live.js` of a translation exports. @typedef {Record<'sentences' | 'phrases', Phrases> & Record<'kinds' | 'narration' | 'claims', Kinds>} Translation */
+/**
+ * What the `live.js` of a translation exports.
+ *
+ * @typedef {Record<'sentences' | 'phrases', Phrases> & Record<'kinds' | 'narration' | 'claims', Kinds>} Translation
+ */
 
 /** @type {Language} */
 export const ENGLISH = { tag: 'en', texts, glossary, translate: (sentence) => sentence };
 
-/** A text of the simulation without its backticks: a command as the figure shows it, and the rest in quotation marks. @param {string} text */
+/**
+ * A text of the simulation without its backticks: a command as the figure shows it, and the rest in quotation marks.
+ *
+ * @param {string} text
+ */
 export const plainText = (text, [open, close] = '“”') =>
   text
     .replace(/`put (\S+) ([^`\s]+)`/g, '$1=$2')
     .replace(/`get ([^`\s]+)`/g, '$1=?')
     .replace(/`([^`]*)`/g, `${open}$1${close}`);
 
-/** The language of the text around an element. @param {Element} element */
+/**
+ * The language of the text around an element.
+ *
+ * @param {Element} element
+ */
 export const languageOf = (element) => element.closest('[lang]')?.getAttribute('lang') ?? 'en';
 
 /** The tags of the translations that this page shows. Its figures can differ in their language. @type {Set<string>} */
@@ -60,23 +72,38 @@ export function translated(english, importTranslation) {
   return (tag) => translations.get(tag) ?? english;
 }
 
-/** Waits for the words of all products that have loaded. Write `.then(withTexts)` after an `import()`. @template T @param {T} result */
+/**
+ * Waits for the words of all products that have loaded. Write `.then(withTexts)` after an `import()`.
+ *
+ * @template T
+ * @param {T} result
+ */
 export async function withTexts(result) {
   await Promise.all([...tagsInUse].flatMap((tag) => loaders.map((load) => load(tag))));
   return result;
 }
 
-/** From now on, products load their words in this translation, too. @param {string} tag one of `LANGUAGES` */
+/**
+ * From now on, products load their words in this translation, too.
+ *
+ * @param {string} tag one of `LANGUAGES`
+ */
 export function useTranslation(tag) {
   tagsInUse.add(tag);
   return withTexts(undefined);
 }
 
-/** @param {string} wanted a tag, with or without a region @returns {Promise<Language>} English if there is no translation */
+/**
+ * @param {string} wanted a tag, with or without a region
+ * @returns {Promise<Language>} English if there is no translation
+ */
 export async function loadLanguage(wanted) {
   const tag = chooseLanguage([wanted]);
   if (tag === 'en') return ENGLISH;
-  /** @type {[{ texts: Partial<typeof texts>, glossary: Record<string, Language['glossary'][number]> }, Translation, typeof import('./phrases.js'), void]} */
+  /**
+   * @type {[{ texts: Partial<typeof texts>, glossary: Record<string, Language['glossary'][number]> }, Translation,
+   *   typeof import('./phrases.js'), void]}
+   */
   const [own, translation, find] = await Promise.all([
     import(`./${tag}/stage.js`),
     import(`./${tag}/live.js`),

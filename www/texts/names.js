@@ -4,12 +4,18 @@ import { reword } from '../model/names.js';
 import { plainText } from './languages.js';
 
 /**
- * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps them.
+ * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps
+ * them.
  *
  * @param {string} text
  * @param {Pick<import('./languages.js').Language, 'translate' | 'texts'>} language of the text
  */
 export const pageNames = (text, language) => plainText(pageNamesWithCode(text, language), language.texts.quotes);
 
-/** The same with backticks, for `withCode`. @param {string} text @param {Pick<import('./languages.js').Language, 'translate'>} language */
+/**
+ * The same with backticks, for `withCode`.
+ *
+ * @param {string} text
+ * @param {Pick<import('./languages.js').Language, 'translate'>} language
+ */
 export const pageNamesWithCode = (text, { translate }) => reword(text).replace(/\bclient(?= \d)/g, translate('client'));

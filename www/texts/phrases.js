@@ -1,9 +1,18 @@
-// Translates what the simulation says. Events, refusals and claims are found by their kind. Labels and exercises have none, so they
-// are found by a phrase for all sentences that differ only in names and numbers: `'# vote for #.': '# stimmen für #.'`.
+// Translates what the simulation says. Events, refusals and claims are found by their kind. Labels and exercises have
+// none, so they are found by a phrase for all sentences that differ only in names and numbers:
+// `'# vote for #.': '# stimmen für #.'`.
 
 /** @typedef {Record<string, string | number | boolean | string[]>} Values */
-/** `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason. @typedef {Record<string, string | ((values: Values) => string | undefined)>} Kinds */
-/** An event or a refusal. @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source */
+/**
+ * `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason.
+ *
+ * @typedef {Record<string, string | ((values: Values) => string | undefined)>} Kinds
+ */
+/**
+ * An event or a refusal.
+ *
+ * @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source
+ */
 
 /** A value that consists of nodes: `n1`, `n1 n2 | n3`, `n1->n3`. */
 const NODES = /^[nc]\d+(?:[ |>-]+[nc]\d+)*$/;
@@ -48,7 +57,10 @@ export function translateKind(
  */
 export function translateClaims(list, { claims, kinds, phrases }) {
   const and = phrases['# and #'].replaceAll('#', '');
-  /** @param {(typeof list)[number]} claim @returns {string | undefined} */
+  /**
+   * @param {(typeof list)[number]} claim
+   * @returns {string | undefined}
+   */
   const translate = ({ kind, values, experiment }) => {
     const who = `${values.who ?? ''}`;
     if (kind === 'event') return translateKind({ kind: `${values.event}`, values, who }, kinds);
@@ -76,7 +88,11 @@ const VALUE = new RegExp(VALUES.map(({ source }) => source).join('|'), 'g');
  * @typedef {Record<string, string>} Phrases
  */
 
-/** @param {string} sentence @param {Phrases} phrases @returns {string | undefined} undefined if there is no phrase for it */
+/**
+ * @param {string} sentence
+ * @param {Phrases} phrases
+ * @returns {string | undefined} undefined if there is no phrase for it
+ */
 export function translatePhrase(sentence, phrases) {
   /** @type {string[]} */
   const values = [];
@@ -93,14 +109,24 @@ export function translatePhrase(sentence, phrases) {
   });
 }
 
-/** Translates a description such as `n1, leader, term 2`, if there is a phrase for each part. @param {string} text @param {Phrases} phrases */
+/**
+ * Translates a description such as `n1, leader, term 2`, if there is a phrase for each part.
+ *
+ * @param {string} text
+ * @param {Phrases} phrases
+ */
 function translateParts(text, phrases) {
   const [, list, end] = /** @type {RegExpExecArray} */ (/^(.*?)(\.?)$/s.exec(text));
   const parts = list.split(', ').map((part) => translatePhrase(part, phrases));
   return parts.every((part) => part !== undefined) ? parts.join(', ') + end : undefined;
 }
 
-/** Translates each sentence of a text. Those without a phrase stay as they are. @param {string} text @param {Phrases} phrases */
+/**
+ * Translates each sentence of a text. Those without a phrase stay as they are.
+ *
+ * @param {string} text
+ * @param {Phrases} phrases
+ */
 export const translatePhrases = (text, phrases) =>
   text
     .replace(/([.?!]) /g, '$1\0')

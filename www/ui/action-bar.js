@@ -1,4 +1,5 @@
-// The bar below every stage: what the visitor can do to the cluster at the left, time in the middle, and questions at the right.
+// The bar below every stage: what the visitor can do to the cluster at the left, time in the middle, and questions at
+// the right.
 //
 // It only draws. A story fills it with scenes, and the Lab with events. styles/action-bar.css has its styles.
 
@@ -50,7 +51,10 @@ const ICONS = {
 /** @param {string} name */
 const icon = (name) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${ICONS[name]} /></svg>`;
 
-/** @param {BarButton} button @param {unknown} [picture] in place of the label */
+/**
+ * @param {BarButton} button
+ * @param {unknown} [picture] in place of the label
+ */
 function drawButton({ name, label, short, hint, isDisabled, isExpanded, run }, picture) {
   const words = short ? html`<span class="if-wide">${label}</span><span class="if-narrow">${short}</span>` : label;
   return html`<button
@@ -67,7 +71,10 @@ function drawButton({ name, label, short, hint, isDisabled, isExpanded, run }, p
   </button>`;
 }
 
-/** @param {NonNullable<Time['speed']>} speed @param {BarTexts} texts */
+/**
+ * @param {NonNullable<Time['speed']>} speed
+ * @param {BarTexts} texts
+ */
 function drawSpeed(speed, texts) {
   const choose = (/** @type {Event} */ { target }) =>
     speed.choose(Number(/** @type {HTMLSelectElement} */ (target).value));
@@ -76,7 +83,10 @@ function drawSpeed(speed, texts) {
   </select>`;
 }
 
-/** @param {Time} time @param {BarTexts} texts */
+/**
+ * @param {Time} time
+ * @param {BarTexts} texts
+ */
 function drawTime({ position, isPlaying, invitation, back, togglePlay, next, speed }, texts) {
   const play = isPlaying ? texts.pause : (invitation ?? texts.play);
   const playContent = html`${icon(isPlaying ? 'pause' : 'play')}${play === invitation ? html`<span>${play}</span>` : nothing}`;
@@ -89,7 +99,10 @@ function drawTime({ position, isPlaying, invitation, back, togglePlay, next, spe
   </div>`;
 }
 
-/** @param {Bar} bar @param {BarTexts} texts */
+/**
+ * @param {Bar} bar
+ * @param {BarTexts} texts
+ */
 export const actionBar = ({ track, actions, time, tools, openMenu }, texts) =>
   html`<div class="action-bar">
     ${track ? html`<div class="bar-track">${track}</div>` : nothing}

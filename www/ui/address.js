@@ -10,18 +10,30 @@ import { randomId } from './random-id.js';
  * @property {boolean} isFresh whether its address alone opens what it shows
  */
 
-/** A value of undefined removes an option. @typedef {Record<string, string | undefined>} Options */
+/**
+ * A value of undefined removes an option.
+ *
+ * @typedef {Record<string, string | undefined>} Options
+ */
 
 /** Programs that find links in a text often take the mark after a link for a part of it: `?scene=3)` or `?seed=5.` */
 const MARKS = /(?:%[\dA-F]{2}|[^\w%/=#?-])+$/i;
 
-/** No address of this project ends with a mark. @param {string} address */
+/**
+ * No address of this project ends with a mark.
+ *
+ * @param {string} address
+ */
 export const withoutMarks = (address) => address.replace(MARKS, '');
 
 /** @returns {Entry} */
 export const newEntry = () => ({ id: `${Date.now()}-${randomId()}`, isFresh: true });
 
-/** Entries of earlier releases, and those of a new fragment, have none. @returns {Entry | undefined} */
+/**
+ * Entries of earlier releases, and those of a new fragment, have none.
+ *
+ * @returns {Entry | undefined}
+ */
 export const currentEntry = () => (history.state?.id ? history.state : undefined);
 
 /** Corrects the address of the page, before anything reads it. */
@@ -40,7 +52,10 @@ export function isReload() {
 /** Whether the run that the tab has kept for this entry opens, in place of what the address names. */
 export const resumesRun = () => isReload() && !currentEntry()?.isFresh;
 
-/** @param {string | URL} address @param {Options} options */
+/**
+ * @param {string | URL} address
+ * @param {Options} options
+ */
 export function withOptions(address, options) {
   const url = new URL(address);
   for (const [name, value] of Object.entries(options)) {
@@ -50,7 +65,12 @@ export function withOptions(address, options) {
   return url;
 }
 
-/** Changes the current entry. Safari allows only a few changes a second, so an equal one is left out. @param {URL} url @param {Entry} [entry] */
+/**
+ * Changes the current entry. Safari allows only a few changes a second, so an equal one is left out.
+ *
+ * @param {URL} url
+ * @param {Entry} [entry]
+ */
 export function replaceAddress(url, entry = history.state) {
   if (url.href !== location.href || JSON.stringify(entry) !== JSON.stringify(history.state))
     history.replaceState(entry, '', url);

@@ -33,7 +33,10 @@ const INPUTS_WITHOUT_TEXT = new Set([
   'image',
 ]);
 
-/** @param {EventTarget | null} target @returns {FocusContext} */
+/**
+ * @param {EventTarget | null} target
+ * @returns {FocusContext}
+ */
 export function focusContextOf(target) {
   // A closed dialog keeps the focus until the browser draws again. A key pressed before that is meant for the page.
   const isGone = target instanceof Element && target.closest('dialog:not([open])') !== null;

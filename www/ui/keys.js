@@ -107,9 +107,17 @@ export function commandFor(press, focus, allowsCharacters) {
   return binding && !(binding.unless && focus[binding.unless]) ? { command: binding.command, key } : undefined;
 }
 
-/** The labels of a command's keys. @param {string} command */
+/**
+ * The labels of a command's keys.
+ *
+ * @param {string} command
+ */
 export const keyLabels = (command) =>
   KEYS.filter((binding) => binding.command === command).map(({ keys, label }) => label ?? keys[0].toUpperCase());
 
-/** The shortest key of a command, for a tooltip. @param {string} command */
+/**
+ * The shortest key of a command, for a tooltip.
+ *
+ * @param {string} command
+ */
 export const keyLabel = (command) => keyLabels(command).at(-1) ?? '';

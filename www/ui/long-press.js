@@ -10,7 +10,8 @@ const TOLERANCE = 10;
 /**
  * @param {HTMLElement} element
  * @param {(target: EventTarget | null, at: { x: number, y: number }) => void} onLongPress
- * @returns {() => 'click' | 'tap' | 'long press'} what the click that comes now ends. The click of a screen reader is a tap.
+ * @returns {() => 'click' | 'tap' | 'long press'} what the click that comes now ends. The click of a screen reader is a
+ *   tap.
  */
 export function detectLongPress(element, onLongPress) {
   let timer = 0;

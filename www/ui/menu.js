@@ -107,9 +107,18 @@ export function openMenu(host, at, title, actions, facts = '') {
   return promise;
 }
 
-/** An entry that does something by itself. @typedef {Action & { run(): unknown }} Command */
+/**
+ * An entry that does something by itself.
+ *
+ * @typedef {Action & { run(): unknown }} Command
+ */
 
-/** Opens the menu of a button, towards the middle of the window. @param {HTMLElement} button @param {readonly Command[]} commands */
+/**
+ * Opens the menu of a button, towards the middle of the window.
+ *
+ * @param {HTMLElement} button
+ * @param {readonly Command[]} commands
+ */
 export async function openButtonMenu(button, commands) {
   const { left, top, bottom } = button.getBoundingClientRect();
   const host = /** @type {HTMLElement} */ (button.closest('.playground'));
@@ -173,7 +182,11 @@ function moveFocus(key, items, active) {
   }
 }
 
-/** @param {string} tag @param {Record<string, string>} attributes @param {string} [text] */
+/**
+ * @param {string} tag
+ * @param {Record<string, string>} attributes
+ * @param {string} [text]
+ */
 function createElement(tag, attributes, text) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);

@@ -9,7 +9,10 @@ const PREFIX = 'raft-playground.';
 
 /** @typedef {'theme' | 'text' | 'keys' | 'hint' | 'lecture' | 'lessons'} Preference */
 
-/** @param {Preference} name @returns {{ format?: unknown, value?: unknown }} */
+/**
+ * @param {Preference} name
+ * @returns {{ format?: unknown, value?: unknown }}
+ */
 function read(name) {
   let value;
   try {
@@ -31,7 +34,10 @@ export function readPreference(name) {
   return typeof value === 'string' && !isNewer('preference', format) ? value : null;
 }
 
-/** @param {Preference} name @param {string | undefined} value undefined restores the default */
+/**
+ * @param {Preference} name
+ * @param {string | undefined} value undefined restores the default
+ */
 export function savePreference(name, value) {
   if (isNewerPreference(name)) return;
   try {

@@ -3,7 +3,11 @@
 /** In milliseconds. */
 const IDLE_AFTER = 3000;
 
-/** Shows or removes a black screen. @param {() => void} [onClick] by default, a click removes it */
+/**
+ * Shows or removes a black screen.
+ *
+ * @param {() => void} [onClick] by default, a click removes it
+ */
 export function toggleBlackScreen(onClick = toggleBlackScreen) {
   const shown = document.querySelector('.black-screen');
   if (shown) {

@@ -1,6 +1,6 @@
 /**
- * Calls back when the size of an element changes, until the signal aborts. Without a signal, the observer would keep the
- * element in memory.
+ * Calls back when the size of an element changes, until the signal aborts. Without a signal, the observer would keep
+ * the element in memory.
  *
  * @param {Element} element
  * @param {AbortSignal} signal

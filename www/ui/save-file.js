@@ -1,6 +1,9 @@
 // Saves something as a file on the user's computer.
 
-/** @param {string} name @param {string | Blob} content */
+/**
+ * @param {string} name
+ * @param {string | Blob} content
+ */
 export function saveFile(name, content) {
   const url = URL.createObjectURL(content instanceof Blob ? content : new Blob([content]));
   const link = document.createElement('a');

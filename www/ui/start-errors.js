@@ -6,7 +6,10 @@ const TOO_OLD = `This browser is too old for this page, which needs Safari ${OLD
 const NEEDS_SERVER =
   'This page needs a web server: run “python3 -m http.server 8080” in its folder, and open http://127.0.0.1:8080/.';
 
-/** @param {string} url of a module that has not loaded @param {string} otherwise */
+/**
+ * @param {string} url of a module that has not loaded
+ * @param {string} otherwise
+ */
 async function findReason(url, otherwise) {
   if (location.protocol === 'file:') return NEEDS_SERVER;
   const response = await fetch(url, { method: 'HEAD' }).catch(() => undefined);

@@ -1,7 +1,7 @@
 // Draws marks into an SVG element, for the ring and for the stage.
 //
-// Each mark keeps its element while its key exists, so that the focus and a screen reader's position survive. Between two
-// frames mostly transforms and opacities change.
+// Each mark keeps its element while its key exists, so that the focus and a screen reader's position survive. Between
+// two frames mostly transforms and opacities change.
 //
 // The figures are SVG and no canvas, so that focus, tooltips and clicks work as on any page.
 
@@ -30,7 +30,11 @@
  * @property {(element: SVGElement, mark: M) => void} onChange after the shapes or the label have changed
  */
 
-/** @param {string} tag @param {Record<string, string | number>} attributes @param {...(Node | string)} children */
+/**
+ * @param {string} tag
+ * @param {Record<string, string | number>} attributes
+ * @param {...(Node | string)} children
+ */
 export function createSvg(tag, attributes, ...children) {
   const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
@@ -38,7 +42,13 @@ export function createSvg(tag, attributes, ...children) {
   return element;
 }
 
-/** Writing an attribute makes the browser paint again, even if the value is the same. @param {Element} element @param {string} name @param {string} value */
+/**
+ * Writing an attribute makes the browser paint again, even if the value is the same.
+ *
+ * @param {Element} element
+ * @param {string} name
+ * @param {string} value
+ */
 export function updateAttribute(element, name, value) {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
@@ -47,7 +57,10 @@ export function updateAttribute(element, name, value) {
 const createShape = ([tag, attributes, text]) =>
   text === undefined ? createSvg(tag, attributes) : createSvg(tag, attributes, text);
 
-/** @param {{ element: SVGElement, transform: string, opacity: number }} drawn @param {string} transform */
+/**
+ * @param {{ element: SVGElement, transform: string, opacity: number }} drawn
+ * @param {string} transform
+ */
 function place(drawn, transform, opacity = 1) {
   if (drawn.transform !== transform) drawn.element.setAttribute('transform', transform);
   if (drawn.opacity !== opacity) drawn.element.setAttribute('opacity', String(opacity));
@@ -59,12 +72,19 @@ function place(drawn, transform, opacity = 1) {
 export class SvgRenderer {
   #root;
   #options;
-  /** The marks by their keys, with what was written last. @type {Map<string, { element: SVGElement, mark: M, transform: string, opacity: number }>} */
+  /**
+   * The marks by their keys, with what was written last.
+   *
+   * @type {Map<string, { element: SVGElement, mark: M, transform: string, opacity: number }>}
+   */
   drawn = new Map();
   /** @type {Record<string, SVGElement>} */
   layers = {};
 
-  /** @param {SVGElement} root @param {RendererOptions<M>} options */
+  /**
+   * @param {SVGElement} root
+   * @param {RendererOptions<M>} options
+   */
   constructor(root, options) {
     this.#root = root;
     this.#options = options;
@@ -86,7 +106,10 @@ export class SvgRenderer {
     return this.drawn.get(element?.getAttribute('data-key') ?? '')?.mark;
   }
 
-  /** @param {M[]} marks @param {{ width: number, height: number }} size of the view box */
+  /**
+   * @param {M[]} marks
+   * @param {{ width: number, height: number }} size of the view box
+   */
   render(marks, { width, height }) {
     updateAttribute(this.#root, 'viewBox', `0 0 ${width} ${height}`);
     const unused = new Set(this.drawn.keys());
@@ -100,7 +123,11 @@ export class SvgRenderer {
     }
   }
 
-  /** @param {string} key @param {string} transform @param {number} [opacity] */
+  /**
+   * @param {string} key
+   * @param {string} transform
+   * @param {number} [opacity]
+   */
   move(key, transform, opacity) {
     const drawn = this.drawn.get(key);
     if (drawn) place(drawn, transform, opacity);

@@ -9,7 +9,11 @@ export const isDark = () => (root.dataset.theme ? root.dataset.theme === 'dark' 
 
 export const isLargeText = () => root.dataset.text === 'big';
 
-/** Applies the preferences. A theme in the URL wins. @param {'light' | 'dark' | undefined} urlTheme */
+/**
+ * Applies the preferences. A theme in the URL wins.
+ *
+ * @param {'light' | 'dark' | undefined} urlTheme
+ */
 export function applyTheme(urlTheme) {
   const theme = urlTheme ?? readPreference('theme');
   if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;

@@ -134,11 +134,11 @@ impl<'a> Reducer<'a> {
         matches!(result, SearchResult::NoOrder(_))
     }
 
-    /// Adds to sorted places the other requests that can help to explain their answers. They are so few that the cost of
-    /// a search does not depend on the length of the history.
+    /// Adds to sorted places the other requests that can help to explain their answers. They are so few that the cost
+    /// of a search does not depend on the length of the history.
     ///
-    /// An answer needs at most one delete and one put before it, and an earlier call is at least as good as a later one.
-    /// So the first deletes and puts suffice, and for each get one more put of its value.
+    /// An answer needs at most one delete and one put before it, and an earlier call is at least as good as a later
+    /// one. So the first deletes and puts suffice, and for each get one more put of its value.
     fn with_useful_writes(&self, selected: &[usize]) -> Vec<usize> {
         let is_other = |place: &usize| selected.binary_search(place).is_err();
         let mut places = selected.to_vec();
@@ -183,8 +183,8 @@ pub(super) fn remove_needless(
     conflict
 }
 
-/// The least count for which `is_true` holds. It must hold for `most` and every count above the least. The steps away from
-/// the guess double until they pass that count; the rest is a binary search.
+/// The least count for which `is_true` holds. It must hold for `most` and every count above the least. The steps away
+/// from the guess double until they pass that count; the rest is a binary search.
 pub(super) fn least_count(most: usize, mut guess: usize, mut is_true: impl FnMut(usize) -> bool) -> usize {
     let (mut low, mut high, mut step) = (0, most, 1_usize);
     guess = guess.min(most.saturating_sub(1));

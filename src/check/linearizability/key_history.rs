@@ -10,7 +10,8 @@ pub(super) type Value = u32;
 /// What an answer reveals about the key before and after the request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Constraint {
-    /// The key was absent, and has this value now; 0 if it is still absent. A put that overwrites may also find a value.
+    /// The key was absent, and has this value now; 0 if it is still absent. A put that overwrites may also find a
+    /// value.
     Absent(Value),
     /// The key had this value and keeps it.
     Has(Value),

@@ -229,7 +229,8 @@ impl<'a> Search<'a> {
         open
     }
 
-    /// The requests that can come next, the most urgent first, at most `count`. `open`: the calls that have no return yet.
+    /// The requests that can come next, the most urgent first, at most `count`. `open`: the calls that have no return
+    /// yet.
     fn choices(&mut self, open: &[usize], count: usize) -> Vec<Choice> {
         let KeyHistory { answered, events, unknown_deletes, unknown_puts, .. } = self.history;
         let request_of = |at: &usize| answered[events[*at].request];

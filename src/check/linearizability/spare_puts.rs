@@ -11,7 +11,8 @@ pub(super) struct SparePuts<'a> {
     /// For each place with a put left, the call of the next one.
     next_calls: KeyMap<(), (u64, usize)>,
     now: u64,
-    /// The places whose next put was called by `now`, each after a 0: with one type, both sets share their code in wasm.
+    /// The places whose next put was called by `now`, each after a 0: with one type, both sets share their code in
+    /// wasm.
     called: KeyMap<(), (u64, usize)>,
 }
 

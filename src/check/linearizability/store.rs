@@ -17,7 +17,8 @@ pub(crate) type StoreOperation = Operation<Action, Outcome>;
 const LONG: usize = 100_000;
 /// A step of the search in `search.rs` takes about as long as so many of the general one.
 const STEP_RATIO: u64 = 8;
-/// That search gets so many steps, and so many more for each request, to find again the violation that it is to explain.
+/// That search gets so many steps, and so many more for each request, to find again the violation that it is to
+/// explain.
 const REPEAT_STEPS: u64 = 1_000_000;
 const REPEAT_STEPS_PER_REQUEST: u64 = 50;
 /// For a conflict of up to so many requests, no smaller one is sought.
@@ -251,7 +252,8 @@ impl Store {
     }
 
     /// The history for the search that knows only puts, gets and deletes, if it knows this store. Its conflicts are
-    /// never local, so they come first for programs that read the verdicts on these stores; on long histories they take too long.
+    /// never local, so they come first for programs that read the verdicts on these stores; on long histories they take
+    /// too long.
     fn as_history(self, history: &[StoreOperation]) -> Option<History> {
         if !matches!(self, Store::Create | Store::Overwriting) || history.len() > LONG {
             return None;

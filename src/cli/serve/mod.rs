@@ -1,17 +1,18 @@
 //! `raft-playground serve`: the whole site on this computer, also with the user's file or protocol.
 //!
-//! The site has up to three [`Part`]s. The page comes from [`crate::host::site`]. The user's file and the user's protocol
-//! lie over it, and are made again whenever their sources are saved; the page then reloads, or shows the error.
+//! The site has up to three [`Part`]s. The page comes from [`crate::host::site`]. The user's file and the user's
+//! protocol lie over it, and are made again whenever their sources are saved; the page then reloads, or shows the
+//! error.
 //!
 //! # A protocol of the user
 //!
 //! The `main` of the user's crate registers a protocol and calls [`crate::main`]. Natively, that is the command line.
-//! There, `serve` compiles the same program to wasm, where `main` runs when the module starts, and serves this module in
-//! place of all packages. So the user needs neither Node nor a wasm tool.
+//! There, `serve` compiles the same program to wasm, where `main` runs when the module starts, and serves this module
+//! in place of all packages. So the user needs neither Node nor a wasm tool.
 //!
 //! A panic in such a protocol crashes one node and breaks the invariant `no-panic`, so searches, the shrinker and time
-//! travel need no code for panics. Wasm cannot unwind: there, each call of a node goes through JavaScript, which catches
-//! the trap (`src/panics.rs`). Raft and Multi-Paxos avoid this cost with `CATCH_PANICS = false`.
+//! travel need no code for panics. Wasm cannot unwind: there, each call of a node goes through JavaScript, which
+//! catches the trap (`src/panics.rs`). Raft and Multi-Paxos avoid this cost with `CATCH_PANICS = false`.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -133,8 +134,8 @@ fn read_file(file: &str) -> Result<Part, String> {
     Ok(Part { files: [(format!("{folder}/{OWN_FILE}.toml"), text.into())].into(), page: None, query: Some(query) })
 }
 
-/// The stage would play a script without scenes all at once, so it opens in the Lab. With a protocol of the user, such a
-/// script usually comes from a failed test, and the stage says what broke.
+/// The stage would play a script without scenes all at once, so it opens in the Lab. With a protocol of the user, such
+/// a script usually comes from a failed test, and the stage says what broke.
 fn scenario_query(name: &str, scenario: &Scenario) -> String {
     let has_scenes = scenario.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Say { .. })));
     format!("story={name}{}", if has_scenes || own_protocol().is_some() { "" } else { "&view=lab" })

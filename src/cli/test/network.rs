@@ -1,6 +1,7 @@
 //! Plays the network between the nodes of one test, and shows every event to the referee.
 //!
-//! It never makes up or changes a node's message, and only loses, delays or repeats it. So every run could have happened.
+//! It never makes up or changes a node's message, and only loses, delays or repeats it. So every run could have
+//! happened.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -167,7 +168,8 @@ impl<'a> Network<'a> {
         self.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.packet)
     }
 
-    /// Sends a request from a new client, and returns its number. That is also the value of a write, so none is used twice.
+    /// Sends a request from a new client, and returns its number. That is also the value of a write, so none is used
+    /// twice.
     pub(super) fn ask(&mut self, node: usize, is_write: bool, key: u64) -> Result<u64, Stop> {
         let number = self.answers.len() as u64 + 1;
         let (id, client, to) = (self.new_id(), format!("c{number}"), self.name(node));

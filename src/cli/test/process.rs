@@ -116,7 +116,8 @@ pub(super) struct Process {
 }
 
 impl Process {
-    /// `folder` lies in the temporary folder of the test. `deliver` gets each line of standard output, and returns whether it wants more.
+    /// `folder` lies in the temporary folder of the test. `deliver` gets each line of standard output, and returns
+    /// whether it wants more.
     pub(super) fn start(
         program: &Program,
         folder: &Path,

@@ -81,8 +81,8 @@ impl Bounds {
         self.invariants.iter().any(|name| name == invariant)
     }
 
-    /// Whether the answers to clients are checked: if there are reads, or if [`Bounds::invariants`] asks for it. Earlier
-    /// answers are a part of each state then, so there are more states.
+    /// Whether the answers to clients are checked: if there are reads, or if [`Bounds::invariants`] asks for it.
+    /// Earlier answers are a part of each state then, so there are more states.
     pub fn checks_linearizability(&self) -> bool {
         self.targets(LINEARIZABILITY) || self.reads > 0 && self.invariants.is_empty()
     }

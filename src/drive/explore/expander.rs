@@ -71,7 +71,8 @@ impl Expander {
         let mut root = Frame { id: ROOT, ..Frame::default() };
         simulator.outline(space, &mut root.outline);
         root.outline.enabled(space, &mut root.moves);
-        // Only the first move decides which of the messages at the start are ignored, so all receivers count as changed.
+        // Only the first move decides which of the messages at the start are ignored, so all receivers count as
+        // changed.
         root.outline.core.receivers.iter_mut().for_each(|receiver| receiver.key = 0);
         Expander { frames: vec![root], len: 1, saved: 1, route: Vec::new(), next: Outline::default(), simulated: 0 }
     }

@@ -23,7 +23,8 @@ impl Fingerprints {
 
     /// The place of a fingerprint in the table, or the free place for it.
     fn place(&self, fingerprint: u64) -> usize {
-        // Scales the fingerprint to the length of the table. This keeps the order, so growing writes from left to right.
+        // Scales the fingerprint to the length of the table. This keeps the order, so growing writes from left to
+        // right.
         let mut place = usize::try_from(((fingerprint >> 32) * (self.table.len() as u64 / 2)) >> 31).unwrap_or(0);
         while self.table[place] != 0 && self.table[place] != fingerprint {
             place = if place + 1 == self.table.len() { 0 } else { place + 1 };

@@ -1,7 +1,8 @@
 //! Exercises as questions for a learning management system, which then draws one for each student and grades it.
 //!
-//! Every form of answer becomes multiple choice, as in the page. The choices keep their order, because they follow the rows
-//! of a table or are sorted. Students see no name of a question, so only the name has the seed, which leads to the answer.
+//! Every form of answer becomes multiple choice, as in the page. The choices keep their order, because they follow the
+//! rows of a table or are sorted. Students see no name of a question, so only the name has the seed, which leads to the
+//! answer.
 
 mod html;
 pub(crate) mod moodle;

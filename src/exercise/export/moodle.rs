@@ -47,8 +47,8 @@ fn text(html: &str) -> String {
     format!("<text><![CDATA[{html}]]></text>")
 }
 
-/// The percentage for ticking a choice. The right ones share 100, and if several can be ticked, the wrong ones share -100,
-/// so that ticking everything earns nothing.
+/// The percentage for ticking a choice. The right ones share 100, and if several can be ticked, the wrong ones share
+/// -100, so that ticking everything earns nothing.
 ///
 /// Moodle accepts only certain fractions, with five decimals. They include the shares of up to ten choices.
 fn fraction(exercise: &AnyExercise, choice: &Choice) -> String {

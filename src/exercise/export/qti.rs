@@ -1,7 +1,7 @@
 //! A content package of IMS with one quiz in QTI 1.2, which draws one question from each pool.
 //!
-//! Canvas does not run the conditions of a question. It recognises the shapes that its own export has, and reads the type
-//! of a question and its points from fields of its own, so this file keeps to both.
+//! Canvas does not run the conditions of a question. It recognises the shapes that its own export has, and reads the
+//! type of a question and its points from fields of its own, so this file keeps to both.
 
 use std::io::Write;
 

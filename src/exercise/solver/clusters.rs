@@ -74,8 +74,8 @@ pub(super) fn can_win(question: &ExerciseQuestion, name: &str) -> bool {
         .any(|set| set.iter().all(|place| !nodes[*place].is_down && may_vote(&nodes[*place].log, candidate)))
 }
 
-/// How many entries of the first node each future leader has. Tries every leader of every later election, and every part
-/// of its log that each node can get from it.
+/// How many entries of the first node each future leader has. Tries every leader of every later election, and every
+/// part of its log that each node can get from it.
 pub(super) fn safe_entries(question: &ExerciseQuestion) -> usize {
     let first: Vec<Log> = question.nodes.iter().map(|node| node.log.clone()).collect();
     let majorities = majorities(first.len());

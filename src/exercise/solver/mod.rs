@@ -39,7 +39,8 @@ fn check_each(kind: &str, count: u32, check: impl Fn(u32, u8) -> Result<(), Stri
     Ok(())
 }
 
-/// Checks that an exercise has the right answer, that it is neither trivial nor ambiguous, and that its texts are sentences.
+/// Checks that an exercise has the right answer, that it is neither trivial nor ambiguous, and that its texts are
+/// sentences.
 ///
 /// # Errors
 ///

@@ -62,7 +62,8 @@ fn has_bare_event(line: &str) -> bool {
     })
 }
 
-/// Whether a line that is no event of a log is a request in another format. The maps that an analysis prints are indented.
+/// Whether a line that is no event of a log is a request in another format. The maps that an analysis prints are
+/// indented.
 pub(super) fn is_foreign_request(line: &str) -> bool {
     let message = line.split_once("jepsen.util - ").map_or(line, |(_, message)| message);
     message.starts_with('{') && [":invoke", "\"invoke\"", "\"call\""].iter().any(|mark| message.contains(mark))

@@ -10,8 +10,8 @@
 //! | `fail` | it has not, so it is left out |
 //! | `info`, or no completion | it may take effect at any later time, or never |
 //!
-//! One failure is an answer: in a log, a compare-and-set that fails without a reason has found another value. That holds
-//! only if all other failures of the log have their reasons.
+//! One failure is an answer: in a log, a compare-and-set that fails without a reason has found another value. That
+//! holds only if all other failures of the log have their reasons.
 //!
 //! Only two kinds of events are skipped, and both are counted: those of the nemesis, and those of the type `info` that
 //! complete no request.
@@ -53,7 +53,8 @@ pub(super) fn read<'a>(name: &str, text: &'a str) -> Option<Result<HistoryFile<'
         read(&mut reader, text).map_err(|why| format!("{name}:{}: {why}", reader.state.line))?;
         Ok::<_, String>(reader)
     };
-    // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both. An append joins any value to a text.
+    // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both. An append joins any value to a
+    // text.
     let reader = read_with(Texts::default()).and_then(|reader| {
         let appends = || reader.file.operations.iter().any(|request| matches!(request.op, Action::Append(_)));
         if reader.state.texts.ambiguous.is_none() || appends() {

@@ -1,4 +1,5 @@
-//! Each way in which Jepsen and Porcupine write a history gives the same requests, or a sentence with the place and the cause.
+//! Each way in which Jepsen and Porcupine write a history gives the same requests, or a sentence with the place and the
+//! cause.
 
 use crate::check::linearizability::Judgement;
 use crate::history::{HistoryFile, STEPS};

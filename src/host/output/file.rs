@@ -106,7 +106,8 @@ impl Outputs {
     }
 }
 
-/// An output that is complete only after [`OutputFile::finish`]. If it is dropped before, a regular file stays as it was.
+/// An output that is complete only after [`OutputFile::finish`]. If it is dropped before, a regular file stays as it
+/// was.
 pub(crate) struct OutputFile {
     /// As the user wrote it.
     path: PathBuf,

@@ -1,7 +1,7 @@
 //! Everything that the commands print or write.
 //!
-//! The macros below replace those of the standard library in all modules that `lib.rs` declares after `host`, so that no
-//! command can print past this module by accident. They never panic, and they show control characters as text.
+//! The macros below replace those of the standard library in all modules that `lib.rs` declares after `host`, so that
+//! no command can print past this module by accident. They never panic, and they show control characters as text.
 
 macro_rules! print {
     ($($format:tt)*) => { $crate::host::output::print(&format!($($format)*)) };

@@ -119,8 +119,8 @@ pub(crate) fn exit_status(status: ExitCode, printed: Printed) -> ExitCode {
     }
 }
 
-/// From now on, ends the program if it works for nobody: standard output is gone, as after `| head`, and there are no files
-/// to write.
+/// From now on, ends the program if it works for nobody: standard output is gone, as after `| head`, and there are no
+/// files to write.
 pub(crate) fn end_when_unread() {
     // Five looks a second cost next to nothing, and add little to `UNREAD_TIME`.
     let watch = || {

@@ -1,13 +1,13 @@
 //! The site that `serve`, the master and `cluster` hand to browsers.
 //!
-//! Each of them holds all files of `dist/` in memory, so no path in a request can lead outside the site, and a later build
-//! cannot change files under a running server.
+//! Each of them holds all files of `dist/` in memory, so no path in a request can lead outside the site, and a later
+//! build cannot change files under a running server.
 //!
 //! # How the page is found
 //!
-//! Cargo or the user may delete the folder from which a program was installed. So `build.rs` includes that source in the
-//! program ([`source`](super::source)), unless it is a clone, where each edit of the page would compile the program again.
-//! That gives three cases:
+//! Cargo or the user may delete the folder from which a program was installed. So `build.rs` includes that source in
+//! the program ([`source`](super::source)), unless it is a clone, where each edit of the page would compile the program
+//! again. That gives three cases:
 //!
 //! - In a **clone**, the page is its `dist/`, which is built first if a source is newer.
 //! - A **packed crate** contains `dist/`, so the page is a part of the program.

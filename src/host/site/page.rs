@@ -35,8 +35,8 @@ pub(crate) fn load() -> Result<Files, Refused> {
     }
 }
 
-/// Builds the source that the program contains, unless a program with the same source has done so. Returns the folder of
-/// the page.
+/// Builds the source that the program contains, unless a program with the same source has done so. Returns the folder
+/// of the page.
 fn build_in_cache() -> Result<PathBuf, Refused> {
     // The same folder as in tools/install.sh.
     let chosen = std::env::var_os("XDG_CACHE_HOME").filter(|folder| !folder.is_empty()).map(PathBuf::from);

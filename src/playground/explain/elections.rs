@@ -1,7 +1,7 @@
 //! Answers for each node whether it would win an election now.
 //!
-//! Many rules decide this: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So nothing
-//! is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
+//! Many rules decide this: who is reachable, whose log is newer, who has voted already, pre-vote, priorities. So
+//! nothing is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
 
 use super::answer::Explainer;
 use crate::playground::view::NodeCard;

@@ -15,7 +15,8 @@ fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
     view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
 }
 
-/// The entry of a node if another one is committed in its slot. After a violation, a node can have committed a second one.
+/// The entry of a node if another one is committed in its slot. After a violation, a node can have committed a second
+/// one.
 pub(super) fn superseded_entry<'v>(view: &View, card: &'v NodeCard, slot: u64) -> Option<&'v Slot> {
     let entry = card.slot(slot).filter(|entry| !entry.committed && card.node.applied < slot)?;
     let is_other =

@@ -1,8 +1,8 @@
-//! Looks for a schedule in which an entry is overwritten, or committed. Nothing is concluded from the logs: an answer says
-//! that something can happen only after it has happened in a copy of the cluster.
+//! Looks for a schedule in which an entry is overwritten, or committed. Nothing is concluded from the logs: an answer
+//! says that something can happen only after it has happened in a copy of the cluster.
 //!
-//! The search tries each node as the leader. Other leaders crash and restart, all faults end, and then only messages from
-//! and to this node arrive and only its election timer runs out. So it is quick, but does not find every schedule.
+//! The search tries each node as the leader. Other leaders crash and restart, all faults end, and then only messages
+//! from and to this node arrive and only its election timer runs out. So it is quick, but does not find every schedule.
 
 use super::source::{ExplainSource, MAX_STEPS, Trial, TriedElection};
 use crate::kv::Command;
@@ -11,8 +11,8 @@ use crate::protocol::view::{RoleMark, Slot};
 use crate::sim::{Links, Step};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
-/// How often the chosen node starts an election or sends heartbeats. It may need one election to learn the current term,
-/// two more against nodes of a higher priority, and then a few rounds to replicate its log.
+/// How often the chosen node starts an election or sends heartbeats. It may need one election to learn the current
+/// term, two more against nodes of a higher priority, and then a few rounds to replicate its log.
 const ROUNDS: u32 = 10;
 /// After so many lost elections in a row, the search tries the next node.
 const ELECTIONS: u32 = 5;
@@ -31,8 +31,8 @@ pub(super) enum Fate {
 enum Opening {
     /// All messages in flight are lost.
     Plain,
-    /// Messages to the chosen node still arrive, and if it leads, it gets a request. So a stale leader makes its log the
-    /// most up to date before it hears of a later term.
+    /// Messages to the chosen node still arrive, and if it leads, it gets a request. So a stale leader makes its log
+    /// the most up to date before it hears of a later term.
     Stale,
     /// The chosen node restarts, and does not hear the nodes that have the entry until it leads. In Paxos they would
     /// tell it the command.

@@ -2,7 +2,8 @@
 //!
 //! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. The answer consists of [`Claim`]s,
 //! each with a kind and values, and its sentences are made from them. They come from the protocol, from the recorded
-//! events, and from the state of machines and links. If the outcome is bad, `experiments` find its cause. The `CausalPast` lists the events that led to this.
+//! events, and from the state of machines and links. If the outcome is bad, `experiments` find its cause. The
+//! `CausalPast` lists the events that led to this.
 //!
 //! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
 //! a schedule that shows it. `tests/native/explain/oracle/` checks every kind of claim in runs with random faults.
@@ -10,8 +11,8 @@
 //! Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
 //! make that easy to get wrong: `futures.rs` lets it happen in a copy of the cluster, and the answer carries the steps.
 //!
-//! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a `Record`
-//! of them.
+//! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a
+//! `Record` of them.
 //!
 //! ```
 //! use raft_playground::playground::open;

@@ -7,7 +7,8 @@ use crate::protocol::{Listed, claim};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 impl<'a> Explainer<'a> {
-    /// Whether a node cannot get answers from another one: that one is down or paused, or a link between them is blocked.
+    /// Whether a node cannot get answers from another one: that one is down or paused, or a link between them is
+    /// blocked.
     pub(super) fn is_unreachable(&self, from: NodeId, to: NodeId) -> bool {
         let responds = self.view.nodes.get(to.index()).is_some_and(|card| card.up && !card.paused);
         !responds || self.is_blocked(from, to) || self.is_blocked(to, from)

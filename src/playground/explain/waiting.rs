@@ -175,7 +175,8 @@ impl Explainer<'_> {
         });
     }
 
-    /// Says what is known of a request if its protocol says nothing about it. It reached the node in the event `arrived`.
+    /// Says what is known of a request if its protocol says nothing about it. It reached the node in the event
+    /// `arrived`.
     fn add_unanswered(&mut self, client: ClientId, node: NodeId, arrived: usize) {
         let card = &self.view.nodes[node.index()];
         let seq = self.view.clients[client.index()].running.as_ref().map_or(0, |running| running.seq);

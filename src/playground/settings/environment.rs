@@ -39,8 +39,8 @@ pub struct Environment {
     pub disks: Vec<(NodeId, Spread)>,
     /// How much too fast the clocks of single nodes run.
     pub clocks: Vec<(NodeId, Drift)>,
-    /// The initial content of nodes' disks. [`Settings::set`](super::Settings::set) also stores a given commit index, members
-    /// and a snapshot among the slots, as puts whose key has a space.
+    /// The initial content of nodes' disks. [`Settings::set`](super::Settings::set) also stores a given commit index,
+    /// members and a snapshot among the slots, as puts whose key has a space.
     pub given: Vec<(NodeId, InitialDisk)>,
 }
 

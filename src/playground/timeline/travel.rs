@@ -242,8 +242,8 @@ impl<M: RunState> Timeline<M> {
         self.branch_mut().played_lines.push(PlayedLine { line, from, to, at });
     }
 
-    /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at this
-    /// very moment.
+    /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at
+    /// this very moment.
     pub fn continue_with_line(&mut self, line: usize) {
         self.branch_mut().played_lines.retain(|played| played.line < line);
     }

@@ -1,5 +1,5 @@
-//! The clauses and rules for the reasons in [`Note`](crate::raft::Note)s: why a node campaigns, refuses its vote or skips
-//! an entry.
+//! The clauses and rules for the reasons in [`Note`](crate::raft::Note)s: why a node campaigns, refuses its vote or
+//! skips an entry.
 
 use crate::kv::{Command, schedule_text};
 use crate::protocol::view::Weight;

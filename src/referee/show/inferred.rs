@@ -1,7 +1,8 @@
 //! What the picture shows of each node.
 //!
-//! The referee keeps bounds, because it must never accuse wrongly. A picture needs one state, and takes the last one that
-//! the node has shown. So it lags behind the program: a deposed leader keeps its crown until it sends something else.
+//! The referee keeps bounds, because it must never accuse wrongly. A picture needs one state, and takes the last one
+//! that the node has shown. So it lags behind the program: a deposed leader keeps its crown until it sends something
+//! else.
 
 use std::collections::BTreeMap;
 

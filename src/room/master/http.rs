@@ -1,5 +1,5 @@
-//! Accepts connections, and answers their requests: the WebSocket, a file of the site, or the code of a room, which leads
-//! to the page for phones. All redirects are relative, because a proxy may add a path.
+//! Accepts connections, and answers their requests: the WebSocket, a file of the site, or the code of a room, which
+//! leads to the page for phones. All redirects are relative, because a proxy may add a path.
 
 use std::convert::Infallible;
 use std::io::{self, ErrorKind};

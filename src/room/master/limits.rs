@@ -1,7 +1,7 @@
 //! What a client may use. docs/limits.md states these numbers.
 //!
-//! Anybody in the hall can connect, so all that a guest can make the master hold has a bound. A higher one is kinder to a
-//! slow or busy phone, and a lower one frees a place sooner.
+//! Anybody in the hall can connect, so all that a guest can make the master hold has a bound. A higher one is kinder to
+//! a slow or busy phone, and a lower one frees a place sooner.
 
 use std::time::Duration;
 
@@ -64,8 +64,8 @@ pub(super) const CLOSING: usize = 32;
 /// Open files for presenters, for the state, and for [`CLOSING`].
 const RESERVED_FILES: usize = 128;
 
-/// Raises the soft limit of open files, which is often 256 or 1,024. Returns how many guests and how many connections for
-/// files fit.
+/// Raises the soft limit of open files, which is often 256 or 1,024. Returns how many guests and how many connections
+/// for files fit.
 pub(super) fn connections() -> (usize, usize) {
     let wanted = 2 * CONNECTIONS + RESERVED_FILES;
     let files = rlimit::increase_nofile_limit(wanted as u64).ok().and_then(|files| usize::try_from(files).ok());

@@ -8,20 +8,20 @@
 //!
 //! # Nothing is shown before it is saved
 //!
-//! The thread of a room takes all commands that have arrived, in their order, and saves the room once. Only then does it
-//! publish and reply. So a class that answers at the same moment shares its fsyncs, and whatever a client has seen
+//! The thread of a room takes all commands that have arrived, in their order, and saves the room once. Only then does
+//! it publish and reply. So a class that answers at the same moment shares its fsyncs, and whatever a client has seen
 //! survives a crash. If the save fails or a command panics, the room returns to its saved state.
 //!
 //! # States, not changes
 //!
-//! Each message is serialized once, and a connection holds only pointers to the latest ones. So a slow phone skips scenes
-//! and needs no queue, and a late one needs no history.
+//! Each message is serialized once, and a connection holds only pointers to the latest ones. So a slow phone skips
+//! scenes and needs no queue, and a late one needs no history.
 //!
 //! # Who may do what
 //!
-//! The *presenter* has the key from the master's folder, and may do everything. A *participant* knows the code of a room,
-//! and may answer, write and decide in it. A *screen* only watches. Participants and screens are *guests*, whose messages
-//! and connections have tight limits.
+//! The *presenter* has the key from the master's folder, and may do everything. A *participant* knows the code of a
+//! room, and may answer, write and decide in it. A *screen* only watches. Participants and screens are *guests*, whose
+//! messages and connections have tight limits.
 //!
 //! | file | content |
 //! | --- | --- |

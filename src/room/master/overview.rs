@@ -1,7 +1,7 @@
 //! What presenters see of the whole master: definitions, rooms and warnings.
 //!
-//! Each room's thread puts its summary here, so that nobody has to ask a busy room for it. After each change the overview
-//! is serialized once, for all presenters.
+//! Each room's thread puts its summary here, so that nobody has to ask a busy room for it. After each change the
+//! overview is serialized once, for all presenters.
 
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;

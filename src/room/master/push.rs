@@ -1,4 +1,5 @@
-//! What the master pushes. It keeps only the latest state for each connection, so a slow one skips states and needs no queue.
+//! What the master pushes. It keeps only the latest state for each connection, so a slow one skips states and needs no
+//! queue.
 
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
-//! The thread of one room. It takes all commands that have arrived, in their order, and saves the room once. Only then does
-//! anybody learn of their effects.
+//! The thread of one room. It takes all commands that have arrived, in their order, and saves the room once. Only then
+//! does anybody learn of their effects.
 //!
 //! A turn has four stages: carry out the jobs, save, publish, reply. A job that panics may have left the room half
 //! changed, so the room returns to its saved state, and the other jobs of the turn run again without it. If the save

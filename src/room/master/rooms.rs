@@ -14,7 +14,8 @@ use crate::room::Room;
 use crate::room::definitions::{Definitions, Program};
 use crate::room::wire::{Applied, File, RoomState, Source};
 
-/// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and B.
+/// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and
+/// B.
 const CODE_CHARACTERS: &[u8] = b"CDFHJKMNPQRTVWX3479";
 /// Short enough to type from a projector. It gives 130,321 codes for at most [`ROOMS`] rooms.
 const CODE_LENGTH: usize = 4;
@@ -84,7 +85,8 @@ impl Rooms {
         lock(&self.definitions).text(name, revision)
     }
 
-    /// The codes of the rooms of this definition that have not stopped, and for each whether it has the newest revision.
+    /// The codes of the rooms of this definition that have not stopped, and for each whether it has the newest
+    /// revision.
     pub(super) fn running(&self, definition: &str) -> Result<Vec<(String, bool)>, String> {
         let newest = lock(&self.definitions).program(definition, None)?.source;
         let name_of = |source: &Option<Source>| source.as_ref().map(|source| source.name.clone());

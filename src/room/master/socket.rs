@@ -1,8 +1,8 @@
 //! One WebSocket, from `hello` to `bye`. It carries out one command at a time, and waits for no other client.
 //!
-//! A browser can set no header of a WebSocket but its subprotocols, so the credential travels there, and stays out of the
-//! address that a proxy would log. After the greeting, one loop sends the states that have changed, and waits for the
-//! next of four things: a request, a new state, the time for a ping, or the end of the master.
+//! A browser can set no header of a WebSocket but its subprotocols, so the credential travels there, and stays out of
+//! the address that a proxy would log. After the greeting, one loop sends the states that have changed, and waits for
+//! the next of four things: a request, a new state, the time for a ping, or the end of the master.
 
 use std::convert::Infallible;
 use std::sync::Arc;

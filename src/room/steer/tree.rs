@@ -1,8 +1,8 @@
 //! The tree of rooms, clients and requests, followed by the definitions. The clients of a run that is not on screen are
 //! one level deeper, under the name of that run.
 //!
-//! The rows are made anew from each overview. The selection and the open rows are kept by their names, so they stay on the
-//! same thing while rooms and requests come and go.
+//! The rows are made anew from each overview. The selection and the open rows are kept by their names, so they stay on
+//! the same thing while rooms and requests come and go.
 
 use std::collections::HashMap;
 
@@ -138,7 +138,8 @@ impl Tree {
         branch(&client.id, &format!("· {}", count(client.requests, "request")), Item::Client(owner), requests)
     }
 
-    /// A match is shown with the rows above it, and with those below it if it is open. `is_shown`: even without a match.
+    /// A match is shown with the rows above it, and with those below it if it is open. `is_shown`: even without a
+    /// match.
     fn flatten<'a>(&self, branch: Branch<'a>, parent: &[String], filter: &str, is_shown: bool) -> Vec<Row<'a>> {
         let Branch { name, label, item, children } = branch;
         let opens = parent.is_empty() && name != "Shipped";

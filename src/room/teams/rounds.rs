@@ -33,8 +33,8 @@ pub(super) struct Planner<'a> {
 }
 
 impl Planner<'_> {
-    /// The next round in the steps after `from` and up to `to`, with the number of steps before it. If no script follows
-    /// (`is_free`), it may end after `to`.
+    /// The next round in the steps after `from` and up to `to`, with the number of steps before it. If no script
+    /// follows (`is_free`), it may end after `to`.
     pub(super) fn plan(&self, cluster: &Playground, from: u64, to: u64, is_free: bool) -> Option<(u64, Vec<Seated>)> {
         self.teams.first()?;
         let mut before = cluster.copy_at(from).ok()?;

@@ -362,8 +362,8 @@ fn teams_play_the_scenes_of_a_story_without_changing_its_run() {
     }
 }
 
-/// How many rounds a story has, how many of them ask one team, and how many teams all of them ask. In the cluster of the
-/// class, up to 18 participants write, and then the leader crashes.
+/// How many rounds a story has, how many of them ask one team, and how many teams all of them ask. In the cluster of
+/// the class, up to 18 participants write, and then the leader crashes.
 fn count_rounds(story: Option<&str>, participants: usize) -> [usize; 3] {
     let program = story.map(|name| Definitions::default().program(name, None).expect("a shipped story"));
     let mut room = Room::new("KQ7M", "test", program.unwrap_or_default()).expect("a room");

@@ -35,7 +35,8 @@ pub(crate) enum Command {
     Ping,
 
     // Of a participant.
-    /// Replaces an earlier answer of this participant, as long as the poll is open. Without `choices`, it withdraws that.
+    /// Replaces an earlier answer of this participant, as long as the poll is open. Without `choices`, it withdraws
+    /// that.
     Answer {
         poll: u64,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -100,8 +101,8 @@ pub(crate) enum Command {
     // Of a presenter, for the master.
     /// Returns [`Applied`].
     Apply { files: Vec<File> },
-    /// Returns [`Started`]. `definition` is an applied or a shipped one; without it the room has only the cluster of the
-    /// class.
+    /// Returns [`Started`]. `definition` is an applied or a shipped one; without it the room has only the cluster of
+    /// the class.
     Start {
         #[serde(skip_serializing_if = "Option::is_none")]
         definition: Option<String>,

@@ -2,9 +2,9 @@
 //! it, and refuses a client with another version.
 //!
 //! A client opens the WebSocket `api/socket?room=CODE`, or `api/socket` for the overview of all rooms. It offers the
-//! subprotocol [`PROTOCOL`], and as a second one `participant.TOKEN`, `key.KEY` or `ticket.TICKET`. Without a second one
-//! it is a screen, which only watches. Text messages are JSON, and so are binary ones after zlib. A missing value is
-//! left out.
+//! subprotocol [`PROTOCOL`], and as a second one `participant.TOKEN`, `key.KEY` or `ticket.TICKET`. Without a second
+//! one it is a screen, which only watches. Text messages are JSON, and so are binary ones after zlib. A missing value
+//! is left out.
 //!
 //! A client sends [`Request`]s, and the master sends [`Push`]es. These are states, not changes, so a client that was
 //! away needs only the latest message of each type.

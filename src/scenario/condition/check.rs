@@ -61,7 +61,8 @@ impl Condition {
         Ok((holds != is_negated, seen.text))
     }
 
-    /// What the condition is about: itself without `not`, and with nodes in place of roles. A comparison stays as it is.
+    /// What the condition is about: itself without `not`, and with nodes in place of roles. A comparison stays as it
+    /// is.
     pub(in crate::scenario) fn subject(&self, cluster: &Playground) -> Condition {
         let formula = self.formula(cluster).ok().filter(|formula| formula.accepts.is_none() && !formula.is_highest);
         formula.map_or_else(|| self.clone(), |formula| formula.plain)

@@ -145,8 +145,8 @@ impl NodeField {
     }
 }
 
-/// An answer as clients show it: `OK`, `"val_1"` or `key not found: a`. No other text can be one, so a comment at the end
-/// is dropped, and a single word is a value.
+/// An answer as clients show it: `OK`, `"val_1"` or `key not found: a`. No other text can be one, so a comment at the
+/// end is dropped, and a single word is a value.
 fn answer(typed: &str) -> String {
     let text = unquote(without_comment(typed)).filter(|inner| inner.contains(' ')).unwrap_or(typed);
     let words: Vec<&str> = text.split(' ').collect();

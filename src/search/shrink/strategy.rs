@@ -73,7 +73,8 @@ const MAX_REJECTED: usize = 1_000_000;
 
 /// The candidates that were replayed, by any strategy.
 pub(super) struct Attempts {
-    /// Whether the original run replaces disks safely. Then a candidate must, too, or a lost disk would become the cause.
+    /// Whether the original run replaces disks safely. Then a candidate must, too, or a lost disk would become the
+    /// cause.
     keeps_disks_safe: bool,
     /// The hashes of rejected candidates, so that none is replayed twice.
     rejected: SortedMap<u64, ()>,

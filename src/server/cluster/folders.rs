@@ -1,5 +1,5 @@
-//! The folder of `cluster`, with one for each node. A node whose folder is lost must not begin anew as a member, since it
-//! has forgotten its votes. A small file tells such a node from one that an interrupted first run has never started.
+//! The folder of `cluster`, with one for each node. A node whose folder is lost must not begin anew as a member, since
+//! it has forgotten its votes. A small file tells such a node from one that an interrupted first run has never started.
 
 use std::path::{Path, PathBuf};
 

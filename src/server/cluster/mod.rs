@@ -1,8 +1,8 @@
 //! `raft-playground cluster`: starts real nodes on loopback, and serves the page that watches them.
 //!
 //! Each node is a process of its own, so that a user can kill or suspend it in a terminal while a class watches the
-//! election. This command is no member of the cluster: it prints how to start a killed node again, and leaves that to the
-//! user. The nodes start before the page, whose build can take minutes or fail.
+//! election. This command is no member of the cluster: it prints how to start a killed node again, and leaves that to
+//! the user. The nodes start before the page, whose build can take minutes or fail.
 //!
 //! | file | content |
 //! | --- | --- |

@@ -1,4 +1,5 @@
-//! Serves the site, and passes the page's questions on to the nodes. So the page outlives any node, and never has the secret.
+//! Serves the site, and passes the page's questions on to the nodes. So the page outlives any node, and never has the
+//! secret.
 
 use std::io::ErrorKind;
 use std::sync::{Arc, Mutex};

@@ -1,7 +1,7 @@
 //! Where nodes are, and who may talk to them.
 //!
-//! Without a secret, a node neither listens nor connects beyond loopback. A web page can reach loopback through the user's
-//! browser, so the requests of pages are refused in any case. With a secret, every client and peer must send it.
+//! Without a secret, a node neither listens nor connects beyond loopback. A web page can reach loopback through the
+//! user's browser, so the requests of pages are refused in any case. With a secret, every client and peer must send it.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

@@ -1,8 +1,8 @@
 //! The routes of a node. docs/real-cluster.md describes them.
 //!
-//! Each route checks its input, hands the replica a channel for the answer, and waits. A failure has a code for programs
-//! and a sentence for people. The code always tells a request that has changed nothing from one whose outcome is unknown,
-//! because only the first is safe to repeat without a request ID.
+//! Each route checks its input, hands the replica a channel for the answer, and waits. A failure has a code for
+//! programs and a sentence for people. The code always tells a request that has changed nothing from one whose outcome
+//! is unknown, because only the first is safe to repeat without a request ID.
 
 use std::borrow::Cow;
 use std::convert::Infallible;

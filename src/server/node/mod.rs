@@ -1,11 +1,11 @@
 //! `raft-playground node`: one real server. This folder has its sockets, threads and files, and its parent the rest.
 //!
-//! One thread serves all connections and the replica, so whatever arrives together becomes one batch. Another writes the
-//! log, and a third takes a snapshot when one is due. Printing has threads of its own, since a full pipe must not stop a
-//! node.
+//! One thread serves all connections and the replica, so whatever arrives together becomes one batch. Another writes
+//! the log, and a third takes a snapshot when one is due. Printing has threads of its own, since a full pipe must not
+//! stop a node.
 //!
-//! Clients and peers use the same port: a peer begins with an HTTP request, and upgrades its connection to frames. So an
-//! operator has one address for each node, and one check of the secret guards both.
+//! Clients and peers use the same port: a peer begins with an HTTP request, and upgrades its connection to frames. So
+//! an operator has one address for each node, and one check of the secret guards both.
 //!
 //! A node has no orderly shutdown. All that it has acknowledged is on the disk, so a signal ends it as a crash would.
 //!

@@ -1,8 +1,8 @@
 //! The connections between nodes.
 //!
-//! Each node connects to every other one whose address it knows, and only sends on that connection. It begins as an HTTP
-//! upgrade, whose header says who calls and which addresses the caller knows. So a new node needs the address of one member.
-//! Frames that cannot be sent are dropped, since Raft expects that of a network.
+//! Each node connects to every other one whose address it knows, and only sends on that connection. It begins as an
+//! HTTP upgrade, whose header says who calls and which addresses the caller knows. So a new node needs the address of
+//! one member. Frames that cannot be sent are dropped, since Raft expects that of a network.
 
 use std::collections::BTreeMap;
 use std::io;

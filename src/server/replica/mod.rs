@@ -1,8 +1,8 @@
 //! Drives the Raft core: gives it its inputs, and carries out its effects.
 //!
-//! The owner of a [`Replica`] hands it whatever has happened (a request, a frame, a finished write or snapshot), and then
-//! calls [`Replica::advance`]. Requests only queue up until that call, so all that arrive together become one batch of
-//! entries, one write and one round of messages. `advance` returns what to do next, and when to call it again.
+//! The owner of a [`Replica`] hands it whatever has happened (a request, a frame, a finished write or snapshot), and
+//! then calls [`Replica::advance`]. Requests only queue up until that call, so all that arrive together become one
+//! batch of entries, one write and one round of messages. `advance` returns what to do next, and when to call it again.
 //!
 //! The core drops a request that it cannot serve now, and a network drops frames. The replica does not track why: a
 //! regular *review* sends again what is safe to repeat, and gives up on what is too old.
@@ -246,8 +246,8 @@ impl Replica {
         self.carry_out(None);
     }
 
-    /// Does what is due, with all requests that have arrived as one batch. Call it after any other input, and at the time
-    /// that it returns.
+    /// Does what is due, with all requests that have arrived as one batch. Call it after any other input, and at the
+    /// time that it returns.
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
         self.now = now;
         for timer in Timer::ALL {

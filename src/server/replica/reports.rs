@@ -1,4 +1,5 @@
-//! What a replica tells those who ask about it. None of this needs a majority, so it also works while the cluster is down.
+//! What a replica tells those who ask about it. None of this needs a majority, so it also works while the cluster is
+//! down.
 
 use std::time::{Duration, Instant};
 

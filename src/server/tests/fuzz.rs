@@ -1,7 +1,7 @@
 //! The fuzz targets for what a node reads: its log, its snapshot, and frames. `./build.sh fuzz` drives them.
 //!
-//! No fuzzer would get past a checksum. So an input is a byte that chooses a variant, and the contents of records with a
-//! separator between them, and the target adds the headers.
+//! No fuzzer would get past a checksum. So an input is a byte that chooses a variant, and the contents of records with
+//! a separator between them, and the target adds the headers.
 
 use std::time::{Duration, Instant};
 

@@ -41,7 +41,8 @@ fn store(storage: &mut Storage, writes: &[Write], now: Instant) -> Result<(), St
     storage.store(&Batch { facts: None, writes: writes.to_vec() }, now).map(drop)
 }
 
-/// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps more.
+/// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps
+/// more.
 fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
     let (mut disk, mut unfinished) = (Disk::default(), &[][..]);
     let result = memory.open(NodeId(1), 3).and_then(|(mut storage, _)| {

@@ -112,7 +112,8 @@ impl SceneChanges {
         if self.skip.iter().any(|id| id == origin) {
             self.skip.extend(inserted());
         } else if let Some(sentence) = text_of(&self.say, origin).cloned() {
-            // The lecturer's sentence tells the whole scene, so it begins with the first piece and lasts through the others.
+            // The lecturer's sentence tells the whole scene, so it begins with the first piece and lasts through the
+            // others.
             self.say.retain(|(id, _)| id != origin);
             self.say.push((pieces[0].clone(), sentence));
             self.skip.extend_from_slice(&pieces[1..]);

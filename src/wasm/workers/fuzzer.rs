@@ -37,8 +37,8 @@ impl Fuzzer {
         Ok(Fuzzer { inner: inner.map_err(refuse)? })
     }
 
-    /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules. So several workers
-    /// can share a search.
+    /// From now on, runs only the seeds `first`, `first + stride` and so on, and explores no schedules. So several
+    /// workers can share a search.
     ///
     /// # Errors
     ///

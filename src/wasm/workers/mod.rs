@@ -39,8 +39,8 @@ pub fn check_linearizability(entries: &JsEntries) -> Result<JsLinearizabilityRep
     Ok(plain(&run.cluster().check_linearizability(MAX_STEPS))?)
 }
 
-/// The later kinds have a signature of their own, so that all other calls keep their type. An argument of the type `any`
-/// fits it, too, and `unknown extends Kind` holds only for that.
+/// The later kinds have a signature of their own, so that all other calls keep their type. An argument of the type
+/// `any` fits it, too, and `unknown extends Kind` holds only for that.
 #[wasm_bindgen(typescript_custom_section)]
 const LATER_EXERCISES: &'static str = "\
 export function exercise<Kind extends LaterExerciseKind>(kind: Kind, seed: number, level: number):

@@ -24,7 +24,12 @@ export function availability(outcomes, share) {
   return [...outcomes].reduce((sum, outcome, down) => sum + Number(outcome) * chanceOf(countDown(down)), 0);
 }
 
-/** Who is down at each moment. A server keeps its luck when the sliders move. @param {number} size @param {number} share */
+/**
+ * Who is down at each moment. A server keeps its luck when the sliders move.
+ *
+ * @param {number} size
+ * @param {number} share
+ */
 function drawMoments(size, share) {
   let state = 2014;
   const random = () => (state = (state * 48271) % 2147483647) / 2147483647;

@@ -3,7 +3,11 @@
 import { encodeLink } from '../../app/share-link.js';
 import { experiments } from './list.js';
 
-/** @param {HTMLElement} figure @param {unknown} results @param {Record<string, string>} texts */
+/**
+ * @param {HTMLElement} figure
+ * @param {unknown} results
+ * @param {Record<string, string>} texts
+ */
 export function connectSliders(figure, results, texts) {
   const show = experiments[figure.dataset.experiment ?? ''];
   const sliders = [...figure.querySelectorAll('input')];

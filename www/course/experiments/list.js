@@ -5,7 +5,10 @@ import { showLatency } from './latency.js';
 import { SHORT_TIMEOUTS, TIMEOUTS } from './setups.js';
 import { showTimeouts } from './timeouts.js';
 
-/** @type {Record<string, (results: any, positions: number[], texts: Record<string, string>, tag: string) => import('./marks.js').Shown>} */
+/**
+ * @type {Record<string, (results: any, positions: number[], texts: Record<string, string>, tag: string) =>
+ *   import('./marks.js').Shown>}
+ */
 export const experiments = {
   timeouts: (...rest) => showTimeouts(TIMEOUTS, ...rest),
   'short-timeouts': (...rest) => showTimeouts(SHORT_TIMEOUTS, ...rest),

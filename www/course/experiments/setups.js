@@ -1,7 +1,11 @@
 // The settings of the experiments, and each of their runs as a scenario file. The build measures these scenarios, and a
 // figure links to them. Times are in milliseconds.
 
-/** The shortest and the longest election timeout. @typedef {[number, number]} Range */
+/**
+ * The shortest and the longest election timeout.
+ *
+ * @typedef {[number, number]} Range
+ */
 
 /** @typedef {{ ranges: Range[], axis: number[] }} TimeoutSetup a run is given up at the end of the axis */
 
@@ -24,7 +28,12 @@ export const SLOW_LATENCIES = [20, 30, 40, 50, 60, 70, 80];
 export const SLOW_COUNTS = [0, 1, 2, 3, 4];
 export const FOLLOWERS = [2, 3, 4, 5];
 
-/** @param {number} size @param {number} seed @param {string} settings @param {string[]} script */
+/**
+ * @param {number} size
+ * @param {number} seed
+ * @param {string} settings
+ * @param {string[]} script
+ */
 const scenario = (size, seed, settings, script) =>
   `format = 5\nseed = ${seed}\nnum_nodes = ${size}\nnum_clients = 1\n${settings}\nscript = '''\n${script.join('\n')}\n'''\n`;
 
@@ -32,8 +41,8 @@ const atStart = (/** @type {string} */ step) => `at 0ms ${step}`;
 const ELECT_N1 = ['timeout n1', 'settle'];
 
 /**
- * As in §9.3, a heartbeat restarts all timers together, and the leader crashes before the next one. The paper gives only the sum
- * of a round trip and a disk write, so these times are fitted to its median at 150–155 ms.
+ * As in §9.3, a heartbeat restarts all timers together, and the leader crashes before the next one. The paper gives
+ * only the sum of a round trip and a disk write, so these times are fitted to its median at 150–155 ms.
  *
  * @param {Range} range
  * @param {number} seed
@@ -52,16 +61,28 @@ network.latency = "100us..200us"`;
   return scenario(5, seed, settings, [...start, `at ${crash}us crash n1`, `at ${crash + duration * 1000}us`]);
 }
 
-/** @param {number} size @param {number} down a bit for each server, the lowest for n1 */
+/**
+ * @param {number} size
+ * @param {number} down a bit for each server, the lowest for n1
+ */
 export function outageScenario(size, down) {
   const crashes = SIZES.filter((server) => (down >> (server - 1)) & 1).map((server) => `crash n${server}`);
   return scenario(size, 1, '', [...[...crashes, 'put c1 x 1'].map(atStart), `at ${WRITE_TIMEOUT}ms`]);
 }
 
-/** @param {number} follower its number @param {number} slowCount */
+/**
+ * @param {number} follower its number
+ * @param {number} slowCount
+ */
 export const isSlow = (follower, slowCount) => follower > 5 - slowCount;
 
-/** The write reaches the leader at time 0, and no timer runs out. @param {number} slowCount @param {number} latency @param {number} seed */
+/**
+ * The write reaches the leader at time 0, and no timer runs out.
+ *
+ * @param {number} slowCount
+ * @param {number} latency
+ * @param {number} seed
+ */
 export function writeScenario(slowCount, latency, seed) {
   const links = FOLLOWERS.map((follower) => {
     const mean = isSlow(follower, slowCount) ? latency : NEAR_LATENCY;

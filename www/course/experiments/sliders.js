@@ -1,5 +1,5 @@
-// The page of a lesson has only the first picture of an experiment. The other results, and the code that draws them, load
-// when the reader reaches for a slider.
+// The page of a lesson has only the first picture of an experiment. The other results, and the code that draws them,
+// load when the reader reaches for a slider.
 
 /** @param {HTMLElement} figure */
 function loadOnDemand(figure) {

@@ -15,7 +15,8 @@ const SERVER = /\bn\d+\b/g;
  * @param {string} step
  * @param {View} own where the user takes the step
  * @param {View} other
- * @param {Map<string, string>} stopped for a server of `own` that has crashed or is paused, the one that stopped with it
+ * @param {Map<string, string>} stopped for a server of `own` that has crashed or is paused, the one that stopped with
+ *   it
  * @returns {{ step: string } | { error: string }}
  */
 export function counterpartStep(step, own, other, stopped) {

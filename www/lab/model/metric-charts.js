@@ -56,7 +56,11 @@ export function computeRates(times, totals, interval) {
   return { xs, ys };
 }
 
-/** A number with few digits: `0.4`, `12`, `1,250`. @param {number} number */
+/**
+ * A number with few digits: `0.4`, `12`, `1,250`.
+ *
+ * @param {number} number
+ */
 export const roundNumber = (number) => number.toLocaleString('en', { maximumFractionDigits: number < 10 ? 1 : 0 });
 
 /**
@@ -85,7 +89,11 @@ function describeTopSender(lines, unit) {
   return top.rate > 0 ? `${top.label} sends most: ${roundNumber(top.rate)} ${unit}.` : 'No server sends anything.';
 }
 
-/** The maximum over all nodes at each time. @param {Metrics} metrics */
+/**
+ * The maximum over all nodes at each time.
+ *
+ * @param {Metrics} metrics
+ */
 const highestCommits = ({ times, nodes }) =>
   times.map((_, at) => Math.max(0, ...nodes.map((node) => node.totals_over_time.committed[at])));
 

@@ -9,7 +9,10 @@ export const PICTURES = { columns: 'Columns', ring: 'Ring', diagram: 'Diagram' }
 const SETTINGS =
   /^(protocol|seed|speed|traffic|overwrite|bug|panels|beside|num_\w+|nodes|clients|servers|acceptors|leaders|replicas)$/;
 
-/** @param {{ search: string, hash: string }} address @returns {Picture} */
+/**
+ * @param {{ search: string, hash: string }} address
+ * @returns {Picture}
+ */
 export function pictureOf({ search, hash }) {
   const query = new URLSearchParams(search);
   const named = query.get('picture') ?? '';

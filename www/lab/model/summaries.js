@@ -59,7 +59,11 @@ export function network({ view }) {
 /** @param {string} value of an option */
 export const readableValue = (value) => ({ true: 'on', false: 'off' })[value] ?? value;
 
-/** Whether all servers have the default. @param {import('../../model/types.js').OptionCard} option */
+/**
+ * Whether all servers have the default.
+ *
+ * @param {import('../../model/types.js').OptionCard} option
+ */
 export const isDefault = ({ value, default: defaultValue, node_values: own }) => value === defaultValue && !own;
 
 /** The group of options that change many others at once. */

@@ -90,10 +90,20 @@ export function formatTrackTime(micros, length) {
   return `${(micros / 1e6).toFixed(digits)} s`;
 }
 
-/** The position of a time. @param {number} micros @param {number} length */
+/**
+ * The position of a time.
+ *
+ * @param {number} micros
+ * @param {number} length
+ */
 export const positionOf = (micros, length) => Math.min(1, Math.max(0, micros / length));
 
-/** The time at a position, in microseconds. @param {number} at @param {number} length */
+/**
+ * The time at a position, in microseconds.
+ *
+ * @param {number} at
+ * @param {number} length
+ */
 export const timeAt = (at, length) => Math.round(Math.min(1, Math.max(0, at)) * length);
 
 /**
@@ -160,7 +170,12 @@ export function findMarkNear(marks, at, reach) {
   return near.sort((a, b) => layer(b) - layer(a) || distance(a) - distance(b)).at(0);
 }
 
-/** The highest epoch at a time. @param {EpochSpan[]} spans @param {number} now */
+/**
+ * The highest epoch at a time.
+ *
+ * @param {EpochSpan[]} spans
+ * @param {number} now
+ */
 export const epochAt = (spans, now) => spans.filter(({ at }) => at <= now).at(-1)?.epoch;
 
 /**

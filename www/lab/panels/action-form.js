@@ -5,7 +5,12 @@ import { html } from 'lit-html';
 /** @typedef {import('../../model/thing-actions.js').Action} Action */
 /** @typedef {import('../../model/labels.js').Thing} Thing */
 
-/** The label, the first value, and the beginning of the step. @param {Thing} thing @param {Action} action */
+/**
+ * The label, the first value, and the beginning of the step.
+ *
+ * @param {Thing} thing
+ * @param {Action} action
+ */
 function fieldFor(thing, { form, step = '' }) {
   if (thing.kind === 'link') {
     return { label: 'Delay, both ways', value: '50ms..80ms', step: `latency ${thing.from}--${thing.to}` };

@@ -1,5 +1,5 @@
-// What the Lab puts into the action bar. With the ring and the diagram it fills the whole bar, whose time goes by events; the
-// stage takes only its track, its tools and its menu.
+// What the Lab puts into the action bar. With the ring and the diagram it fills the whole bar, whose time goes by
+// events; the stage takes only its track, its tools and its menu.
 
 import { render } from 'lit-html';
 import { SPEEDS, speedText } from '../../app/clock.js';
@@ -27,14 +27,21 @@ export class Bar {
   #time = Object.assign(document.createElement('span'), { className: 'time' });
   #timelineHost = Object.assign(document.createElement('div'), { className: 'timeline' });
   #timeline;
-  /** The one timeline moves between these two, because lit-html does not notice when another template takes its node. */
+  /**
+   * The one timeline moves between these two, because lit-html does not notice when another template takes its node.
+   */
   #tracks = { own: document.createElement('div'), stage: document.createElement('div') };
   /** @type {import('../../story/player.js').StoryPlayer | undefined} */
   #stage;
   /** What the stage has been given last. */
   #lentParts = '';
 
-  /** @param {HTMLElement} host @param {App} app @param {boolean} hasTimeline @param {() => Command[]} pageMenu */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   * @param {boolean} hasTimeline
+   * @param {() => Command[]} pageMenu
+   */
   constructor(host, app, hasTimeline, pageMenu) {
     this.#host = host;
     this.#app = app;
@@ -43,7 +50,11 @@ export class Bar {
     if (hasTimeline) this.#timeline = new Timeline(this.#timelineHost, app, this.#time);
   }
 
-  /** Lends track and tools to a stage, or takes them back. @param {import('../../story/player.js').StoryPlayer} [stage] */
+  /**
+   * Lends track and tools to a stage, or takes them back.
+   *
+   * @param {import('../../story/player.js').StoryPlayer} [stage]
+   */
   lendTo(stage) {
     this.#stage?.setBar({});
     this.#stage = stage;
@@ -52,7 +63,11 @@ export class Bar {
     this.render();
   }
 
-  /** Call this in each frame. @param {number} now the virtual time on screen */
+  /**
+   * Call this in each frame.
+   *
+   * @param {number} now the virtual time on screen
+   */
   tick(now) {
     this.#time.textContent = formatMoment(now);
     this.#timeline?.tick(now);

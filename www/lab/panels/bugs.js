@@ -14,7 +14,10 @@ export class BugsPanel {
   #rules;
   #list = new RuleList(() => this.render());
 
-  /** @param {HTMLElement} host @param {import('../../app/app.js').App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {import('../../app/app.js').App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -46,7 +49,10 @@ export class BugsPanel {
     </div>`;
   }
 
-  /** @param {Rule} rule @param {Rule[]} off */
+  /**
+   * @param {Rule} rule
+   * @param {Rule[]} off
+   */
   #buttons(rule, off) {
     const app = this.#app;
     const canFind = app.canShow('find');

@@ -13,7 +13,11 @@ import { withCode } from '../../ui/code.js';
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').EventLine} EventLine */
 
-/** How long an error stays, in milliseconds: long enough to read it. @param {string} error */
+/**
+ * How long an error stays, in milliseconds: long enough to read it.
+ *
+ * @param {string} error
+ */
 const errorDuration = (error) => 3000 + 70 * error.length;
 
 export class Caption {
@@ -30,14 +34,21 @@ export class Caption {
   /** What the last render has used: most frames change nothing. @type {unknown[]} */
   #rendered = [];
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
     host.textContent = '';
   }
 
-  /** Call this in each frame. @param {number} wall */
+  /**
+   * Call this in each frame.
+   *
+   * @param {number} wall
+   */
   tick(wall) {
     const { session, player } = this.#app;
     if (this.#jumpId !== session.jumpId) {

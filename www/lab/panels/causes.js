@@ -10,7 +10,10 @@ export class CausesPanel {
   #app;
   #explanation;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -27,7 +30,12 @@ export class CausesPanel {
     else if (request) this.#ask(request.question);
   }
 
-  /** Takes over an answer of the stage. @param {string} question @param {import('../../rules/explanation.js').WantedFuture} future */
+  /**
+   * Takes over an answer of the stage.
+   *
+   * @param {string} question
+   * @param {import('../../rules/explanation.js').WantedFuture} future
+   */
   #play(question, { answer, claim }) {
     this.#explanation.ask(question, undefined, answer);
     this.render();

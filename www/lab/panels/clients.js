@@ -14,13 +14,20 @@ export class ClientsPanel {
   /** What the form has suggested last. What the user has typed instead stays. */
   #suggestion = '';
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
   }
 
-  /** Prepares the form for a request. @param {{ client?: string, to?: string, operation?: string }} [request] */
+  /**
+   * Prepares the form for a request.
+   *
+   * @param {{ client?: string, to?: string, operation?: string }} [request]
+   */
   focus({ client, to, operation } = {}) {
     const { elements } = /** @type {HTMLFormElement} */ (this.#host.querySelector('form'));
     for (const [name, value] of Object.entries({ client, to })) {

@@ -1,6 +1,7 @@
 // The form that starts a cluster: its protocol, sizes and seed, and the protocols that run beside it.
 //
-// Choosing a protocol starts it at once. Sizes and seed wait for the button, so that a half typed number restarts nothing.
+// Choosing a protocol starts it at once. Sizes and seed wait for the button, so that a half typed number restarts
+// nothing.
 
 import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
@@ -20,7 +21,10 @@ export class ClusterPanel {
   /** Whether the user moves through a list of protocols with arrow keys. */
   #isBrowsing = false;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -59,7 +63,11 @@ export class ClusterPanel {
     );
   }
 
-  /** @param {string} label @param {string} name @param {{ protocol: string, title: string }[]} choices */
+  /**
+   * @param {string} label
+   * @param {string} name
+   * @param {{ protocol: string, title: string }[]} choices
+   */
   #protocolField(label, name, choices, chosen = '') {
     return html`<label
       >${label}
@@ -163,7 +171,12 @@ export class ClusterPanel {
     if (focused) this.focus({ field: focused });
   }
 
-  /** The error stands beside its field, and not above the picture. @param {string} field @param {string} text */
+  /**
+   * The error stands beside its field, and not above the picture.
+   *
+   * @param {string} field
+   * @param {string} text
+   */
   #fail(field, text) {
     this.#error = text ? { field, text, runId: this.#app.session.runId } : undefined;
     this.#app.setFeedback('header');

@@ -5,7 +5,10 @@ import { ENGLISH } from '../../texts/languages.js';
 import { headFrame } from '../ring/scene.js';
 
 export class DiagramPanel extends Diagram {
-  /** @param {HTMLElement} host @param {import('../../app/app.js').App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {import('../../app/app.js').App} app
+   */
   constructor(host, app) {
     const { session, player, signal } = app;
     super(host, {

@@ -29,7 +29,10 @@ export class EventsPanel {
   #rowLimit = ROWS_PER_FRAME;
   #hasMoreRows = false;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;

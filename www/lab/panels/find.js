@@ -17,10 +17,17 @@ export class FindPanel {
   #app;
   #rules;
   #search;
-  /** The branch of the last result, to open it again. @type {{ scenario: string, runId: number, id?: number } | undefined} */
+  /**
+   * The branch of the last result, to open it again.
+   *
+   * @type {{ scenario: string, runId: number, id?: number } | undefined}
+   */
   #branch;
 
-  /** @param {HTMLElement} host @param {import('../../app/app.js').App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {import('../../app/app.js').App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -81,7 +88,11 @@ export class FindPanel {
     </section>`;
   }
 
-  /** Opens it where its guarantee breaks, because its start has nothing to see. @param {Counterexample} found */
+  /**
+   * Opens it where its guarantee breaks, because its start has nothing to see.
+   *
+   * @param {Counterexample} found
+   */
   async #open(found) {
     const app = this.#app;
     const text = scenarioOf(app.session.wasm, found, this.#search.subject?.rules ?? []);

@@ -26,10 +26,17 @@ const VERDICTS = {
   undecided: { mark: '?', name: 'undecided' },
 };
 
-/** @param {LinearizabilityReport} report @returns {LinearizabilityReport} */
+/**
+ * @param {LinearizabilityReport} report
+ * @returns {LinearizabilityReport}
+ */
 function withPageNames(report) {
   const { requests, keys } = report;
-  /** A key and its values. @param {KeyReport} own */
+  /**
+   * A key and its values.
+   *
+   * @param {KeyReport} own
+   */
   const wordsOf = (own) => own.requests.flatMap((index) => requests[index].text.split(' ').slice(1));
   return {
     ...report,
@@ -43,7 +50,11 @@ export class HistoryPanel {
   #app;
   /** @type {WorkerJob<LinearizabilityReport>} */
   #job = new WorkerJob(() => this.#handleReport());
-  /** The last report and the branch that it is about. @type {{ report: LinearizabilityReport, branch: string } | undefined} */
+  /**
+   * The last report and the branch that it is about.
+   *
+   * @type {{ report: LinearizabilityReport, branch: string } | undefined}
+   */
   #result;
   /** The branch that the job checks. */
   #checkedBranch = '';
@@ -58,7 +69,10 @@ export class HistoryPanel {
   /** What was scrolled into view last. */
   #scrolledTo = '';
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -157,7 +171,10 @@ export class HistoryPanel {
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
   }
 
-  /** @param {KeyReport} report @param {boolean} isShown */
+  /**
+   * @param {KeyReport} report
+   * @param {boolean} isShown
+   */
   #keyButton({ key, verdict, requests }, isShown) {
     const { mark, name } = VERDICTS[verdict];
     const choose = () => {
@@ -175,7 +192,10 @@ export class HistoryPanel {
     </button>`;
   }
 
-  /** @param {LinearizabilityReport} report @param {KeyReport} shown */
+  /**
+   * @param {LinearizabilityReport} report
+   * @param {KeyReport} shown
+   */
   #chartTemplate(report, shown) {
     const from = this.#pageStart ?? firstOnPage(shown);
     const chart = layoutRequests(report, shown, from);
@@ -187,7 +207,10 @@ export class HistoryPanel {
     ${chartTemplate(chart, bars, { label: `Requests for ${shown.key}, in order`, now, onKey: this.#handleKey })}`;
   }
 
-  /** @param {number} from @param {number} total */
+  /**
+   * @param {number} from
+   * @param {number} total
+   */
   #pageButtons(from, total) {
     const turnTo = (/** @type {number} */ start) => {
       this.#pageStart = start;
@@ -207,7 +230,10 @@ export class HistoryPanel {
     </div>`;
   }
 
-  /** @param {Bar} bar @param {boolean} isTabStop */
+  /**
+   * @param {Bar} bar
+   * @param {boolean} isTabStop
+   */
   #bar(bar, isTabStop) {
     const { description, index } = bar;
     return svg`<g

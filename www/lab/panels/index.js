@@ -6,7 +6,11 @@ import { loadPlotStyles } from '../../ui/styles.js';
 import * as summaries from '../model/summaries.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/** `focus` moves the focus to where the user continues. @typedef {{ render(): void, focus?(request?: any): unknown }} Panel */
+/**
+ * `focus` moves the focus to where the user continues.
+ *
+ * @typedef {{ render(): void, focus?(request?: any): unknown }} Panel
+ */
 /** @typedef {new (host: HTMLElement, app: App) => Panel} PanelClass */
 
 /**

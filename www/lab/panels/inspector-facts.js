@@ -32,14 +32,21 @@ const factList = (rows) =>
       )}
   </dl>`;
 
-/** @param {Fact[]} facts @returns {[string, string][]} */
+/**
+ * @param {Fact[]} facts
+ * @returns {[string, string][]}
+ */
 const factRows = (facts) => facts.map(({ name, value }) => [name, reword(value)]);
 
 /** @param {import('../../model/types.js').Epoch | undefined} epoch */
 export const epochBadge = (epoch) =>
   epoch ? html`<span class="epoch-badge ${epochClass(epoch)}">${epoch.text}</span>` : nothing;
 
-/** @param {ClientCard} client @param {View} view @returns {Description} */
+/**
+ * @param {ClientCard} client
+ * @param {View} view
+ * @returns {Description}
+ */
 export function describeClient({ id, running, last, leader, queued, answered }, view) {
   return {
     title: clientName(id),
@@ -57,7 +64,12 @@ export function describeClient({ id, running, last, leader, queued, answered }, 
   };
 }
 
-/** @param {string} from @param {string} to @param {View} view @returns {Description} */
+/**
+ * @param {string} from
+ * @param {string} to
+ * @param {View} view
+ * @returns {Description}
+ */
 export function describeLink(from, to, view) {
   const directions = [
     [from, to],
@@ -143,7 +155,10 @@ export function describeNode(card, { view, vocabulary }, now) {
   };
 }
 
-/** @param {NodeCard} card @param {Vocabulary} vocabulary */
+/**
+ * @param {NodeCard} card
+ * @param {Vocabulary} vocabulary
+ */
 function tallyTemplate(card, { slot }) {
   const { tally } = card.node;
   const sets = jointTallies(card);

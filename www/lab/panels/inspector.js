@@ -12,14 +12,21 @@ export class InspectorPanel {
   #app;
   #selection;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
     this.#selection = new SelectionView(app, () => this.render());
   }
 
-  /** Opens the form of an action. @param {import('./selection.js').ActionRequest} [request] */
+  /**
+   * Opens the form of an action.
+   *
+   * @param {import('./selection.js').ActionRequest} [request]
+   */
   focus(request) {
     if (request) this.#selection.openForm(request);
     /** @type {HTMLElement | null} */ (this.#host.querySelector('.action-form :is(input, select)'))?.focus();

@@ -1,4 +1,5 @@
-// What the symbols mean. They are drawn as in the ring and on the stage; roles and messages have sentences of the protocol.
+// What the symbols mean. They are drawn as in the ring and on the stage; roles and messages have sentences of the
+// protocol.
 
 import { html, render } from 'lit-html';
 import { reword } from '../../model/names.js';
@@ -18,7 +19,10 @@ export class LegendPanel {
   #app;
   #runId = 0;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -31,7 +35,12 @@ export class LegendPanel {
   }
 }
 
-/** Draws the legend of the protocol that runs. It needs only the styles of dialogs. @param {HTMLElement} host @param {App} app */
+/**
+ * Draws the legend of the protocol that runs. It needs only the styles of dialogs.
+ *
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
 export function drawLegend(host, { session: { vocabulary } }) {
   const entry = (/** @type {unknown} */ term, /** @type {string} */ meaning) =>
     html`<div>
@@ -87,13 +96,22 @@ function symbols({ epoch, committed, next, matched, ...vocabulary }) {
   );
 }
 
-/** A protocol calls the two signs of a reply + and −, which the discs show as ✓ and ✗. @param {string} sentence */
+/**
+ * A protocol calls the two signs of a reply + and −, which the discs show as ✓ and ✗.
+ *
+ * @param {string} sentence
+ */
 const withDiscs = (sentence) => sentence.replace('(+)', '(✓)').replace('(−)', '(✗)');
 
 const PEN = { epochWord: '' };
 const VOTES = { voters: ['a', 'b', 'c'], granted: ['a'], refused: ['c'], needed: 2 };
 
-/** The marks of the stage that are neither roles nor messages. @param {Vocabulary} vocabulary @returns {[figure: SVGElement, name: string, meaning: string][]} */
+/**
+ * The marks of the stage that are neither roles nor messages.
+ *
+ * @param {Vocabulary} vocabulary
+ * @returns {[figure: SVGElement, name: string, meaning: string][]}
+ */
 function marks({ main_timer: timer, roles, admin_commands: commands, slots }) {
   const has = (/** @type {string} */ mark) => roles.some((role) => role.mark === mark);
   const block = (/** @type {string} */ classes, /** @type {ElementSpec[]} */ shapes) => picture(classes, shapes, 14, 4);
@@ -134,7 +152,11 @@ function marks({ main_timer: timer, roles, admin_commands: commands, slots }) {
   return all.flatMap(([isUsed, ...mark]) => (isUsed ? [mark] : []));
 }
 
-/** @param {import('../../model/types.js').RoleMark} mark @param {string} [classes] @param {object} [state] */
+/**
+ * @param {import('../../model/types.js').RoleMark} mark
+ * @param {string} [classes]
+ * @param {object} [state]
+ */
 function headPicture(mark, classes = mark, state = {}) {
   const node = { name: '', mark, isUp: true, isPaused: false, isDeposed: false, isBroken: false, ...state };
   return picture(classes, drawHead(node, 7.4, PEN), 25, -3.5);
@@ -146,7 +168,12 @@ function messagePicture({ shape, reply }) {
   return picture('', messageMark(message, 'plain').shapes, 46);
 }
 
-/** @param {string} classes @param {ElementSpec[]} parts @param {number} size of the view box @param {number} [y] of its middle */
+/**
+ * @param {string} classes
+ * @param {ElementSpec[]} parts
+ * @param {number} size of the view box
+ * @param {number} [y] of its middle
+ */
 function picture(classes, parts, size, y = 0) {
   const viewBox = `${-size / 2} ${y - size / 2} ${size} ${size}`;
   const shapes = parts.filter(([tag]) => tag !== 'text').map(([tag, attributes]) => createSvg(tag, attributes));

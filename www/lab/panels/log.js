@@ -40,7 +40,10 @@ export class LogPanel {
   /** The time of the violation that was scrolled into view. */
   #shownViolation = -1;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -100,7 +103,11 @@ export class LogPanel {
     if (slots.length > 0) this.#from = Math.min(...slots);
   }
 
-  /** @param {NodeCard} card @param {boolean} isLeader @param {number} first */
+  /**
+   * @param {NodeCard} card
+   * @param {boolean} isLeader
+   * @param {number} first
+   */
   #nameCell(card, isLeader, first) {
     const { session, selection } = this.#app;
     const { id, name, node } = card;
@@ -221,14 +228,22 @@ export class LogPanel {
     return parts.filter(Boolean).join(', ');
   }
 
-  /** Tells where a log ends that has no visible slot. @param {string} name @param {number} last */
+  /**
+   * Tells where a log ends that has no visible slot.
+   *
+   * @param {string} name
+   * @param {number} last
+   */
   #logEnd(name, last) {
     const { slot, slots } = this.#app.session.vocabulary;
     const title = last > 0 ? `${name} ends at ${slot} ${last}` : `The ${slots} of ${name} is empty`;
     return html`<span class="log-end" title=${title}>${last > 0 ? `← ${last}` : 'empty'}</span>`;
   }
 
-  /** @param {number} first the first visible slot @param {number} end the same when following the end */
+  /**
+   * @param {number} first the first visible slot
+   * @param {number} end the same when following the end
+   */
   #footer(first, end) {
     const { committed, next, matched, slot, slots } = this.#app.session.vocabulary;
     const page = Math.max(1, Math.floor(this.#slotCount / 2));
@@ -308,10 +323,18 @@ export class LogPanel {
   }
 }
 
-/** @param {NodeCard['node']} node @param {number} index */
+/**
+ * @param {NodeCard['node']} node
+ * @param {number} index
+ */
 const isUnflushed = ({ durable }, index) => durable !== undefined && index > durable;
 
-/** As on the stage, an entry is solid once it is committed, even if the node does not know that. @param {NodeCard['node']} node @param {Slot} slot */
+/**
+ * As on the stage, an entry is solid once it is committed, even if the node does not know that.
+ *
+ * @param {NodeCard['node']} node
+ * @param {Slot} slot
+ */
 function slotClasses(node, { index, committed }) {
   const classes = [committed ? 'committed' : 'uncommitted'];
   if (index <= node.applied) classes.push('applied');

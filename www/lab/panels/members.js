@@ -18,7 +18,10 @@ export class MembersPanel {
   #chosen = new Map();
   #staysJoint = false;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -67,7 +70,10 @@ export class MembersPanel {
       ${isChanging ? nothing : html`<p class="note">${this.#describeSteps(leader, steps)}</p>`}`;
   }
 
-  /** @param {NodeCard} card @param {number} membership */
+  /**
+   * @param {NodeCard} card
+   * @param {number} membership
+   */
   #row(card, membership) {
     const { id, name, node } = card;
     const isChanged = this.#chosen.has(id);
@@ -95,7 +101,11 @@ export class MembersPanel {
     </tr>`;
   }
 
-  /** @param {NodeCard | undefined} leader @param {Map<string, number>} wanted @param {string[]} steps */
+  /**
+   * @param {NodeCard | undefined} leader
+   * @param {Map<string, number>} wanted
+   * @param {string[]} steps
+   */
   #buttons(leader, wanted, steps) {
     const command = this.#commandForAll();
     const startAction = startNodeAction(this.#app.session.view);
@@ -144,7 +154,10 @@ export class MembersPanel {
     return this.#app.session.vocabulary.admin_commands.find(({ names }) => names === 'all');
   }
 
-  /** @param {NodeCard | undefined} leader @param {string[]} steps */
+  /**
+   * @param {NodeCard | undefined} leader
+   * @param {string[]} steps
+   */
   #describeSteps(leader, steps) {
     if (!leader) return 'No server leads. Only a leader can change the members.';
     const names = steps.map((step) => step.split(' ').slice(2).join(' '));
@@ -153,7 +166,10 @@ export class MembersPanel {
     return html`${reword(command?.sentence ?? '')} <cite>${command?.section}</cite>`;
   }
 
-  /** @param {NodeCard | undefined} leader @param {NodeCard} observer */
+  /**
+   * @param {NodeCard | undefined} leader
+   * @param {NodeCard} observer
+   */
   #changeInProgress(leader, { node }) {
     const [after, before] = node.quorums;
     const majority = (/** @type {string[]} */ ids) => `${Math.floor(ids.length / 2) + 1} of ${ids.join(' ')}`;

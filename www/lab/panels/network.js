@@ -24,7 +24,10 @@ export class NetworkPanel {
   #chosen = new Set();
   #runId = 0;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;

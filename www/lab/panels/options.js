@@ -17,7 +17,12 @@ import { switchStore } from './store.js';
 
 const STORE = 'store';
 
-/** The setting `overwrite`, which every protocol has. @param {boolean} isOn @returns {OptionCard} */
+/**
+ * The setting `overwrite`, which every protocol has.
+ *
+ * @param {boolean} isOn
+ * @returns {OptionCard}
+ */
 const storeOption = (isOn) => ({
   name: 'overwrite',
   label: 'writes overwrite',
@@ -53,7 +58,10 @@ export class OptionsPanel {
   #invalidOption = '';
   #runId = 0;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -152,7 +160,10 @@ export class OptionsPanel {
     </div>`;
   }
 
-  /** @param {OptionCard} option @param {string} descriptionId */
+  /**
+   * @param {OptionCard} option
+   * @param {string} descriptionId
+   */
   #control(option, descriptionId) {
     const { name, label, kind, value } = option;
     if (kind === 'switch') {
@@ -197,7 +208,10 @@ export class OptionsPanel {
     /></label>`;
   }
 
-  /** @param {OptionCard} option @param {string} text */
+  /**
+   * @param {OptionCard} option
+   * @param {string} text
+   */
   #set({ name, label, group, value }, text) {
     if (group === STORE && name === 'overwrite') return void switchStore(this.#app);
     const wanted = text.trim();

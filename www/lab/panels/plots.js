@@ -50,7 +50,10 @@ export class PlotsPanel {
   /** The colors of the lines, of text and of the grid. @type {string[]} */
   #colors = [];
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -146,7 +149,10 @@ export class PlotsPanel {
       const { left, width } = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
       this.#app.seekTime(((event.clientX - left) / width) * Math.max(view.timeline.end, view.now));
     };
-    /** @param {string} name @param {import('../model/metric-charts.js').LeadershipSpan} span */
+    /**
+     * @param {string} name
+     * @param {import('../model/metric-charts.js').LeadershipSpan} span
+     */
     const block = (name, { from, to, period: { epoch, from: start, until = metrics.now } }) => {
       const epochText = epoch ? `, ${vocabulary.epoch} ${epoch.text}` : '';
       return html`<i
@@ -257,7 +263,11 @@ export class PlotsPanel {
     });
   }
 
-  /** @param {DrawnChart} drawn @param {number} width @returns {uPlot.Options} */
+  /**
+   * @param {DrawnChart} drawn
+   * @param {number} width
+   * @returns {uPlot.Options}
+   */
   #plotOptions(drawn, width) {
     const isHistogram = drawn.chart.bars !== undefined;
     const [textColor, gridColor] = this.#colors.slice(COLOR_COUNT);
@@ -318,7 +328,12 @@ export class PlotsPanel {
     };
   }
 
-  /** @param {Chart} chart @param {number | undefined} node @param {number} index @returns {uPlot.Series} */
+  /**
+   * @param {Chart} chart
+   * @param {number | undefined} node
+   * @param {number} index
+   * @returns {uPlot.Series}
+   */
   #series({ bars, isStepped }, node, index) {
     const colorNumber = node ?? index;
     const stroke = this.#colors[colorNumber % COLOR_COUNT];
@@ -334,7 +349,11 @@ export class PlotsPanel {
   }
 }
 
-/** Describes the point under the pointer, else the whole chart. @param {DrawnChart} drawn */
+/**
+ * Describes the point under the pointer, else the whole chart.
+ *
+ * @param {DrawnChart} drawn
+ */
 function updateCaption({ chart, caption, pointed }) {
   if (!caption) return;
   const isPoint = pointed !== undefined && pointed < chart.xs.length;

@@ -16,7 +16,10 @@ export class LabRulesPanel {
   /** @type {import('../../rules/report.js').Report | undefined} */
   #report;
 
-  /** @param {HTMLElement} host @param {import('../../app/app.js').App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {import('../../app/app.js').App} app
+   */
   constructor(host, app) {
     this.#app = app;
     this.#panel = new RulesPanel(host, texts);

@@ -16,7 +16,10 @@ export class ScriptPanel {
   /** The line that was scrolled into view last. */
   #shownLine = -1;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;

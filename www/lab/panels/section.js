@@ -16,7 +16,11 @@ export class Section {
   element = document.createElement('details');
   info;
 
-  /** @param {import('./index.js').SectionInfo} info @param {import('../../app/app.js').App} app @param {boolean} isOpen */
+  /**
+   * @param {import('./index.js').SectionInfo} info
+   * @param {import('../../app/app.js').App} app
+   * @param {boolean} isOpen
+   */
   constructor(info, app, isOpen) {
     this.info = info;
     this.#app = app;
@@ -49,7 +53,11 @@ export class Section {
     else if (open) this.load();
   }
 
-  /** Unfolds, and moves the focus to where the user continues. @param {object} [request] */
+  /**
+   * Unfolds, and moves the focus to where the user continues.
+   *
+   * @param {object} [request]
+   */
   async focus(request) {
     this.element.open = true;
     if (!this.#panel) await this.load();

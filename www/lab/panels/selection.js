@@ -26,7 +26,10 @@ export class SelectionView {
   /** The action whose form is open. @type {ActionRequest | undefined} */
   #form;
 
-  /** @param {App} app @param {() => void} update renders the inspector */
+  /**
+   * @param {App} app
+   * @param {() => void} update renders the inspector
+   */
   constructor(app, update) {
     this.#app = app;
     this.#update = update;
@@ -38,7 +41,10 @@ export class SelectionView {
     this.#update();
   }
 
-  /** @param {Thing} thing @returns {unknown} undefined if the thing no longer exists */
+  /**
+   * @param {Thing} thing
+   * @returns {unknown} undefined if the thing no longer exists
+   */
   template(thing) {
     if (this.#form && thingKey(thing) !== thingKey(this.#form.thing)) this.#form = undefined;
     const description = this.#describe(thing);
@@ -52,7 +58,10 @@ export class SelectionView {
       ${this.#buttons(thing, title)} ${this.#form ? this.#formTemplate(this.#form) : nothing} ${facts}`;
   }
 
-  /** @param {Thing} thing @returns {Description | undefined} */
+  /**
+   * @param {Thing} thing
+   * @returns {Description | undefined}
+   */
   #describe(thing) {
     const { session, player } = this.#app;
     const { view } = session;

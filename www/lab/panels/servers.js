@@ -1,4 +1,5 @@
-// A row for each server: its role, its epoch, what it knows to be committed, and its store. Values that differ are marked.
+// A row for each server: its role, its epoch, what it knows to be committed, and its store. Values that differ are
+// marked.
 
 import { html, nothing, render } from 'lit-html';
 import { findOutliers, nodeProblem } from '../../model/selectors.js';
@@ -14,7 +15,10 @@ export class ServersPanel {
   #host;
   #app;
 
-  /** @param {HTMLElement} host @param {App} app */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   */
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
@@ -61,7 +65,11 @@ export class ServersPanel {
   }
 }
 
-/** For each key, the values that differ from the most frequent one. @param {ServerRow[]} nodes */
+/**
+ * For each key, the values that differ from the most frequent one.
+ *
+ * @param {ServerRow[]} nodes
+ */
 function findStoreOutliers(nodes) {
   // A crashed server has lost its store, which is no disagreement.
   const stores = nodes.flatMap(({ up, node }) => (up && node.store ? [new Map(node.store)] : []));
@@ -69,7 +77,10 @@ function findStoreOutliers(nodes) {
   return new Map([...keys].map((key) => [key, findOutliers(stores.map((store) => store.get(key) ?? MISSING))]));
 }
 
-/** @param {ServerRow} card @param {Map<string, Set<string>>} outliers */
+/**
+ * @param {ServerRow} card
+ * @param {Map<string, Set<string>>} outliers
+ */
 function storeText({ up, node: { store } }, outliers) {
   if (!store?.length) return html`<span class="muted">${store ? 'empty' : 'none'}</span>`;
   const differs = html`<b title="Differs from other servers"> ≠</b>`;

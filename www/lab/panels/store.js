@@ -6,7 +6,11 @@ import { overwrites } from '../../model/selectors.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 
-/** Starts the cluster again with the other store. @param {App} app */
+/**
+ * Starts the cluster again with the other store.
+ *
+ * @param {App} app
+ */
 export function switchStore(app) {
   const { settings, view } = app.session;
   const others = Object.fromEntries(Object.entries(settings).filter(([name]) => name !== 'overwrite'));
@@ -27,7 +31,11 @@ export function describeStore(app) {
   return html`${rule} ${switchButton(app)}`;
 }
 
-/** If the newest answer refuses a write, says why. @param {App} app */
+/**
+ * If the newest answer refuses a write, says why.
+ *
+ * @param {App} app
+ */
 export function describeRefusal(app) {
   const { view, scenario, scriptPosition } = app.session;
   // Only a write of the user needs this: random traffic is refused all the time, and a story explains itself.

@@ -1,5 +1,5 @@
-// Tabs as the ARIA pattern describes them: Tab reaches the chosen tab, arrow keys move between tabs. Only the sections of the
-// chosen tab render.
+// Tabs as the ARIA pattern describes them: Tab reaches the chosen tab, arrow keys move between tabs. Only the sections
+// of the chosen tab render.
 
 import { html, render } from 'lit-html';
 import { TABS } from './index.js';
@@ -16,7 +16,12 @@ export class Tabs {
   names;
   chosen;
 
-  /** @param {HTMLElement} host @param {Section[]} sections @param {string} idPrefix @param {() => void} onChoose */
+  /**
+   * @param {HTMLElement} host
+   * @param {Section[]} sections
+   * @param {string} idPrefix
+   * @param {() => void} onChoose
+   */
   constructor(host, sections, idPrefix, onChoose) {
     this.#host = host;
     this.#sections = sections;

@@ -65,7 +65,11 @@ export class Timeline {
   /** The positions in the last frame. */
   #positions = '';
 
-  /** @param {HTMLElement} host @param {App} app @param {HTMLElement} time which the bar keeps up to date */
+  /**
+   * @param {HTMLElement} host
+   * @param {App} app
+   * @param {HTMLElement} time which the bar keeps up to date
+   */
   constructor(host, app, time) {
     this.#time = time;
     this.#app = app;
@@ -176,7 +180,11 @@ export class Timeline {
     });
   }
 
-  /** These are there twice: above the future, which is paler, they have another color. @param {Track} track */
+  /**
+   * These are there twice: above the future, which is paler, they have another color.
+   *
+   * @param {Track} track
+   */
   #bandLabels({ bands }) {
     const { width, unit, bandTop, bandHeight } = this.#size;
     const baseline = bandTop + bandHeight - 2.5 * unit;
@@ -210,7 +218,11 @@ export class Timeline {
     });
   }
 
-  /** Dots for the events that an explanation is about. @param {Track} track */
+  /**
+   * Dots for the events that an explanation is about.
+   *
+   * @param {Track} track
+   */
   #causes({ length }) {
     const { width, unit, bandTop, bandHeight } = this.#size;
     const y = bandTop + bandHeight + 2 * unit;
@@ -220,7 +232,12 @@ export class Timeline {
     );
   }
 
-  /** The position for screen readers. While time runs, it changes seldom. @param {number} now @param {Track} track */
+  /**
+   * The position for screen readers. While time runs, it changes seldom.
+   *
+   * @param {number} now
+   * @param {Track} track
+   */
   #announce(now, { length, marks, playhead }) {
     const { player, session } = this.#app;
     const wall = performance.now();
@@ -288,7 +305,11 @@ export class Timeline {
     return Math.abs(x / width - end / length) < reach ? end : timeAt(x / width, length);
   }
 
-  /** Seeks once in a frame, however often the pointer moves. @param {number} time */
+  /**
+   * Seeks once in a frame, however often the pointer moves.
+   *
+   * @param {number} time
+   */
   #dragTo(time) {
     const drag = this.#drag;
     if (!drag) return;

@@ -1,7 +1,7 @@
 // What nodes, messages, clients and cuts look like, as SVG elements around their center.
 //
-// Heads, timers, counts, messages and people are the marks of the stage. This file adds what only the Lab shows; lab/styles/ring.css
-// has its colors, and shows some texts only on hover.
+// Heads, timers, counts, messages and people are the marks of the stage. This file adds what only the Lab shows;
+// lab/styles/ring.css has its colors, and shows some texts only on hover.
 
 import { truncate } from '../../model/format.js';
 import { drawEntry } from '../../stage/log-shapes.js';
@@ -50,18 +50,35 @@ const BOLD_CLASSES = /\b(name|value|waiting-text|strong)\b/;
 
 /** How long a unit of the stage is. */
 const UNIT = 4.4;
-/** In a dense ring, a whole crown would cover the text of a neighbor. @param {number} r @param {boolean} isDense */
+/**
+ * In a dense ring, a whole crown would cover the text of a neighbor.
+ *
+ * @param {number} r
+ * @param {boolean} isDense
+ */
 const headUnit = (r, isDense) => round(Math.min(6.3, r / (isDense ? 14 : 8.5)));
 const PEN = { epochWord: '', min: 19 / UNIT };
 
-/** Shapes of the stage in the lengths of the ring. @param {ElementSpec[]} shapes @param {number} unit @param {string} [move] @returns {ElementSpec[]} */
+/**
+ * Shapes of the stage in the lengths of the ring.
+ *
+ * @param {ElementSpec[]} shapes
+ * @param {number} unit
+ * @param {string} [move]
+ * @returns {ElementSpec[]}
+ */
 const scaled = (shapes, unit, move = '') =>
   shapes.map(([tag, attributes, ...text]) => {
     const transform = `${move} scale(${unit}) ${attributes.transform ?? ''}`.trim();
     return [tag, { ...attributes, transform }, ...text];
   });
 
-/** How far a crown reaches above a disc. @param {number} r @param {boolean} isDense */
+/**
+ * How far a crown reaches above a disc.
+ *
+ * @param {number} r
+ * @param {boolean} isDense
+ */
 export const crownHeight = (r, isDense) => 8.1 * headUnit(r, isDense);
 
 /**
@@ -88,7 +105,12 @@ export function drawNode(face, { r, textWidth = 280 }, isDense) {
   return parts;
 }
 
-/** A disk at the upper right of the rim, with the number of writes. @param {number} writes @param {number} r */
+/**
+ * A disk at the upper right of the rim, with the number of writes.
+ *
+ * @param {number} writes
+ * @param {number} r
+ */
 function drawDisk(writes, r) {
   const [x, y] = [round(r * 0.78), round(-r * 0.78)];
   /** @type {ElementSpec[]} */
@@ -100,7 +122,12 @@ function drawDisk(writes, r) {
   return parts;
 }
 
-/** @param {NodeFace} face @param {number} r @param {boolean} isDense @returns {ElementSpec[]} */
+/**
+ * @param {NodeFace} face
+ * @param {number} r
+ * @param {boolean} isDense
+ * @returns {ElementSpec[]}
+ */
 function drawTextOnDisc(face, r, isDense) {
   const isSmall = r < 40;
   const tally = isDense && !isSmall ? tallyText(face.tallies) : '';
@@ -121,7 +148,11 @@ function drawTextOnDisc(face, r, isDense) {
   });
 }
 
-/** `2 of 5` voters, as on the stage, or `2/3 + 1/3` for two sets. @param {Tally[]} tallies */
+/**
+ * `2 of 5` voters, as on the stage, or `2/3 + 1/3` for two sets.
+ *
+ * @param {Tally[]} tallies
+ */
 function tallyText(tallies) {
   const separator = tallies.length > 1 ? '/' : ' of ';
   return tallies.map(({ granted, voters }) => `${granted.length}${separator}${voters.length}`).join(' + ');
@@ -207,7 +238,12 @@ export function messageMark(message, size) {
   return { shapes: scaled(shapes, unit), x: round((Number(width) * unit) / 2), y: round((Number(height) * unit) / 2) };
 }
 
-/** @param {ReturnType<typeof messageMark>} mark @param {string} title visible on hover @param {boolean} isLost @returns {ElementSpec[]} */
+/**
+ * @param {ReturnType<typeof messageMark>} mark
+ * @param {string} title visible on hover
+ * @param {boolean} isLost
+ * @returns {ElementSpec[]}
+ */
 export function drawMessage({ shapes, x, y }, title, isLost) {
   const around = (/** @type {number} */ by) => ({
     x: -x - by,
@@ -304,5 +340,11 @@ export function drawText(className, text, x, y, size, width) {
   return ['text', { class: className, x, y, 'font-size': round(fitting) }, shown];
 }
 
-/** How many letters fit at the smallest size. @param {number} size @param {number} width @param {number} [letter] */
+/**
+ * How many letters fit at the smallest size.
+ *
+ * @param {number} size
+ * @param {number} width
+ * @param {number} [letter]
+ */
 const maxLetters = (size, width, letter = LETTER) => Math.floor(width / (size * MIN_SCALE * letter));

@@ -129,7 +129,10 @@ function placeNodes(shares, radius, viewport, boxes) {
   }
 }
 
-/** @param {Viewport} viewport @returns {Point} */
+/**
+ * @param {Viewport} viewport
+ * @returns {Point}
+ */
 export function ringCenter(viewport) {
   return { x: viewport.width / 2, y: (viewport.top + viewport.bottom) / 2 };
 }
@@ -163,7 +166,11 @@ function isClear(disc, box, viewport) {
   return isDiscClear && textWidthBelow(disc, [box], viewport) >= TEXT_WIDTH.min;
 }
 
-/** @param {Disc} disc @param {Box[]} boxes @param {Viewport} viewport */
+/**
+ * @param {Disc} disc
+ * @param {Box[]} boxes
+ * @param {Viewport} viewport
+ */
 function textWidthBelow(disc, boxes, { textHeight }) {
   const top = disc.y + disc.r + RIM_WIDTH;
   const beside = boxes.filter((box) => Math.abs(top + textHeight / 2 - box.y) < (box.height + textHeight) / 2);
@@ -236,7 +243,13 @@ function clientColumns(clients, viewport) {
   );
 }
 
-/** The clients below the ring. @param {string[]} clients @param {Viewport} viewport @returns {Map<string, Box>} */
+/**
+ * The clients below the ring.
+ *
+ * @param {string[]} clients
+ * @param {Viewport} viewport
+ * @returns {Map<string, Box>}
+ */
 function clientRows(clients, viewport) {
   const columns = Math.max(1, Math.min(clients.length, 3));
   const rows = Math.ceil(clients.length / 3);
@@ -292,7 +305,13 @@ function edgeDistance(place, direction) {
   return Math.min(x, y) + ROUTE_GAP;
 }
 
-/** Whether a box around a point touches a place. @param {Place} place @param {Point} point @param {Point} half of its width and height */
+/**
+ * Whether a box around a point touches a place.
+ *
+ * @param {Place} place
+ * @param {Point} point
+ * @param {Point} half of its width and height
+ */
 export function overlaps(place, point, half) {
   const x = Math.abs(point.x - place.x) - half.x;
   const y = Math.abs(point.y - place.y) - half.y;
@@ -302,8 +321,8 @@ export function overlaps(place, point, half) {
 }
 
 /**
- * Shortens a route, so that a message touches none of these places at its ends. Between close neighbors, it gives way towards
- * the center.
+ * Shortens a route, so that a message touches none of these places at its ends. Between close neighbors, it gives way
+ * towards the center.
  *
  * @param {Route} route
  * @param {Place[]} places
@@ -328,7 +347,11 @@ export function clearRoute(route, places, half, center) {
   return route;
 }
 
-/** @param {Route} route @param {number} share @returns {Point} */
+/**
+ * @param {Route} route
+ * @param {number} share
+ * @returns {Point}
+ */
 export function pointOnRoute({ from, to }, share) {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
@@ -382,7 +405,12 @@ export function outlinePath(points, padding) {
   return `M${sides.map(([start, end]) => `${start}L${end}`).join(arc)}${arc}${sides[0][0]}Z`;
 }
 
-/** The corners of the convex hull, clockwise on the screen. @param {Point[]} points @returns {Point[]} */
+/**
+ * The corners of the convex hull, clockwise on the screen.
+ *
+ * @param {Point[]} points
+ * @returns {Point[]}
+ */
 export function convexHull(points) {
   const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
   if (sorted.length < 3) return sorted;
@@ -409,10 +437,17 @@ export function convexHull(points) {
  */
 const turn = (a, b, c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
-/** @param {Point} a @param {Point} b */
+/**
+ * @param {Point} a
+ * @param {Point} b
+ */
 export const distance = (a, b) => Math.hypot(b.x - a.x, b.y - a.y);
 
-/** One digit is enough on the screen, and short attributes are faster. @param {number} number */
+/**
+ * One digit is enough on the screen, and short attributes are faster.
+ *
+ * @param {number} number
+ */
 export const round = (number) => Math.round(number * 10) / 10;
 
 /** @param {Point} point */

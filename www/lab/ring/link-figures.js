@@ -12,7 +12,12 @@ import { RIM_WIDTH, curveBetween, outlinePath, ringCenter, round, routeBetween }
 /** @typedef {import('./geometry.js').Layout} Layout */
 /** @typedef {import('./scene.js').Figure} Figure */
 
-/** @param {string[]} ids @param {number} number @param {Layout} layout @returns {Figure} */
+/**
+ * @param {string[]} ids
+ * @param {number} number
+ * @param {Layout} layout
+ * @returns {Figure}
+ */
 export function partitionFigure(ids, number, layout) {
   const discs = ids.flatMap((id) => layout.nodes.get(id) ?? []);
   const path = outlinePath(discs, round(layout.radius + RIM_WIDTH + (layout.isDense ? 10 : 28)));
@@ -70,7 +75,11 @@ export function memberSetFigures(view, layout) {
   return [...outlines, legend];
 }
 
-/** @param {string[]} counts @param {boolean} isNarrow @returns {ElementSpec[]} */
+/**
+ * @param {string[]} counts
+ * @param {boolean} isNarrow
+ * @returns {ElementSpec[]}
+ */
 function drawMemberSetLegend(counts, isNarrow) {
   const left = isNarrow ? -60 : -95;
   const [top, height] = isNarrow ? [-32, 72] : [-60, 100];

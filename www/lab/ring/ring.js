@@ -54,7 +54,11 @@ export class Ring {
   /** Whether a menu has taken the focus, which returns as it was. */
   #hasMenu = false;
 
-  /** @param {HTMLElement} host @param {RingHandlers} handlers @param {AbortSignal} signal */
+  /**
+   * @param {HTMLElement} host
+   * @param {RingHandlers} handlers
+   * @param {AbortSignal} signal
+   */
   constructor(host, handlers, signal) {
     this.#handlers = handlers;
     this.#svg = createSvg('svg', { class: 'ring stage-marks', role: 'group', 'aria-label': 'Cluster' });
@@ -90,7 +94,11 @@ export class Ring {
     this.#resize(this.#size);
   }
 
-  /** Highlights a thing. It does not call `onSelect`. @param {Thing} [thing] */
+  /**
+   * Highlights a thing. It does not call `onSelect`.
+   *
+   * @param {Thing} [thing]
+   */
   select(thing) {
     if ((thing && thingKey(thing)) === (this.#selected && thingKey(this.#selected))) return;
     this.#selected = thing;
@@ -98,7 +106,11 @@ export class Ring {
     this.#invalidate();
   }
 
-  /** Draws a moment. Call this in an animation frame. @param {number} now */
+  /**
+   * Draws a moment. Call this in an animation frame.
+   *
+   * @param {number} now
+   */
   draw(now) {
     this.#now = now;
     cancelAnimationFrame(this.#frame);
@@ -244,7 +256,10 @@ export class Ring {
     this.#handlers.onSelect(thing);
   }
 
-  /** @param {EventTarget | null} target @param {{ x: number, y: number }} [at] */
+  /**
+   * @param {EventTarget | null} target
+   * @param {{ x: number, y: number }} [at]
+   */
   #openMenu(target, at) {
     const thing = this.#renderer.markAt(target)?.thing;
     if (!thing) return;
@@ -255,7 +270,10 @@ export class Ring {
   }
 }
 
-/** @param {SVGElement} root @returns {SvgRenderer<ReturnType<typeof marksOf>[number]>} */
+/**
+ * @param {SVGElement} root
+ * @returns {SvgRenderer<ReturnType<typeof marksOf>[number]>}
+ */
 function createRenderer(root) {
   return new SvgRenderer(root, {
     layers: LAYERS,
@@ -276,7 +294,11 @@ function createRenderer(root) {
   });
 }
 
-/** Messages get no transform here, because they move in every frame. @param {Scene} scene */
+/**
+ * Messages get no transform here, because they move in every frame.
+ *
+ * @param {Scene} scene
+ */
 const marksOf = (scene) =>
   LAYERS.flatMap((layer) =>
     scene[layer].map(({ key, classes, content, draw, label, thing, x, y }) => {
@@ -285,7 +307,11 @@ const marksOf = (scene) =>
     }),
   );
 
-/** The figure that gets the focus of one that has gone: the receiver of a message. @param {string} key */
+/**
+ * The figure that gets the focus of one that has gone: the receiver of a message.
+ *
+ * @param {string} key
+ */
 function successorOf(key) {
   const receiver = /->([nc]\d+)#/.exec(key)?.[1] ?? '';
   return `${receiver.startsWith('c') ? 'client' : 'node'} ${receiver}`;

@@ -93,7 +93,11 @@ const PASSING = 0.15;
 /** Messages travel this far to the right of the straight line. */
 const LANE_OFFSET = 14;
 
-/** @param {View} view @param {SceneOptions} options @returns {Scene} */
+/**
+ * @param {View} view
+ * @param {SceneOptions} options
+ * @returns {Scene}
+ */
 export function buildScene(view, options) {
   const nodeIds = view.nodes.map(({ id }) => id);
   const kinds = view.nodes.map(({ id, name }) => ({ id, kind: name.replace(/\s*\d+$/, '') }));
@@ -122,13 +126,21 @@ export function buildScene(view, options) {
   };
 }
 
-/** The nodes and the cuts as the stage sees them, without the logs. @param {View} view */
+/**
+ * The nodes and the cuts as the stage sees them, without the logs.
+ *
+ * @param {View} view
+ */
 export function headFrame(view) {
   const nodes = view.nodes.map((card) => ({ ...card, node: { ...card.node, slots: [], store: [] } }));
   return frameOf({ ...view, nodes, messages: [], clients: [] });
 }
 
-/** Where no time passes, lost messages never fade. So the next one on the link takes their place. @param {View} view */
+/**
+ * Where no time passes, lost messages never fade. So the next one on the link takes their place.
+ *
+ * @param {View} view
+ */
 function visibleMessages({ messages, now }) {
   const isReplaced = (/** @type {MessageCard} */ message, /** @type {number} */ i) =>
     messages.some(
@@ -139,7 +151,12 @@ function visibleMessages({ messages, now }) {
   );
 }
 
-/** Of a message to several nodes, only the copy that arrives last has a text. @param {MessageCard[]} messages @param {Layout} layout */
+/**
+ * Of a message to several nodes, only the copy that arrives last has a text.
+ *
+ * @param {MessageCard[]} messages
+ * @param {Layout} layout
+ */
 function markMessages(messages, layout) {
   if (messages.length > MAX_LARGE_MESSAGES || layout.radius < 30) return messages.map((each) => markOf(each, 'small'));
   const wordy = messages.filter(
@@ -154,7 +171,10 @@ const knownMarks = new Map();
 
 /** @typedef {ReturnType<typeof messageMark> & { content: string }} Mark */
 
-/** @param {MessageCard} message @param {Parameters<typeof messageMark>[1]} size */
+/**
+ * @param {MessageCard} message
+ * @param {Parameters<typeof messageMark>[1]} size
+ */
 function markOf(message, size) {
   const { kind, shape, reply, sign, label, lost } = message;
   const content = `${size} ${kind} ${shape} ${reply} ${sign} ${lost === undefined} ${label}`;
@@ -167,7 +187,13 @@ function markOf(message, size) {
   return mark;
 }
 
-/** The room for the role and the votes below a node. @param {NodeCard} card @param {Layout} layout @returns {Box} */
+/**
+ * The room for the role and the votes below a node.
+ *
+ * @param {NodeCard} card
+ * @param {Layout} layout
+ * @returns {Box}
+ */
 function labelBox(card, { nodes, isDense }) {
   const { x, y, r } = nodes.get(card.id) ?? { x: 0, y: 0, r: 0 };
   const counts = !isDense && (card.node.tally !== undefined || jointTallies(card).length > 0);
@@ -206,7 +232,11 @@ export function computePoses({ paths, timers, labels }, now, reducesMotion) {
   };
 }
 
-/** Near the sender, half way, or near the receiver. @param {number} progress */
+/**
+ * Near the sender, half way, or near the receiver.
+ *
+ * @param {number} progress
+ */
 function nearestStop(progress) {
   if (progress < 1 / 3) return 0.1;
   return progress < 2 / 3 ? 0.5 : 0.9;
@@ -287,7 +317,12 @@ function timerArc(card, vocabulary) {
   return card.up && timer ? [{ key: `node ${card.id}`, started: timer.started, due: timer.due }] : [];
 }
 
-/** @param {ClientCard} client @param {Layout} layout @param {string | undefined} selected @returns {Figure} */
+/**
+ * @param {ClientCard} client
+ * @param {Layout} layout
+ * @param {string | undefined} selected
+ * @returns {Figure}
+ */
 function clientFigure(client, layout, selected) {
   const { running, last } = client;
   const box = layout.clients.get(client.id) ?? { x: 0, y: 0, width: 100, height: 40 };
@@ -355,10 +390,20 @@ function messageFigure(message, mark, vocabulary, selected) {
   };
 }
 
-/** Routes change only with the places and the texts around them. @type {{ surroundings: string, routes: Map<string, Route> }} */
+/**
+ * Routes change only with the places and the texts around them.
+ *
+ * @type {{ surroundings: string, routes: Map<string, Route> }}
+ */
 let known = { surroundings: '', routes: new Map() };
 
-/** @param {MessageCard[]} messages @param {Mark[]} marks @param {Layout} layout @param {Map<string, Box>} labels @returns {MessagePath[]} */
+/**
+ * @param {MessageCard[]} messages
+ * @param {Mark[]} marks
+ * @param {Layout} layout
+ * @param {Map<string, Box>} labels
+ * @returns {MessagePath[]}
+ */
 function messagePaths(messages, marks, layout, labels) {
   /** How many messages wait at the end of each link. @type {Map<string, number>} */
   const waiting = new Map();
@@ -366,7 +411,11 @@ function messagePaths(messages, marks, layout, labels) {
   if (known.surroundings !== surroundings || known.routes.size > 1000) known = { surroundings, routes: new Map() };
   const { routes } = known;
   const placeOf = (/** @type {string} */ id) => layout.nodes.get(id) ?? layout.clients.get(id) ?? { x: 0, y: 0, r: 0 };
-  /** What a message must not cover at one of its ends. @param {string} id */
+  /**
+   * What a message must not cover at one of its ends.
+   *
+   * @param {string} id
+   */
   const partsOf = (id) => {
     const place = placeOf(id);
     if (!('r' in place)) return [place];

@@ -72,7 +72,10 @@ const keyList = (descriptions) =>
     )}
   </dl>`;
 
-/** @param {HTMLElement} host @param {import('../../app/app.js').App} app */
+/**
+ * @param {HTMLElement} host
+ * @param {import('../../app/app.js').App} app
+ */
 export function openHelp(host, app) {
   const body = openDialog(host, 'Keys and legend', 'help');
   const usesCharacters = readPreference('keys') !== 'off';

@@ -25,6 +25,11 @@ export function sceneLink({ story, scene }) {
   return withOptions(page, { story, format, scene }).href;
 }
 
-/** A link to what is on screen. @param {import('../../app/app.js').App} app @param {{ story: string, scene: string }} [shipped] its scene, if a link can name it */
+/**
+ * A link to what is on screen.
+ *
+ * @param {import('../../app/app.js').App} app
+ * @param {{ story: string, scene: string }} [shipped] its scene, if a link can name it
+ */
 export const linkTo = async ({ player }, shipped) =>
   shipped ? sceneLink(shipped) : runPage() + (await encodeLink(player.readNow((session) => session.script())));

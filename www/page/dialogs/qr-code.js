@@ -48,7 +48,10 @@ export async function showQrCode(host, session, shipped) {
   openQrCode(host, shipped ? sceneLink(shipped) : await shortLink(runPage(), session));
 }
 
-/** @param {HTMLElement} host @param {string} url */
+/**
+ * @param {HTMLElement} host
+ * @param {string} url
+ */
 function openQrCode(host, url) {
   const texts = pageTexts('en');
   const body = openDialog(host, texts.qrHint, 'qr-code');

@@ -6,7 +6,10 @@ import { closeDialog, openDialog } from '../../ui/dialog.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 
-/** @param {HTMLElement} host @param {App} app */
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ */
 export function openSeek(host, app) {
   const body = openDialog(host, 'Go to', 'seek');
   const { now, timeline, steps } = app.session.view;

@@ -6,7 +6,12 @@ import { closeDialog, openDialog } from '../../ui/dialog.js';
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../app/autosave-store.js').SavedSession} SavedSession */
 
-/** The title and the last timed line; none if this version cannot read the run. @param {string} text @param {App} app */
+/**
+ * The title and the last timed line; none if this version cannot read the run.
+ *
+ * @param {string} text
+ * @param {App} app
+ */
 function describeRun(text, app) {
   try {
     const { title, lines } = app.session.wasm.read_outline(text);
@@ -16,7 +21,12 @@ function describeRun(text, app) {
   }
 }
 
-/** Enough to tell sessions apart: the title, the branches, and the last step. @param {SavedSession} session @param {App} app */
+/**
+ * Enough to tell sessions apart: the title, the branches, and the last step.
+ *
+ * @param {SavedSession} session
+ * @param {App} app
+ */
 function describeSession({ branches, current }, app) {
   const { title, lastStep } = describeRun(branches[current].text, app);
   const names = branches.map(({ name }) => name).join(', ');
@@ -24,7 +34,11 @@ function describeSession({ branches, current }, app) {
   return parts.filter(Boolean).join(' · ');
 }
 
-/** @param {HTMLElement} host @param {App} app @param {import('../../app/autosave.js').Autosave} autosave */
+/**
+ * @param {HTMLElement} host
+ * @param {App} app
+ * @param {import('../../app/autosave.js').Autosave} autosave
+ */
 export function openSessions(host, app, autosave) {
   const body = openDialog(host, 'Saved runs', 'sessions');
   const buttons = autosave.sessions.map(

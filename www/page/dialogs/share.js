@@ -80,7 +80,10 @@ class SharedMoment {
     }
   }
 
-  /** @param {HTMLElement} body @param {() => void} draw */
+  /**
+   * @param {HTMLElement} body
+   * @param {() => void} draw
+   */
   template(body, draw) {
     const { part, result } = this.#done;
     const finish = (/** @type {'link' | 'text'} */ donePart, /** @type {string} */ doneResult) => {
@@ -150,7 +153,12 @@ class SharedMoment {
   }
 }
 
-/** @param {App} app @param {HTMLElement} body @param {() => void} draw @param {boolean} showsDraft */
+/**
+ * @param {App} app
+ * @param {HTMLElement} body
+ * @param {() => void} draw
+ * @param {boolean} showsDraft
+ */
 function openForm(app, body, draw, showsDraft) {
   const fail = (/** @type {string} */ error) => {
     app.setFeedback('open', error);

@@ -5,7 +5,10 @@
 /** @typedef {(id: string) => string[]} NodeStep */
 /** @typedef {(from: string, to: string) => string[]} LinkStep */
 
-/** @param {string[]} ids @param {string} and */
+/**
+ * @param {string[]} ids
+ * @param {string} and
+ */
 export const list = (ids, and) => (ids.length > 1 ? `${ids.slice(0, -1).join(', ')} ${and} ${ids.at(-1)}` : ids[0]);
 
 /** Each step has the name of its card, and its sentence. */

@@ -1,6 +1,9 @@
 // The words of the panel "The rules", in German. The names of variables and messages are those of the paper.
 
-/** @param {number} first @param {number} last */
+/**
+ * @param {number} first
+ * @param {number} last
+ */
 const entries = (first, last) => (first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`);
 
 /** @type {typeof import('./en.js').texts} */

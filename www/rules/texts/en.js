@@ -1,9 +1,16 @@
 // The words of the panel "The rules", in English: Figure 2 of the paper as a server would say it.
 
-/** @param {number} first @param {number} last */
+/**
+ * @param {number} first
+ * @param {number} last
+ */
 const entries = (first, last) => (first === last ? `entry ${first}` : `entries ${first} to ${last}`);
 
-/** A sentence about a node, with the values of a rule. @typedef {(node: string, ...values: any[]) => string} Sentence */
+/**
+ * A sentence about a node, with the values of a rule.
+ *
+ * @typedef {(node: string, ...values: any[]) => string} Sentence
+ */
 
 export const texts = {
   title: 'The rules',

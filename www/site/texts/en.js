@@ -18,7 +18,11 @@ export const texts = {
     install_snapshot: ['Snapshot', 'A follower is too far behind for the log.'],
     joint_election: ['Joint consensus', 'New members need two majorities.'],
   },
-  /** The headings of the themes in scenarios/list.toml, where they differ. Themes with the same heading are one. @type {Record<string, string>} */
+  /**
+   * The headings of the themes in scenarios/list.toml, where they differ. Themes with the same heading are one.
+   *
+   * @type {Record<string, string>}
+   */
   themes: {
     Snapshots: 'Disks and snapshots',
     'More on elections': 'Elections',

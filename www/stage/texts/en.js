@@ -34,7 +34,9 @@ export const texts = {
   answered: (/** @type {string} */ client, /** @type {string} */ answer) =>
     `Client ${client} has its answer: ${answer}.`,
   cut: (/** @type {string} */ from, /** @type {string} */ to) => `The link from ${from} to ${to} is cut.`,
-  /** @type {(name: string, isOld: boolean, count: { voters: string[], granted: string[], needed: number }) => string} */
+  /**
+   * @type {(name: string, isOld: boolean, count: { voters: string[], granted: string[], needed: number }) => string}
+   */
   group: (name, isOld, { voters, granted, needed }) =>
     `Of the ${isOld ? 'old' : 'new'} voters (${voters.join(', ')}), ${name} has ${granted.length} and needs ${needed}.`,
   timers: (/** @type {string} */ list) => `What is left of the election timers: ${list}.`,

@@ -1,4 +1,5 @@
-// The claims that answers and the reasons of questions consist of, in German, by the kinds of docs/kinds.md. See `translateClaims` in phrases.js.
+// The claims that answers and the reasons of questions consist of, in German, by the kinds of docs/kinds.md. See
+// `translateClaims` in phrases.js.
 //
 // All protocols share some kinds. Their sentences do without "Amtszeit", which only Raft has.
 
@@ -8,11 +9,23 @@
 const count = (nodes) => /** @type {string[]} */ (nodes).length;
 const are = (/** @type {Values} */ { nodes }) => (count(nodes) > 1 ? '{nodes} sind' : '{nodes} ist');
 
-/** `noch keiner`, `nur n1`, with the verb for one or for several. @param {Values[string]} nodes @param {string} name @param {string} one @param {string} several */
+/**
+ * `noch keiner`, `nur n1`, with the verb for one or for several.
+ *
+ * @param {Values[string]} nodes
+ * @param {string} name
+ * @param {string} one
+ * @param {string} several
+ */
 const only = (nodes, name, one, several) =>
   count(nodes) === 0 ? `${one} keiner` : `${count(nodes) > 1 ? several : one} nur {${name}}`;
 
-/** `Dafür: n1. `, or nothing for no nodes. @param {Values} values @param {Record<string, string>} labels by the name of the value */
+/**
+ * `Dafür: n1. `, or nothing for no nodes.
+ *
+ * @param {Values} values
+ * @param {Record<string, string>} labels by the name of the value
+ */
 const groups = (values, labels) =>
   Object.entries(labels)
     .map(([name, label]) => (count(values[name]) > 0 ? ` ${label}: {${name}}.` : ''))
@@ -22,13 +35,21 @@ const share = (/** @type {Values} */ { loss }) => (loss === '100%' ? 'jede Nachr
 const links = (/** @type {Values} */ { nodes }) => (count(nodes) > 1 ? 'Die Verbindungen' : 'Die Verbindung');
 const times = (/** @type {Values} */ values) => (values.count === 1 ? 'eine Wahl' : '{count} Wahlen');
 
-/** The faults that an experiment has undone, each with its time if it is a step of the run. @param {Values} values */
+/**
+ * The faults that an experiment has undone, each with its time if it is a step of the run.
+ *
+ * @param {Values} values
+ */
 function causes(values) {
   const [faults, moments] = /** @type {string[][]} */ ([values.faults, values.times]);
   return faults.map((text, index) => (moments[index] ? `Bei ${moments[index]}: ${text}` : text)).join(' ');
 }
 
-/** The result of an experiment, and how many schedules agree. @param {Values} values */
+/**
+ * The result of an experiment, and how many schedules agree.
+ *
+ * @param {Values} values
+ */
 function result({ failing, schedules }) {
   const rest = Number(schedules) - Number(failing);
   const anyway = rest === 0 ? '' : `; ${rest} ${rest === 1 ? 'endet' : 'enden'} auch so gut`;

@@ -1,5 +1,5 @@
-// What the simulation says on the stage, in German: labels and menus. See ../phrases.js; kinds.js has events and refusals, and
-// claims.js the reasons of questions.
+// What the simulation says on the stage, in German: labels and menus. See ../phrases.js; kinds.js has events and
+// refusals, and claims.js the reasons of questions.
 
 import { labels } from './labels.js';
 

@@ -1,6 +1,7 @@
 // The sentences with which the stage tells a run that has none of its own; src/story/ chooses among them.
 //
-// An event whose kind is not here keeps the sentence of the simulation. A translation has it in its narration.js or kinds.js.
+// An event whose kind is not here keeps the sentence of the simulation. A translation has it in its narration.js or
+// kinds.js.
 
 /** @typedef {import('../phrases.js').Values} Values */
 

@@ -1,8 +1,8 @@
 //! Finds a few requests that contradict each other, near the answer at which the search has stopped.
 //!
 //! Each test here ignores the answers of all other requests. That allows more orders, never fewer, so a conflict of a
-//! few requests proves that the whole history is not linearizable. A *local* test also ignores the past, which makes its
-//! cost independent of the length of the history.
+//! few requests proves that the whole history is not linearizable. A *local* test also ignores the past, which makes
+//! its cost independent of the length of the history.
 
 use std::collections::HashSet;
 
@@ -35,8 +35,8 @@ pub struct Conflict {
     /// Whether none of them can be left out. False if the steps did not suffice to tell.
     pub is_minimal: bool,
     /// If false, the conflict holds whatever the other requests did after their calls. If a value is written again and
-    /// again, such a conflict would have to list all these writes. Then the conflict is local instead: it holds whatever
-    /// the key held before, and whichever other requests took effect while they ran.
+    /// again, such a conflict would have to list all these writes. Then the conflict is local instead: it holds
+    /// whatever the key held before, and whichever other requests took effect while they ran.
     pub is_local: bool,
 }
 
@@ -146,7 +146,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         })
     }
 
-    /// Tests each request of a large conflict against the two that were called last of those that had returned before it.
+    /// Tests each request of a large conflict against the two that were called last of those that had returned before
+    /// it.
     fn find_within(&mut self, conflict: &[usize]) -> Option<Vec<usize>> {
         let (places, history) = (self.places_near(conflict, Scope::Local), self.history);
         let mut conflict = conflict.to_vec();
@@ -281,8 +282,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
         matches!(self.search(selected, places, scope, start), Progress::Exhausted)
     }
 
-    /// The same, but it misses no local conflict. A search that starts with anything forgets what a refusal or an append
-    /// has shown about that start, so this one also tries each start that could make a difference.
+    /// The same, but it misses no local conflict. A search that starts with anything forgets what a refusal or an
+    /// append has shown about that start, so this one also tries each start that could make a difference.
     fn is_exact_conflict(&mut self, selected: &[usize], places: &[usize], scope: Scope) -> bool {
         if !scope.is_local() {
             return self.is_conflict(selected, places, scope);

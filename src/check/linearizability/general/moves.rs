@@ -65,7 +65,8 @@ fn may_leave_out<M: Model + ?Sized>(problem: &Problem<'_, M>, position: Point, i
 }
 
 impl Moves {
-    /// Fills `choices`; with `spent`, also for requests with an unknown outcome. Returns whether more of those may help.
+    /// Fills `choices`; with `spent`, also for requests with an unknown outcome. Returns whether more of those may
+    /// help.
     pub(super) fn find<M: Model + ?Sized>(
         &mut self,
         problem: &mut Problem<'_, M>,

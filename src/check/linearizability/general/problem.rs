@@ -201,8 +201,8 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         problem
     }
 
-    /// Makes the states that no answer depends on equal. Unless an answer only excludes a state, a request that leads to
-    /// one of them explains nothing, and goes if it may.
+    /// Makes the states that no answer depends on equal. Unless an answer only excludes a state, a request that leads
+    /// to one of them explains nothing, and goes if it may.
     fn merge_unseen_states(&mut self) {
         let requests = || self.timed.iter().rev().chain(self.unknown.iter().rev());
         let excludes = requests().any(|request| matches!(request.before, Before::IsNot(_)));
@@ -211,7 +211,8 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
                 || request.role == Role::Answered
                 || matches!(request.after, After::Is(state) if users[state as usize].is_seen)
         };
-        // What matters makes the state before it matter. A chain that is still growing after a few rounds may be anywhere.
+        // What matters makes the state before it matter. A chain that is still growing after a few rounds may be
+        // anywhere.
         for round in 0..=ROUNDS {
             let mut has_grown = false;
             for request in requests() {

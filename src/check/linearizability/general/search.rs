@@ -94,7 +94,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         self.problem.steps
     }
 
-    /// Goes on until it reaches the limit, which counts all its steps, or has taken `patience` steps without getting further.
+    /// Goes on until it reaches the limit, which counts all its steps, or has taken `patience` steps without getting
+    /// further.
     pub(super) fn run(&mut self, limit: Limit<'_>, patience: u64) -> Progress {
         let mut stop = 0;
         let mut next = self.positions.is_empty().then(|| (NONE, Move::Start, narrow(self.problem.start)));

@@ -1,9 +1,9 @@
 //! Guesses small conflicts without a search, however many requests overlap. Each guess still needs its test.
 //!
-//! A state that only one request sets lasts for one stretch of time, which covers at least the *zone* from the first return
-//! to the last call of the requests that show it. So two such states contradict each other if each zone begins before the
-//! other ends (Gibbons and Korach, 1997). A compare-and-set joins two stretches into one. If a state can come back, each
-//! request that shows it is a zone of its own.
+//! A state that only one request sets lasts for one stretch of time, which covers at least the *zone* from the first
+//! return to the last call of the requests that show it. So two such states contradict each other if each zone begins
+//! before the other ends (Gibbons and Korach, 1997). A compare-and-set joins two stretches into one. If a state can
+//! come back, each request that shows it is a zone of its own.
 
 use std::collections::HashMap;
 
@@ -105,8 +105,8 @@ fn crossing(zones: &[Zone]) -> Vec<Vec<Witness>> {
     pairs.take(GUESSES).collect()
 }
 
-/// Makes one zone of each chain of states that can only follow each other, and leaves out the states that no answer shows.
-/// Also returns guesses: a state has two successors, or is seen after its successor.
+/// Makes one zone of each chain of states that can only follow each other, and leaves out the states that no answer
+/// shows. Also returns guesses: a state has two successors, or is seen after its successor.
 fn join_chains(zones: &[Zone]) -> (Vec<Zone>, Vec<Vec<Witness>>) {
     let is_link = |at: &usize| zones[*at].first.is_some() && !zones[*at].can_come_back();
     let parent = |at: usize| zones[at].parent.filter(|parent| is_link(&at) && is_link(parent));

@@ -3,7 +3,8 @@
 const CLIENT_END_HOOK: &str = include_str!("../../../../templates/mit/labrpc/client_end_hook.go");
 const PERSISTER_HOOK: &str = include_str!("../../../../templates/mit/raft/persister_hook.go");
 
-/// The files in `raft1` that use the course's tester, each with a line that tells it from a student's file of that name.
+/// The files in `raft1` that use the course's tester, each with a line that tells it from a student's file of that
+/// name.
 const TESTER_FILES_IN_RAFT: [(&str, &str); 3] =
     [("test.go", "type Test struct"), ("server.go", "type rfsrv struct"), ("proxy.go", "type Rfproxy struct")];
 

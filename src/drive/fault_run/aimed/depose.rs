@@ -38,8 +38,8 @@ impl<P: Protocol> Fault<'_, P> {
         self.take(Step::Heal(Links::All))
     }
 
-    /// In half of the runs, isolates the leader, and then each node that starts a later epoch. So the recovery begins in
-    /// the middle of an election, with different epochs and logs.
+    /// In half of the runs, isolates the leader, and then each node that starts a later epoch. So the recovery begins
+    /// in the middle of an election, with different epochs and logs.
     pub(super) fn interrupt_election(&mut self) -> Option<()> {
         let (epoch, leader) = latest_leader(self.cluster()).filter(|_| self.draws.one_in(2))?;
         self.take(Step::Isolate(leader))?;
@@ -140,8 +140,9 @@ impl<P: Protocol> Fault<'_, P> {
         self.leader()
     }
 
-    /// Delivers a message of this node at once, or else finishes one of its writes, or else delivers any message. Returns
-    /// the node that has acted. So one chain of events overtakes all others, which the schedule hardly ever lets it do.
+    /// Delivers a message of this node at once, or else finishes one of its writes, or else delivers any message.
+    /// Returns the node that has acted. So one chain of events overtakes all others, which the schedule hardly ever
+    /// lets it do.
     fn rush(&mut self, node: NodeId) -> Option<NodeId> {
         let links = &self.cluster().network().links;
         let ids = self.messages(|flight| {

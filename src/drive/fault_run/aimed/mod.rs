@@ -1,8 +1,8 @@
 //! Faults that look at the cluster.
 //!
-//! A [plan](crate::sim::faults) is drawn before its run, so it cannot name a message or the leader. Of these faults only
-//! the moments are drawn ahead. What they do is made of ordinary steps, so a run replays and shrinks like any other.
-//! They stay within the assumptions of the protocol: whatever breaks is the protocol's fault.
+//! A [plan](crate::sim::faults) is drawn before its run, so it cannot name a message or the leader. Of these faults
+//! only the moments are drawn ahead. What they do is made of ordinary steps, so a run replays and shrinks like any
+//! other. They stay within the assumptions of the protocol: whatever breaks is the protocol's fault.
 
 mod depose;
 mod hold;

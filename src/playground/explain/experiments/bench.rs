@@ -123,7 +123,8 @@ pub(super) struct Finding {
     pub example: Trial,
 }
 
-/// Experiments from one start: the present of a run, or an earlier moment with a plan of the steps that the run got since.
+/// Experiments from one start: the present of a run, or an earlier moment with a plan of the steps that the run got
+/// since.
 pub(super) struct Bench<'a> {
     plan: &'a [RecordedStep],
     /// The run's own seed, which no other schedule may have.
@@ -177,7 +178,8 @@ impl<'a> Bench<'a> {
         self.places[0].trial.take(step);
     }
 
-    /// Runs to the moment of a step of the plan. In an unchanged copy, that is exactly the moment that it had in the run.
+    /// Runs to the moment of a step of the plan. In an unchanged copy, that is exactly the moment that it had in the
+    /// run.
     fn wait_for(&self, trial: &mut Trial, index: usize) -> Result<(), OutOfSteps> {
         let RecordedStep { when, before, .. } = &self.plan[index];
         let previous = index.checked_sub(1).map_or(trial.start, |at| self.plan[at].before + 1);

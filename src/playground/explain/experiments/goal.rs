@@ -21,12 +21,13 @@ pub(super) enum Goal {
     Leads,
     /// No leader loses the lead from this time on, until a calm time after the deadline. Then a node leads.
     Steady { since: Time },
-    /// The request is carried out, and its client learns the result. `must_succeed`: an error of the store does not count.
+    /// The request is carried out, and its client learns the result. `must_succeed`: an error of the store does not
+    /// count.
     Answered { client: ClientId, seq: u64, must_succeed: bool },
     /// The same for a write that only the copies get.
     Serves { client: ClientId, seq: u64 },
-    /// The node learns all that is committed, at least up to this slot, within [`MOST_LAG`]. What it knew before `since`
-    /// it may have lost.
+    /// The node learns all that is committed, at least up to this slot, within [`MOST_LAG`]. What it knew before
+    /// `since` it may have lost.
     CatchesUp { node: NodeId, slot: u64, since: Time },
     /// No guarantee is broken up to the deadline.
     Safe,

@@ -9,7 +9,8 @@ use crate::playground::explain::question::{Asked, Question};
 use crate::sim::{Client, Step};
 use crate::types::{ClientId, NodeId, Span, Time};
 
-/// A replay goes on for at least so long after the moment of a violation, so that one that only comes later is not missed.
+/// A replay goes on for at least so long after the moment of a violation, so that one that only comes later is not
+/// missed.
 const AFTER_VIOLATION: Span = Span::secs(1);
 
 /// A node that keeps up hears of a commit within this time.

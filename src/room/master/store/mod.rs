@@ -1,11 +1,11 @@
 //! The state of a master, in a folder that only one master can use at a time.
 //!
-//! `presenter.key` has the key, `definitions.json` all revisions, and `rooms/CODE.json` a room. Each file is replaced as
-//! a whole, so damage to one of them costs nothing else.
+//! `presenter.key` has the key, `definitions.json` all revisions, and `rooms/CODE.json` a room. Each file is replaced
+//! as a whole, so damage to one of them costs nothing else.
 //!
-//! A file that cannot be opened is one of two things, and a checksum tells them apart. If it is damaged, it is set aside
-//! and the master goes on without it. If it is whole, another version has written it, and it stays as it is for that
-//! version.
+//! A file that cannot be opened is one of two things, and a checksum tells them apart. If it is damaged, it is set
+//! aside and the master goes on without it. If it is whole, another version has written it, and it stays as it is for
+//! that version.
 //!
 //! `announcement.rs` publishes the address of the running master.
 

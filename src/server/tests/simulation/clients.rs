@@ -1,4 +1,5 @@
-//! Clients get, put and delete at any node, and retry writes with an ID at other ones. Their history must be linearizable.
+//! Clients get, put and delete at any node, and retry writes with an ID at other ones. Their history must be
+//! linearizable.
 
 use std::sync::LazyLock;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! The code that ships, `Replica` and `Storage`, under deterministic simulation. A seed chooses the sizes, the clients, the
-//! operator's plans and the faults. docs/CONTRIBUTING.md says how to run more seeds.
+//! The code that ships, `Replica` and `Storage`, under deterministic simulation. A seed chooses the sizes, the clients,
+//! the operator's plans and the faults. docs/CONTRIBUTING.md says how to run more seeds.
 
 mod checker;
 mod clients;

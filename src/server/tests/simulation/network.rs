@@ -1,4 +1,5 @@
-//! Frames are lost, held and reordered, but never duplicated: TCP does not do that, and writes without an ID rely on it.
+//! Frames are lost, held and reordered, but never duplicated: TCP does not do that, and writes without an ID rely on
+//! it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! An operator who follows docs/real-cluster.md: one change at a time, asked for at any node until it is done.
 //!
-//! The loss of a folder is planned here, too. It hits one voter of at least three while no change is under way, since no
-//! cluster survives the loss of a majority.
+//! The loss of a folder is planned here, too. It hits one voter of at least three while no change is under way, since
+//! no cluster survives the loss of a majority.
 
 use std::collections::VecDeque;
 use std::time::Duration;

@@ -2,7 +2,13 @@
 
 import { glossary } from '../../../texts/de/stage.js';
 
-/** A term of the figures with a narrower pattern. @param {string} name @param {RegExp} pattern @returns {(typeof glossary)[string]} */
+/**
+ * A term of the figures with a narrower pattern.
+ *
+ * @param {string} name
+ * @param {RegExp} pattern
+ * @returns {(typeof glossary)[string]}
+ */
 const narrowed = (name, pattern) => [pattern, glossary[name][1], glossary[name][2]];
 
 /** The first pattern that is found in a word counts. @type {typeof glossary} */

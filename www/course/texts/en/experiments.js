@@ -14,7 +14,10 @@ const elections = {
 export const texts = {
   open: 'Open one of these runs',
   error: 'The other results did not load. Move the slider to try again.',
-  /** @type {Record<string, { picture: string, sliders: string[], legend: string[], setup: string, shown: Record<string, string> }>} */
+  /**
+   * @type {Record<string, { picture: string, sliders: string[], legend: string[], setup: string, shown: Record<string,
+   *   string> }>}
+   */
   figures: {
     timeouts: {
       ...elections,

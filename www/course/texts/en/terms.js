@@ -1,5 +1,5 @@
-// All terms of the lessons. Those of the stage also explain themselves in a figure. The others are here, so that the first visit does not
-// load them.
+// All terms of the lessons. Those of the stage also explain themselves in a figure. The others are here, so that the
+// first visit does not load them.
 
 import { glossary } from '../../../texts/en/stage.js';
 
