@@ -19,7 +19,8 @@ thread_local! {
 /// Calls a function. If it panics, returns the message and the place in one line: `no such entry (src/lib.rs:12)`.
 /// Then the caller must [`discard`] all data that the function could change.
 pub(crate) fn catch<T>(call: impl FnOnce() -> T) -> Result<T, String> {
-    let (mut call, mut result) = (Some(call), None);
+    let mut call = Some(call);
+    let mut result = None;
     call_with_hook(&mut || result = call.take().map(|call| call()));
     result.ok_or_else(|| TEXT.take().unwrap_or_else(|| "no message".to_string()))
 }

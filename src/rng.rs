@@ -129,7 +129,8 @@ impl Ratio {
 
 impl fmt::Display for Ratio {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, rest) = (self.ppm / 10_000, self.ppm % 10_000);
+        let whole = self.ppm / 10_000;
+        let rest = self.ppm % 10_000;
         if rest == 0 {
             return write!(f, "{whole}%");
         }

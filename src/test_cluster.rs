@@ -138,7 +138,8 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
     pub fn expect(&self, condition: &str) {
         let parsed = parse_condition(condition);
         if let Err(seen) = parsed.check(&self.cluster) {
-            let (mut scenario, moment) = (self.scenario(), self.cluster.moment());
+            let mut scenario = self.scenario();
+            let moment = self.cluster.moment();
             scenario.script.push(Line { wait: Some(Wait::At(moment)), action: Some(ScriptAction::Expect(parsed)) });
             fail(&format!("`{condition}` does not hold at {}: {seen}\n{}", moment.at, self.describe()), &scenario);
         }
@@ -151,7 +152,8 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
     /// If it does not hold within 60 s of virtual time, or as [`Harness::run`].
     #[track_caller]
     pub fn wait_for(&mut self, condition: &str) {
-        let (parsed, end) = (parse_condition(condition), self.cluster.moment().at + LONGEST_WAIT);
+        let parsed = parse_condition(condition);
+        let end = self.cluster.moment().at + LONGEST_WAIT;
         while parsed.check(&self.cluster).is_err() && self.step_until(end) {}
         self.expect(condition);
     }

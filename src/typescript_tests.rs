@@ -99,7 +99,8 @@ impl Declarations {
 fn declaration(name: &str, docs: &str, definition: &str) -> String {
     let shorten_comments =
         |text: &str| text.replace("/**\n *", "/**").replace("\n */", " */").replace("[`", "`").replace("`]", "`");
-    let (docs, definition) = (shorten_comments(docs), shorten_comments(definition));
+    let docs = shorten_comments(docs);
+    let definition = shorten_comments(definition);
     if definition.starts_with("{ \"") {
         // An enum with a tag.
         let variants: String = definition.split(" | { \"").map(variant).collect();

@@ -46,7 +46,8 @@ export function makeArchive(target, { archive = archivePath(target), flags = rel
   try {
     run(TAR, '-xf', join(TARGET_DIR, 'package', `${CRATE}.crate`));
     run('cargo', 'install', '--locked', '--path', CRATE, '--root', '.', ...flags);
-    const [source, name] = [join(work, CRATE), `${CRATE}-${target}`];
+    const source = join(work, CRATE);
+    const name = `${CRATE}-${target}`;
     const folder = join(work, name);
     cpSync(join(work, 'bin'), folder, { recursive: true });
     for (const file of ['LICENSE-APACHE', 'LICENSE-MIT']) cpSync(join(source, file), join(folder, file));

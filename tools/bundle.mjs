@@ -424,7 +424,8 @@ export async function bundle(from, to, development) {
   await mkdir('target', { recursive: true });
   const fresh = await mkdtemp(join('target', 'dist-'));
   try {
-    const [main, live] = [join(from, 'page/main.js'), join(from, 'page/live-page.js')];
+    const main = join(from, 'page/main.js');
+    const live = join(from, 'page/live-page.js');
     await writeLanguageFiles(from);
     if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
     const shared = sharedOptions(fresh, options);

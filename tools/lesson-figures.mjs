@@ -108,7 +108,8 @@ export async function linkFigures(from, html) {
     const [before, first = '', ...others] = section.split(/(?=<p><raft-playground )/);
     return [before + first, ...others];
   });
-  let [linked, count] = ['', 0];
+  let linked = '';
+  let count = 0;
   for (const piece of pieces) {
     if (FIGURE.test(piece)) linked += await linkPassage(from, piece, `figure-${(count += 1)}`, problems);
     else linked += piece;

@@ -267,7 +267,8 @@ function* typeLines(item, path, outside) {
     /** @type {Json[]} */
     const variants = it.variants.map((/** @type {number} */ id) => index[id]);
     for (const variant of variants) {
-      const [name, form] = [`${path}::${variant.name}`, fieldsOf(variant, index)];
+      const name = `${path}::${variant.name}`;
+      const form = fieldsOf(variant, index);
       const prefix = form.shape === 'tuple' ? '_' : '';
       const types = form.fields.map((field) => `let _: &${writer.value(field.type)} = ${prefix}${field.name}; `);
       yield [name, `${head} { use ${name} as V; if let ${pattern('V', form)} = it { ${types.join('')}} }`];
@@ -368,7 +369,8 @@ export function rustApi(doc) {
   const lines = [];
   for (const [id, all] of paths) {
     lines.push(...all.map((path) => [path, `() { use raft_playground::${path}; }`]));
-    const [item, path] = [doc.index[id], all[0]];
+    const item = doc.index[id];
+    const path = all[0];
     const kind = item && variantOf(item.inner)[0];
     if (kind === 'struct' || kind === 'enum') lines.push(...typeLines(item, path, writer));
     if (kind === 'trait') lines.push(...traitLines(item, path, writer));

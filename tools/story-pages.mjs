@@ -74,7 +74,8 @@ const takePictures = (folder, stories) =>
  */
 function oEmbed(url, story) {
   const { name, title } = story;
-  const [width, height] = [800, 450];
+  const width = 800;
+  const height = 450;
   const src = `${url}frame.html?scenario=${name}${sceneOption(story)}`;
   return {
     version: '1.0',

@@ -160,7 +160,8 @@ impl ClientChecker {
                     ));
                 }
                 if !is_accepted {
-                    let (command, outcome) = (&request.command, outcome_text(outcome));
+                    let command = &request.command;
+                    let outcome = outcome_text(outcome);
                     return Err(format!(
                         "{client} gets {outcome} for `{command}`, but no order of all requests for {key} explains this \
                          answer together with the earlier ones"

@@ -184,7 +184,8 @@ impl<P: Protocol> InvariantChecker<P> {
         if self.detects_changes {
             change.parts = P::changed_parts(&self.invariant_state, &change);
         }
-        let (mut parts, mut due) = (change.parts, 0);
+        let mut parts = change.parts;
+        let mut due = 0;
         while parts != 0 {
             due |= u64::from(self.dependents[parts.trailing_zeros() as usize]);
             parts &= parts - 1;

@@ -142,7 +142,8 @@ impl LivenessCheck {
 
     /// What is missing for progress: a leader, or an answer for a client.
     fn missing<P: Protocol>(&self, cluster: &Cluster<P>) -> Option<MissingProgress> {
-        let (config, no_slots) = (cluster.config(), Window { from: 1, count: 0 });
+        let config = cluster.config();
+        let no_slots = Window { from: 1, count: 0 };
         let mut running = cluster.states().iter().filter_map(Option::as_ref);
         if P::VOCABULARY.has_elections()
             && !running.any(|state| state.observe(config, no_slots).mark == RoleMark::Crown)

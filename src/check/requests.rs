@@ -52,7 +52,8 @@ impl RequestRow {
             Some(LastAnswer::Done(outcome)) => Some(outcome.into()),
             Some(LastAnswer::Unknown | LastAnswer::Expired) | None => None,
         };
-        let (client, key) = (self.client.0.into(), self.command.key()?.clone());
+        let client = self.client.0.into();
+        let key = self.command.key()?.clone();
         Some(linearizability::Request { client, key, op, call: self.call, returned: self.returned.zip(answer) })
     }
 }
@@ -129,7 +130,9 @@ impl RequestLog {
             match event {
                 StepEvent::Sim(SimEvent::RequestSent { request, attempt: 1, .. }) => {
                     let Some((client, seq)) = request.origin else { continue };
-                    let (command, read, call) = (request.command.clone(), request.read, self.next_event());
+                    let command = request.command.clone();
+                    let read = request.read;
+                    let call = self.next_event();
                     self.rows.push(RequestRow {
                         client,
                         seq,
@@ -155,7 +158,9 @@ impl RequestLog {
                     let from_end = self.rows.iter().rev().position(is_answered);
                     let row = from_end.and_then(|from_end| self.rows.get_mut(self.rows.len() - 1 - from_end));
                     if let Some(row) = row {
-                        (row.returned, row.answer, row.ended) = (returned, Some(answer), Some(here));
+                        row.returned = returned;
+                        row.answer = Some(answer);
+                        row.ended = Some(here);
                     }
                 }
                 _ => {}

@@ -33,7 +33,9 @@ pub struct Violation {
 impl Violation {
     /// A violation at the present moment of a cluster, of the check with this name, sentence and section.
     pub(super) fn new<P: Protocol>(check: [&'static str; 3], text: String, checks: u64, cluster: &Cluster<P>) -> Self {
-        let ([invariant, sentence, section], at, steps) = (check, cluster.now(), cluster.steps());
+        let [invariant, sentence, section] = check;
+        let at = cluster.now();
+        let steps = cluster.steps();
         let checks = u32::try_from(checks).unwrap_or(u32::MAX);
         Violation { invariant, sentence, section, text, claims: Vec::new(), at, steps, checks, missing_progress: None }
     }

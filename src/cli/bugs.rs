@@ -52,7 +52,8 @@ type ListedBug = (&'static str, &'static str, &'static Bug);
 
 fn all_bugs() -> Vec<ListedBug> {
     let bugs_of = |card: crate::playground::ProtocolCard| {
-        let (name, title) = (card.words.protocol, card.words.title);
+        let name = card.words.protocol;
+        let title = card.words.title;
         bugs(name).unwrap_or_default().iter().map(move |bug| (name, title, bug))
     };
     protocols().into_iter().flat_map(bugs_of).collect()
@@ -97,7 +98,8 @@ impl Bugs {
             );
             println!("| --- | --- | --- | --- | --- | --- | --- |");
         }
-        let (stopper, threads) = (self.stop.watch(), memory::usable_threads(self.threads));
+        let stopper = self.stop.watch();
+        let threads = memory::usable_threads(self.threads);
         let should_stop = || stopper.should_stop();
         let mut has_failed = false;
         let mut list = Vec::new();
@@ -162,7 +164,8 @@ struct FindResult<'a> {
 
 impl FindResult<'_> {
     fn table_row(&self) -> String {
-        let (bug, seconds) = (self.recipe.bug, self.seconds);
+        let bug = self.recipe.bug;
+        let seconds = self.seconds;
         let control = match &self.control {
             Ok(control) => format!("{}, nothing", searched_text(self.recipe, control.searched)),
             Err(Refused(why)) => why.clone(),
@@ -186,7 +189,8 @@ impl FindResult<'_> {
     }
 
     fn json(&self) -> Value {
-        let (recipe, found) = (self.recipe, self.found.as_ref().ok());
+        let recipe = self.recipe;
+        let found = self.found.as_ref().ok();
         let errors = [self.found.as_ref().err(), self.control.as_ref().err()];
         let control = self.control.as_ref().ok();
         json!({

@@ -113,8 +113,8 @@ impl Check {
             Judgement::Linearizable { .. } => Ok(ExitCode::SUCCESS),
             Judgement::NotLinearizable(_) => Ok(ExitCode::from(1)),
             Judgement::Undecided { key } if verdicts.is_out_of_time => {
-                let (time, key) =
-                    (self.time_limit.as_deref().unwrap_or_default(), in_one_line(&HistoryFile::key_text(key)));
+                let time = self.time_limit.as_deref().unwrap_or_default();
+                let key = in_one_line(&HistoryFile::key_text(key));
                 Err(Refused(format!(
                     "undecided: the time of {time} was not enough for {key}: try again with a longer --time-limit"
                 )))

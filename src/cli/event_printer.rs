@@ -90,13 +90,14 @@ impl EventPrinter {
             self.lines += 1;
             match &script[played.line].action {
                 Some(ScriptAction::Say { name, text }) if self.json => {
-                    let (name, text) = (name.clone(), text.clone());
+                    let name = name.clone();
+                    let text = text.clone();
                     self.scenes.push(Scene { name, text, at: played.at, after_event: self.last_event });
                 }
                 Some(ScriptAction::Say { text, .. }) => print_styled(&[(PLAIN, "# "), (ITALIC, text)]),
                 Some(ScriptAction::ExpectRefused { .. }) if !self.json => {
-                    let (at, text) =
-                        (format!("{:>12}", played.at.to_string()), refusals.try_recv().unwrap_or_default());
+                    let at = format!("{:>12}", played.at.to_string());
+                    let text = refusals.try_recv().unwrap_or_default();
                     print_styled(&[(DIMMED, &at), (PLAIN, &format!("  {:1$} Refused: {text}", "", self.width))]);
                 }
                 _ => {}

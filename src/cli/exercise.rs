@@ -118,7 +118,8 @@ impl ExerciseCommand {
         let levels = (1..=MAX_LEVEL).filter(|level| self.level.contains(level));
         let with_levels = |kind| levels.clone().map(move |level| (kind, level));
         let wanted: Vec<(AnyKind, u8)> = self.kinds_or_all().into_iter().flat_map(with_levels).collect();
-        let (count, most) = (self.count, MAX_EXPORTED / wanted.len());
+        let count = self.count;
+        let most = MAX_EXPORTED / wanted.len();
         if !(1..=most).contains(&count) {
             return Err(Refused(format!(
                 "`--count {count}` is not possible: expected 1 to {most} variants of each kind and level, \
@@ -126,7 +127,8 @@ impl ExerciseCommand {
             )));
         }
         let mut outputs = Outputs::default();
-        let (moodle_file, qti_file) = (outputs.optional(&self.moodle)?, outputs.optional(&self.qti)?);
+        let moodle_file = outputs.optional(&self.moodle)?;
+        let qti_file = outputs.optional(&self.qti)?;
         if let Some((path, _)) = self.qti.as_ref().zip(qti_file.as_ref()).filter(|(_, file)| !file.is_regular()) {
             let name = path.display();
             return Err(Refused(format!("`--qti {name}` names no regular file: expected a name such as quiz.zip")));
@@ -141,7 +143,8 @@ impl ExerciseCommand {
             file.write_bytes(&qti::zip(&pools))?;
         }
         for Pool { name, variants, last_seed } in &pools {
-            let (found, first_seed) = (variants.len(), self.seed);
+            let found = variants.len();
+            let first_seed = self.seed;
             let only = if found < count { format!("only {found} of {count}") } else { found.to_string() };
             let noun = if count == 1 { "variant" } else { "different variants" };
             println!("{name}: {only} {noun} from the seeds {first_seed} to {last_seed}");
@@ -182,7 +185,8 @@ fn text(question: &AnyQuestion) -> String {
     add("", (1..).zip(&question.events).map(|(number, event)| format!("{number}. {event}")).collect());
     let request = |request: &crate::exercise::ExerciseRequest| {
         let answer = if request.answer.is_empty() { "?" } else { &request.answer };
-        let (start, end) = (request.start, request.end);
+        let start = request.start;
+        let end = request.end;
         format!("{}  from {start:>2} to {end:>2}  {:10}  {answer}", request.client, request.command)
     };
     add("", question.requests.iter().map(request).collect());

@@ -150,7 +150,8 @@ impl Explore {
         {
             return Err(nothing_to_check(why));
         }
-        let (stopper, start) = (self.stop.watch(), Instant::now());
+        let stopper = self.stop.watch();
+        let start = Instant::now();
         explore_with_progress(&mut *explorer, memory::usable_threads(self.threads), &stopper);
         let time = start.elapsed();
         let found = explorer.found();
@@ -232,7 +233,9 @@ fn gap_text(gap: &Gap) -> String {
 fn explore_with_progress(explorer: &mut dyn AnyExplorer, threads: usize, stopper: &Stopper) {
     let style = ProgressStyle::with_template("{spinner} {msg} {elapsed}").expect("a valid template");
     let bar = ProgressBar::new_spinner().with_style(style);
-    let (mut used, mut slice, mut start) = (memory::used(), MIN_SLICE, Instant::now());
+    let mut used = memory::used();
+    let mut slice = MIN_SLICE;
+    let mut start = Instant::now();
     while explorer.advance_with(slice, threads) == Status::Running {
         let time = std::mem::replace(&mut start, Instant::now()).elapsed();
         slice = if time < SLICE_TIME { slice * 2 } else { MIN_SLICE.max(slice / 2) };
@@ -262,7 +265,8 @@ struct Report<'a> {
 impl Report<'_> {
     fn print(&self, may_miss_states: bool) {
         let ExploreProgress { states, moves, depth, .. } = self.explorer.progress();
-        let (rate, seconds) = (u128::from(states) * 1_000_000 / self.time.as_micros().max(1), self.time.as_secs_f64());
+        let rate = u128::from(states) * 1_000_000 / self.time.as_micros().max(1);
+        let seconds = self.time.as_secs_f64();
         println!(
             "{states} states, {moves} moves, up to {depth} moves deep, in {seconds:.2} s ({rate} states per second)"
         );
@@ -296,7 +300,8 @@ impl Report<'_> {
 
     fn json(&self) -> serde_json::Value {
         let ExploreProgress { states, moves, depth, waiting, .. } = self.explorer.progress();
-        let (status, stop) = (self.explorer.status(), self.stopper.stopped());
+        let status = self.explorer.status();
+        let stop = self.stopper.stopped();
         let stopped_early = stop.map(Stop::name).or((status == Status::Full).then_some("max-states"));
         // Programs know `full` as the status of a search that is not complete.
         let status = if stop.is_some() { Status::Full } else { status };

@@ -22,7 +22,8 @@ pub(crate) struct Completions {
 
 impl Completions {
     pub(crate) fn run(&self, mut program: Command) -> ExitCode {
-        let (name, mut script) = (program.get_name().to_string(), Vec::new());
+        let name = program.get_name().to_string();
+        let mut script = Vec::new();
         clap_complete::generate(self.shell, &mut program, &name, &mut script);
         // In its script for bash, clap_complete 4.6 spells a name with a hyphen in two ways, which then never match.
         print!(

@@ -34,7 +34,9 @@ pub(crate) fn text(cluster: &Playground) -> String {
     );
     let answers = &metrics.answer;
     if let (Some(median), Some(p99), Some(longest)) = (answers.median, answers.p99, answers.longest) {
-        let (count, median, p99) = (answers.count, rounded_up(median), rounded_up(p99));
+        let count = answers.count;
+        let median = rounded_up(median);
+        let p99 = rounded_up(p99);
         let _ = writeln!(
             text,
             "Answers to clients: {count}. Answer time: median {median}, 99th percentile {p99}, longest {longest}."
@@ -56,7 +58,8 @@ fn groups(attempts: &str) -> Vec<Group> {
     }
     let mut group = |title: &str, columns, cells| groups.push(Group { title: title.to_string(), columns, cells });
     group("led", vec!["time", "share"], |node, metrics| {
-        let (led, all) = (node.totals.led, metrics.now.0);
+        let led = node.totals.led;
+        let all = metrics.now.0;
         vec![rounded_up(led).to_string(), format!("{}%", (led.0 * 100).checked_div(all).unwrap_or(0))]
     });
     group("messages", vec!["sent", "received"], |node, _| {
@@ -75,7 +78,8 @@ fn groups(attempts: &str) -> Vec<Group> {
 
 /// The lines of the table: two for the titles, and one for each node.
 fn table(groups: &[Group], metrics: &Metrics) -> Vec<String> {
-    let (mut titles, mut names) = (String::new(), String::new());
+    let mut titles = String::new();
+    let mut names = String::new();
     let mut rows = vec![String::new(); metrics.nodes.len()];
     for group in groups {
         let cells: Vec<Vec<String>> = metrics.nodes.iter().map(|node| (group.cells)(node, metrics)).collect();

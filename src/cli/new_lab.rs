@@ -65,7 +65,8 @@ impl NewLab {
             files.extend(SOLUTION.map(|(file, text)| (file, edit(text))));
         }
         self.new_crate.write(&self.folder, "lab", &files)?;
-        let (folder, word) = (self.folder.display(), quoted_path(&self.folder));
+        let folder = self.folder.display();
+        let word = quoted_path(&self.folder);
         println!(
             "Wrote the lab to {folder}/. Its README.md has the tasks. Begin with: cd {word} && cargo test stage_1"
         );

@@ -77,8 +77,10 @@ pub(crate) struct Replay {
 impl Run {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let mut outputs = Outputs::new([&self.file]);
-        let (history, trace) = (outputs.optional(&self.history)?, outputs.optional(&self.trace)?);
-        let (tla, save) = (outputs.optional(&self.tla)?, outputs.optional(&self.save)?);
+        let history = outputs.optional(&self.history)?;
+        let trace = outputs.optional(&self.trace)?;
+        let tla = outputs.optional(&self.tla)?;
+        let save = outputs.optional(&self.save)?;
         let mut scenario = read_scenario(&self.file)?;
         scenario.settings.seed = self.seed.unwrap_or(scenario.settings.seed);
         if let Some(span) = &self.span {
@@ -158,7 +160,8 @@ impl Run {
                 output::report(Failure::Broken { invariant: invariant.to_string(), text, at });
             }
         }
-        let (seed, step) = (cluster.settings().seed, cluster.steps());
+        let seed = cluster.settings().seed;
+        let step = cluster.steps();
         let span = self.span.as_ref().map(|span| format!(" --for {}", quoted(span))).unwrap_or_default();
         let file = quoted_path(&self.file);
         eprintln!("seed {seed}, step {step}; repeat it with: {} run {file} --seed {seed}{span}", program());

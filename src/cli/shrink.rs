@@ -55,8 +55,11 @@ impl Shrink {
         let shrunk = shrink_with_progress(&mut shrinker, &stopper)?;
         let text = shrunk.to_string();
         let written = write_finding(out, &text);
-        let (progress, title) = (shrinker.progress(), &shrunk.title);
-        let (from, left, trials) = (progress.from, progress.left, progress.trials);
+        let progress = shrinker.progress();
+        let title = &shrunk.title;
+        let from = progress.from;
+        let left = progress.left;
+        let trials = progress.trials;
         if self.json {
             let invariant = shrinker.invariant();
             println!(
@@ -92,7 +95,8 @@ impl Shrink {
 
 /// Refuses a run that could use up the memory before the shrinker's first slice.
 pub(crate) fn check_length(steps: u64, max_bytes: u64) -> Result<(), Refused> {
-    let (most, megabytes) = (max_bytes / BYTES_PER_STEP, max_bytes / MB);
+    let most = max_bytes / BYTES_PER_STEP;
+    let megabytes = max_bytes / MB;
     if steps > most {
         let why = format!("a run of {steps} steps is too long to shrink in {megabytes} MB of memory");
         return Err(Refused(format!("{why}: expected at most {most}")));

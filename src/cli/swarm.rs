@@ -291,7 +291,8 @@ impl Swarm {
 fn thread_count(span: Span, max_bytes: u64) -> Result<usize, Refused> {
     let plan = (span.0 / Span::secs(1).0).max(1) * PLAN_BYTES_PER_SECOND;
     if plan > max_bytes {
-        let (most, megabytes) = (Span::secs(max_bytes / PLAN_BYTES_PER_SECOND), max_bytes / memory::MB);
+        let most = Span::secs(max_bytes / PLAN_BYTES_PER_SECOND);
+        let megabytes = max_bytes / memory::MB;
         return Err(Refused(format!(
             "the faults of `--for {span}` may not fit into {megabytes} MB of memory: expected at most {most}"
         )));

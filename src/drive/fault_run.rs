@@ -83,7 +83,8 @@ impl FaultPlan {
     /// Faults of the configured kinds. If no fault changes the members, some seeds end in a partial partition. Others
     /// end without as many nodes as the protocol tolerates.
     pub fn drawn<P: Protocol>(seed: u64, config: &P::Config, span: Span, fault_config: &FaultConfig) -> FaultPlan {
-        let (nodes, end) = (P::node_count(config), Time::START + span);
+        let nodes = P::node_count(config);
+        let end = Time::START + span;
         let mut steps = faults::plan_with::<P>(seed, nodes, end, fault_config);
         let mut links_stay_cut = false;
         if !fault_config.has(FaultKind::Members) {
@@ -210,7 +211,8 @@ impl<P: Protocol> FaultRun<P> {
 
     /// Takes a step now, and returns whether that was possible.
     fn take(&mut self, step: Step) -> bool {
-        let (at, before) = (self.checked.cluster.now(), Some(self.steps()));
+        let at = self.checked.cluster.now();
+        let before = Some(self.steps());
         if self.checked.apply(&step).is_err() {
             return false;
         }

@@ -54,7 +54,8 @@ fn draw_event(draw: &mut Draw, past: &Past, what: u64) -> Option<ExerciseEvent> 
             if *leader == 0 || log.is_empty() {
                 return None;
             }
-            let (from, term) = (u8::try_from(leader + 1).ok()?, place as u64 + 1);
+            let from = u8::try_from(leader + 1).ok()?;
+            let term = place as u64 + 1;
             let start = draw.place(log.len());
             let after = (start as u64, log[..start].last().copied().unwrap_or(0));
             let entries = log[start..=start + draw.place((log.len() - start).min(2))].to_vec();

@@ -20,7 +20,8 @@ pub(super) fn leader_with(log: &[u64], matches: &[u64]) -> (RaftNode, u64) {
 /// Asks for the `commitIndex` of n1, which leads the last term of its log. `matches` has the `matchIndex` of each other
 /// node.
 pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
-    let (count, term) = (matches.len() + 1, log.last().copied().unwrap_or(1));
+    let count = matches.len() + 1;
+    let term = log.last().copied().unwrap_or(1);
     let (_, committed) = leader_with(log, matches);
 
     let majority = count / 2 + 1;

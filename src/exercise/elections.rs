@@ -87,7 +87,8 @@ pub fn safe_to_apply(nodes: Vec<ExerciseNode>) -> ExerciseQuestion {
         let reason = match lacking.first() {
             None => format!("Every node that can win an election has it: {}.", listed(names(&nodes, &winners))),
             Some(one) => {
-                let (name, count) = (&nodes[*one].name, nodes.len());
+                let name = &nodes[*one].name;
+                let count = nodes.len();
                 let but = if copies < majority { "and" } else { "but" };
                 format!(
                     "{copies} of {count} nodes have it, {but} {name} can win an election without it. Then it can get lost."

@@ -36,7 +36,8 @@ fn legality_problem(log: &[u64]) -> Option<String> {
         return Some(format!("Entry {} is missing. A log has no gaps.", gap + 1));
     }
     let fall = log.windows(2).position(|pair| pair[1] < pair[0])?;
-    let (before, after) = (log[fall], log[fall + 1]);
+    let before = log[fall];
+    let after = log[fall + 1];
     Some(format!("Entry {} has term {before}, and the next one has term {after}. Terms never fall.", fall + 1))
 }
 
@@ -97,7 +98,8 @@ fn conflict(one: &[u64], other: &[u64]) -> Option<String> {
     let same_place = one.iter().zip(other).skip(start).position(|(one, other)| one == other);
     Some(match same_place {
         Some(offset) => {
-            let (place, term) = (start + offset + 1, one[start + offset]);
+            let place = start + offset + 1;
+            let term = one[start + offset];
             format!(
                 "Both have term {term} at entry {place}, so all entries before it must be equal. Entry {} differs.",
                 start + 1

@@ -93,7 +93,8 @@ const WRITE: &str = "put c1 x 2";
 
 /// c1 reads on its side of a partition, after c2 has tried to write on either side.
 fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
-    let (is_near, rest) = (draw.between(0, 2) == 0, NodeSet::first(servers).minus(side));
+    let is_near = draw.between(0, 2) == 0;
+    let rest = NodeSet::first(servers).minus(side);
     let requests = &["put c2 x 2", "get c1 x"][usize::from(!is_near)..];
     let mut choices = Vec::new();
     for protocol in Protocol::ALL {
@@ -130,7 +131,8 @@ fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let servers = draw.pick(if level == 2 { &[4, 5, 6] } else { &[3, 4, 5] });
     let all = NodeSet::first(servers);
-    let (half, most) = (all.len() / 2, all.len() - 1);
+    let half = all.len() / 2;
+    let most = all.len() - 1;
     let mut side = draw.subset(all, half, most);
     if level == 3 {
         return Some(draw_read(draw, servers, side));

@@ -148,7 +148,9 @@ pub enum ExerciseEvent {
 impl ExerciseQuestion {
     /// A question without a situation.
     pub(super) fn new(text: impl Into<String>, form: AnswerForm, choices: Vec<Choice>) -> ExerciseQuestion {
-        let (nodes, events, requests) = (Vec::new(), Vec::new(), Vec::new());
+        let nodes = Vec::new();
+        let events = Vec::new();
+        let requests = Vec::new();
         ExerciseQuestion { text: text.into(), form, nodes, events, requests, choices }
     }
 

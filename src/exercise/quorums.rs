@@ -23,7 +23,8 @@ fn elects(members: InitialMembers, group: NodeSet) -> bool {
 
 /// What a group has of these voters. `which`: their name.
 fn count(group: NodeSet, voters: NodeSet, which: &str) -> String {
-    let (has, all) = (group.and(voters).len(), voters.len());
+    let has = group.and(voters).len();
+    let all = voters.len();
     format!("The group has {has} of the {all} {which}, and a majority is {}.", majority(all))
 }
 
@@ -98,7 +99,8 @@ fn draw_direct_changes(draw: &mut Draw) -> Option<AnyQuestion> {
 fn draw_joint(draw: &mut Draw) -> Option<AnyQuestion> {
     let is_joint = draw.pick_once(&[true, true, false]);
     let size = draw.pick(&[3, 3, 4, 5]);
-    let (old, all) = (NodeSet::first(size), NodeSet::first(size + 2));
+    let old = NodeSet::first(size);
+    let all = NodeSet::first(size + 2);
     // After the joint configuration, the trap is a leader that no longer votes.
     let staying = draw.subset(if is_joint { old } else { old.without(LEADER) }, 1, u32::from(size) - 1);
     let new = staying.or(all.minus(old));

@@ -119,7 +119,8 @@ impl RaftNode {
         let mut done = 0;
         while done < effects.len() {
             if let Effect::Persist(write) = &effects[done] {
-                let (receipt, mut out) = (self.disk.write(write), Effects::default());
+                let receipt = self.disk.write(write);
+                let mut out = Effects::default();
                 self.raft.handle(&self.config, Input::Flushed(receipt), &mut out);
                 effects.extend(out.drain());
             }
@@ -145,7 +146,8 @@ impl RaftNode {
 
     /// Whether the node votes for a candidate. `last`: index and term of the last entry of the candidate.
     pub(super) fn votes_for(&mut self, from: u8, term: u64, last: (u64, u64)) -> bool {
-        let (last_index, last_term) = (LogIndex(last.0), Term(last.1));
+        let last_index = LogIndex(last.0);
+        let last_term = Term(last.1);
         let request = RequestVote { term: Term(term), last_index, last_term, pre: false, leadership_transfer: false };
         let effects = self.deliver(NodeId(from), Message::RequestVote(request));
         let grants = |effect: &Effect<Raft>| {
@@ -157,7 +159,9 @@ impl RaftNode {
     /// Receives entries with these terms from a leader. `after`: index and term of the entry before them.
     pub(super) fn append(&mut self, from: u8, term: u64, after: (u64, u64), entries: &[u64]) -> Reaction {
         let entries = entries.iter().map(|term| Entry::plain(Term(*term), Request::noop())).collect();
-        let (prev_index, prev_term, commit) = (LogIndex(after.0), Term(after.1), LogIndex::ZERO);
+        let prev_index = LogIndex(after.0);
+        let prev_term = Term(after.1);
+        let commit = LogIndex::ZERO;
         let append = AppendEntries { term: Term(term), prev_index, prev_term, entries, commit, round: 1 };
         let effects = self.deliver(NodeId(from), Message::AppendEntries(append));
         let has =
@@ -213,7 +217,8 @@ impl RaftNode {
 
     /// As the leader, hears that another node has all entries up to `index`. Returns `commitIndex`.
     pub(super) fn hear_match(&mut self, from: u8, index: u64) -> u64 {
-        let (term, last) = (Term(self.raft.epoch()), LogIndex(index));
+        let term = Term(self.raft.epoch());
+        let last = LogIndex(index);
         let result = AppendResult::Matched(last);
         self.deliver(NodeId(from), Message::AppendEntriesReply { term, round: 1, last, result });
         self.raft.committed()
@@ -278,7 +283,8 @@ impl RaftNode {
         self.handle(Input::Timeout(Timer::Heartbeat));
         for (round, followers) in (2..).zip(answers) {
             for from in followers.iter() {
-                let (last, result) = (LogIndex::ZERO, AppendResult::Matched(LogIndex::ZERO));
+                let last = LogIndex::ZERO;
+                let result = AppendResult::Matched(LogIndex::ZERO);
                 effects.extend(self.deliver(from, Message::AppendEntriesReply { term, round, last, result }));
             }
         }

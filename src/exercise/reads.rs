@@ -73,9 +73,11 @@ fn draw_answers(draw: &mut Draw) -> Option<AnyQuestion> {
     let mut events =
         vec!["n1 sends round 1 of its heartbeats.".to_string(), "The read arrives, and n1 sends round 2.".to_string()];
     let mut case = Case { log: &[TERM], commit: 1, answers: [NodeSet::EMPTY; 2], applied: None };
-    let (mut choices, mut earliest) = (Vec::new(), None);
+    let mut choices = Vec::new();
+    let mut earliest = None;
     for event in 3..=8 {
-        let (from, round) = (NodeId(draw.pick(&[2, 3, 4, 5])), draw.place(2));
+        let from = NodeId(draw.pick(&[2, 3, 4, 5]));
+        let round = draw.place(2);
         if !case.answers[round].insert(from) {
             return None;
         }
@@ -101,7 +103,8 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     if level == 1 {
         return draw_answers(draw);
     }
-    let (first, older) = (draw.place(2) + 1, draw.place(2) + 3);
+    let first = draw.place(2) + 1;
+    let older = draw.place(2) + 3;
     let log: Vec<u64> = (0..older + 2).map(|place| 1 + u64::from(place >= first) + u64::from(place >= older)).collect();
     let followers = NodeSet::first(SERVERS).without(LEADER);
     let mut choices: Vec<Choice> = Vec::new();

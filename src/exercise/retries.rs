@@ -32,7 +32,8 @@ impl Sent {
 /// What a node does with each entry, and the value of x afterwards: 0 if it has none.
 fn apply(log: &[Sent], has_sessions: bool, overwrites: bool) -> (Vec<Treatment>, u64) {
     let mut node = RaftNode::alone(has_sessions);
-    let (mut treatments, mut value) = (Vec::new(), 0);
+    let mut treatments = Vec::new();
+    let mut value = 0;
     for sent in log {
         let treatment =
             node.apply(Request::new(ClientId(sent.client), sent.serial, sent.command()).for_store(overwrites));
@@ -71,7 +72,8 @@ fn explain(log: &[Sent], place: usize, treatment: Treatment) -> String {
 
 fn draw_log(draw: &mut Draw, level: u8) -> Vec<Sent> {
     let mut log: Vec<Sent> = Vec::new();
-    let (mut latest, mut values) = ([0; 3], VALUES);
+    let mut latest = [0; 3];
+    let mut values = VALUES;
     draw.shuffle(&mut values);
     while log.len() < usize::from(level) + 4 {
         if log.len() >= 2 && draw.between(0, 2) == 0 {
@@ -92,7 +94,8 @@ fn draw_log(draw: &mut Draw, level: u8) -> Vec<Sent> {
 }
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
-    let (has_sessions, overwrites) = (level == 3 || draw.pick_once(&[true, true, false]), level == 1);
+    let has_sessions = level == 3 || draw.pick_once(&[true, true, false]);
+    let overwrites = level == 1;
     let log = draw_log(draw, level);
     let (treatments, value) = apply(&log, has_sessions, overwrites);
     // The answer has to depend on whether there are sessions.
@@ -102,7 +105,8 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let (form, question) = if level == 2 {
         (0..log.len()).find(|place| succeeds(treatments[*place]) != succeeds(other_treatments[*place]))?;
         for (place, treatment) in treatments.iter().enumerate() {
-            let (id, reason) = (format!("entry {}", place + 1), explain(&log, place, *treatment));
+            let id = format!("entry {}", place + 1);
+            let reason = explain(&log, place, *treatment);
             choices.push(Choice { id, is_right: succeeds(*treatment), reason });
         }
         (AnswerForm::Several, "For which entries is the reply to the client a success?")

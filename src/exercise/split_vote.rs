@@ -66,7 +66,8 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     draw.shuffle(&mut all);
     let (candidates, voters) = all.split_at_mut(2);
     candidates.sort_unstable();
-    let (candidates, voters) = (&*candidates, &*voters);
+    let candidates = &*candidates;
+    let voters = &*voters;
     let mut requests: Vec<(u8, u8)> =
         candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).collect();
     draw.shuffle(&mut requests);

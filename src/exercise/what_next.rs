@@ -23,7 +23,9 @@ struct Situation {
 impl Situation {
     /// What n1 has afterwards if it makes a typical mistake, and why that is wrong.
     fn mistakes(&self) -> Vec<(Vec<u64>, String)> {
-        let (log, after, entries) = (&self.log, self.after, &self.entries);
+        let log = &self.log;
+        let after = self.after;
+        let entries = &self.entries;
         let padded = |length: usize| {
             let mut log = log.clone();
             log.resize(length, 0);
@@ -73,7 +75,8 @@ impl Situation {
         let Situation { term, from, leader_term, after, after_term, .. } = self;
         let mut node = RaftNode::new(1, NODES, term, &self.log, "");
         let reaction = node.append(from, leader_term, (after as u64, after_term), &self.entries);
-        let (result, reason) = (node.log(), self.reason(reaction));
+        let result = node.log();
+        let reason = self.reason(reaction);
         let mut choices = vec![Choice { id: log_text(&result), is_right: true, reason: reason.clone() }];
         for (log, why) in self.mistakes() {
             let id = log_text(&log);

@@ -16,7 +16,9 @@ pub(super) fn read(
     texts: &mut Texts,
 ) -> Result<Option<Outcome>, String> {
     let mut fields = result.object().ok_or_else(|| format!("`result` is {result}: expected {RESULTS}"))?;
-    let (has_value, ok, value) = (fields.has("value"), fields.take("ok")?, fields.take("value")?);
+    let has_value = fields.has("value");
+    let ok = fields.take("ok")?;
+    let value = fields.take("value")?;
     let error = fields.take("error")?.filter(is_something);
     let ok = match ok.map(|ok| (ok, ok.word())) {
         Some((_, Some(word))) if word == "true" || word == "1" => true,
@@ -178,7 +180,8 @@ fn letters(text: &str) -> String {
 /// Refuses a failure whose cause stands in an unknown field, unless that cause is the refusal of the store.
 fn refuse_hidden_cause(unknown: &Object<'_>, op: &Action, key: &str) -> Result<(), String> {
     for (name, value) in &unknown.0 {
-        let (name, text) = (name.to_lowercase(), value.word().unwrap_or_default());
+        let name = name.to_lowercase();
+        let text = value.word().unwrap_or_default();
         let is_misspelt = name == "err" || is_one_typo_from(&name, "error");
         let is_cause =
             is_misspelt && is_something(value) || names_unknown_outcome(if text == "true" { &name } else { &text });

@@ -47,7 +47,9 @@ struct Request {
 
 /// Three clients of a correct store. In every other history, the last read finds a value that nobody wrote.
 fn history(draws: &mut Draws) -> Vec<Request> {
-    let (mut requests, mut values, mut waiting) = (Vec::<Request>::new(), [None; 2], [None::<usize>; 3]);
+    let mut requests = Vec::<Request>::new();
+    let mut values = [None; 2];
+    let mut waiting = [None::<usize>; 3];
     let mut time = 0;
     while requests.len() < 8 || waiting.iter().any(Option::is_some) {
         let client = draws.below(3);
@@ -59,7 +61,8 @@ fn history(draws: &mut Draws) -> Vec<Request> {
                 values[request.key] = request.written.or(request.read);
             }
         } else if requests.len() < 8 {
-            let (key, written) = (draws.below(2), (draws.below(2) == 0).then_some(10 + time));
+            let key = draws.below(2);
+            let written = (draws.below(2) == 0).then_some(10 + time);
             let end = ["ok", "ok", "ok", "ok", "fail", "info"][if requests.is_empty() { 0 } else { draws.below(6) }];
             waiting[client] = Some(requests.len());
             requests.push(Request { client, key, written, read: None, end, times: [time, 0] });
@@ -86,7 +89,8 @@ fn own_line(request: &Request) -> String {
 
 fn event_line(format: Format, request: &Request, is_completion: bool) -> String {
     let Request { client, key, written, .. } = request;
-    let (kind, index) = (if is_completion { request.end } else { "invoke" }, request.times[usize::from(is_completion)]);
+    let kind = if is_completion { request.end } else { "invoke" };
+    let index = request.times[usize::from(is_completion)];
     let nil = if format == Format::Json { "null" } else { "nil" };
     let value = match (written, request.read.filter(|_| kind == "ok")) {
         // The other event of a write repeats its value, so a change of one shows.
@@ -145,8 +149,8 @@ fn text(letters: &[(char, bool)]) -> String {
 /// A kind of damage and the damaged file. None if that may be a valid file with another meaning.
 fn damage(format: Format, lines: &[String], draws: &mut Draws) -> Option<(&'static str, String)> {
     let mut letters = letters(lines);
-    let (at, new) =
-        (draws.below(letters.len()), (char::from(b"abcdefghijklmnopqrstuvwxyz0123456789"[draws.below(36)]), false));
+    let at = draws.below(letters.len());
+    let new = (char::from(b"abcdefghijklmnopqrstuvwxyz0123456789"[draws.below(36)]), false);
     let touches_free = letters[at.saturating_sub(1)..letters.len().min(at + 2)].iter().any(|(_, is_free)| *is_free);
     let kind = match draws.below(6) {
         0..=2 if touches_free => return None,
@@ -164,7 +168,8 @@ fn damage(format: Format, lines: &[String], draws: &mut Draws) -> Option<(&'stat
         }
         3 => {
             let names = ["process", "type", "key", "value", "client", "op", "call", "return", "result", "error", "ok"];
-            let (name, line) = (names[draws.below(names.len())], draws.below(lines.len()));
+            let name = names[draws.below(names.len())];
+            let line = draws.below(lines.len());
             let other = [format!("{name}s"), name[1..].to_string(), "data".to_string()][draws.below(3)].clone();
             let mut lines = lines.to_vec();
             lines[line] = lines[line].contains(name).then(|| lines[line].replacen(name, &other, 1))?;

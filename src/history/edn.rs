@@ -9,7 +9,8 @@ const CUT_OFF: &str = "this event is cut off: expected the rest of it, up to its
 impl<'a> Edn<'a> {
     /// A bracket, a string or a word. Skips comments and tags, so that a record and a set look like a map.
     pub(super) fn token(&mut self) -> Result<Option<&'a str>, String> {
-        let (bytes, mut start) = (self.0.as_bytes(), 0);
+        let bytes = self.0.as_bytes();
+        let mut start = 0;
         let end_of = |from: usize, is_end: fn(&u8) -> bool| {
             bytes.get(from..).and_then(|rest| rest.iter().position(is_end)).map_or(bytes.len(), |length| from + length)
         };
@@ -46,7 +47,9 @@ impl<'a> Edn<'a> {
 
     /// The next form, with all that is nested in it. None at a closing bracket.
     pub(super) fn form(&mut self) -> Result<Option<&'a str>, String> {
-        let (mut depth, mut discards, mut from) = (0_usize, 0_usize, "");
+        let mut depth = 0_usize;
+        let mut discards = 0_usize;
+        let mut from = "";
         loop {
             let before = self.0;
             let token = self.token()?.ok_or(CUT_OFF)?;

@@ -184,15 +184,18 @@ impl<'a> HistoryFile<'a> {
         let suggested = if self.store == Store::Kv { kv } else { self.store };
         let first_of =
             |stores: &[Store]| stores.iter().copied().find(|store| self.lacked_by(*store).is_none()).unwrap_or(kv);
-        let (chosen, fitting) = (first_of(&[suggested, Store::Register]), first_of(&[Store::Register]));
+        let chosen = first_of(&[suggested, Store::Register]);
+        let fitting = first_of(&[Store::Register]);
         self.is_model_named = model.is_some();
         self.store = model.map_or(Ok(chosen), |model| {
             let named = [Store::Register, kv, Store::Create].into_iter().find(|store| store.name() == model);
             named.ok_or_else(|| format!("`{model}` is not a model: expected register, kv or create"))
         })?;
         if let Some(place) = self.lacked_by(self.store) {
-            let (line, request) = (self.sources[place].line, kv.command_text(&self.operations[place]));
-            let (named, fitting) = (self.model(), fitting.name());
+            let line = self.sources[place].line;
+            let request = kv.command_text(&self.operations[place]);
+            let named = self.model();
+            let fitting = fitting.name();
             return Err(format!(
                 "{name}:{line}: the model {named} has no operation such as `{request}`: use --model {fitting}"
             ));

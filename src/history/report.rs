@@ -50,8 +50,10 @@ impl HistoryFile<'_> {
             _ => format!("by the model {} (chosen by the file)", self.model()),
         };
         let initial = self.initial.as_ref().map(|value| format!(", with the initial value {}", value_text(value)));
-        let (model, named) = (model + &initial.unwrap_or_default(), Self::key_text);
-        let (requests, skipped) = (counted(self.operations.len(), "request"), self.skipped_text());
+        let model = model + &initial.unwrap_or_default();
+        let named = Self::key_text;
+        let requests = counted(self.operations.len(), "request");
+        let skipped = self.skipped_text();
         let failed = if self.failed > 0 { format!("; {} more failed", self.failed) } else { String::new() };
         match judgement {
             Judgement::Linearizable { orders } => {
@@ -211,7 +213,8 @@ impl HistoryFile<'_> {
             (_, Store::Create) => "where a put is refused if the key has a value",
             _ => "where a key without a value can be deleted, and can be read as an empty text",
         };
-        let (name, fits) = (other.name(), is_linearizable(&self.operations));
+        let name = other.name();
+        let fits = is_linearizable(&self.operations);
         let models = if other == Store::Register { "models register and kv".into() } else { format!("model {name}") };
         let subject = if fits { "The history is" } else { "These requests alone would be" };
         let sentence = format!("{subject} linearizable by the {models}, {difference}.");
@@ -231,7 +234,8 @@ impl HistoryFile<'_> {
 
     /// `c1` or `process 1` for a number, and otherwise the name.
     pub(crate) fn client(&self, place: usize) -> String {
-        let (name, is_event) = (shown(self.sources[place].client), self.sources[place].times.is_none());
+        let name = shown(self.sources[place].client);
+        let is_event = self.sources[place].times.is_none();
         let prefix = if is_event { "process " } else { "c" };
         if name.parse::<u64>().is_ok() { format!("{prefix}{name}") } else { name }
     }
@@ -258,7 +262,8 @@ impl HistoryFile<'_> {
 
     /// `line 4` or `lines 4 and 7`; with the number of the request or its events if the line has several.
     pub(crate) fn position(&self, place: usize) -> String {
-        let (source, request) = (&self.sources[place], &self.operations[place]);
+        let source = &self.sources[place];
+        let request = &self.operations[place];
         let line = source.line;
         let is_in_line = |other: usize| self.sources.get(other).is_some_and(|other| other.line == line);
         let is_shared = is_in_line(place + 1) || place.checked_sub(1).is_some_and(is_in_line);

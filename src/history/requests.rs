@@ -11,7 +11,8 @@ use crate::types::excerpt;
 
 /// An error names the file and the line, and also the request if the line has several.
 pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
-    let (mut file, mut reader) = (HistoryFile::new("requests", Store::Create), Reader::default());
+    let mut file = HistoryFile::new("requests", Store::Create);
+    let mut reader = Reader::default();
     if let Some(other) = unreadable_format(text) {
         return Err(format!(
             "{name} is {other}: expected Porcupine's histories as lines of EDN or of Jepsen's log, as in its own tests, \
@@ -20,7 +21,8 @@ pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, Str
     }
     let mut objects = Objects::new(text);
     if let Err(why) = reader.read_all(&mut objects, &mut file) {
-        let (line, sources) = (objects.line, &file.sources);
+        let line = objects.line;
+        let sources = &file.sources;
         let shares_line = sources.last().is_some_and(|last| last.line == line);
         let request = if shares_line { format!(" request {}:", sources.len() + 1) } else { String::new() };
         return Err(format!("{name}:{line}:{request} {why}"));
@@ -97,7 +99,8 @@ impl Reader {
 
     /// Makes the checks that need the whole file, and gives the times their ranks.
     fn finish<'a>(self, name: &str, mut file: HistoryFile<'a>) -> Result<HistoryFile<'a>, String> {
-        let (requests, unknown) = (&file.operations, self.unknown.clause());
+        let requests = &file.operations;
+        let unknown = self.unknown.clause();
         if requests.is_empty() {
             return Err(format!("{name} is empty, so no request has an answer: expected one JSON object per request"));
         }

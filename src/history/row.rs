@@ -91,7 +91,8 @@ impl<'a> Row<'a> {
             _ => share("key", Use::Key, required("key", "a text", key)?)?,
         };
         let call = time("call", required("call", "the time of its start", call)?)?;
-        let (end, result) = (end?.map(|end| time("return", end)).transpose()?, result?);
+        let end = end?.map(|end| time("return", end)).transpose()?;
+        let result = result?;
         if let Some(end) = end.filter(|end| end.1.kind == call.1.kind && end.1.value < call.1.value) {
             return Err(format!("`return` is {}, before `call` at {}: expected a later time", end.0, call.0));
         }

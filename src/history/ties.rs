@@ -17,7 +17,9 @@ pub(super) type Stamp = (Number, usize, bool);
 pub(super) fn rank(mut stamps: Vec<Stamp>, file: &mut HistoryFile<'_>) -> Option<usize> {
     stamps.sort_unstable();
     let groups = || stamps.chunk_by(|one, other| one.0 == other.0);
-    let (mut overlapping, mut next_rank, mut unordered) = (None, 0, None);
+    let mut overlapping = None;
+    let mut next_rank = 0;
+    let mut unordered = None;
     for same in groups() {
         let mut pairs = tied_pairs(same, file);
         if !pairs.is_empty() {

@@ -38,7 +38,8 @@ impl UnknownFields {
     pub(super) fn hidden_answer(&self) -> Option<(usize, String)> {
         let (line, name) =
             self.only_without_answer().filter_map(|(name, uses)| Some((uses.like_answer?, name))).min()?;
-        let (shown, advice) = (excerpt(name), did_you_mean(name, ["return", "result"]));
+        let shown = excerpt(name);
+        let advice = did_you_mean(name, ["return", "result"]);
         Some((
             line,
             format!("the request has no answer, and `{shown}` is unknown: expected `return` and `result`{advice}"),

@@ -57,7 +57,8 @@ pub(crate) fn read_text(path: impl AsRef<Path>, kind: Kind) -> Result<String, Re
 
 /// Like [`read_text`], with a warning if the encoding is a guess.
 pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(String, Option<String>), Refused> {
-    let (path, Kind { expected, max_megabytes }) = (path.as_ref(), kind);
+    let path = path.as_ref();
+    let Kind { expected, max_megabytes } = kind;
     let warning = |line| {
         let why = "this line is not UTF-8, so it was read as Windows-1252: save the file as UTF-8";
         format!("{}:{line}: {why}", name(path))
@@ -103,7 +104,8 @@ fn read_bytes(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
 /// `size`: what the source says about itself. Pipes and devices say 0, and may never end.
 fn read_up_to(source: impl Read, size: u64, limit: u64) -> io::Result<Vec<u8>> {
     let size = usize::try_from(size).ok().filter(|_| size <= limit).ok_or(ErrorKind::FileTooLarge)?;
-    let (mut bytes, mut source) = (Vec::with_capacity(size), source.take(limit));
+    let mut bytes = Vec::with_capacity(size);
+    let mut source = source.take(limit);
     source.read_to_end(&mut bytes)?;
     if source.into_inner().read(&mut [0])? > 0 { Err(ErrorKind::FileTooLarge.into()) } else { Ok(bytes) }
 }

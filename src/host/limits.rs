@@ -63,7 +63,8 @@ pub(crate) fn play(
     mut observer: impl FnMut(&Playground) -> Result<(), Refused>,
 ) -> Result<Result<(), Failure>, Refused> {
     let mut limits = Limits::until(run.scenario().planned_end());
-    let (is_cancelled, mut why) = (run.is_cancelled.clone(), None);
+    let is_cancelled = run.is_cancelled.clone();
+    let mut why = None;
     let verdict = run.play(&mut |cluster| {
         if let Err(refused) = observer(cluster).and_then(|()| limits.check(cluster)) {
             is_cancelled.set(true);

@@ -28,7 +28,8 @@ fn suggest(file: &str) -> String {
 pub(crate) fn replay(file: &str, scenario: &Scenario, saved: u64) -> Result<Result<Moment, String>, Refused> {
     let mut run = scenario::Run::new(scenario)?;
     let result = limits::play(&mut run, |_| Ok(()))?;
-    let (hash, end) = (run.cluster().hash(), run.cluster().moment());
+    let hash = run.cluster().hash();
+    let end = run.cluster().moment();
     let difference = match result {
         // A saved run that broke an invariant breaks it again. Only the hash says whether the run is the same.
         Ok(()) | Err(Failure::Broken { .. }) if hash == saved => return Ok(Ok(end)),

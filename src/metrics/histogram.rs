@@ -56,7 +56,8 @@ fn bucket(Span(micros): Span) -> u8 {
 
 /// The shortest and the longest duration of a bucket.
 fn bounds(bucket: u8) -> (Span, Span) {
-    let (doublings, quarter) = (u32::from(bucket / 4), u64::from(bucket % 4));
+    let doublings = u32::from(bucket / 4);
+    let quarter = u64::from(bucket % 4);
     let Some(scale) = doublings.checked_sub(1) else { return (Span(quarter), Span(quarter)) };
     // The end of the last bucket wraps around to the highest number.
     (Span((4 + quarter) << scale), Span(((5 + quarter) << scale).wrapping_sub(1)))
@@ -100,10 +101,12 @@ impl Histogram {
 
     /// The histogram in a form to display.
     pub fn distribution(&self) -> Distribution {
-        let (first, last) = (self.buckets.iter().next(), self.buckets.iter().last());
+        let first = self.buckets.iter().next();
+        let last = self.buckets.iter().last();
         let range = first.zip(last).map(|((first, _), (last, _))| *first..=*last);
         let buckets = range.into_iter().flatten().map(|bucket| {
-            let ((from, to), count) = (bounds(bucket), self.buckets.get(&bucket).copied().unwrap_or(0));
+            let (from, to) = bounds(bucket);
+            let count = self.buckets.get(&bucket).copied().unwrap_or(0);
             Bucket { from, to, count }
         });
         Distribution {
@@ -154,7 +157,9 @@ mod tests {
 
     #[test]
     fn adding_histograms_is_the_same_as_recording_all_durations_in_one() {
-        let (mut one, mut other, mut both) = (Histogram::default(), Histogram::default(), Histogram::default());
+        let mut one = Histogram::default();
+        let mut other = Histogram::default();
+        let mut both = Histogram::default();
         for (at, micros) in [7, 900, 900, 44_000, 3_000_000].into_iter().enumerate() {
             let half = if at % 2 == 0 { &mut one } else { &mut other };
             half.record(Span(micros), 1);

@@ -170,7 +170,8 @@ impl MetricsCollector {
     /// Records the new state of a node that the last step changed.
     fn record_change<P: Protocol>(&mut self, cluster: &Cluster<P>, id: NodeId) {
         let state = cluster.states()[id.index()].as_ref();
-        let (now, was_leader) = (cluster.now(), self.nodes[id.index()].leading.is_some());
+        let now = cluster.now();
+        let was_leader = self.nodes[id.index()].leading.is_some();
         match state.filter(|state| state.is_leader()) {
             Some(state) if !was_leader => {
                 let epoch = state.observe_keys(cluster.config(), Window { from: 1, count: 0 }, ShownKeys::None).epoch;

@@ -23,7 +23,9 @@ fn held<N: Node>(state: &ClusterState<'_, Member<N>>, client: ClientId, seq: u64
     let Some(member) = queued.or(N::WHY_DROPPED.and_then(|_| running().find(has_dropped))) else {
         return Claims::default();
     };
-    let (node, role, last) = (member.id, N::ROLES[usize::from(!member.is_leader())], member.last_slot());
+    let node = member.id;
+    let role = N::ROLES[usize::from(!member.is_leader())];
+    let last = member.last_slot();
     let is_busy = member.committed() < last;
     let claim = match N::WHY_DROPPED.filter(|_| queued.is_none()) {
         Some(what) => claim!("dropped"(client, seq, node), "The {} {node} received the request and {}.", role, what),
@@ -49,7 +51,8 @@ pub(super) fn uncommitted<N: Node>(
     slot: u64,
     asked: Option<NodeId>,
 ) -> Explanation {
-    let (running, role) = (|| state.nodes.iter().filter_map(Option::as_ref), N::ROLES[0]);
+    let running = || state.nodes.iter().filter_map(Option::as_ref);
+    let role = N::ROLES[0];
     let leaders = running().filter(|member| member.is_leader());
     let Some(leader) = leaders.max_by_key(|member| (Some(member.id) == asked, member.epoch())) else {
         return match running().any(|member| member.committed() >= slot) {

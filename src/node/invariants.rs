@@ -56,17 +56,21 @@ impl<N: Node> HasMember for Member<N> {
 
 fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResult {
     let Some(member) = change.state().map(P::member) else { return Ok(()) };
-    let (log, committed) = (member.node.log(), member.node.committed());
+    let log = member.node.log();
+    let committed = member.node.committed();
     if committed > log.len() {
-        let (id, last) = (change.node, log.len());
+        let id = change.node;
+        let last = log.len();
         return Err(Contradiction::new(format_args!(
             "{id} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
         )));
     }
     let differs = |(entry, known): (&Entry, &Arc<Request>)| entry.request != *known;
     let Some(index) = log[..committed].iter().zip(&past.committed).position(differs) else { return Ok(()) };
-    let (id, command) = (change.node, &log[index].request.command);
-    let (slot, known) = (index as u64 + 1, &past.committed[index].command);
+    let id = change.node;
+    let command = &log[index].request.command;
+    let slot = index as u64 + 1;
+    let known = &past.committed[index].command;
     let before = if known == command { "another request".to_string() } else { format!("`{known}`") };
     let found =
         Contradiction::new(format_args!("{id} commits `{command}` as entry {slot}, but {before} was committed there"));
@@ -80,7 +84,8 @@ fn one_leader<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckRes
     let epoch = member.node.epoch();
     match past.leaders.get(&epoch) {
         Some(other) if epoch > 0 && *other != change.node => {
-            let (id, word) = (change.node, P::Node::EPOCH);
+            let id = change.node;
+            let word = P::Node::EPOCH;
             let found = Contradiction::new(format_args!("{id} leads {word} {epoch}, but {other} led it before"));
             Err(found.has(id, 0, format_args!("leads {word} {epoch}")))
         }

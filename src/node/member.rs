@@ -160,7 +160,9 @@ impl<N: Node> Protocol for Member<N> {
     fn from_disk(id: NodeId, cluster: &Cluster, disk: &Saved<N::Disk>, out: &mut Effects<Self>) -> Self {
         let count = cluster.count;
         let (node, saves) = with_context(id, count, out, |context| N::start(&disk.0, context));
-        let (store, last, waiting) = (Store::default(), SortedMap::default(), SortedMap::default());
+        let store = Store::default();
+        let last = SortedMap::default();
+        let waiting = SortedMap::default();
         let mut member = Member { id, count, node, store, applied: 0, last, waiting, unsaved: saves.into() };
         member.report((false, 0, 0), out);
         member.apply_committed(out);

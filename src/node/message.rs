@@ -28,7 +28,8 @@ impl<N: Node> DescribeMessage for Envelope<N> {
     }
 
     fn view(&self) -> MessageView {
-        let (kind, text) = (self.kind(), format!("{:?}", self.0));
+        let kind = self.kind();
+        let text = format!("{:?}", self.0);
         let word = N::MESSAGES.iter().find(|word| word.name == kind);
         let MessageWord { shape, reply, .. } = *word.unwrap_or(&words::MESSAGE);
         let label = if text.chars().count() <= LABEL_LENGTH { text.trim_matches('"') } else { kind }.to_string();

@@ -95,7 +95,8 @@ fn holders<'a>(state: &'a InitialState, nodes: &'a [Node]) -> impl Iterator<Item
 }
 
 fn no_majority((id, state): &Node, nodes: &[Node]) -> Option<String> {
-    let (index, ids) = (state.commit, holders(state, nodes).map(|(id, _)| *id).collect::<NodeSet>());
+    let index = state.commit;
+    let ids = holders(state, nodes).map(|(id, _)| *id).collect::<NodeSet>();
     // The leader may have counted the members of a later entry.
     let mut members = holders(state, nodes).flat_map(|(_, holder)| members_from(holder, index));
     (!members.any(|members| members.is_majority(ids))).then(|| {
@@ -138,7 +139,8 @@ fn vote_for_outsider((id, state): &Node, nodes: &[Node]) -> Option<String> {
 
 fn vote_without_candidate((id, state): &Node, nodes: &[Node]) -> Option<String> {
     let (candidate, other) = nodes.iter().find(|(id, _)| Some(*id) == state.vote)?;
-    let (voted_in, own) = (term(state), term(other));
+    let voted_in = term(state);
+    let own = term(other);
     let but = match other.vote {
         _ if own < voted_in => format!("is only in term {own}"),
         Some(vote) if own == voted_in && vote != *candidate => format!("has voted for {vote} and not for itself"),

@@ -37,7 +37,8 @@ impl StepReader {
     /// The cluster without stores and links. Logs begin after what the last view had committed.
     pub(crate) fn view(&mut self) -> View {
         let mut view = self.copy.present().view(Some(self.committed + 1), ShownMessages::InFlight, ShownKeys::None);
-        (self.committed, self.event_count) = (view.committed, view.event_count);
+        self.committed = view.committed;
+        self.event_count = view.event_count;
         view.links.clear();
         for card in &mut view.nodes {
             card.node.facts.clear();
@@ -48,9 +49,11 @@ impl StepReader {
 
     /// Replays the next step. Its view has only the messages that it sent or lost, and the nodes that may have changed.
     pub(crate) fn next(&mut self) -> Result<(View, Transition, Vec<LoggedEvent>), Refused> {
-        let (steps, committed) = (self.copy.present().steps(), self.committed);
+        let steps = self.copy.present().steps();
+        let committed = self.committed;
         while self.copy.present().steps() == steps && self.copy.step()? {}
-        let (step, events) = (self.copy.present().transition(), self.copy.present().events(self.event_count));
+        let step = self.copy.present().transition();
+        let events = self.copy.present().events(self.event_count);
         let mut view = self.view();
         let is_key = events.iter().any(|event| event.line.event.weight == Weight::Key);
         view.nodes.retain(|card| is_key || step.nodes.contains(card.id));

@@ -85,7 +85,8 @@ where
 
     fn preset_options(&self, preset: &str) -> Vec<(&'static str, String)> {
         let Some(option) = P::preset() else { return Vec::new() };
-        let (before, mut after) = (default_config::<P>(), default_config::<P>());
+        let before = default_config::<P>();
+        let mut after = default_config::<P>();
         // An unknown preset changes nothing.
         let _ = option.choose(&mut after, preset);
         let values = P::options().iter().map(|option| (option.name, (option.get)(&before), (option.get)(&after)));

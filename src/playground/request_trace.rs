@@ -69,7 +69,8 @@ impl RequestTrace {
                 StepEvent::Sim(SimEvent::Sent(id) | SimEvent::Duplicated { copy: id, .. }) => {
                     let Some(flight) = cluster.network().flight(*id) else { continue };
                     if self.claim(*id, &flight.payload) {
-                        let (sent, view) = (cluster.now(), flight.payload.view());
+                        let sent = cluster.now();
+                        let view = flight.payload.view();
                         self.messages.push(TracedMessage { id: *id, sent, view, fate: Fate::InFlight });
                     }
                 }

@@ -140,13 +140,15 @@ impl Sentence {
 
     /// The kind, the values and the text.
     pub(crate) fn write(&self, name_of: NodeName<'_>) -> (&'static str, Values, String) {
-        let (mut values, mut text) = (Values(Vec::new()), String::new());
+        let mut values = Values(Vec::new());
+        let mut text = String::new();
         (self.append(name_of, &mut values, &mut text), values, text)
     }
 
     fn append(&self, name_of: NodeName<'_>, values: &mut Values, text: &mut String) -> &'static str {
         let (names, mut rest) = split(self.declaration, b':');
-        let ((kind, mut names), mut parts) = (split(names, b' '), self.parts.iter());
+        let (kind, mut names) = split(names, b' ');
+        let mut parts = self.parts.iter();
         while !names.is_empty() {
             let name;
             (name, names) = split(names, b' ');

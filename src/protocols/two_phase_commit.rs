@@ -63,7 +63,8 @@ impl TwoPhaseCommit {
         context.set_heartbeat(PATIENCE);
         let Some(request) = self.queue.pop_front() else { return };
         self.disk.last += 1;
-        let (number, before) = (self.disk.last, self.disk.committed);
+        let number = self.disk.last;
+        let before = self.disk.committed;
         self.disk.log.push(Entry { epoch: 0, request: request.clone() });
         context.save(self.disk.clone());
         context.send_to_all(Message::Prepare { number, before, request });
@@ -81,7 +82,8 @@ impl TwoPhaseCommit {
 
     /// Tells everybody what is committed. A transaction without a decision is aborted.
     fn decide(&mut self, context: &mut Context<Self>) {
-        let (number, committed) = (self.disk.last, self.disk.committed);
+        let number = self.disk.last;
+        let committed = self.disk.committed;
         if self.is_prepared() {
             self.disk.log.truncate(committed);
             context.save(self.disk.clone());
@@ -119,7 +121,8 @@ impl Node for TwoPhaseCommit {
 
     /// Only the coordinator knows that nothing was decided before its crash, so only it can abort.
     fn start(disk: &Disk, context: &mut Context<Self>) -> Self {
-        let (id, disk) = (context.id(), disk.clone());
+        let id = context.id();
+        let disk = disk.clone();
         let mut server = TwoPhaseCommit { id, disk, queue: VecDeque::new(), promises: NodeSet::EMPTY };
         if id == COORDINATOR {
             server.decide(context);
@@ -163,7 +166,8 @@ impl Node for TwoPhaseCommit {
                 // The coordinator has committed everything before, and this server has promised all of it.
                 self.disk.log.truncate(before);
                 self.disk.log.push(Entry { epoch: 0, request });
-                (self.disk.committed, self.disk.last) = (before, number);
+                self.disk.committed = before;
+                self.disk.last = number;
                 context.save(self.disk.clone());
                 context.send(from, Message::Promise { number });
             }
@@ -173,7 +177,8 @@ impl Node for TwoPhaseCommit {
             Message::Decision { number, committed } if number >= self.disk.last => {
                 let before = self.disk.clone();
                 self.disk.log.truncate(committed);
-                (self.disk.committed, self.disk.last) = (committed, number);
+                self.disk.committed = committed;
+                self.disk.last = number;
                 if self.disk != before {
                     context.save(self.disk.clone());
                 }

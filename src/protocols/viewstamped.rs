@@ -191,12 +191,14 @@ impl Node for Viewstamped {
     fn start(disk: &Disk, context: &mut Context<Self>) -> Self {
         let mut disk = disk.clone();
         if disk.view == 0 {
-            (disk.view, disk.log_view) = (1, 1);
+            disk.view = 1;
+            disk.log_view = 1;
         }
         let count = context.all().count();
         let mut stored = vec![0; count];
         stored[context.id().index()] = disk.log.len();
-        let (heard, offers) = ((NodeSet::EMPTY, 0), SortedMap::default());
+        let heard = (NodeSet::EMPTY, 0);
+        let offers = SortedMap::default();
         let server = Viewstamped { id: context.id(), count, disk, stored, heard, offers };
         server.set_timer(context);
         server

@@ -67,7 +67,9 @@ impl Raft {
     /// Applies the entry at `self.applied` to the state machine.
     fn apply(&mut self, out: Out<'_>) {
         let entry = self.log.get(self.applied).expect("committed entries are in the log");
-        let (term, time, bytes) = (entry.term, entry.time, entry.bytes());
+        let term = entry.term;
+        let time = entry.time;
+        let bytes = entry.bytes();
         match &entry.content {
             // Members are in effect since the entry was appended (§6).
             Content::Members(members) => {

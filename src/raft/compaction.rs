@@ -144,7 +144,8 @@ impl Raft {
         if new_term {
             self.persist_term_and_vote(config, out);
         }
-        let (term, round) = (self.term, message.round);
+        let term = self.term;
+        let round = message.round;
         if follows && !is_newer {
             // This node already has all entries of the snapshot.
             let result = AppendResult::Matched(self.commit);
@@ -158,7 +159,8 @@ impl Raft {
 
     /// Appends a part to the data received so far. Returns whether the snapshot is now complete.
     fn receive_part(&mut self, from: NodeId, message: &InstallSnapshot, out: Out<'_>) -> bool {
-        let (base, total) = (message.base, message.total);
+        let base = message.base;
+        let total = message.total;
         let empty = || IncomingSnapshot { base, total, data: Vec::new() };
         let incoming = self.incoming_snapshot.get_or_insert_with(empty);
         if (incoming.base, incoming.total) != (base, total) {
@@ -182,7 +184,8 @@ impl Raft {
         new_term: bool,
         out: Out<'_>,
     ) {
-        let (index, round) = (message.base.index, message.round);
+        let index = message.base.index;
+        let round = message.round;
         let data: Arc<[u8]> = self.incoming_snapshot.take().map(|incoming| incoming.data.into()).unwrap_or_default();
         let decoded = if self.is_hosted { Some(StateMachine::default()) } else { StateMachine::decode(&data) };
         let Some(state_machine) = decoded else {
@@ -210,7 +213,8 @@ impl Raft {
         }
         self.remember_untold(former);
         self.state_machine = state_machine;
-        (self.commit, self.applied) = (index, index);
+        self.commit = index;
+        self.applied = index;
         self.snapshot = Some(snapshot.clone());
         out.note(Note::SnapshotInstalled { index, from, kept: keeps_suffix });
         self.persist(Write::Install { term: new_term.then_some(self.term), snapshot }, out);

@@ -105,7 +105,8 @@ impl Disk {
     pub(super) fn with_initial(config: &Config, initial: &InitialDisk) -> Result<Disk, String> {
         let mut log = Log::default();
         for (term, command) in &initial.slots {
-            let (term, last) = (Term(*term), log.last_term());
+            let term = Term(*term);
+            let last = log.last_term();
             if term.0 == 0 {
                 return Err("an entry is of term 0: expected terms from 1 on".to_string());
             }
@@ -136,7 +137,8 @@ impl Disk {
     fn enter_term(&mut self, term: Option<Term>) {
         if let Some(term) = term {
             assert!(term > self.term, "a vote stays until the next term");
-            (self.term, self.vote) = (term, None);
+            self.term = term;
+            self.vote = None;
         }
     }
 }
@@ -151,7 +153,8 @@ impl Durable for Disk {
         match write {
             Write::TermAndVote { term, vote } => {
                 assert!(*term >= self.term, "the term never decreases");
-                (self.term, self.vote) = (*term, *vote);
+                self.term = *term;
+                self.vote = *vote;
                 Receipt::TermAndVote(*term)
             }
             Write::Entries { term, after, entries } => {

@@ -100,7 +100,8 @@ impl Raft {
     fn request_votes(&self, config: &Config, voters: NodeSet, out: Out<'_>) {
         let Role::Candidate(Candidate { pre, leadership_transfer, .. }) = self.role else { return };
         let term = if pre { self.term.next() } else { self.term };
-        let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
+        let last_index = self.log.last_index();
+        let last_term = self.log.last_term();
         let apart = config.has_bug(RaftBug::TermAndVoteApart);
         let after = if apart { After::Write(self.writes.term_and_vote) } else { After::Everything };
         for to in voters.iter() {
@@ -137,7 +138,9 @@ impl Raft {
         if is_duplicate && !(granted && candidate.count_duplicate(config, from)) {
             return;
         }
-        let (granted_by, refused_by, twice) = (candidate.granted, candidate.refused, candidate.counted_twice());
+        let granted_by = candidate.granted;
+        let refused_by = candidate.refused;
+        let twice = candidate.counted_twice();
         let members = *self.members();
         if from != self.id {
             let count =
@@ -186,7 +189,8 @@ impl Raft {
             ..Leader::default()
         };
         self.role = Role::Leader(Box::new(leader));
-        (self.election_attempts, self.priority_refusals) = (0, 0);
+        self.election_attempts = 0;
+        self.priority_refusals = 0;
         self.incoming_snapshot = None;
         out.disarm(Timer::Election);
         out.disarm(Timer::Retry);

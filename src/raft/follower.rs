@@ -31,7 +31,8 @@ impl Raft {
         if config.has_bug(RaftBug::ClearVote) {
             self.vote = None;
         }
-        (self.election_attempts, self.priority_refusals) = (0, 0);
+        self.election_attempts = 0;
+        self.priority_refusals = 0;
         self.reset_election_timer(config, out);
         self.record_leader_contact(config, out);
         true
@@ -58,7 +59,8 @@ impl Raft {
         if is_candidate {
             fired!(out, LeaderFound, append.term);
         }
-        let (own_term, base) = (self.log.term_at(prev), self.log.base().index);
+        let own_term = self.log.term_at(prev);
+        let base = self.log.base().index;
         // Compacted entries are committed, so they match the log of every leader.
         let is_consistent = prev < base
             || own_term == Some(append.prev_term)
@@ -84,7 +86,8 @@ impl Raft {
     }
 
     pub(super) fn reply_to_append(&self, to: NodeId, round: u64, result: AppendResult, after: After, out: Out<'_>) {
-        let (term, last) = (self.term, self.log.last_index());
+        let term = self.term;
+        let last = self.log.last_index();
         self.report_response(matches!(result, AppendResult::Matched(_)), out);
         out.send_after(to, Message::AppendEntriesReply { term, round, last, result }, after);
     }
@@ -167,7 +170,8 @@ impl Raft {
     /// How many of the leader's entries are already in this log. They stay: the message may be old, and later entries
     /// may have followed.
     fn count_present(&self, config: &Config, append: &AppendEntries) -> usize {
-        let (base, last) = (self.log.base().index, self.log.last_index());
+        let base = self.log.base().index;
+        let last = self.log.last_index();
         let is_present = |(index, entry): &(u64, &Entry)| {
             let index = LogIndex(*index);
             let matches = if config.has_bug(RaftBug::AlwaysTruncate) {

@@ -16,7 +16,8 @@ fn members(given: InitialMembers) -> Members {
 pub(super) fn disk(config: &Config, state: &InitialState) -> Result<Disk, String> {
     let slots = state.slots.iter().map(|(term, _)| (*term, Command::Noop)).collect();
     let mut disk = Disk::with_initial(config, &InitialDisk { epoch: state.epoch, vote: state.vote, slots })?;
-    let (mut log, mut machine) = (Log::default(), StateMachine::default());
+    let mut log = Log::default();
+    let mut machine = StateMachine::default();
     for (position, (term, content)) in state.slots.iter().enumerate() {
         let content = match content {
             InitialContent::Members(given) => Content::Members(members(*given)),

@@ -101,7 +101,8 @@ impl Raft {
             if config.has_bug(RaftBug::CommitWithoutMinimum) { self.commit } else { self.commit.min(prev_index) };
         // If that entry is already compacted, start before the first entry: that matches every log.
         let (prev_index, prev_term) = self.log.term_at(prev_index).map(|term| (prev_index, term)).unwrap_or_default();
-        let (term, round) = (self.term, leader.round);
+        let term = self.term;
+        let round = leader.round;
         let append = AppendEntries { term, prev_index, prev_term, entries: Arc::new([]), commit, round };
         self.send_as_leader(config, to, Message::AppendEntries(append), out);
     }
@@ -143,7 +144,8 @@ impl Raft {
     /// A leader that has not heard from a majority for an election timeout steps down, so that clients look for another
     /// one (dissertation, §6.2).
     pub(super) fn check_quorum(&mut self, config: &Config, out: Out<'_>) {
-        let (members, me) = (*self.members(), self.id);
+        let members = *self.members();
+        let me = self.id;
         let Some(leader) = self.as_leader() else { return };
         let was_heard = |id: &NodeId| *id == me || leader.progress.get(id.index()).is_some_and(|peer| peer.heard);
         let heard: NodeSet = members.all().with(me).iter().filter(was_heard).collect();

@@ -137,7 +137,8 @@ impl Hosted {
         let same = incoming.filter(|incoming| (incoming.base, incoming.total) == (part.base, part.total));
         let mut nothing = Vec::new();
         let data = same.map_or(&mut nothing, |incoming| &mut incoming.data);
-        let (before, total) = (data.len(), usize::try_from(part.total).unwrap_or(usize::MAX));
+        let before = data.len();
+        let total = usize::try_from(part.total).unwrap_or(usize::MAX);
         if data.capacity() < before + part.part.len() {
             // Doubling would copy all of a large snapshot once more. The total alone is only what a peer claims.
             data.reserve_exact((total - before).min(16 * before));

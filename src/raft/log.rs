@@ -149,7 +149,8 @@ impl Log {
         if index == self.base.index {
             return Some(self.base);
         }
-        let (entry, digest) = (self.get(index)?, self.digest_at(index)?);
+        let entry = self.get(index)?;
+        let digest = self.digest_at(index)?;
         Some(Base { index, term: entry.term, time: entry.time, digest })
     }
 
@@ -224,7 +225,9 @@ mod tests {
 
     #[test]
     fn only_equal_prefixes_have_equal_digests() {
-        let (a, b, c) = (Log::of(&[1, 1, 2]), Log::of(&[1, 1, 3]), Log::of(&[1, 1]));
+        let a = Log::of(&[1, 1, 2]);
+        let b = Log::of(&[1, 1, 3]);
+        let c = Log::of(&[1, 1]);
         for log in [&b, &c] {
             assert_eq!(a.digest_at(LogIndex(2)), log.digest_at(LogIndex(2)));
         }
@@ -259,7 +262,8 @@ mod tests {
 
     #[test]
     fn a_compacted_log_keeps_the_later_entries_and_their_digests() {
-        let (whole, mut log) = (Log::of(&[1, 1, 2, 2, 3]), Log::of(&[1, 1, 2, 2, 3]));
+        let whole = Log::of(&[1, 1, 2, 2, 3]);
+        let mut log = Log::of(&[1, 1, 2, 2, 3]);
         log.compact(LogIndex(3));
         assert_eq!((log.base().index, log.last_index(), log.terms()), (LogIndex(3), LogIndex(5), vec![2, 3]));
         for index in (3..=5).map(LogIndex) {

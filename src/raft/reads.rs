@@ -93,7 +93,8 @@ impl Raft {
 
     /// Adds a read to the next round.
     fn queue_read(&mut self, config: &Config, reader: Reader, out: Out<'_>) {
-        let (index, knows_committed) = (self.commit, self.knows_committed(config));
+        let index = self.commit;
+        let knows_committed = self.knows_committed(config);
         let Some(leader) = self.as_leader() else { return };
         if let (Reader::Client(request), false) = (&reader, knows_committed) {
             out.note(Note::ReadDelayed { request: request.clone() });
@@ -108,7 +109,9 @@ impl Raft {
     /// Starts a round for all waiting reads, unless one is already in progress. A leader that has not committed an
     /// entry of its own term must do that first: only then does it know all committed entries (§6.4, step 1).
     pub(super) fn start_read_round(&mut self, config: &Config, out: Out<'_>) {
-        let (knows_committed, commit, me) = (self.knows_committed(config), self.commit, self.id);
+        let knows_committed = self.knows_committed(config);
+        let commit = self.commit;
+        let me = self.id;
         let has_reads = self.as_leader().is_some_and(|leader| !leader.reads.is_empty());
         if !knows_committed && has_reads && self.log.last_term() < self.term {
             // There is no entry of this term to commit, so the leader appends one.
@@ -116,7 +119,8 @@ impl Raft {
             return self.replicate_to_all(config, &batch, out);
         }
         let Some(leader) = self.as_leader() else { return };
-        let (confirmed, next) = (leader.confirmed_round, leader.round + 1);
+        let confirmed = leader.confirmed_round;
+        let next = leader.round + 1;
         let in_progress = leader.reads.iter().any(|read| read.round.is_some_and(|round| round > confirmed));
         if !knows_committed || in_progress || leader.reads.is_empty() {
             return;
@@ -127,7 +131,8 @@ impl Raft {
             {
                 leader.acks_by_client.begin_round(next, client);
             }
-            (read.round, read.index) = (Some(next), commit);
+            read.round = Some(next);
+            read.index = commit;
         }
         let reads = leader.reads.len() as u64;
         out.note(Note::ReadRoundStarted { round: next, reads });
@@ -169,7 +174,8 @@ impl Raft {
     /// Injected bug: counts any answer of a follower for the current read of each client whose earlier read started the
     /// answered round.
     pub(super) fn count_acks_by_client(&mut self, config: &Config, from: NodeId, round: u64, out: Out<'_>) {
-        let (members, me) = (*self.members(), self.id);
+        let members = *self.members();
+        let me = self.id;
         let Some(leader) = self.as_leader() else { return };
         leader.acks_by_client.record_ack(from, round);
         for read in leader.reads.iter_mut().filter(|read| read.round.is_some()) {

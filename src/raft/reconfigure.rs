@@ -15,7 +15,8 @@ use crate::raft::{Config, Content, Members, Note, Out, Raft};
 impl Raft {
     /// Why this leader cannot make a membership change now.
     pub(super) fn check_membership_change(&self, config: &Config, command: AdminCommand) -> Result<(), Refusal> {
-        let (node, (index, now)) = (self.id, self.membership.last());
+        let node = self.id;
+        let (index, now) = self.membership.last();
         if let Role::Leader(leader) = &self.role
             && let Some(transfer) = leader.transfer
         {

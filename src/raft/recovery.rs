@@ -62,7 +62,8 @@ impl Raft {
     /// Makes this node the leader and only member of a new cluster. The former members are not informed: the operator
     /// knows that they are lost.
     pub(super) fn force_new_cluster(&mut self, config: &Config, out: Out<'_>) {
-        let (members, index) = (self.only_this_node(), self.log.last_index().next());
+        let members = self.only_this_node();
+        let index = self.log.last_index().next();
         let must_take_over = !self.is_leader();
         if must_take_over {
             self.term = self.term.next();

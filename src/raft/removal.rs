@@ -55,7 +55,8 @@ impl Raft {
 
     /// A new leader takes on the nodes that it has remembered. `next` is the index of its first own entry.
     pub(super) fn start_telling_untold(&mut self, config: &Config, next: LogIndex) {
-        let (untold, last) = (std::mem::take(&mut self.untold), self.log.last_index());
+        let untold = std::mem::take(&mut self.untold);
+        let last = self.log.last_index();
         let Some(leader) = self.as_leader().filter(|_| config.follows(TELL_REMOVED)) else { return };
         untold.iter().for_each(|node| leader.reset_progress(node, next));
         // The whole log, since a node may be a voter by an entry that only the new leader's own entry overwrites.

@@ -51,7 +51,8 @@ impl Raft {
 
     /// Appends entries of the current term to the leader's log, in one write.
     pub(super) fn append_to_log(&mut self, contents: impl Iterator<Item = Content>, out: Out<'_>) -> Batch {
-        let (term, after) = (self.term, self.log.last_index());
+        let term = self.term;
+        let after = self.log.last_index();
         let time = self.as_leader().map_or(Span::ZERO, |leader| leader.clock);
         let entries: Arc<[Entry]> = contents.map(|content| Entry { term, time, content }).collect();
         self.log.replace_after(after, &entries);
@@ -114,7 +115,9 @@ impl Raft {
     /// Sends one AppendEntries with the entries from `nextIndex` on, or a snapshot if the log no longer has them.
     /// Returns whether there are more entries to send. `batch` saves copying the entries for each follower.
     fn send_append(&mut self, config: &Config, to: NodeId, batch: Option<&Batch>, out: Out<'_>) -> bool {
-        let (last, commit, term) = (self.log.last_index(), self.commit, self.term);
+        let last = self.log.last_index();
+        let commit = self.commit;
+        let term = self.term;
         let Role::Leader(leader) = &mut self.role else { return false };
         let Some(peer) = leader.progress.get_mut(to.index()) else { return false };
         let prev_index = peer.next.prev();
@@ -162,7 +165,8 @@ impl Raft {
             AppendResult::Matched(index) if config.bugs.any() => AppendResult::Matched(index.min(last)),
             result => result,
         };
-        let (old_match, old_next) = (peer.matched, peer.next);
+        let old_match = peer.matched;
+        let old_next = peer.next;
         match result {
             AppendResult::Matched(index) if index > last => {
                 out.note(Note::InvalidMessage { from, what: "acknowledges entries that were never sent" });

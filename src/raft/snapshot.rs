@@ -106,12 +106,14 @@ impl StateMachine {
         let mut bytes = Reader(bytes);
         let mut machine = StateMachine::default();
         for _ in 0..bytes.count()? {
-            let (key, value) = (bytes.text()?, bytes.text()?);
+            let key = bytes.text()?;
+            let value = bytes.text()?;
             machine.store.apply(&Command::Put { key, value }).ok()?;
         }
         for _ in 0..bytes.count()? {
             let client = ClientId(bytes.byte()?);
-            let (seq, at) = (bytes.word()?, Span(bytes.word()?));
+            let seq = bytes.word()?;
+            let at = Span(bytes.word()?);
             let reply = bytes.reply()?;
             machine.sessions.insert(client, Session { seq, reply, at });
         }

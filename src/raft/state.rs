@@ -351,7 +351,8 @@ impl Raft {
     pub(super) fn become_follower(&mut self, config: &Config, term: Term, leader: Option<NodeId>, out: Out<'_>) {
         assert!(term >= self.term, "the term never decreases");
         if term > self.term {
-            (self.term, self.vote) = (term, None);
+            self.term = term;
+            self.vote = None;
         }
         match std::mem::replace(&mut self.role, Role::Follower { leader }) {
             Role::Follower { .. } => {}
@@ -383,7 +384,8 @@ impl Raft {
         let stays_leader = config.has_bug(RaftBug::HigherTermStayLeader) && self.is_leader();
         fired!(out, NewerTerm, message.term(), self.term, !stays_leader);
         if stays_leader {
-            (self.term, self.vote) = (message.term(), None);
+            self.term = message.term();
+            self.vote = None;
             return true;
         }
         if !matches!(self.role, Role::Follower { .. }) {

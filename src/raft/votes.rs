@@ -89,7 +89,8 @@ impl Raft {
         };
         let granted = refusal.is_none();
         if !is_old {
-            let (index, term) = (self.log.last_index(), self.log.last_term());
+            let index = self.log.last_index();
+            let term = self.log.last_term();
             fired!(out, Vote, self.vote, request.last_index, request.last_term, index, term, granted);
         }
         let again = self.vote == Some(from);
@@ -127,7 +128,8 @@ impl Raft {
         if !is_up_to_date {
             return Some(VoteRefusal::LogBehind { theirs, ours });
         }
-        let (own, other) = (config.priority_of(self.id), config.priority_of(from));
+        let own = config.priority_of(self.id);
+        let other = config.priority_of(from);
         let enforced = self.priority_refusals < MAX_PRIORITY_REFUSALS || config.has_bug(RaftBug::PriorityNeverDecays);
         // The leader's choice of a successor matters more than priority.
         let yields = config.follows(PRIORITY_YIELDS) && (!enforced || request.leadership_transfer);
@@ -149,7 +151,8 @@ pub(super) fn electable(config: &Config, nodes: &[Option<Raft>], linked: &dyn Fn
         return NodeSet::EMPTY;
     }
     let can_win = |node: &&Raft| {
-        let (last_term, last_index) = (node.log.last_term(), node.log.last_index());
+        let last_term = node.log.last_term();
+        let last_index = node.log.last_index();
         let would_vote = |id: &NodeId| {
             let voter = nodes.get(id.index()).and_then(Option::as_ref);
             voter.is_some_and(|voter| voter.log.allows_vote_for(last_term, last_index)) && linked(node.id, *id)

@@ -9,7 +9,8 @@ use super::{Finding, Referee, Rule};
 impl Referee {
     /// A candidate names its last entry.
     pub(super) fn show_last_entry(&mut self, id: u64, node: usize, last: Position) {
-        let (name, log) = (self.names[node].clone(), self.log_text(last));
+        let name = self.names[node].clone();
+        let log = self.log_text(last);
         if self.applies(Rule::PossibleLog) && !self.shadows[node].may_have(last, &self.reigns) {
             let text = format!("{name} asks for votes with {log}, but it cannot have this entry.");
             let likely = "A conflicting entry and all that follow it are not deleted, or entries are appended although \
@@ -46,7 +47,8 @@ impl Referee {
         let mut shown = slice.entries.iter().chain([&slice.prev]);
         let wrong = shown.find(|entry| self.reigns.has(log, **entry) == Some(false)).copied();
         if let (true, Some(wrong)) = (self.applies(Rule::PossibleLog), wrong) {
-            let (name, entry) = (&self.names[node], self.entry_text(wrong));
+            let name = &self.names[node];
+            let entry = self.entry_text(wrong);
             let own = self.reigns.entry_at(log, wrong.index).map_or(term, |own| own.term);
             let text = format!("{name} leads term {term} and names {entry}, but its entry there must have term {own}.");
             let likely = "prevLogTerm is not the term of the entry at prevLogIndex, or the log changed between reading \
@@ -63,13 +65,15 @@ impl Referee {
 
     /// A follower answers an AppendEntries with success, and vouches for its entries up to `matched` at most.
     pub(super) fn accept(&mut self, id: u64, node: usize, pending: &Pending, slice: Option<&Slice>, matched: i64) {
-        let (term, by) = (pending.request.term, [pending.request.id, id]);
+        let term = pending.request.term;
+        let by = [pending.request.id, id];
         self.check_term(id, node, pending, "accepts an AppendEntries");
         if let Some(slice) = slice {
             self.check_previous(node, pending, slice, &by);
         }
         self.may_have_accepted(node, pending);
-        let (shadow, reigns) = (&mut self.shadows[node], &self.reigns);
+        let shadow = &mut self.shadows[node];
+        let reigns = &self.reigns;
         shadow.show_stored_term(term, &by);
         shadow.followed.raise(term, &by);
         let Some(slice) = slice.filter(|_| shadow.heard_term.max(shadow.followed.value) <= term) else { return };
@@ -81,7 +85,8 @@ impl Referee {
                 shadow.late_append = Some((pending.request.id, slice.end()));
             }
         } else if !slice.entries.is_empty() {
-            (shadow.late_append, shadow.followed) = (None, Proved::new(term, &by));
+            shadow.late_append = None;
+            shadow.followed = Proved::new(term, &by);
         }
         shadow.kept.raise(end, &by);
     }
@@ -90,7 +95,9 @@ impl Referee {
         if !self.applies(Rule::PreviousEntry) || pending.may_match {
             return;
         }
-        let (name, entry, kept) = (&self.names[node], self.entry_text(slice.prev), &pending.kept);
+        let name = &self.names[node];
+        let entry = self.entry_text(slice.prev);
+        let kept = &pending.kept;
         let tips = &self.shadows[node].tips;
         let own = tips.iter().find_map(|tip| self.reigns.entry_at(*tip, slice.prev.index));
         let (instead, likely) = match own.filter(|own| own.index == slice.prev.index) {

@@ -88,7 +88,8 @@ pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> Option<Result
 
 /// The time of a call or a return is the place of its event.
 fn requests<'a>(nodes: &[String], events: &'a [Event]) -> Vec<Asked<'a>> {
-    let (mut all, mut waiting) = (Vec::<Asked<'a>>::new(), BTreeMap::new());
+    let mut all = Vec::<Asked<'a>>::new();
+    let mut waiting = BTreeMap::new();
     for (now, event) in (0..).zip(events) {
         let Happening::Send { id, from, to, body } = &event.what else { continue };
         if !nodes.contains(from) {

@@ -98,7 +98,9 @@ impl Referee {
         if !is_readable || !self.applies(rule) || is_allowed {
             return;
         }
-        let (name, needed, count) = (&self.names[node], self.majority(), self.names.len());
+        let name = &self.names[node];
+        let needed = self.majority();
+        let count = self.names.len();
         let (text, likely) = if is_counted {
             (
                 format!("{name} leads term {term} and {does}, but no entry of term {term} is on a majority yet."),

@@ -108,7 +108,8 @@ fn usual_number(name: &str) -> Option<Field> {
         "f",
         "v",
     ];
-    let (is_term, is_index) = (name.ends_with("term"), has_any(name, &["index", "idx", "len", "size"]));
+    let is_term = name.ends_with("term");
+    let is_index = has_any(name, &["index", "idx", "len", "size"]);
     let is_previous = name.starts_with("pre") || name.contains("prev");
     let is_last = has_any(name, &["last", "log"]);
     match name {

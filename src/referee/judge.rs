@@ -246,7 +246,10 @@ impl Referee {
 
     fn deliver(&mut self, id: u64) {
         let Some(sent) = self.sent.get(&id) else { return };
-        let (from, to, request, stored) = (sent.from, sent.to, sent.request.clone(), sent.stored);
+        let from = sent.from;
+        let to = sent.to;
+        let request = sent.request.clone();
+        let stored = sent.stored;
         let grants = sent.grants.iter().map(|(term, asked)| Grant { term: *term, voter: from, by: [*asked, id] });
         grants.collect::<Vec<_>>().into_iter().for_each(|grant| self.count_vote(to, grant));
         if let Some((term, index)) = stored {
@@ -258,7 +261,8 @@ impl Referee {
     }
 
     fn receive(&mut self, node: usize, request: Request) {
-        let (shadow, reigns) = (&mut self.shadows[node], &self.reigns);
+        let shadow = &mut self.shadows[node];
+        let reigns = &self.reigns;
         match request.asks {
             // A follower may delete whatever its new leader lacks, also before it answers.
             Asks::Append { .. } if request.term >= shadow.term.value => {
@@ -268,7 +272,9 @@ impl Referee {
             _ => {}
         }
         let campaign = shadow.campaigns.get(&request.term).filter(|campaign| !campaign.is_before_crash);
-        let (term, kept, own_campaign) = (shadow.term.clone(), shadow.kept.clone(), campaign.map(|own| own.id));
+        let term = shadow.term.clone();
+        let kept = shadow.kept.clone();
+        let own_campaign = campaign.map(|own| own.id);
         // A request cannot bring its own previous entry, but it can bring that of another pending one.
         let may_match = request.previous().is_none_or(|prev| shadow.may_have(prev, reigns));
         if let Some(offered) = request.offered() {

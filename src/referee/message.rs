@@ -71,7 +71,8 @@ fn is_answer(body: &Value, fields: &Fields<'_>) -> bool {
 }
 
 fn answer(fields: &Fields<'_>) -> Option<Message> {
-    let (granted, success) = (fields.flag(Field::VoteGranted), fields.flag(Field::Success));
+    let granted = fields.flag(Field::VoteGranted);
+    let success = fields.flag(Field::Success);
     let is_vote = fields.is_named(&["vote"]) || granted.is_some() && success.is_none();
     let is_yes = if is_vote { granted.or(success) } else { success };
     let is_known = is_yes.is_some() || is_vote || fields.is_named(&APPEND_NAMES) || fields.is_named(&["snapshot"]);
@@ -100,7 +101,8 @@ fn request(fields: &Fields<'_>, dialect: &Dialect) -> Option<Message> {
         let is_pre = fields.flag(Field::PreVote) == Some(true)
             || fields.is_named(&["prevote"])
             || fields.names.iter().any(|name| dialect.named(name) == Some(Field::PreVote));
-        let (last_index, last_term) = (number(Field::LastLogIndex)?, number(Field::LastLogTerm)?);
+        let last_index = number(Field::LastLogIndex)?;
+        let last_term = number(Field::LastLogTerm)?;
         Some(Message::Vote { term, last_index, last_term, is_pre })
     } else if has_previous || fields.is_named(&APPEND_NAMES) {
         let entries = match fields.get(Field::Entries) {
@@ -108,7 +110,8 @@ fn request(fields: &Fields<'_>, dialect: &Dialect) -> Option<Message> {
             None | Some(Value::Null) if fields.other_lists.iter().all(|list| list.is_empty()) => Vec::new(),
             one => vec![entry_term(one?, dialect)?],
         };
-        let (prev_index, prev_term) = (number(Field::PrevLogIndex)?, number(Field::PrevLogTerm)?);
+        let prev_index = number(Field::PrevLogIndex)?;
+        let prev_term = number(Field::PrevLogTerm)?;
         Some(Message::Append(Append { term, prev_index, prev_term, entries, commit: number(Field::LeaderCommit) }))
     } else {
         None

@@ -91,7 +91,8 @@ pub(crate) struct Finding {
 impl Finding {
     pub(crate) fn new(rule: Rule, text: String, likely: &str) -> Finding {
         let (node, event, messages, output) = Default::default();
-        let (likely, reads_indexes) = (likely.to_string(), rule.reads_indexes());
+        let likely = likely.to_string();
+        let reads_indexes = rule.reads_indexes();
         Finding { rule, certain: true, node, event, text, messages, likely, output, reads_indexes }
     }
 
@@ -107,7 +108,8 @@ impl Record {
     pub(crate) const MAX_MEGABYTES: u64 = 64;
 
     pub(crate) fn new(test: &str, command: String, nodes: Vec<String>, fields: Dialect) -> Record {
-        let (format, test) = (FORMAT.to_string(), test.to_string());
+        let format = FORMAT.to_string();
+        let test = test.to_string();
         Record { format, version: VERSION, test, command, nodes, fields, findings: Vec::new(), events: Vec::new() }
     }
 

@@ -86,7 +86,8 @@ pub(super) struct Shadow {
 
 impl Shadow {
     pub(super) fn new() -> Shadow {
-        let (no_term, no_log) = (Proved::new(i64::MIN, &[]), Proved::new(Position::START, &[]));
+        let no_term = Proved::new(i64::MIN, &[]);
+        let no_log = Proved::new(Position::START, &[]);
         Shadow {
             term: no_term.clone(),
             stored_term: no_term.clone(),

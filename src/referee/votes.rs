@@ -14,7 +14,8 @@ impl Referee {
     pub(super) fn campaign(&mut self, id: u64, node: usize, term: i64, last: Option<Position>) {
         let stored = self.shadows[node].stored_term.clone();
         if stored.is_before_crash && self.applies(Rule::CurrentTerm) && term <= stored.value {
-            let (name, before) = (&self.names[node], stored.value);
+            let name = &self.names[node];
+            let before = stored.value;
             let text = format!("{name} was in term {before} before its crash, and starts an election for term {term}.");
             self.accuse(node, Finding::new(Rule::CurrentTerm, text, TERM_NOT_STORED).proved_by(with(&stored.by, id)));
         }
@@ -34,7 +35,8 @@ impl Referee {
 
     /// A node grants its vote, for a candidate with this last entry.
     pub(super) fn grant_vote(&mut self, id: u64, node: usize, pending: &Pending, last: Option<Position>) {
-        let (request, by) = (&pending.request, [pending.request.id, id]);
+        let request = &pending.request;
+        let by = [pending.request.id, id];
         self.check_term(id, node, pending, "grants a vote");
         let own = pending.own_campaign.map(|own| Proved::new(node, &[own]));
         self.vote(node, request.term, request.from, &by, own);
@@ -46,9 +48,11 @@ impl Referee {
 
     /// A node sends a positive answer.
     pub(super) fn check_term(&mut self, id: u64, node: usize, pending: &Pending, does: &str) {
-        let (request, own) = (&pending.request, &pending.term);
+        let request = &pending.request;
+        let own = &pending.term;
         if self.applies(Rule::CurrentTerm) && request.term < own.value {
-            let (name, term) = (&self.names[node], request.term);
+            let name = &self.names[node];
+            let term = request.term;
             let text = format!("{name} {does} for term {term}, although it was already in term {}.", own.value);
             let unchecked = "The handler does not begin by refusing a term below currentTerm, or the node's term can \
                              fall: it must take over only a higher one.";
@@ -63,7 +67,9 @@ impl Referee {
         let first = self.shadows[node].votes.entry(term).or_insert(own.unwrap_or(Proved::new(candidate, by))).clone();
         if self.applies(Rule::OneVotePerTerm) && first.value != candidate {
             let whom = |other: usize| if other == node { "itself" } else { &self.names[other] };
-            let (name, one, other) = (&self.names[node], whom(first.value), whom(candidate));
+            let name = &self.names[node];
+            let one = whom(first.value);
+            let other = whom(candidate);
             let text = format!("{name} votes for {one} and then for {other} in term {term}.");
             let likely = match first.value {
                 _ if first.is_before_crash => VOTE_NOT_STORED,
@@ -86,8 +92,10 @@ impl Referee {
         if !self.applies(Rule::UpToDateVote) || last >= own.value {
             return;
         }
-        let (name, candidate) = (&self.names[node], &self.names[pending.request.from]);
-        let (log, entry) = (self.log_text(last), self.entry_text(own.value));
+        let name = &self.names[node];
+        let candidate = &self.names[pending.request.from];
+        let log = self.log_text(last);
+        let entry = self.entry_text(own.value);
         let text = format!("{name} votes for {candidate}, which has {log}, although {name} has stored {entry}.");
         let mut likely = "The vote does not compare the last terms first, and the lengths only if those are equal. \
                           Compare the term of the last entry, not currentTerm."
@@ -141,8 +149,10 @@ impl Referee {
 
     fn begin_reign(&mut self, node: usize, term: i64, is_shown: bool) {
         let campaign = self.shadows[node].campaigns.get(&term);
-        let (base, shown_by) = (campaign.and_then(|campaign| campaign.last), campaign.map(|campaign| campaign.id));
-        let (stored, known) = (vec![0; self.names.len()], vec![(0, None); self.names.len()]);
+        let base = campaign.and_then(|campaign| campaign.last);
+        let shown_by = campaign.map(|campaign| campaign.id);
+        let stored = vec![0; self.names.len()];
+        let known = vec![(0, None); self.names.len()];
         self.reigns.0.insert(term, Reign { leader: node, is_shown, base, shown_by, stored, known });
         self.shadows[node].add_tip(Position::all_of(term), &self.reigns);
     }
@@ -174,7 +184,9 @@ impl Referee {
             None => "The majority is computed from too few nodes, or refusals or old votes are counted.",
         };
         let names: Vec<&str> = voters.iter().map(|voter| &*self.names[*voter]).collect();
-        let (name, count, needed) = (&self.names[node], self.names.len(), self.majority());
+        let name = &self.names[node];
+        let count = self.names.len();
+        let needed = self.majority();
         let text = match asked {
             Some(_) => format!(
                 "{name} leads term {term} with the votes of only {}, although it needs {needed} of {count}.",

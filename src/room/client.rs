@@ -106,8 +106,8 @@ impl MasterArgs {
             [Address { url, folder }] => Ok((site_url(url)?, Some(folder.clone()))),
             [] => {
                 let state = self.state.as_ref().map(|folder| format!(" --state {}", quoted_path(folder)));
-                let (place, state) =
-                    (if state.is_some() { "in that folder" } else { "here" }, state.unwrap_or_default());
+                let place = if state.is_some() { "in that folder" } else { "here" };
+                let state = state.unwrap_or_default();
                 let start = format!("start one with `{} master{state}`", program());
                 Err(Refused(format!("no master is running {place}: {start}, or name another with --master URL")))
             }
@@ -212,7 +212,8 @@ impl Connection {
 
     /// The result of a command, or its error. What arrives in the meantime is left for `receive`.
     pub(super) fn request<T: DeserializeOwned>(&mut self, command: Command) -> Result<T, Refused> {
-        let (id, end) = (self.send(Request::new(command))?, Instant::now() + REPLY_TIME);
+        let id = self.send(Request::new(command))?;
+        let end = Instant::now() + REPLY_TIME;
         while let Some(message) = self.read(end)? {
             match message {
                 Received::Reply(reply) if reply.id == id => {

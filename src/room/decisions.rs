@@ -70,7 +70,8 @@ impl Question {
         let number = |names| fact(names).and_then(|fact| fact.value.parse().ok()).unwrap_or(0);
         let index = number(&["lastLogIndex", "prevLogIndex", "matchIndex"]);
         // `put x 1 (term 2), noop (term 3)`, where a key or a value may end in `),`, too.
-        let (mut entries, mut rest) = (Vec::new(), String::new());
+        let mut entries = Vec::new();
+        let mut rest = String::new();
         for piece in fact(&["entries"]).into_iter().flat_map(|fact| fact.value.split_inclusive("), ")) {
             rest += piece;
             let Some((text, term)) = rest.rsplit_once(" (term ") else { continue };
@@ -80,7 +81,8 @@ impl Question {
         }
         let count = entries.len();
         entries.truncate(SHOWN_ENTRIES);
-        let (term, leader_commit) = (number(&["term"]), number(&["leaderCommit"]));
+        let term = number(&["term"]);
+        let leader_commit = number(&["leaderCommit"]);
         let log_term = number(&["lastLogTerm", "prevLogTerm"]);
         Question { kind, from: from.to_string(), term, index, log_term, entries, count, leader_commit }
     }
@@ -173,7 +175,8 @@ impl Decided {
     /// against an entry that a snapshot has replaced.
     pub(super) fn in_last_step(cluster: &Playground) -> Option<Decided> {
         let report = cluster.rules();
-        let (mut records, mut end) = (Vec::new(), 0);
+        let mut records = Vec::new();
+        let mut end = 0;
         // Further inputs are the node's own writes.
         while let [rule, count, rest @ ..] = &report[end..]
             && (end == 0 || *rule != Rule::Input as u64)
@@ -198,10 +201,12 @@ impl Decided {
         };
         let [node, from, _] = *records.values(Rule::Input)? else { return None };
         let (stakes, facts) = records.weigh(kind, from)?;
-        let (node, from) = (NodeId(node.try_into().ok()?), NodeId(from.try_into().ok()?));
+        let node = NodeId(node.try_into().ok()?);
+        let from = NodeId(from.try_into().ok()?);
         let message = cluster.transition().delivered.into_iter().next()?;
         let question = Question::new(kind, from, &message);
-        let (step, case) = (cluster.steps(), format!("{node} {kind:?} {} {facts:?}", question.term));
+        let step = cluster.steps();
+        let case = format!("{node} {kind:?} {} {facts:?}", question.term);
         Some(Decided { step, node, message: message.id, question, is_yes, rules: report[..end].to_vec(), stakes, case })
     }
 

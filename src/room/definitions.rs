@@ -85,10 +85,12 @@ impl Definitions {
 
     /// The definitions with these files. This plays their scripts, which can take seconds.
     pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), String> {
-        let (mut next, mut applied) = (self.clone(), Applied::default());
+        let mut next = self.clone();
+        let mut applied = Applied::default();
         let mut parsed = parse_all(files, &mut applied.warnings)?;
         parsed.sort_by_key(|(_, _, parsed)| matches!(parsed, Parsed::Lecture(_)));
-        let (mut given, mut changed) = (BTreeMap::new(), Vec::new());
+        let mut given = BTreeMap::new();
+        let mut changed = Vec::new();
         for (name, file, parsed) in parsed {
             let revision = next.revision_of(file, parsed, &mut applied.warnings)?;
             if let Some((other, id)) = given.insert(name.clone(), (&file.name, revision.id.clone())) {
@@ -246,7 +248,8 @@ impl Definitions {
             (None, Some((_, text))) => (None, Arc::new(shipped_revision(&name, text)?)),
             (None, None) => {
                 let names = self.0.keys().map(String::as_str).chain(shipped_files().map(|(name, _)| name));
-                let (similar, typed) = (did_you_mean(typed, names), excerpt(typed));
+                let similar = did_you_mean(typed, names);
+                let typed = excerpt(typed);
                 return Err(format!(
                     "there is no definition `{typed}`: apply it first, or name a shipped one{similar}"
                 ));

@@ -49,7 +49,8 @@ fn table(path: &str) -> Value {
 
 #[test]
 fn applying_is_idempotent_and_keeps_the_history() {
-    let (mut definitions, changed) = (Definitions::default(), STORY.replace("Two.", "Zwei."));
+    let mut definitions = Definitions::default();
+    let changed = STORY.replace("Two.", "Zwei.");
     assert_eq!(apply(&mut definitions, &[("mine.toml", STORY), ("other.toml", "seed = 2")]), [2, 0, 0]);
     assert_eq!(apply(&mut definitions, &[("a/Mine.TOML", &format!("# new\n{STORY}"))]), [0, 0, 1]);
     assert_eq!(apply(&mut definitions, &[("mine", &changed), ("other", "seed = 2"), ("new", "seed = 2")]), [1, 1, 1]);
@@ -226,7 +227,8 @@ fn spelling_changes_no_id() {
 
 #[test]
 fn each_shipped_file_has_an_id_that_only_its_meaning_changes() {
-    let (mut ids, shipped) = (BTreeSet::new(), Definitions::default());
+    let mut ids = BTreeSet::new();
+    let shipped = Definitions::default();
     let id_without_playing = |text: &str| shipped_revision("x", text).map(|revision| revision.id);
     for (name, text) in shipped_files() {
         let program = shipped.program(name, None).unwrap();

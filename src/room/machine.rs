@@ -110,7 +110,9 @@ pub(crate) struct Room {
 impl Room {
     /// A room at the title page or, if the program has no parts, with the cluster of the class.
     pub(crate) fn new(code: &str, name: &str, program: Program) -> Result<Room, String> {
-        let (code, name, program) = (code.to_string(), name.to_string(), Arc::new(program));
+        let code = code.to_string();
+        let name = name.to_string();
+        let program = Arc::new(program);
         let mut room =
             Room::restore(&SavedRoom { code, name, program, part: -1, admits: true, ..SavedRoom::default() })?;
         if room.scenarios.is_empty() {
@@ -137,7 +139,8 @@ impl Room {
     }
 
     pub(crate) fn saved(&self) -> SavedRoom {
-        let (lecture, class) = (self.lecture.as_ref().map(Show::saved), self.class.as_ref().map(Show::saved));
+        let lecture = self.lecture.as_ref().map(Show::saved);
+        let class = self.class.as_ref().map(Show::saved);
         SavedRoom { lecture, class, ..self.saved.clone() }
     }
 
@@ -260,7 +263,10 @@ impl Room {
                 self.interrupt();
                 self.saved.writes.abandon();
                 let saved = &mut self.saved;
-                (saved.state, saved.plays, saved.takes_writes, saved.teams) = (RoomState::Stopped, false, false, None);
+                saved.state = RoomState::Stopped;
+                saved.plays = false;
+                saved.takes_writes = false;
+                saved.teams = None;
                 return Ok(());
             }
             _ => return Err("only a participant can do this: join the room with its code".to_string()),

@@ -213,7 +213,9 @@ impl Room {
             self.left_clients.insert(left, requests::clients(show.cluster()));
         }
         self.saved.teams.take_if(|_| self.saved.is_class);
-        (self.saved.part, self.saved.is_class, self.saved.takes_writes) = (part, false, false);
+        self.saved.part = part;
+        self.saved.is_class = false;
+        self.saved.takes_writes = false;
         self.saved.plays &= part < end;
         self.present_scene(entrance)
     }
@@ -263,7 +265,8 @@ impl Room {
         self.saved.teams.iter_mut().for_each(Teams::cancel);
         let show = if self.saved.is_class { &self.class } else { &self.lecture };
         let to = show.as_ref().map_or(0, |show| {
-            let (id, to) = (self.saved.shown.id + 1, show.scene().to);
+            let id = self.saved.shown.id + 1;
+            let to = show.scene().to;
             let teams = self.saved.teams.as_mut().filter(|_| self.saved.polls.current.is_none());
             teams.and_then(|teams| teams.hold(id, show.cluster(), from, to, show.is_changed())).unwrap_or(to)
         });

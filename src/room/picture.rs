@@ -71,7 +71,8 @@ impl Picture {
         let last = last.map(|last| last.cluster).filter(|last| last.is_live() && last.steps() <= from);
         let mut cluster = last.map_or_else(|| run.copy_at(from), Ok)?;
         while cluster.steps() < from && follow(&mut cluster, run)? {}
-        let (mut tables, mut shown) = (Tables::default(), Vec::new());
+        let mut tables = Tables::default();
+        let mut shown = Vec::new();
         loop {
             let view = cluster.view_with_keys(if has_stores { ShownKeys::All } else { ShownKeys::None });
             shown.extend((!matches!(topic, Topic::Scene(_))).then(|| story::glance(&cluster)));

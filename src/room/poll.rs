@@ -136,7 +136,8 @@ impl Poll {
 
     /// Its lines of CSV: one for each choice, and one for those who chose nothing.
     fn rows(&self) -> String {
-        let (question, Vote { counts, none, answered, right }) = (self.question(), self.vote());
+        let question = self.question();
+        let Vote { counts, none, answered, right } = self.vote();
         let start = format!("{},{},{}", self.id, cell(&self.part), cell(&question.text));
         let end = format!("{answered},{},{}", self.vote_number(), right.unwrap_or(0));
         let row = |(Choice { id, label, is_right }, count): (&Choice, usize)| {
@@ -157,7 +158,8 @@ impl Poll {
 
 impl Polls {
     pub(super) fn open(&mut self, scene: u64, part: &str, graded: Value) -> Result<(), String> {
-        let (part, answers) = (part.to_string(), BTreeMap::new());
+        let part = part.to_string();
+        let answers = BTreeMap::new();
         self.start(Poll { id: 0, phase: Phase::Open, scene, part, graded, answers, first: None })
     }
 

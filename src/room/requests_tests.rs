@@ -104,7 +104,8 @@ fn a_read_has_the_round_that_confirms_it() {
     assert_history(&run, "c2", &format!("217 c2>n1 request; {}; 265 n1>c2 answer", round(245)));
     assert_history(&run, "c3", "217 c3>n2 request; 227 n2>c3 answer");
     let run = cluster("15ms; get c1 a to n3 by follower; 1s");
-    let (start, end) = ("215 c1>n3 request; 225 n3>n1 ReadIndex", "255 n1>n3 ReadIndexReply; 265 n3>c1 answer");
+    let start = "215 c1>n3 request; 225 n3>n1 ReadIndex";
+    let end = "255 n1>n3 ReadIndexReply; 265 n3>c1 answer";
     assert_history(&run, "c1", &format!("{start}; {}; {end}", round(235)));
 }
 
@@ -112,7 +113,8 @@ fn a_read_has_the_round_that_confirms_it() {
 #[test]
 fn with_batches_loss_and_slow_disks_a_history_has_exactly_the_messages_that_name_its_value() {
     let mut run = cluster("set window 1; set forwarding true; loss all 15%; disk n1 1ms..9ms; disk n2 1ms..9ms");
-    let (mut sent, mut arrived) = (Vec::new(), Vec::new());
+    let mut sent = Vec::new();
+    let mut arrived = Vec::new();
     let mut watch = |run: &Playground| {
         sent.extend(run.transition().sent.into_iter().map(|message| (run.moment().at.0, message)));
         arrived.extend(run.transition().delivered.into_iter().map(|message| message.id));

@@ -167,7 +167,8 @@ impl Show {
 
     /// A saved run that ends here. It lacks the notes, which are for the presenter alone.
     pub(super) fn run_to_take_home(&self) -> String {
-        let (length, hash) = (Some(self.cluster().moment()), Some(self.cluster().hash()));
+        let length = Some(self.cluster().moment());
+        let hash = Some(self.cluster().hash());
         let mut saved = Scenario { length, hash, ..self.run.saved() };
         saved.script.truncate(saved.script.len() - self.lines_left());
         saved.script.retain_mut(|line| {
@@ -258,7 +259,8 @@ impl Show {
 
     /// Unlike `Run::end_script`, this also drops the solution of a task, which does not fit a changed run.
     fn end_script(&mut self) {
-        let (line, steps) = (self.run.scenario().script.len(), self.cluster().steps());
+        let line = self.run.scenario().script.len();
+        let steps = self.cluster().steps();
         if self.lines_left() > 0 {
             self.run.cluster_mut().mark_line_played(line, steps);
         }
@@ -275,7 +277,8 @@ impl Show {
 
     /// Plays a scene that starts with these writes, and that ends when no client waits any more.
     pub(super) fn next_batch(&mut self, writes: Vec<Step>) {
-        let (from, before) = (self.cluster().steps(), BeforeAction::of(&self.run));
+        let from = self.cluster().steps();
+        let before = BeforeAction::of(&self.run);
         for write in writes {
             self.progress.injected += usize::from(self.run.cluster_mut().apply_step(write).is_ok());
         }
@@ -286,7 +289,8 @@ impl Show {
         let result = self.cut_future(memory, Extent::Batch).map(|mut cut| {
             // The scene shows the whole way of the writes, so it tells the request until the answer has arrived.
             if let Some(action) = action {
-                (cut.first, cut.narration.meanwhile) = (from, Some(action.narration.saying));
+                cut.first = from;
+                cut.narration.meanwhile = Some(action.narration.saying);
             }
             scene = cut.into();
         });
@@ -306,7 +310,8 @@ impl Show {
             }
         }
         if let Err(why) = result {
-            (scene.failure, scene.ending) = (Some(why), Some(Ending::Over));
+            scene.failure = Some(why);
+            scene.ending = Some(Ending::Over);
             self.end_script();
         }
         self.push(scene);
@@ -326,7 +331,8 @@ impl Show {
                 if scene.sentence.is_some() {
                     return Ok(());
                 }
-                (scene.sentence, scene.from) = (Some(sentence.clone()), self.cluster().steps());
+                scene.sentence = Some(sentence.clone());
+                scene.from = self.cluster().steps();
             }
             self.step()?;
         }
@@ -351,14 +357,16 @@ impl Show {
     fn play_untold_lines(&mut self, scene: &mut Scene) -> Result<(), String> {
         let mut ahead = self.ahead.take().map_or_else(|| self.play_ahead(), Ok)?;
         let cluster = ahead.run.cluster_mut();
-        let (from, (end, _)) = (self.cluster().steps(), cluster.end());
+        let from = self.cluster().steps();
+        let (end, _) = cluster.end();
         let mut to = from;
         if from < end {
             // The copy is here already, unless it is new or a line has taken several steps at once.
             let arrival = if cluster.steps() == from { Ok(()) } else { cluster.seek(from) };
             let cut = arrival.and_then(|()| story::cut_past(cluster, end, self.scene().memory()));
             let cut = cut.map_err(|Refused(why)| why)?;
-            (to, *scene) = (cut.to, cut.into());
+            to = cut.to;
+            *scene = cut.into();
         }
         // Lines that take no step belong to the scene before them.
         let lines_after = if to < end { ahead.coming_lines().len() } else { 0 };
@@ -388,7 +396,8 @@ impl Show {
     }
 
     fn push(&mut self, scene: Scene) {
-        let (to, now) = (self.cluster().steps(), self.cluster().moment().at.0);
+        let to = self.cluster().steps();
+        let now = self.cluster().moment().at.0;
         let progress = &mut self.progress;
         let number = progress.scene.number + 1;
         let last = std::mem::replace(&mut progress.scene, Scene { number, to, now, ..scene });
@@ -409,7 +418,8 @@ impl Show {
             copy.end_scene_at(self.cluster().copy_at(shown).map_err(|Refused(why)| why)?.exact_moment());
             return copy.inject(text, shown).inspect(|_| *self = copy);
         }
-        let (from, before) = (self.cluster().steps(), BeforeAction::of(&self.run));
+        let from = self.cluster().steps();
+        let before = BeforeAction::of(&self.run);
         let step = self.run.perform_by_hand(text)?;
         self.end_script();
         self.progress.is_changed = true;
@@ -427,15 +437,19 @@ impl Show {
 
     fn end_scene_at(&mut self, end: Moment) {
         let scene = &mut self.progress.scene;
-        (scene.to, scene.now) = (end.steps.unwrap_or(scene.to), end.at.0);
+        scene.to = end.steps.unwrap_or(scene.to);
+        scene.now = end.at.0;
         // What was said about the scene, and why it ended, does not fit its new end.
-        (scene.narration, scene.told, scene.ending) = (None, None, None);
+        scene.narration = None;
+        scene.told = None;
+        scene.ending = None;
         self.rewind();
     }
 
     /// Forgets what comes after the scene, so that no branch is left.
     fn rewind(&mut self) {
-        let (to, at) = (self.scene().to, Time(self.scene().now));
+        let to = self.scene().to;
+        let at = Time(self.scene().now);
         let cluster = self.run.cluster_mut();
         // Cannot fail: the run has been there.
         let _ = cluster.seek_moment(Moment { at, steps: Some(to) });

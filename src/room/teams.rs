@@ -90,7 +90,8 @@ impl Teams {
             let mut sizes = vec![(0, 0); count];
             for (token, seat) in &self.seats {
                 let (connected, seated) = &mut sizes[seat % count];
-                (*connected, *seated) = (*connected + usize::from(self.online.contains(token)), *seated + 1);
+                *connected += usize::from(self.online.contains(token));
+                *seated += 1;
             }
             let team = (0..count).min_by_key(|team| sizes[*team]).unwrap_or(0);
             let taken: BTreeSet<usize> = self.seats.values().copied().collect();
@@ -137,7 +138,8 @@ impl Teams {
         self.asked.extend(seated.iter().flat_map(|seated| seated.decided.marks()));
         let end = seated.iter().map(|seated| seated.decided.step).max()?;
         let decision = |Seated { decided: Decided { node, question, is_yes, rules, .. }, card, team }| {
-            let (node, answers) = (node.to_string(), BTreeMap::new());
+            let node = node.to_string();
+            let answers = BTreeMap::new();
             Decision { node, team, card, question, is_yes, rules, is_skipped: false, answers }
         };
         self.round = Some(Round { id, end, is_open: true, decisions: seated.into_iter().map(decision).collect() });

@@ -140,7 +140,8 @@ impl Writes {
 
     /// Takes the answers that the clients have got. Returns whether there were any.
     pub(super) fn collect(&mut self, cluster: &Playground) -> bool {
-        let (rows, before) = (cluster.requests(), self.sent.len());
+        let rows = cluster.requests();
+        let before = self.sent.len();
         self.sent.retain(|token| {
             let Some(write) = self.latest.get_mut(token) else { return false };
             let row = rows.iter().find(|row| write.request == Some((row.client.0, row.seq)));

@@ -164,7 +164,8 @@ impl ScriptAction {
         let invalid = || format!("`{link}` is not a link or a message: expected n1->n3 or n1->n3#17");
         let end = |end: &str| roles.process(end).map_err(|why| if Roles::named_in(end) { why } else { invalid() });
         let (from, to) = link.split_once("->").ok_or_else(invalid)?;
-        let (from, to) = (end(from)?, end(to)?);
+        let from = end(from)?;
+        let to = end(to)?;
         let kinds = card.messages();
         if let Some(kind) = kind.filter(|kind| !kinds.contains(kind) && !kinds.contains(&ANY_MESSAGE)) {
             return Err(unknown_name(kind, "a message", &kinds.join(", ")));

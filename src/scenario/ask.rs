@@ -141,7 +141,8 @@ impl Ask {
             Choices::YesNo => vec!["yes".to_string(), "no".to_string()],
         };
         let why = cluster.explanations().map_err(|error| error.to_string())?;
-        let (mut choices, mut all) = (Vec::new(), Vec::new());
+        let mut choices = Vec::new();
+        let mut all = Vec::new();
         for id in ids {
             let (holds, claims) = explain(&fill(&self.condition, &id)?, cluster, &why)?;
             let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).collect();

@@ -51,7 +51,8 @@ impl Scenario {
 
     /// The scenario in each format that the entries can have, the most likely first. There is at least one.
     pub(crate) fn candidates(entries: &[Entry]) -> Result<Vec<Scenario>, EntryError> {
-        let (mut candidates, mut first_error) = (Vec::new(), None);
+        let mut candidates = Vec::new();
+        let mut first_error = None;
         let entries = &*respell_entries(entries)?;
         let formats = format::possible_formats(entries)?;
         // The settings of an unknown protocol would be refused for the wrong reason.
@@ -158,7 +159,8 @@ impl Reader<'_> {
     fn locate(&self, error: &SettingsError) -> EntryError {
         let (SettingsError::UnknownName { name, .. } | SettingsError::InvalidValue { name, .. }) = error;
         let is_meant = |entry: &Entry| {
-            let (typed, name) = (fold_name(&Settings::respell_name(&entry.name)), fold_name(name));
+            let typed = fold_name(&Settings::respell_name(&entry.name));
+            let name = fold_name(name);
             typed.strip_prefix(&name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         let entry = self.entries.iter().position(is_meant);
@@ -209,7 +211,8 @@ fn misplaced(name: &str) -> Option<String> {
         return None;
     }
     name.match_indices('.').find_map(|(at, _)| {
-        let (table, own) = (&name[..at], &name[at + 1..]);
+        let table = &name[..at];
+        let own = &name[at + 1..];
         let place = if is_known(own) {
             "above the first table"
         } else if is_known(&format!("network.{own}")) {

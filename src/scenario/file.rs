@@ -61,7 +61,8 @@ impl ScenarioError {
         let margin = " ".repeat(number.len());
         let hidden = if *column > SHOWN_WIDTH { column - SHOWN_WIDTH / 2 } else { 0 };
         let text: String = text.chars().skip(hidden).take(SHOWN_WIDTH + 1).collect();
-        let (text, before) = (excerpt(&text), column - 1 - hidden);
+        let text = excerpt(&text);
+        let before = column - 1 - hidden;
         // Tabs stay tabs, so that the mark is below the right column.
         let indent: String = text.chars().take(before).map(|c| if c.is_whitespace() { c } else { ' ' }).collect();
         let mark = "^".repeat(*width.min(&(SHOWN_WIDTH - before)));
@@ -148,7 +149,8 @@ impl Scenario {
     /// The number of the line in which the file of this scenario has the line `index` of its script.
     #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn line_number(&self, source: &str, index: usize) -> Option<usize> {
-        let (source, card) = (tidy_toml(source), crate::playground::card(&self.settings.protocol).ok()?);
+        let source = tidy_toml(source);
+        let card = crate::playground::card(&self.settings.protocol).ok()?;
         let script =
             read_entries(&source).ok()?.into_iter().find(|located| fold_name(&located.entry.name) == "script")?;
         let is_kept = |(_, text): &(_, &str)| super::Line::parse(text, &card) != Ok(None);
@@ -261,7 +263,8 @@ fn scalar(source: &str, value: &toml::Spanned<DeValue<'_>>) -> Option<String> {
 
 /// The place in the file of some bytes of a string. If escapes hide them, this is the whole string.
 fn span_in_string(source: &str, span: Range<usize>, text: &str, bytes: Range<usize>) -> Range<usize> {
-    let (raw, line) = (source.get(span.clone()).unwrap_or_default(), &text[bytes.clone()]);
+    let raw = source.get(span.clone()).unwrap_or_default();
+    let line = &text[bytes.clone()];
     let same_line = || raw.match_indices(line).nth(text[..bytes.start].matches(line).count()).map(|(at, _)| at);
     let start = raw.find(text).map(|offset| offset + bytes.start).or_else(same_line);
     start.map_or(span.clone(), |start| span.start + start..span.start + start + line.len())

@@ -83,7 +83,8 @@ impl Run {
     #[doc(hidden)]
     pub fn end_script(&mut self) {
         if self.cluster.is_live() && self.next_line().is_some() {
-            let (line, steps) = (self.scenario().script.len(), self.cluster.steps());
+            let line = self.scenario().script.len();
+            let steps = self.cluster.steps();
             self.cluster.mark_line_played(line, steps);
         }
     }
@@ -180,7 +181,8 @@ impl Run {
         let saved = self.scenario_of(branch, self.cluster.exact_moment());
         // If the script is over, the run ends here, so its hash is known.
         let is_over = self.cluster.is_live() && self.next_line_index() == self.scenario().script.len();
-        let (length, hash) = (is_over.then(|| self.cluster.moment()), is_over.then(|| self.cluster.hash()));
+        let length = is_over.then(|| self.cluster.moment());
+        let hash = is_over.then(|| self.cluster.hash());
         Scenario { opens_hash: Some(self.cluster.hash()), length, hash, ..saved }
     }
 

@@ -34,7 +34,8 @@ impl Run {
             return Err("only a script can have this line: expected a step, such as `crash n3`".to_string());
         }
         let before = self.cluster.script().len();
-        let (result, mut count) = (self.carry_out(action, &mut |_| ()), 0);
+        let result = self.carry_out(action, &mut |_| ());
+        let mut count = 0;
         while *action == ScriptAction::Settle && self.settle_one(line, count, &mut |_| ()) == Ok(true) {
             count += 1;
         }

@@ -182,7 +182,8 @@ impl Run {
             }
             self.cluster.seek_time(end).map_err(|Refused(why)| refused("", self.cluster(), why))?;
         }
-        let (scenario, index) = (self.scenario().clone(), self.next_line_index());
+        let scenario = self.scenario().clone();
+        let index = self.next_line_index();
         let is_playing = |line: &&Line| self.failure().is_none() && !GoalLine::starts_solution(line);
         let Some(line) = scenario.script.get(index).filter(is_playing) else {
             let has_event = self.next_event(until, observer)?;

@@ -79,7 +79,8 @@ impl Run {
         self.settling = None;
         self.cluster.seek_moment(seek.start)?;
         self.cluster.truncate_after(seek.known_end, seek.played_lines);
-        (self.waits_since, self.stopped) = (seek.waits_since, seek.stopped);
+        self.waits_since = seek.waits_since;
+        self.stopped = seek.stopped;
         Ok(())
     }
 
@@ -91,7 +92,8 @@ impl Run {
             SeekTarget::Time(at) | SeekTarget::Until(at) => at,
             _ => return None,
         };
-        let (now, start) = (self.cluster.moment().at, seek.start.at);
+        let now = self.cluster.moment().at;
+        let start = seek.start.at;
         Some((now.since(start).0 * 1_000 / target.since(start).0.max(1)).min(1_000))
     }
 
@@ -111,7 +113,8 @@ impl Run {
                 if at <= end {
                     return Ok(Some(true));
                 }
-                (seek.target, seek.had_violation) = (SeekTarget::Until(at), self.cluster.has_violation());
+                seek.target = SeekTarget::Until(at);
+                seek.had_violation = self.cluster.has_violation();
             }
             _ => {}
         }
@@ -210,7 +213,9 @@ impl Run {
         if has_text || !has_event || seek.count == MAX_EVENTS_TO_STORY {
             return Some(has_text);
         }
-        (seek.last_text, seek.steps_before, seek.has_event) = (self.last_event_text(), self.cluster.steps(), None);
+        seek.last_text = self.last_event_text();
+        seek.steps_before = self.cluster.steps();
+        seek.has_event = None;
         None
     }
 

@@ -13,7 +13,9 @@ pub(crate) fn tidy_toml(source: &str) -> String {
     if DeTable::parse(&source).is_ok() {
         return source;
     }
-    let (mut tidy, mut rest, mut depth) = (String::new(), source.as_str(), 0_usize);
+    let mut tidy = String::new();
+    let mut rest = source.as_str();
+    let mut depth = 0_usize;
     // Finding the end of the line for each character would take quadratic time.
     let mut after_line = usize::MAX;
     while let Some(first) = rest.chars().next() {

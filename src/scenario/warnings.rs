@@ -24,7 +24,8 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
     if is_saved {
         return Vec::new();
     }
-    let (mut found, given) = (Vec::new(), &scenario.settings.environment);
+    let mut found = Vec::new();
+    let given = &scenario.settings.environment;
     for (index, Entry { name, value, .. }) in entries.iter().enumerate() {
         let why = match fold_name(name).rsplit('.').next() {
             Some("title" | "story" | "keywords") => None,

@@ -195,7 +195,10 @@ const fn paxos(
 
 /// Bounds with so many terms, entries and requests, in which messages of a past epoch may still arrive.
 const fn late(terms: u64, log: u64, requests: u8) -> RecipeBounds {
-    let (crashes, duplicates, beats, retries) = (0, 0, 0, 0);
+    let crashes = 0;
+    let duplicates = 0;
+    let beats = 0;
+    let retries = 0;
     RecipeBounds { terms, log, requests, crashes, duplicates, beats, retries, late: true, may: &[], after: "" }
 }
 

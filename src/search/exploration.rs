@@ -134,7 +134,8 @@ impl Exploration {
 ///
 /// If the schedule does not belong to this run.
 pub fn counterexample_scenario(cluster: &Playground, found: &Schedule, source: &str) -> Result<Scenario, Refused> {
-    let (before, moment) = (Scenario::from_run(cluster), cluster.moment());
+    let before = Scenario::from_run(cluster);
+    let moment = cluster.moment();
     let has_past = cluster.steps() > 0 || moment.at > Time::START;
     let mut script = before.script;
     for (index, text) in found.steps.iter().enumerate() {
@@ -193,7 +194,8 @@ mod tests {
         // In the original run it becomes a branch that starts at this moment, and its lines are played one by one.
         let mut run = Run::new(&before).expect("valid settings");
         run.open().expect("the run reaches the moment");
-        let (steps, now) = (run.cluster().steps(), run.cluster().moment().at);
+        let steps = run.cluster().steps();
+        let now = run.cluster().moment().at;
         run.import_branch(&scenario, "found").expect("a branch of the same run");
         let card = run.cluster().branches().pop().expect("a branch");
         assert_eq!((card.fork_steps, card.end_steps, card.end), (steps, steps, now));
@@ -219,7 +221,8 @@ mod tests {
 
     #[test]
     fn a_full_exploration_continues_with_twice_the_limit_and_finds_the_same() {
-        let (before, invariant) = (after_700ms(BROKEN), ("invariant", "leader-completeness"));
+        let before = after_700ms(BROKEN);
+        let invariant = ("invariant", "leader-completeness");
         let whole = explore(&before, &[invariant]).status();
         let mut stopped = explore(&before, &[invariant, ("states", "100")]);
         assert_eq!((stopped.status().status, stopped.status().max_states), ("full", 100));

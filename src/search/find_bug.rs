@@ -86,7 +86,8 @@ pub(crate) fn find_bug_until(bug: &str, threads: usize, should_stop: ShouldStop<
     })?;
     let mut shrinker = Shrinker::new(run)?;
     while shrinker.advance(STEPS_PER_SLICE) && !should_stop() {}
-    let (scenario, invariant) = (shrinker.scenario(), shrinker.invariant().to_string());
+    let scenario = shrinker.scenario();
+    let invariant = shrinker.invariant().to_string();
     Ok(Reproduction { bug, invariant, method, searched, distance, steps: shrinker.progress().left, scenario })
 }
 

@@ -151,7 +151,10 @@ impl Fuzzer {
     #[cfg(all(feature = "all-protocols", target_arch = "wasm32"))]
     pub(crate) fn run_only(&mut self, first: u64, stride: u64) -> Result<(), Refused> {
         self.run = (self.start)(&self.config, first)?;
-        (self.seed, self.stride, self.exploration, self.found) = (first, stride, None, None);
+        self.seed = first;
+        self.stride = stride;
+        self.exploration = None;
+        self.found = None;
         Ok(())
     }
 
@@ -294,7 +297,10 @@ impl Fuzzer {
 }
 
 fn shrunk_failure(seed: Option<u64>, invariant: &str, text: String, shrinker: &Shrinker) -> FoundFailure {
-    let (progress, scenario) = (shrinker.progress(), shrinker.scenario().to_string());
-    let (from, left, done) = (progress.from, progress.left, progress.done);
+    let progress = shrinker.progress();
+    let scenario = shrinker.scenario().to_string();
+    let from = progress.from;
+    let left = progress.left;
+    let done = progress.done;
     FoundFailure { seed, invariant: invariant.to_string(), text, from, left, done, scenario }
 }

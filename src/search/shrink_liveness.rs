@@ -27,7 +27,8 @@ impl SwarmConfig {
         mut failed: FailedSeed,
         should_stop: &dyn Fn() -> bool,
     ) -> FailedSeed {
-        let (seed, end) = (failed.settings.seed, Time::START + self.span);
+        let seed = failed.settings.seed;
+        let end = Time::START + self.span;
         let start = || start(self, seed).expect("this seed has run before");
         let mut keep_if_stuck = |faults: &[PlannedStep], repairs: &[PlannedStep], moments: &[Time]| {
             let mut again = start();

@@ -87,7 +87,8 @@ mod tests {
             }
             let mut exploration = Exploration::new(&run_with_bug(suggested), &config).expect("it can be explored");
             while exploration.advance(50_000).expect("the exploration continues") {}
-            let (bug, status) = (suggested.bug, exploration.status());
+            let bug = suggested.bug;
+            let status = exploration.status();
             println!("{bug}: {} in {} states", status.status, status.states);
             let found = status.found.map(|found| ("invariant", found.invariant.to_string()));
             assert!(found.is_some_and(|found| suggested.bounds.contains(&found)), "{bug} is not shown");

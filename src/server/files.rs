@@ -76,7 +76,8 @@ pub(super) struct Reader {
 impl Reader {
     /// None if the file does not exist.
     pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
-        let (path, line) = (folder.path(name), format_line(name));
+        let path = folder.path(name);
+        let line = format_line(name);
         match folder.read(name) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(format!("{path} cannot be read ({error}): repair that, and start the node again")),
@@ -118,7 +119,8 @@ impl Reader {
     /// Whether the next record is incomplete or missing, and no other begins behind it.
     pub(super) fn is_at_end(&self) -> bool {
         let is_header = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
-        let (rest, position) = (&self.bytes[self.position..], self.position as u64);
+        let rest = &self.bytes[self.position..];
+        let position = self.position as u64;
         match record::length(rest, position) {
             Some(length) => rest.len() - HEADER_BYTES <= length && record::content(rest, position).is_none(),
             None => !(self.position + 1..self.bytes.len()).any(is_header),

@@ -45,7 +45,8 @@ impl Goal {
 
     /// The leader's next step. It takes none that would leave the cluster without a majority of `responsive` voters.
     pub(super) fn step(self, core: &Hosted, responsive: NodeSet) -> Option<AdminCommand> {
-        let (voters, learners) = (core.members().voters, core.members().learners);
+        let voters = core.members().voters;
+        let learners = core.members().learners;
         let can_spare = |id| 2 * voters.without(id).and(responsive).len() > voters.without(id).len();
         let has_caught_up =
             |id| core.matched(id).0 > core.commit().0.saturating_sub(CAUGHT_UP) && responsive.contains(id);

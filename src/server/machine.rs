@@ -131,7 +131,8 @@ impl Machine {
         let is_ok = self.execute(&request.command, IfExists::from_overwrites(request.overwrites()));
         let outcome = Executed { digest: digest(request), is_ok };
         if let Some(id) = id {
-            let (outcomes, number) = (Arc::make_mut(&mut self.outcomes[shard(id)]), self.writes_with_id);
+            let outcomes = Arc::make_mut(&mut self.outcomes[shard(id)]);
+            let number = self.writes_with_id;
             while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {
                 outcomes.pop_front();
             }

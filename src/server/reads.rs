@@ -46,7 +46,8 @@ impl Reads {
     ) -> Option<Arc<Request>> {
         if self.current.is_empty() {
             std::mem::swap(&mut self.current, &mut self.next);
-            (self.number, self.sent) = (unused, None);
+            self.number = unused;
+            self.sent = None;
         }
         if self.current.is_empty() || self.sent.is_some_and(|sent| sent.0 == term && now < sent.1 + patience) {
             return None;

@@ -34,8 +34,8 @@ pub(crate) fn push(bytes: &mut Vec<u8>, position: u64, value: &impl Serialize) {
 /// The length of the content, if the bytes begin with an intact header.
 pub(crate) fn length(bytes: &[u8], position: u64) -> Option<usize> {
     let found: &[u8; HEADER_BYTES] = bytes.first_chunk()?;
-    let (length, checksum) =
-        (u32::from_le_bytes(*found.first_chunk()?), u32::from_le_bytes(*found[4..].first_chunk()?));
+    let length = u32::from_le_bytes(*found.first_chunk()?);
+    let checksum = u32::from_le_bytes(*found[4..].first_chunk()?);
     (header(position, length, checksum) == *found).then_some(length as usize)
 }
 

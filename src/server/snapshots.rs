@@ -65,14 +65,16 @@ impl Snapshots {
         self.wanted
             .extract_if(.., |(index, _)| *index <= self.stored)
             .for_each(|(_, reply)| drop(reply.send(Ok(None))));
-        let (last, size) = (last_index(core), core.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64));
+        let last = last_index(core);
+        let size = core.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64);
         let entries = core.commit().0 - last.0;
         let is_due = self.every.map_or(self.bytes >= LOG_BYTES.max(size), |every| entries >= every);
         if self.is_running || entries == 0 || !is_due && self.wanted.iter().all(|(index, _)| *index <= last) {
             return None;
         }
         let base = core.log().base_at(core.commit())?;
-        (self.is_running, self.bytes) = (true, 0);
+        self.is_running = true;
+        self.bytes = 0;
         Some(SnapshotJob {
             base,
             members: core.committed_members(),
@@ -85,7 +87,8 @@ impl Snapshots {
     pub(super) fn finish(&mut self, core: &mut Hosted, TakenSnapshot(snapshot): TakenSnapshot, running: NodeSet) {
         self.is_running = false;
         // A quarter of its new entries stays in memory, for followers that are a little behind.
-        let (index, keep) = (snapshot.index, snapshot.index.0.saturating_sub(last_index(core).0) / 4);
+        let index = snapshot.index;
+        let keep = snapshot.index.0.saturating_sub(last_index(core).0) / 4;
         // So does what a follower needs next, or it would have to begin again with this snapshot. If the link is faster
         // than the clients, it is never behind by more than a snapshot's worth of log, and what is written during its
         // transfer.

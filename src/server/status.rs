@@ -41,7 +41,9 @@ impl Status {
     }
 
     pub(super) fn news(&mut self, core: &Hosted) -> Vec<String> {
-        let (id, mut news, members) = (self.identity.node, Vec::new(), core.committed_members());
+        let id = self.identity.node;
+        let mut news = Vec::new();
+        let members = core.committed_members();
         let leader = self.leader(core).map(|leader| (leader, core.term()));
         if std::mem::replace(&mut self.leader, leader) != leader {
             self.leader_changes += u64::from(leader.is_some());
@@ -58,7 +60,8 @@ impl Status {
     }
 
     pub(super) fn json(&self, core: &Hosted, machine: &Machine) -> Value {
-        let (view, members) = (node_view(core), core.members());
+        let view = node_view(core);
+        let members = core.members();
         json!({
             "ok": true, "id": self.identity.node, "cluster": self.identity.cluster, "role": view.role,
             "term": core.term(), "leader": self.leader(core), "voters": members.voters, "learners": members.learners,
@@ -68,7 +71,9 @@ impl Status {
     }
 
     pub(super) fn metrics(&self, core: &Hosted, machine: &Machine, backlog: &Backlog, now: Instant) -> String {
-        let (id, snapshot, leader) = (self.identity.node, core.snapshot(), self.leader(core));
+        let id = self.identity.node;
+        let snapshot = core.snapshot();
+        let leader = self.leader(core);
         let numbers: [(&str, &str, Value); 14] = [
             ("term", "The current term.", core.term().0.into()),
             ("is_leader", "1 if this node leads.", u8::from(leader == Some(id)).into()),
@@ -108,7 +113,9 @@ impl Status {
 
     /// Why the node cannot serve clients, if it knows without asking the others.
     pub(super) fn obstacle(&self, core: &Hosted, backlog: &Backlog, now: Instant) -> Option<String> {
-        let (id, members, wait) = (self.identity.node, core.members().all(), backlog.wait(now));
+        let id = self.identity.node;
+        let members = core.members().all();
+        let wait = backlog.wait(now);
         Some(if wait >= core.config.patience() || backlog.bytes >= core.config.backlog_bytes() {
             format!("{id} has been waiting for its disk for {wait:.1?}")
         } else if !self.foreign.is_empty() && self.leader(core).is_none() {

@@ -80,7 +80,8 @@ impl Files {
 
     /// Writes a log that has only what the snapshot lacks, beside the old one.
     fn prepare_log(&self, disk: &Disk, generation: u64, facts: Facts) -> io::Result<Writer> {
-        let (name, base) = (format!("{WAL}{PARTIAL}"), disk.snapshot().map(Snapshot::base).unwrap_or_default());
+        let name = format!("{WAL}{PARTIAL}");
+        let base = disk.snapshot().map(Snapshot::base).unwrap_or_default();
         let mut writer = Writer::create(&*self.folder, &name, WAL, &(&self.identity, base, generation, facts))?;
         writer.push(&vec![disk.term_and_vote()])?;
         let mut after = base.index;
@@ -136,18 +137,25 @@ impl Storage {
     /// Opens the folder of this node, or makes an empty one its own. Also returns a warning, if it has repaired the
     /// log.
     pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
-        let (mut files, mut disk, mut warning) = (Files { folder: folder.clone(), identity }, Disk::default(), None);
+        let mut files = Files { folder: folder.clone(), identity };
+        let mut disk = Disk::default();
+        let mut warning = None;
         let failed = |error| cannot_write(&*folder, WAL, &error);
-        let (names, mut announced) = (folder.names().map_err(failed)?, None);
-        let (mark, mut generation, mut facts) = (synced::read(&*folder), 0, Facts::default());
+        let names = folder.names().map_err(failed)?;
+        let mut announced = None;
+        let mark = synced::read(&*folder);
+        let mut generation = 0;
+        let mut facts = Facts::default();
         if let Some(mut reader) = Reader::open(&*folder, WAL)? {
             let ((Identity { node, cluster, founders }, base), extension) = reader.extended_value()?;
             (generation, facts) = extension.unwrap_or_default();
             if (node, &cluster) != (files.identity.node, &files.identity.cluster) {
-                let (path, remedy) = (reader.path, format!("--id {node} --cluster {cluster}, or another folder"));
+                let path = reader.path;
+                let remedy = format!("--id {node} --cluster {cluster}, or another folder");
                 return Err(format!("{path} belongs to {node} of the cluster `{cluster}`: expected {remedy}"));
             }
-            (files.identity.founders, disk) = (founders, Disk::starting_after(base));
+            files.identity.founders = founders;
+            disk = Disk::starting_after(base);
             let mut was_sealed = false;
             while !was_sealed || !reader.is_at_end() {
                 let writes: Vec<Write> = reader.value()?;
@@ -160,7 +168,8 @@ impl Storage {
                     }
                 }
             }
-            let (path, torn) = (&reader.path, reader.unread_bytes());
+            let path = &reader.path;
+            let torn = reader.unread_bytes();
             // An earlier release writes no generation, and leaves the mark as it was.
             if extension.is_some() {
                 mark.check(Mark { generation, length: reader.position as u64 }).map_err(|what| lost(path, &what))?;
@@ -216,7 +225,8 @@ impl Storage {
     }
 
     fn write(&mut self, writes: &[Write]) -> Result<Vec<Receipt>, String> {
-        let (mut receipts, mut appended) = (Vec::with_capacity(writes.len()), Vec::new());
+        let mut receipts = Vec::with_capacity(writes.len());
+        let mut appended = Vec::new();
         for write in writes {
             let (Write::Compact { snapshot, .. } | Write::Install { snapshot, .. }) = write else {
                 receipts.push(self.disk.write(write));
@@ -245,7 +255,8 @@ impl Storage {
 
     /// Returns the old log, if it is still open.
     fn rewrite_log(&mut self) -> Result<Option<Writer>, String> {
-        (self.generation, self.is_sealed) = (self.generation.wrapping_add(1), false);
+        self.generation = self.generation.wrapping_add(1);
+        self.is_sealed = false;
         let wal = self.files.prepare_log(&self.disk, self.generation, self.facts);
         let wal = wal.map_err(|error| self.cannot_write(WAL, &error))?;
         // Not every file system of Windows can replace a file that is open, so there the old log is closed first.
@@ -276,7 +287,8 @@ impl Storage {
         } else {
             return Ok(());
         };
-        let (path, remedy) = (folder.path(name), "if it was only moved, put it back and start the node again");
+        let path = folder.path(name);
+        let remedy = "if it was only moved, put it back and start the node again";
         Err(format!("{path} was deleted, moved or changed while the node ran: {remedy}; otherwise {REPLACE}"))
     }
 

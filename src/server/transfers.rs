@@ -28,7 +28,8 @@ pub(super) fn parts(
     config: &Config,
     now: Instant,
 ) -> Vec<InstallSnapshot> {
-    let (subject, received) = ((next.term, next.base.index), next.offset);
+    let subject = (next.term, next.base.index);
+    let received = next.offset;
     let is_window_under_way =
         |old: Transfer| old.sent > received + config.chunk && now < old.since + config.election_time();
     let (from, to) = match transfer.filter(|old| old.subject == subject) {
@@ -38,7 +39,8 @@ pub(super) fn parts(
         _ => (received, received + 1),
     };
     let place = |offset: u64| usize::try_from(offset).unwrap_or(usize::MAX).min(data.len());
-    let (mut parts, mut sent) = (Vec::new(), from);
+    let mut parts = Vec::new();
+    let mut sent = from;
     while sent < to.min(next.total) {
         let part = &data[place(sent)..place(sent + config.chunk)];
         parts.push(InstallSnapshot { offset: sent, part: part.into(), ..*next });

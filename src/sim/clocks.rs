@@ -58,7 +58,8 @@ impl fmt::Display for Drift {
             1.. => "+",
             _ => "-",
         };
-        let (whole, rest) = (self.ppm.abs() / 10_000, self.ppm.abs() % 10_000);
+        let whole = self.ppm.abs() / 10_000;
+        let rest = self.ppm.abs() % 10_000;
         if rest == 0 {
             return write!(f, "{sign}{whole}%");
         }

@@ -94,7 +94,8 @@ impl<P: Protocol> Cluster<P> {
         assert!((1..=MAX_NODES).contains(&count), "a cluster has 1 to {MAX_NODES} nodes, not {count}");
         assert!(setup.clients <= MAX_CLIENTS, "a cluster has at most {MAX_CLIENTS} clients");
         let host = |id: NodeId| Host::new(id, &setup);
-        let (rules, rng) = (setup.client.clone(), Rng::new(setup.seed));
+        let rules = setup.client.clone();
+        let rng = Rng::new(setup.seed);
         let context = Arc::new(ClientContext { rules, rng, endpoints: P::client_endpoints(&setup.protocol) });
         let mut cluster = Cluster {
             rng,
@@ -170,11 +171,13 @@ impl<P: Protocol> Cluster<P> {
     /// A [`Refusal`], which also has a kind and values.
     pub fn try_apply(&mut self, step: &Step) -> Result<(), Refusal> {
         std::mem::swap(&mut self.events, &mut self.previous_events);
-        let (changed, summary) = (self.changed, self.summary);
+        let changed = self.changed;
+        let summary = self.summary;
         let result = self.apply_valid(step);
         if result.is_err() {
             std::mem::swap(&mut self.events, &mut self.previous_events);
-            (self.changed, self.summary) = (changed, summary);
+            self.changed = changed;
+            self.summary = summary;
         }
         self.previous_events.clear();
         result

@@ -95,7 +95,8 @@ fn unknown_option(name: &str, known: &[&str], title: &'static str, for_one_node:
         return invalid_value("overwrite", why.to_string());
     }
     let expected = if known.is_empty() { "none".to_string() } else { known.join(", ") };
-    let (option, expected) = (name.to_string(), expected + &did_you_mean(name, known));
+    let option = name.to_string();
+    let expected = expected + &did_you_mean(name, known);
     let when = if for_one_node { "for one node while" } else { "while" };
     refusal!("unknown-option"(option), "`{option}` cannot be chosen {} {} runs: expected {}", when, title, expected)
 }

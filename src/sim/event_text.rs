@@ -194,7 +194,8 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
                 Rule::Duplication(probability) => ("duplication", "Message", probability),
                 Rule::Reordering(probability) => ("reordering", "Message", probability),
             };
-            let (value, place) = (value.to_string(), links_name(*links, name));
+            let value = value.to_string();
+            let place = links_name(*links, name);
             sentence!("link-rule-set"(links, rule, value), "{} {rule} {} is set to {value}", what, place)
         }
         Step::Drift(node, drift) => {
@@ -216,7 +217,8 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
                 Step::SetOn(node, ..) => (node.to_string(), format!(" on {}", name(*node))),
                 _ => ("all".to_string(), String::new()),
             };
-            let (option, value) = (option.to_string(), value.to_string());
+            let option = option.to_string();
+            let value = value.to_string();
             let is_timer = option == "election" || option == "heartbeat";
             let timers = if is_timer { "; a timer that is already running keeps its time" } else { "" };
             sentence!("option-set"(option, value, nodes), "The option `{option}` is set to {value}{}{}", on, timers)

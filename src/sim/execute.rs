@@ -321,7 +321,8 @@ impl<P: Protocol> Cluster<P> {
     fn send_request(&mut self, id: ClientId, action: ClientAction) {
         let client = &self.clients[id.index()];
         if let (ClientAction::Send(to), Some(pending)) = (action, &client.pending) {
-            let (request, attempt) = (pending.request.clone(), pending.attempts);
+            let request = pending.request.clone();
+            let attempt = pending.attempts;
             self.emit(SimEvent::RequestSent { client: id, to, request: request.clone(), attempt });
             self.send(id.into(), to.into(), Payload::Request(request));
         }

@@ -84,7 +84,9 @@ impl<M> Flights<M> {
             self.slots.push(None);
         }
         let slot = self.order[self.used].slot as Slot;
-        let (key, rank, keys) = (Key::new(&flight, slot), flight.rank(), &self.order[..self.used]);
+        let key = Key::new(&flight, slot);
+        let rank = flight.rank();
+        let keys = &self.order[..self.used];
         self.slots[slot] = Some(flight);
         let mut place = keys.partition_point(|other| other.due > key.due);
         while place < keys.len() && keys[place].due == key.due && self.at(keys[place]).rank() > rank {
@@ -125,7 +127,8 @@ impl<M: Clone + Eq> Flights<M> {
 /// A clone has no free slots, since a timeline keeps many of them.
 impl<M: Clone> Clone for Flights<M> {
     fn clone(&self) -> Self {
-        let (mut slots, mut order) = (Vec::with_capacity(self.used), Vec::with_capacity(self.used));
+        let mut slots = Vec::with_capacity(self.used);
+        let mut order = Vec::with_capacity(self.used);
         for flight in self.iter().rev() {
             order.push(Key::new(flight, slots.len()));
             slots.push(Some(flight.clone()));

@@ -154,7 +154,9 @@ impl LinkTable {
 
     /// Makes this table equal to another one, without allocating.
     pub(super) fn restore(&mut self, other: &Self) {
-        (self.nodes, self.clients, self.ordinary) = (other.nodes, other.clients, other.ordinary);
+        self.nodes = other.nodes;
+        self.clients = other.clients;
+        self.ordinary = other.ordinary;
         self.links.clone_from(&other.links);
         self.own.clone_from(&other.own);
     }
@@ -346,7 +348,9 @@ impl OpenLink<'_> {
     /// Decides what happens to a message that is sent now.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn draw_fate(&mut self, rng: Rng, now: Time, id: MessageId) -> Fate {
-        let (cause, rules, link) = (cause(id), self.rules, &mut *self.state);
+        let cause = cause(id);
+        let rules = self.rules;
+        let link = &mut *self.state;
         let mut arrives = now + rng.within(Purpose::Latency, cause, rules.latency);
         let reordered = rng.happens(Purpose::Reordering, cause, rules.reordering);
         if reordered {

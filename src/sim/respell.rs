@@ -138,7 +138,8 @@ fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
             }
         };
         words.push(kept);
-        (done, rest) = (words.len(), &rest[taken..]);
+        done = words.len();
+        rest = &rest[taken..];
     }
     words
 }

@@ -79,12 +79,14 @@ impl Agenda {
     /// The next step, its time, and the node or client that it can change.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn next<P: Protocol>(&self, cluster: &Cluster<P>) -> Option<(Time, Step, Process)> {
-        let (now, flight) = (cluster.now(), cluster.network().next());
+        let now = cluster.now();
+        let flight = cluster.network().next();
         let mut first = flight.map_or(u64::MAX, |flight| rank(flight.due(), now, due::MESSAGE, 0));
         for &[a, b, c, d] in &self.ranks.as_chunks().0[..(cluster.hosts.len() + cluster.clients.len()).div_ceil(4)] {
             first = first.min(a.min(b).min(c.min(d)));
         }
-        let (time, id) = (Time(first >> 11), NodeId(first.to_le_bytes()[0]));
+        let time = Time(first >> 11);
+        let id = NodeId(first.to_le_bytes()[0]);
         let timeout = |timer: usize| Step::Timeout(id, P::Timer::ALL[timer].name());
         let step = match first >> 8 & 7 {
             _ if time.max(now) >= Time::END => return None,
@@ -152,7 +154,8 @@ pub fn step_until<P: Protocol>(cluster: &mut Cluster<P>, until: Time) -> Result<
 ///
 /// One sentence, if `until` is in the past.
 pub fn run<P: Protocol>(cluster: &mut Cluster<P>, until: Time) -> Result<u64, Refused> {
-    let (mut agenda, mut steps) = (Agenda::new(cluster), 0);
+    let mut agenda = Agenda::new(cluster);
+    let mut steps = 0;
     while agenda.step_until(cluster, until)? {
         steps += 1;
     }

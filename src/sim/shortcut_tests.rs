@@ -14,12 +14,14 @@ use crate::types::{MessageId, NodeId, Process, Time};
 fn messages_are_in_the_order_of_a_sorted_list() {
     // Many equal times, times in one unit of a key, and times beyond its range.
     for (start, width) in [(0, 3), (0, 100), (0, 100_000), ((1 << 36) - 50, 100), (Time::END.0 - 9, 10)] {
-        let (mut flights, mut plain) = (Flights::<()>::new(), Vec::<Flight<()>>::new());
+        let mut flights = Flights::<()>::new();
+        let mut plain = Vec::<Flight<()>>::new();
         let mut saved = (flights.clone(), plain.clone());
         for serial in 0..1_000 {
             let draw = |what, bound| Rng::new(width).below(Purpose::Fault, [serial.into(), what], bound);
             let node = |what| Process::Node(NodeId(draw(what, 3).to_le_bytes()[0]));
-            let (id, time) = (MessageId { from: node(1), to: node(2), serial, copy: 0 }, Time(start + draw(3, width)));
+            let id = MessageId { from: node(1), to: node(2), serial, copy: 0 };
+            let time = Time(start + draw(3, width));
             match draw(0, 40) {
                 0 => saved = (flights.clone(), plain.clone()),
                 1 => {
@@ -98,7 +100,8 @@ fn an_agenda_and_fewer_events_change_neither_the_steps_nor_what_checks_see() {
         let config = Config { reads: if seed % 2 == 0 { Read::Lease } else { Read::Index }, ..Config::new(5) };
         let setup = Setup::<Raft> { traffic: true, clients: 3, ..Setup::new(seed, config) };
         let plan = faults::plan::<Raft>(seed, Raft::node_count(&setup.protocol), Time(6_000_000));
-        let (mut plain, mut fast) = (Cluster::new(setup.clone()), Cluster::new(setup));
+        let mut plain = Cluster::new(setup.clone());
+        let mut fast = Cluster::new(setup);
         fast.skip_unchecked_events();
         for (at, fault) in plan {
             let mut agenda = Agenda::new(&fast);

@@ -78,7 +78,9 @@ impl<P: Protocol> Cluster<P> {
         if !Arc::ptr_eq(&self.client_context, &snapshot.client_context) {
             self.client_context = snapshot.client_context.clone();
         }
-        (self.now, self.trace, self.steps) = (snapshot.now, snapshot.trace, snapshot.steps);
+        self.now = snapshot.now;
+        self.trace = snapshot.trace;
+        self.steps = snapshot.steps;
         self.changed = NodeSet::EMPTY;
         self.events.clear();
         self.summary = EventSummary::default();
@@ -86,7 +88,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Undoes [`Cluster::record`].
     pub fn stop_recording(&mut self) {
-        (self.recorded, self.last_step) = (false, None);
+        self.recorded = false;
+        self.last_step = None;
     }
 
     /// Whether all links, disks and configurations are the same, so that exchanging the IDs of nodes changes nothing

@@ -156,7 +156,8 @@ impl FromStr for Links {
             (None, Some(ends)) => (false, ends),
             _ => return Err(wrong()),
         };
-        let (from, to) = (from.parse().map_err(|_: String| wrong())?, to.parse().map_err(|_: String| wrong())?);
+        let from = from.parse().map_err(|_: String| wrong())?;
+        let to = to.parse().map_err(|_: String| wrong())?;
         if from == to {
             return Err(format!("`{text}` joins {from} to itself: expected two different ends"));
         }

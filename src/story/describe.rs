@@ -82,7 +82,8 @@ impl Highlight {
     }
 
     fn node_fault(&self, saying: Saying, before: &View) -> Saying {
-        let (kind, subjects) = (self.event.kind, self.subjects());
+        let kind = self.event.kind;
+        let subjects = self.subjects();
         if subjects.len() > 1 {
             let several = match kind {
                 "crashed" => "several-crashed",
@@ -146,7 +147,8 @@ impl Highlight {
     }
 
     fn victory(&self, saying: Saying) -> Saying {
-        let (event, term) = (&self.event, Some(self.event.number("term")));
+        let event = &self.event;
+        let term = Some(self.event.number("term"));
         // A node in a later term no longer shows its vote, so it gets the benefit of the doubt.
         let voters = nodes_where(&self.view, |card| {
             epoch_of(&card.node) > term || (epoch_of(&card.node) == term && card.node.vote == event.node())
@@ -162,7 +164,8 @@ impl Highlight {
 
     /// Who stores an entry that is not committed, at the end of the scene.
     fn copies(&self, saying: Saying, after: &View) -> Saying {
-        let (holders, quorums) = (holders(after, &self.event), quorums_of(after, self.event.node_named("leader")));
+        let holders = holders(after, &self.event);
+        let quorums = quorums_of(after, self.event.node_named("leader"));
         saying
             .into_kind("uncommitted")
             .with_nodes("holders", holders)
@@ -171,7 +174,8 @@ impl Highlight {
     }
 
     fn commit(&self, saying: Saying, Bounds { before, cluster, .. }: Bounds<'_>) -> Saying {
-        let (event, last) = (&self.event, self.event.number("last"));
+        let event = &self.event;
+        let last = self.event.number("last");
         let entry = entry_of(&self.view, event.node(), last);
         let command = entry.map_or(Command::Noop, |entry| read_command(&entry.text));
         let content = entry.map_or("", |entry| match entry.kind {

@@ -93,7 +93,8 @@ impl Memory {
 
     pub(super) fn remember(&mut self, Highlight { event, topic, view, .. }: &Highlight) {
         if event.is_fault() {
-            (self.told, self.committed) = (vec![event.kind.to_string()], view.committed);
+            self.told = vec![event.kind.to_string()];
+            self.committed = view.committed;
         } else if event.line.event.landmark == Some(Landmark::Leader) {
             // Attempts to lead are news again once one has succeeded.
             self.told.clear();
@@ -179,7 +180,8 @@ impl Judge<'_> {
 
     /// The rank of an event that matters as much the second time as the first.
     fn rank_at_any_time(&self, event: &LoggedEvent) -> Rank {
-        let (weight, landmark) = (event.line.event.weight, event.line.event.landmark);
+        let weight = event.line.event.weight;
+        let landmark = event.line.event.landmark;
         let last_entry = || entry_of(self.view, event.node(), event.number("last")).map(|entry| entry.kind);
         match event.kind {
             "violation" => Rank::Violation,

@@ -112,8 +112,8 @@ impl Outline {
         let script = &scenario.script[..shown];
         let lines: Vec<ScriptLine> = script.iter().map(|line| ScriptLine::new(line, timers)).collect();
         let sentences = |kind| lines.iter().filter(move |line| line.kind == kind).flat_map(|line| &line.sentence);
-        let (questions, task) =
-            (sentences(LineKind::Ask).cloned().collect(), sentences(LineKind::Goal).next().cloned());
+        let questions = sentences(LineKind::Ask).cloned().collect();
+        let task = sentences(LineKind::Goal).next().cloned();
         Outline {
             title: scenario.title.clone(),
             story: scenario.story.clone(),
@@ -252,7 +252,8 @@ mod tests {
         assert_eq!(step("timeout n1 heartbeat").arguments, ["n1", "heartbeat"]);
         assert_eq!(step("when leader tell leader compact").command.as_deref(), Some("compact"));
         assert_eq!(step("partition n1 n2 | n3").groups.map(|groups| groups[0].len()), Some(2));
-        let (from, to) = ("n1".parse().unwrap(), "n2".parse().unwrap());
+        let from = "n1".parse().unwrap();
+        let to = "n2".parse().unwrap();
         for (line, is_one_way) in [("cut n1--n2", false), ("heal n1->n2", true), ("drop n1->n2#1", true)] {
             assert_eq!(step(line).link, Some(StepLink { from, to, is_one_way }), "{line}");
         }

@@ -117,7 +117,8 @@ impl BeforeAction {
 
 /// The steps that somebody has just taken, as one scene whatever their events are.
 pub(crate) fn cut_action(run: &Run, before: &BeforeAction, events: Vec<LoggedEvent>) -> Scene {
-    let (cluster, after) = (run.cluster(), glance(run.cluster()));
+    let cluster = run.cluster();
+    let after = glance(run.cluster());
     let mut memory = Memory::new(&after);
     let highlight = Highlight::find(events, after.clone(), &memory, Telling::Full);
     highlight.iter().for_each(|highlight| memory.remember(highlight));
@@ -152,7 +153,8 @@ pub(crate) fn cut_past(cluster: &mut Playground, end: u64, memory: Memory) -> Re
             match (sequel(best.as_ref(), &found), &mut best) {
                 (Sequel::Joins, Some(best)) => {
                     best.events.extend(found.events);
-                    (best.event, best.view) = (found.event, found.view);
+                    best.event = found.event;
+                    best.view = found.view;
                 }
                 (Sequel::Replaces, _) => best = Some(found),
                 (Sequel::StartsAnew, _) => break,
@@ -263,7 +265,8 @@ pub(crate) fn cut_consequences(run: &mut Run) -> Result<Vec<Scene>, Refused> {
 fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) -> (Option<Highlight>, Option<Ending>) {
     let watches_goal = at_goal == AtGoal::Stop && task::is_open(run);
     let telling = draft.choose_telling(extent);
-    let (start, first_step) = (draft.before.now, draft.before.steps);
+    let start = draft.before.now;
+    let first_step = draft.before.steps;
     // Timers that start after this moment have started because of routine.
     let last_arrival = run.cluster().last_arrival().map_or(start, |arrival| arrival.max(start));
     while run.step() {
@@ -279,7 +282,8 @@ fn play_on(run: &mut Run, draft: &mut Draft, extent: Extent, at_goal: AtGoal) ->
         if found.as_ref().is_some_and(|found| extent.ends_with(found)) {
             return (found, None);
         }
-        let (steps, is_silent) = (cluster.steps() - first_step, cluster.last_arrival().is_none());
+        let steps = cluster.steps() - first_step;
+        let is_silent = cluster.last_arrival().is_none();
         if extent == Extent::Round && (is_silent || steps >= MAX_ROUND_STEPS) {
             break;
         }
@@ -387,7 +391,8 @@ impl Draft {
 /// how things stand.
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) fn narrate(cluster: &Playground, shown: &[View], events: Vec<LoggedEvent>) -> Option<Narration> {
-    let (before, after) = (shown.first()?, shown.last()?);
+    let before = shown.first()?;
+    let after = shown.last()?;
     let highlight = Highlight::find(events, after.clone(), &Memory::new(before), Telling::Full);
     Some(Narration::new(highlight.as_ref(), Bounds { before, after, cluster }, shown))
 }

@@ -25,7 +25,8 @@ pub(crate) struct ScriptScene {
 
 /// Lines with `at` or `when` do not count, because a run does not rest before them.
 pub(crate) fn script_scenes(script: &[Line]) -> Vec<ScriptScene> {
-    let (mut scenes, mut number) = (Vec::new(), 0_usize);
+    let mut scenes = Vec::new();
+    let mut number = 0_usize;
     for (line, Line { action, .. }) in script.iter().enumerate().filter(|(_, line)| line.wait.is_none()) {
         match (action, scenes.last_mut()) {
             (Some(ScriptAction::Say { name, text }), _) => {

@@ -129,7 +129,8 @@ pub(super) fn situation(view: &View) -> Saying {
 }
 
 fn no_majority(view: &View) -> Saying {
-    let (all, count) = (nodes_where(view, |_| true), running(view).count() as u64);
+    let all = nodes_where(view, |_| true);
+    let count = running(view).count() as u64;
     let needs_plain_majority =
         running(view).all(|card| matches!(card.node.quorums[..], [voters] if voters.len() == all.len()));
     let cause = if voters_by_role(view).is_some() {
@@ -171,7 +172,8 @@ fn leadership(view: &View, leader: &NodeCard) -> Saying {
 
 /// Whom an undisputed leader reaches.
 fn following(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Saying {
-    let (all, reached) = (nodes_where(view, |_| true), reached_by(view, *id));
+    let all = nodes_where(view, |_| true);
+    let reached = reached_by(view, *id);
     if let [voters] = leader.quorums[..]
         && !voters.minus(reached).is_empty()
     {

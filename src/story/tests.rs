@@ -32,7 +32,9 @@ fn a_sentence_has_its_cue_at_the_step_that_makes_it_true() {
 #[test]
 fn faults_of_one_kind_at_the_same_instant_share_a_scene() {
     let mut run = played("num_nodes = 5", "timeout n1\nsettle\ncrash n4\ncrash n5\nrestart n4");
-    let (cluster, mut memory, mut scenes) = (run.cluster_mut(), Memory::default(), Vec::new());
+    let cluster = run.cluster_mut();
+    let mut memory = Memory::default();
+    let mut scenes = Vec::new();
     let end = cluster.steps();
     cluster.seek(0).expect("the start");
     while cluster.steps() < end {

@@ -79,7 +79,8 @@ impl<T> PersistentVec<T> {
 
     /// The index of the first value for which `pred` is false. Works like `slice::partition_point`.
     pub fn partition_point(&self, pred: impl Fn(&T) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.len());
+        let mut low = 0;
+        let mut high = self.len();
         while low < high {
             let middle = low.midpoint(high);
             if self.get(middle).is_some_and(&pred) { low = middle + 1 } else { high = middle }
@@ -152,7 +153,8 @@ impl<T: Clone> PersistentVec<T> {
         if let Some(index) = index.checked_sub(self.tail_start()) {
             return self.tail.get_mut(index);
         }
-        let (chunk, in_blocks) = (index / SIZE, self.blocks.len() * SIZE);
+        let chunk = index / SIZE;
+        let in_blocks = self.blocks.len() * SIZE;
         let chunk = match self.blocks.get_mut(chunk / SIZE) {
             Some(block) => &mut Arc::make_mut(block)[chunk % SIZE],
             None => &mut self.chunks[chunk - in_blocks],
@@ -226,7 +228,8 @@ mod tests {
     #[test]
     fn it_behaves_like_a_vec() {
         for len in LENGTHS {
-            let (persistent, vec) = (counted(len), (0..len).collect::<Vec<usize>>());
+            let persistent = counted(len);
+            let vec = (0..len).collect::<Vec<usize>>();
             assert_eq!((persistent.len(), persistent.is_empty()), (len, len == 0));
             assert!(persistent.iter().eq(vec.iter()) && persistent.iter().rev().eq(vec.iter().rev()), "{len}");
             assert_eq!((persistent.last(), persistent.get(len)), (vec.last(), None));
@@ -275,7 +278,8 @@ mod tests {
             std::ptr::eq(one.get(index).expect("a value"), other.get(index).expect("a value"))
         };
         for len in LENGTHS {
-            let (one, mut other) = (counted(len + 10), counted(len));
+            let one = counted(len + 10);
+            let mut other = counted(len);
             other.share(&one);
             assert_eq!(other, counted(len), "the values stay the same");
             // Chunks are not compared if one vector has more blocks.
@@ -283,7 +287,8 @@ mod tests {
             let shared = if blocks_only { other.blocks.len() * SIZE * SIZE } else { other.tail_start() };
             assert!((0..len).filter(|index| same(&one, &other, *index)).eq(0..shared), "{len}");
         }
-        let (one, mut other) = (counted(8_300), counted(8_300));
+        let one = counted(8_300);
+        let mut other = counted(8_300);
         for index in [5_000, 8_200] {
             *other.get_mut(index).expect("a value") = 7;
         }

@@ -63,7 +63,8 @@ impl fmt::Display for Span {
             n if n < 1_000_000 => ("ms", 1_000),
             _ => ("s", 1_000_000),
         };
-        let (whole, rest) = (self.0 / per, self.0 % per);
+        let whole = self.0 / per;
+        let rest = self.0 % per;
         if rest == 0 {
             return write!(f, "{whole}{unit}");
         }
@@ -85,7 +86,8 @@ impl FromStr for Span {
     fn from_str(text: &str) -> Result<Self, String> {
         let wrong = || format!("`{text}` is not a time: expected a number and us, ms or s, such as 150ms or 1.5s");
         let split = text.find(|c: char| c.is_ascii_alphabetic()).ok_or_else(wrong)?;
-        let (number, unit) = (text[..split].trim(), text[split..].trim().to_ascii_lowercase());
+        let number = text[..split].trim();
+        let unit = text[split..].trim().to_ascii_lowercase();
         let places = match unit.as_str() {
             "us" => 0,
             "ms" => 3,

@@ -52,7 +52,8 @@ impl JudgedHistory {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn report(&self, key: Option<String>, from: Option<usize>, size: usize, all: bool) -> Result<JsValue, JsError> {
-        let (file, refusal) = (&self.file, self.refusal.as_ref());
+        let file = &self.file;
+        let refusal = self.refusal.as_ref();
         let operations = &file.operations;
         let (verdict, named, orders) = match &self.judgement {
             Judgement::Linearizable { orders } => ("linearizable", None, &orders[..]),
@@ -66,7 +67,8 @@ impl JudgedHistory {
         let conflict = refusal.filter(|_| named == Some(key)).map_or(&[][..], |refusal| &refusal.conflict.requests);
 
         let of_key: Vec<usize> = (0..operations.len()).filter(|place| &*operations[*place].key == key).collect();
-        let (key_total, is_conflict) = (of_key.len(), !all && !conflict.is_empty());
+        let key_total = of_key.len();
+        let is_conflict = !all && !conflict.is_empty();
         let mut places = if is_conflict { conflict.to_vec() } else { of_key };
         places.sort_by_key(|place| operations[*place].call);
         let last = conflict.iter().max_by_key(|place| operations[**place].call);
@@ -75,7 +77,8 @@ impl JudgedHistory {
         let from = from.unwrap_or(end.saturating_sub(size)).min(places.len().saturating_sub(size));
         let shown = &places[from..places.len().min(from + size)];
 
-        let (warnings, notes) = (file.warnings.iter().map(String::as_str), refusal.iter().flat_map(|own| &own.notes));
+        let warnings = file.warnings.iter().map(String::as_str);
+        let notes = refusal.iter().flat_map(|own| &own.notes);
         let other_model = refusal.and_then(|refusal| refusal.other_model.as_ref());
         let initial = refusal.and_then(|refusal| refusal.fitting_initial.as_ref());
         let initial = initial.map(|it| format!("{} The command `check` assumes that with `--initial`.", it.sentence));

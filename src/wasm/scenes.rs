@@ -46,7 +46,8 @@ impl Playground {
     pub fn cut_action(&mut self, from: u32, since: u32) -> Result<JsScene, JsError> {
         let cluster = self.opened_run().cluster_mut();
         // A replay keeps only the events of its last steps.
-        let (events, end) = (cluster.logged_events(since.into()), cluster.exact_moment());
+        let events = cluster.logged_events(since.into());
+        let end = cluster.exact_moment();
         if u64::from(from) > cluster.steps() {
             return Err(refuse(format!("event {from} has not happened yet: expected at most {}", cluster.steps())));
         }

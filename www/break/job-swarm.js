@@ -76,7 +76,10 @@ export class SwarmJob {
   start(settings, seed) {
     this.#command(() => {
       for (const part of this.#parts.splice(1)) part.terminate();
-      [this.#settings, this.#before, this.#hasShared, this.#isStopped] = [settings, NO_WORK, false, false];
+      this.#settings = settings;
+      this.#before = NO_WORK;
+      this.#hasShared = false;
+      this.#isStopped = false;
       this.#parts[0].start('fuzz', { settings, seed });
     });
   }

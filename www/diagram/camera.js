@@ -11,7 +11,9 @@ import { StepWindow } from './step-window.js';
 /**
  * Where the playhead is, as shares of the width: it stays between the first two, and after a jump it is at the third.
  */
-const [MIN_SHARE, MAX_SHARE, JUMP_SHARE] = [0.04, 0.88, 0.7];
+const MIN_SHARE = 0.04;
+const MAX_SHARE = 0.88;
+const JUMP_SHARE = 0.7;
 /** So much is read beyond both edges, as a share of the width. */
 const MARGIN = 0.25;
 /** How long one frame may read, in milliseconds. */
@@ -105,7 +107,8 @@ export class Camera {
    */
   #read({ end }, isBehind) {
     const before = /** @type {import('./history.js').History} */ (this.history);
-    const [left, right] = [this.left - MARGIN * this.span, this.left + (1 + MARGIN) * this.span];
+    const left = this.left - MARGIN * this.span;
+    const right = this.left + (1 + MARGIN) * this.span;
     const [first, last] = [left, right].map((x) => before.momentAt(x).step);
     const hasRead =
       (isBehind && this.#window.readLater(end, before.last.number)) ||

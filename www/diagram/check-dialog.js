@@ -78,13 +78,15 @@ class CheckDialog {
   /** @param {Input} input */
   #check(input) {
     this.#job.terminate();
-    [this.#input, this.#report] = [input, undefined];
+    this.#input = input;
+    this.#report = undefined;
     this.#ask({ open: input }, 'Checking…');
   }
 
   /** @param {object} request see app/history-job.js */
   #ask(request, work = '') {
-    [this.#work, this.#message] = [work, ''];
+    this.#work = work;
+    this.#message = '';
     this.#job.start('historyFile', { size: WINDOW_SIZE, ...request });
   }
 
@@ -104,7 +106,8 @@ class CheckDialog {
 
   #cancel() {
     this.#job.terminate();
-    [this.#work, this.#message] = ['', 'Cancelled.'];
+    this.#work = '';
+    this.#message = 'Cancelled.';
     this.#render();
   }
 
@@ -131,7 +134,8 @@ class CheckDialog {
   }
 
   #render() {
-    const [input, report] = [this.#input, this.#report];
+    const input = this.#input;
+    const report = this.#report;
     const choose = (/** @type {Event} */ event) => {
       const picker = /** @type {HTMLInputElement} */ (event.target);
       if (picker.files?.[0]) this.open(picker.files[0]);

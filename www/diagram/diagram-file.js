@@ -6,7 +6,8 @@ import { textAt, textWidth } from '../stage/text.js';
 import { drawMarks, element, escapeXml } from '../stage/to-svg.js';
 import { LAYERS } from './picture.js';
 
-const [TEXT, LINE] = [13, 18];
+const TEXT = 13;
+const LINE = 18;
 
 /**
  * A word in parts that fit into a line.

@@ -27,7 +27,9 @@ import { GROUND, LAYERS, MIN_LANE, TOP, drawDiagram, formatTime } from './pictur
  */
 
 /** The length of a pixel in positions (see history.js): at first, and the limits. */
-const [FIRST_ZOOM, MIN_ZOOM, MAX_ZOOM] = [600, 600 / 32, 600 * 4];
+const FIRST_ZOOM = 600;
+const MIN_ZOOM = 600 / 32;
+const MAX_ZOOM = 600 * 4;
 /** A narrow diagram starts with less zoom, so that an election fits with its timeout. */
 const MIN_FIRST_SPAN = 360_000;
 /** A click this near to a mark means it, and a pointer that moves farther drags; in pixels. */
@@ -39,7 +41,8 @@ const REACH = 9;
  * @param {number} y
  */
 function distanceTo({ x1, y1, x2, y2 }, x, y) {
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   const share = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
 }
@@ -250,7 +253,8 @@ export class Diagram {
     const box = this.#figure.getBoundingClientRect();
     // A presenter's window shows the page smaller.
     const unit = box.width / this.#size.width;
-    const [x, y] = [(clientX - box.left) / unit, (clientY - box.top) / unit];
+    const x = (clientX - box.left) / unit;
+    const y = (clientY - box.top) / unit;
     const { targets = [], gutter = 0, scale = 1 } = this.#picture ?? {};
     let [step, least] = [/** @type {Step | undefined} */ (undefined), REACH];
     for (const target of x < gutter ? [] : targets) {

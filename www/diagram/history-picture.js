@@ -7,7 +7,8 @@ import { textWidth } from '../stage/text.js';
 import { createSvg } from '../ui/svg.js';
 import { breakLines } from './diagram-file.js';
 
-const [MARGIN, MIN_WIDTH] = [20, 900];
+const MARGIN = 20;
+const MIN_WIDTH = 900;
 
 /**
  * @param {HTMLElement} root contains the chart and the verdict, and gives the colors

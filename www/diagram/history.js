@@ -78,7 +78,8 @@ const stateOf = ({ up, paused, node }) => `${up} ${paused} ${node.role} ${node.e
  * @param {number} value
  */
 export function lastUpTo(items, key, value) {
-  let [low, high] = [0, items.length - 1];
+  let low = 0;
+  let high = items.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if (key(items[middle]) <= value) low = middle;

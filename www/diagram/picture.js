@@ -210,7 +210,8 @@ class Painter {
    */
   #parts(id, from, to) {
     const { causes, width } = this.#options;
-    const [left, right] = [Math.max(this.#gutter, this.#x(from)), Math.min(width, this.#x(to))];
+    const left = Math.max(this.#gutter, this.#x(from));
+    const right = Math.min(width, this.#x(to));
     const lit = causes ? this.#x(causes.upTo.get(id)?.x ?? -Infinity) : Infinity;
     const split = Math.min(right, Math.max(left, lit));
     const parts = [
@@ -246,7 +247,8 @@ class Painter {
     periods.forEach((period, i) => this.#paintPeriod(period, periods[i + 1]?.start.x ?? this.#camera.end));
     const { card } = periods[lastUpTo(periods, ({ start }) => start.x, this.#camera.now)];
     const { mark, epoch } = card.node;
-    const [r, y] = [this.#radius, this.#y(id)];
+    const r = this.#radius;
+    const y = this.#y(id);
     const { isDeposed = false, isBroken = false } = this.#options.heads?.find((each) => each.id === id) ?? {};
     // The text on a head of the stage would be too small.
     const head = drawHead({ name: '', mark, isUp: card.up, isPaused: card.paused, isDeposed, isBroken }, 7.4, PEN);
@@ -276,7 +278,9 @@ class Painter {
     const { translate, vocabulary, words } = this.#options;
     const { id, up, paused, node } = card;
     const parts = this.#parts(id, start.x, end);
-    const [y, half, key] = [this.#y(id), this.#thickness(card), `lane ${id} ${start.number}`];
+    const y = this.#y(id);
+    const half = this.#thickness(card);
+    const key = `lane ${id} ${start.number}`;
     const kind = `${!up ? 'stopped' : paused ? 'halted' : `is-${node.mark}`} ${epochClass(node.epoch)}`;
     for (const { shade, x, width } of parts) {
       /** @type {Shape} */
@@ -404,7 +408,8 @@ class Painter {
     for (const arrow of shown.sort((a, b) => rank(a) - rank(b))) {
       const line = this.#lineOf(arrow);
       const { x1, y1, x2, y2 } = line;
-      const [dx, dy] = [round(x2 - x1), round(y2 - y1)];
+      const dx = round(x2 - x1);
+      const dy = round(y2 - y1);
       const shade = ['chosen', '', 'pale'][rank(arrow)];
       const kind = arrow.loss ? 'was-lost' : !arrow.end ? 'under-way' : arrow.isHeartbeat && !causes ? 'beat' : '';
       /** @type {Shape[]} */
@@ -437,7 +442,8 @@ class Painter {
     const shapes = drawMessage({ kind, text, labels }, PEN);
     const hasText = shapes.some(([tag]) => tag === 'text');
     const unit = hasText ? UNIT : 2.2;
-    const [width, height] = [Number(shapes[0][1].width ?? 6) * unit, 6 * unit];
+    const width = Number(shapes[0][1].width ?? 6) * unit;
+    const height = 6 * unit;
     if (height + 10 > this.#laneHeight) return false;
     const start = this.#y(arrow.message.from);
     for (let gap = 0.5; gap * this.#laneHeight < Math.abs(y2 - start) - 4; gap += 1) {
@@ -460,7 +466,8 @@ class Painter {
     this.#add('cover', 'ground', '', 0, floor, [['rect', { class: 'soil', width, height: GROUND }]]);
     const commits = this.#history.commits.filter(({ step }) => step.x >= left && step.x <= left + span);
     for (const { step, first, last, slot } of commits) {
-      const [x, y] = [this.#x(step.x), this.#y(step.who[0])];
+      const x = this.#x(step.x);
+      const y = this.#y(step.who[0]);
       const classes = `${epochClass(slot?.epoch)} ${step.x > this.#camera.now ? 'pale' : ''}`;
       const text =
         first < last ? `${first}–${last}` : slot ? `${last}: ${truncate(frameEntry(slot).text, 16)}` : String(last);
@@ -505,7 +512,8 @@ class Painter {
     const labelled = new Set();
     for (let i = 0, j = 0; i < visible.length; i = j = j + 1) {
       while (visible[j + 1]?.at === visible[i].at) j += 1;
-      const [from, to] = [Math.max(this.#gutter, this.#x(visible[i].x)), Math.min(width, this.#x(visible[j].x))];
+      const from = Math.max(this.#gutter, this.#x(visible[i].x));
+      const to = Math.min(width, this.#x(visible[j].x));
       if (to - from < 24) continue;
       const key = `instant ${visible[i].at}`;
       this.#add('ground', key, '', from, y - 13, [['path', { class: 'bracket', d: `M0 -3v3h${round(to - from)}v-3` }]]);

@@ -45,7 +45,8 @@ import { lectureTexts } from './texts/lecture.js';
  */
 export function stepActions({ hasQuestion, poll, parts, place, isChanged }, tag) {
   const { audience, backToLecture, goTo } = lectureTexts(tag);
-  const [asks, hasParts] = [hasQuestion && !poll, parts.length > 0];
+  const asks = hasQuestion && !poll;
+  const hasParts = parts.length > 0;
   const isAway = isChanged || (place === 'class' && hasParts);
   return [
     asks && { label: audience.ask, key: 'Shift A', command: { do: 'ask' } },

@@ -39,7 +39,8 @@ const listLine = (name, texts) => `${name} = [${texts.map((text) => tomlText(tex
 /** @param {import('../model/types.js').LectureQuestion} question */
 function questionLines({ scene, text, choices }) {
   const right = choices.flatMap(({ is_right: isRight }, at) => (isRight ? letterAt(at) : []));
-  const [labels, reasons] = [choices.map(({ label }) => label), choices.map(({ reason }) => reason)];
+  const labels = choices.map(({ label }) => label);
+  const reasons = choices.map(({ reason }) => reason);
   return [
     '',
     '[[part.question]]',

@@ -176,7 +176,8 @@ export class Lecture {
     if (!this.#place) return undefined;
     const { lecture, part } = this.#place;
     const place = !this.isPage ? 'part' : part < 0 ? 'title' : 'end';
-    const [isChanged, hasQuestion] = [this.isInterrupted, this.question !== undefined];
+    const isChanged = this.isInterrupted;
+    const hasQuestion = this.question !== undefined;
     return { ...lecture, place, part, isChanged, hasQuestion, poll: pollOn(this.#stage) };
   }
 
@@ -310,7 +311,8 @@ export class Lecture {
   async #apply(step, { isReplay }) {
     this.#isApplying = true;
     if (step.do === 'change') this.#hasChanged = false;
-    const [question, scene] = [this.#questions[this.#answered], this.#scenes.current];
+    const question = this.#questions[this.#answered];
+    const scene = this.#scenes.current;
     try {
       if (step.do === 'open') await this.#show(step);
       else if (step.do === 'change') this.#app.apply('caption', step.step);

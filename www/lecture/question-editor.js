@@ -96,7 +96,8 @@ const removeButton = (label, remove, isPossible = true) =>
  * @param {Change} change
  */
 function choiceTemplate(choices, at, change) {
-  const [choice, letter] = [choices[at], letterAt(at)];
+  const choice = choices[at];
+  const letter = letterAt(at);
   const isOnlyRight = choices.every((each) => each.is_right === (each === choice));
   return html`<li>
     <label title=${isOnlyRight ? words.onlyRight : words.isRight(letter)}>

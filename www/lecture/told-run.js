@@ -75,7 +75,8 @@ export async function tellRun(wasm, current) {
 function tellLines(core, lines, start) {
   const end = core.view(undefined).steps;
   // Finds the last step before that line.
-  let [low, high] = [0, start > 0 ? end : 0];
+  let low = 0;
+  let high = start > 0 ? end : 0;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
     viewAt(core, middle);

@@ -15,7 +15,8 @@ const FILLERS = new Set('a an and are can do does for how i in is it my of on th
 /** These pages mention nearly everything, but explain it to few readers. */
 const FOR_FEW = /^(CHANGELOG|upgrading|ARCHITECTURE|CONTRIBUTING)\./;
 /** Characters of a passage, and of those, how many come before the first match. */
-const [PASSAGE, LEAD] = [110, 30];
+const PASSAGE = 110;
+const LEAD = 30;
 
 /** @param {string} text */
 const wordsOf = (text) => text.split(WORD).filter((_, at) => at % 2 === 1);

@@ -45,7 +45,8 @@ export const BAR = { top: 22, height: 26 };
 /** The smallest distance between two events. */
 const EVENT_GAP = 24;
 const PADDING = 14;
-const [LETTER_WIDTH, BOLD_WIDTH] = [8, 9];
+const LETTER_WIDTH = 8;
+const BOLD_WIDTH = 9;
 const LABEL_PADDING = 18;
 /** A bar without an end continues this far behind its text. */
 const OPEN_END = 26;
@@ -225,7 +226,8 @@ function layoutTimes(requests, events, xs) {
     if (!moment) continue;
     const x = xs[kind].get(index) ?? 0;
     moments.push({ x, steps: moment.steps });
-    const [last, text] = [times.at(-1), formatMoment(moment.at)];
+    const last = times.at(-1);
+    const text = formatMoment(moment.at);
     if (text !== last?.text && x - (last?.x ?? -TIME_WIDTH) >= TIME_WIDTH) times.push({ x, text });
   }
   return { moments, times };

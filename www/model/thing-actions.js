@@ -173,7 +173,8 @@ function linkActions(from, to, view) {
   const cuts = cutDirections(view.links);
   const there = cuts.has(`${from}->${to}`);
   const back = cuts.has(`${to}->${from}`);
-  const [one, other] = [displayName(view, from), displayName(view, to)];
+  const one = displayName(view, from);
+  const other = displayName(view, to);
   const ifCut = (/** @type {boolean} */ isCut) => (isCut ? 'it is cut' : undefined);
   return [
     { label: 'Cut both ways', key: 'X', step: `cut ${from}--${to}`, disabledReason: ifCut(there && back) },

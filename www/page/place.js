@@ -119,7 +119,8 @@ export class Place {
     } else if (runId !== this.#runId) url.hash = '';
     // A changed story keeps the last scene that its address can name.
     if (story) url = withOptions(url, { story: story.name, ...(story.scene && { scene: story.scene }) });
-    [this.#runId, this.#view] = [runId, view];
+    this.#runId = runId;
+    this.#view = view;
     replaceAddress(url, { id: this.#id, isFresh });
   }
 }

@@ -268,7 +268,8 @@ export class Draft {
    * The questions that fit the current scene, each with its answer unless that lies in a scene that is still to come.
    */
   async questions() {
-    const [now, next] = [this.current, this.#nextOf(this.current)];
+    const now = this.current;
+    const next = this.#nextOf(this.current);
     const offers = this.#offersAt(now);
     /** @type {Map<Question, import('../model/types.js').GradedQuestion | undefined>} */
     const answers = new Map();

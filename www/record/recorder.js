@@ -159,7 +159,9 @@ class Recorder {
     if (thing.kind === 'entry') return;
     // The action comes after the end of the scene, so the user must see that.
     this.#motion.finish();
-    const [view, { vocabulary }, { translate }] = [this.#view, this.#session, this.#language];
+    const view = this.#view;
+    const { vocabulary } = this.#session;
+    const { translate } = this.#language;
     const actions = actionsFor(thing, view, vocabulary)
       .filter(({ isForExperts, form, operation }) => !isForExperts && (!form || operation === 'put'))
       .map((action) => ({
@@ -271,7 +273,9 @@ class Recorder {
   }
 
   #render() {
-    const [draft, words, scene] = [this.#draft, this.#words, this.#shown];
+    const draft = this.#draft;
+    const words = this.#words;
+    const scene = this.#shown;
     const type = () => {
       draft.setCaption(this.#find('.record-caption').value);
       this.#message = '';
@@ -315,7 +319,8 @@ class Recorder {
   }
 
   #tools() {
-    const [draft, words] = [this.#draft, this.#words];
+    const draft = this.#draft;
+    const words = this.#words;
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
       this.#write();

@@ -4,7 +4,8 @@
 
 import { randomId } from '../ui/random-id.js';
 
-const [DATABASE, STORE] = ['raft-playground.test-run', 'files'];
+const DATABASE = 'raft-playground.test-run';
+const STORE = 'files';
 /** The file names its format within so many bytes. */
 const SAMPLE = 1024;
 

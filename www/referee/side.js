@@ -84,7 +84,8 @@ export class SidePanel {
 
   /** @param {AbortSignal} signal */
   #createDiagram(signal) {
-    const [player, run] = [this.#player, this.#run];
+    const player = this.#player;
+    const run = this.#run;
     const playhead = { step: 0, time: 0, end: this.#outline.steps, isMoving: false, heads: [] };
     const [start] = run.moment(0).views;
     // This is all that the diagram needs of a running cluster.

@@ -37,7 +37,8 @@ let closer = new AbortController();
 /** @param {File} file */
 async function readRun(file) {
   const { TestRun } = await loadWorkerPackage();
-  const [name, limit] = [`“${file.name}”`, TestRun.max_megabytes()];
+  const name = `“${file.name}”`;
+  const limit = TestRun.max_megabytes();
   if (file.size > limit * 2 ** 20) throw new Error(`${name} is larger than ${limit} MB, which no saved run is.`);
   const bytes = await file.arrayBuffer().catch((cause) => {
     throw new Error(`${name} cannot be read. It may be a folder, or deleted.`, { cause });
@@ -129,6 +130,7 @@ find('input[type="file"]').addEventListener('change', ({ target }) => {
 });
 
 const query = new URLSearchParams(location.search);
-const [served, dropped] = [query.get('run'), query.get('dropped')];
+const served = query.get('run');
+const dropped = query.get('dropped');
 if (served) open(fetchRun(served));
 else if (dropped) open(findDropped(dropped));

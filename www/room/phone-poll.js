@@ -134,15 +134,19 @@ export class PhonePoll {
 
   /** @param {Language} language */
   template(language) {
-    const [poll, quiz, { chosen }] = [this.#poll, this.#quiz, this];
+    const poll = this.#poll;
+    const quiz = this.#quiz;
+    const { chosen } = this;
     if (!poll || !quiz) return nothing;
-    const [texts, words] = [phoneTexts(language.tag).poll, language.texts.quiz];
+    const texts = phoneTexts(language.tag).poll;
+    const words = language.texts.quiz;
     const [status, mood] = this.status(language);
     const result = poll.votes.at(-1);
     const share = (/** @type {number | undefined} */ count) =>
       count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, result?.answered)}</small>`;
     const button = (/** @type {{ id: string, is_right: boolean }} */ choice, /** @type {number} */ at) => {
-      const [tick, label] = [quiz.tickOf(choice), poll.labels?.[at]];
+      const tick = quiz.tickOf(choice);
+      const label = poll.labels?.[at];
       const name = label ? `${choice.id}) ${label}` : choiceLabel(choice.id, words);
       return html`<button
         type="button"

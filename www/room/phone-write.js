@@ -91,7 +91,8 @@ export class PhoneWrite {
     if (this.#error) return [this.#error.text(texts), 'failed'];
     if (this.#isSending) return [texts.sending, ''];
     if (!write) return [this.#master.room?.freeText ? texts.invitation : texts.choose, ''];
-    const [what, client] = [`${write.key}=${write.value}`, write.client?.slice(1)];
+    const what = `${write.key}=${write.value}`;
+    const client = write.client?.slice(1);
     if (write.answer === undefined || (client && isMoving && this.#master.scene?.id === this.#scene))
       return [client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1), ''];
     if (write.isOk) return [texts.done(what), 'ok'];

@@ -15,7 +15,8 @@ import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 export function roundTemplate(master, language) {
   const { round } = master.room ?? {};
   if (!round) return nothing;
-  const [texts, { decisions }] = [teamTexts(language.tag), round];
+  const texts = teamTexts(language.tag);
+  const { decisions } = round;
   return html`<section class="round is-${round.phase} ${decisions.length > 4 ? 'is-crowded' : ''}">
     ${round.phase === 'open' ? progress(master, decisions, texts) : outcomes(decisions, texts)}
   </section>`;
@@ -71,7 +72,8 @@ function agreement({ outcome }) {
  */
 function outcomes(decisions, texts) {
   const rows = decisions.map((decision) => {
-    const [{ same, all, raft }, verdict] = [agreement(decision), verdictOf(decision, texts)];
+    const { same, all, raft } = agreement(decision);
+    const verdict = verdictOf(decision, texts);
     const interest = (verdict?.deviates ? 2 : 0) + (all - same) / (all || 1) + (raft ? 0 : 0.01);
     return { ...decision, same, all, raft, verdict, interest };
   });

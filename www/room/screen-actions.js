@@ -21,7 +21,8 @@ import { roomTexts } from './texts/room.js';
  * @returns {ScreenAction | undefined}
  */
 export function forwardAction({ state, place, poll, round, hasQuestion }, wantsQuestion, { tag, texts }) {
-  const [words, lecture] = [screenTexts(tag), lectureTexts(tag)];
+  const words = screenTexts(tag);
+  const lecture = lectureTexts(tag);
   const next = (/** @type {string} */ label) => /** @type {ScreenAction} */ ({ label, command: { do: 'next' } });
   if (state === 'stopped') return undefined;
   if (place === 'end') return { label: words.stop, local: 'stop' };

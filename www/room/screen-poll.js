@@ -46,14 +46,16 @@ export const paintBars = (bars, ofYou) => (canvas) => {
   for (const bar of bars) {
     const head = canvas.heads.get(bar.id);
     if (!head) continue;
-    const [text, height] = [labelOf(bar), round(Math.max(0.3, bar.share * room))];
+    const text = labelOf(bar);
+    const height = round(Math.max(0.3, bar.share * room));
     const mark = {
       classes: bar.isRight ? 'poll-bar right' : 'poll-bar',
       transform: canvas.at(head.x, base),
       content: [text, height, width, size, hasWord].join(),
     };
     const box = { x: -half, y: -height, width: 2 * half, height, rx: 0.7 };
-    const [x, y] = [(textWidth(text, size) - 0.8 * wordWidth) / 2, -height - 1.3];
+    const x = (textWidth(text, size) - 0.8 * wordWidth) / 2;
+    const y = -height - 1.3;
     const words = hasWord
       ? [textAt('count end', text, x - 0.4, y, size), textAt('label-word start', ofYou, x + 0.4, y, small)]
       : [textAt('count', text, 0, y, size)];

@@ -122,7 +122,8 @@ class RoomScreen {
   get #forWindow() {
     const { room, notes } = this.#master;
     if (!room) return undefined;
-    const [maySteer, { tag }] = [this.#maySteer, this.#language];
+    const maySteer = this.#maySteer;
+    const { tag } = this.#language;
     const runs = maySteer && room.state !== 'stopped';
     const form = runs ? stepForm((step) => this.#send({ do: 'step', step }), tag) : nothing;
     return {

@@ -65,7 +65,8 @@ export class Tree {
       return { room, run, id, label: run.title, hint: run.name, children };
     });
     const clients = room.clients.map((client) => this.#clientItem(room.code, { room, client }));
-    const [id, label] = [room.code, `${room.code} ${room.name}`];
+    const id = room.code;
+    const label = `${room.code} ${room.name}`;
     return { room, id, label, hint: room.state, children: [...clients, ...runs] };
   }
 
@@ -79,7 +80,8 @@ export class Tree {
     const id = `${parent}-${client.id}`;
     /** @type {Item[]} */
     const children = client.latest.map((request) => {
-      const [label, hint] = [commandText(request.text), request.answer ?? 'no answer'];
+      const label = commandText(request.text);
+      const hint = request.answer ?? 'no answer';
       return { ...subject, request, id: `${id}-${request.number}`, label, hint, children: [] };
     });
     // Newer requests do not take away the one that the user is reading.

@@ -13,7 +13,8 @@ import { Tree } from './steer-tree.js';
 const host = /** @type {HTMLElement} */ (document.querySelector('main'));
 const master = new Connection({ as: 'presenter', onChange: draw });
 const actions = new Actions(master, draw);
-const [tree, detail] = [new Tree(), new Detail(actions)];
+const tree = new Tree();
+const detail = new Detail(actions);
 /** A room that was started here. Its reply can come before the overview that has it. */
 let started = '';
 

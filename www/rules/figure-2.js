@@ -154,7 +154,8 @@ const RULES = {
     sentence: said.conflict(node, index),
   }),
   append: ({ after, count: sent, added }, { node }, { said, words }) => {
-    const [first, last] = [after + sent - added + 1, after + sent];
+    const first = after + sent - added + 1;
+    const last = after + sent;
     if (added === 0)
       return { hasFired: false, lines: [sent ? words.noneNew(slice(after + 1, last)) : words.noEntries] };
     return { hasFired: true, lines: [`+ ${slice(first, last)}`], rank: 8, sentence: said.append(node, first, last) };

@@ -11,7 +11,8 @@ import { searchScenarios } from '../model/scenario-search.js';
 const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector));
 
 const field = /** @type {HTMLInputElement} */ (find('[type="search"]'));
-const [results, status] = [find('.results'), find('main [role="status"]')];
+const results = find('.results');
+const status = find('main [role="status"]');
 const folds = [...find('.themes').querySelectorAll('details')];
 
 const stories = [...results.querySelectorAll('li')].map((item) => {

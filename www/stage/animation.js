@@ -107,7 +107,8 @@ const TIMEOUT = 1000;
 /** A count that has reached its majority stays this long before the next one begins. */
 const FULL_COUNT = 600;
 /** From one round of heartbeats to the next: in a steady cluster, and in a story. */
-const [STEADY_BEAT, BEAT] = [2000, 1400];
+const STEADY_BEAT = 2000;
+const BEAT = 1400;
 
 /**
  * The last change of a track up to a time.
@@ -268,7 +269,8 @@ class Director {
    * @returns {number} for how long
    */
   #showFullCount(message, before, after, at) {
-    const [track, node] = [this.#nodes.get(message.to), after.nodes.find(({ id }) => id === message.to)];
+    const track = this.#nodes.get(message.to);
+    const node = after.nodes.find(({ id }) => id === message.to);
     if (!track || !node?.counts.length || !this.#flights.get(message.id)?.isCounted) return 0;
     const old = track[track.length - 1];
     const counts = old.value.counts.map((count) => withYes(count, message));

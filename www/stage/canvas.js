@@ -39,7 +39,8 @@ export class Canvas {
     this.network = { since: time - at, now, before };
     const heals = now.groups.length < before.groups.length;
     const share = ease(clamp((time - at - (heals ? 700 : 0)) / SLIDE));
-    const [from, to] = [columnCenters(layout, before.groups), columnCenters(layout, now.groups)];
+    const from = columnCenters(layout, before.groups);
+    const to = columnCenters(layout, now.groups);
     for (const [id, x] of to) {
       // A new node comes in from the right.
       const start = from.get(id) ?? layout.width + layout.columnWidth / 2;

@@ -77,7 +77,8 @@ export function roundedPath(points, radius) {
   const parts = points.map((point, i) => {
     if (i === 0) return `M${pair(point)}`;
     if (i === points.length - 1) return `L${pair(point)}`;
-    const [before, after] = [points[i - 1], points[i + 1]];
+    const before = points[i - 1];
+    const after = points[i + 1];
     const toBefore = Math.hypot(before.x - point.x, before.y - point.y) || 1;
     const toAfter = Math.hypot(after.x - point.x, after.y - point.y) || 1;
     const r = Math.min(radius, toBefore / 2, toAfter / 2);

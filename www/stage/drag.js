@@ -54,7 +54,8 @@ export function listenToDrags(svg, headAt, onDrop) {
   });
   svg.addEventListener('pointermove', (event) => {
     if (!drag) return;
-    const [dx, dy] = [event.clientX - drag.x, event.clientY - drag.y];
+    const dx = event.clientX - drag.x;
+    const dy = event.clientY - drag.y;
     if (!drag.isMoving && Math.hypot(dx, dy) < CLICK_TOLERANCE) return;
     // From now on the figure gets all events of this pointer, and the drag does not end with a click on something.
     if (!drag.isMoving) svg.setPointerCapture(event.pointerId);

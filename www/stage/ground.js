@@ -16,7 +16,8 @@ import { rowY } from './layout.js';
  * @param {number} time
  */
 export function groundLevel(entries, firstRow, time) {
-  let [level, reach] = [firstRow - 1, firstRow - 1];
+  let level = firstRow - 1;
+  let reach = firstRow - 1;
   const present = entries.filter(({ from, until, committedAt }) => Math.max(from, committedAt) <= time && time < until);
   // What has been there longest comes first, so the ground stays where it is when a snapshot replaces entries.
   present.sort((a, b) => a.entry.index - b.entry.index || Number(a.isSnapshot) - Number(b.isSnapshot));
@@ -39,14 +40,16 @@ export function groundOutline(layout, columns, openness) {
   const { width, height, floor, u, columnWidth, blockWidth } = layout;
   const y = (/** @type {number} */ level) => Math.min(floor, rowY(layout, level));
   // It goes on beyond the picture, which a page may show.
-  const [edge, bottom] = [width, Math.max(height + 20, floor + 12 * u)];
+  const edge = width;
+  const bottom = Math.max(height + 20, floor + 12 * u);
   /** @type {Point[]} */
   const points = [
     { x: -edge, y: bottom },
     { x: -edge, y: y(columns[0].level) },
   ];
   for (let i = 0; i + 1 < columns.length; i++) {
-    const [left, right] = [columns[i], columns[i + 1]];
+    const left = columns[i];
+    const right = columns[i + 1];
     if (left.group !== right.group && openness > 0.01) {
       const slope = 1.5 * u * openness;
       const a = left.x + columnWidth / 2 - 0.4 * u;

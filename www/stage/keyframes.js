@@ -43,7 +43,8 @@ const IN_MARK = 0.08;
  * @returns {number[]} indices
  */
 export function corners(moments, values, tolerance, first = 0, last = moments.length - 1) {
-  let [farthest, distance] = [first, tolerance];
+  let farthest = first;
+  let distance = tolerance;
   for (let i = first + 1; i < last; i++) {
     const share = (moments[i].time - moments[first].time) / (moments[last].time - moments[first].time);
     const away = values[i].map((value, k) => Math.abs(value - mix(values[first][k], values[last][k], share)));

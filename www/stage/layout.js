@@ -44,9 +44,11 @@ const MAX_TALL_ROWS = 6;
 /** No text is smaller, in pixels. The tenth is lost in rounding. */
 const MIN_TEXT = 11.1;
 /** The height of the sky in units: as it should be, and as it may be if the log needs the room. */
-const [SKY, LOW_SKY] = [25, 19];
+const SKY = 25;
+const LOW_SKY = 19;
 /** The height in units of all that stands above the logs, and of a row in a long log of epochs. */
-const [ABOVE_LOGS, BARE_ROW] = [48, 5.5];
+const ABOVE_LOGS = 48;
+const BARE_ROW = 5.5;
 /** A log that cannot be seen whole anyway has rows of at least so many units, which the back of a hall can read. */
 const LONG_LOG_ROW = 4.4;
 /** With narrower columns, in units, the word on the ground leaves its room beside the logs to them. */
@@ -113,7 +115,8 @@ export function layoutStage(size) {
   const minRow = Math.max(1.15 * pen.min + 0.9, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
   const statusHeight = (isJoint ? 9.6 + 3 * smallSize(pen) : 8 + 2 * smallSize(pen)) * u;
   const room = space - 2 * radius - statusHeight;
-  const [easy, most] = [room - SKY * u, room - LOW_SKY * u];
+  const easy = room - SKY * u;
+  const most = room - LOW_SKY * u;
   // Narrow columns need two lines for an entry, but a long log of epochs is better seen whole.
   const hasTwoLines = isTall && !isBare;
   const narrowRow = hasTwoLines ? (twoLines(pen) + 0.1) * u : 0;

@@ -37,12 +37,14 @@ export function drawMessage({ kind, text, labels = [text], epoch }, pen, isWordl
     return [['rect', { class: name, x: -3.5, y: -2.5, width: 7, height: 5, rx: name.endsWith('pill') ? 2.5 : 0.9 }]];
   }
   if (kind === 'snapshot') {
-    const [width, height] = [textWidth(say(pen, 'snapshot'), small) + 2, 2.5 * small + 2.6];
+    const width = textWidth(say(pen, 'snapshot'), small) + 2;
+    const height = 2.5 * small + 2.6;
     return centered(drawSnapshot([labels], width, height, pen), height);
   }
   if (kind === 'entry') {
     const shown = fit(text ? labels : ['entry'], 4, 7 * small, pen);
-    const [width, height] = [Math.max(3.8 * small, textWidth(shown.text, shown.size) + 2), twoLines(pen) + 1.2];
+    const width = Math.max(3.8 * small, textWidth(shown.text, shown.size) + 2);
+    const height = twoLines(pen) + 1.2;
     return centered(drawEntry({ text: shown.text, epoch }, width, height, pen), height);
   }
   // What a client has read stands in quotes, and is not translated.
@@ -70,7 +72,8 @@ const centered = (shapes, height) =>
  */
 export function drawPill(boxClass, textClass, texts, most, pen) {
   const { text, size } = fit(texts, 3.6, most - 3, pen);
-  const [width, height] = [round(textWidth(text, size) + 3), round(smallSize(pen) + 3)];
+  const width = round(textWidth(text, size) + 3);
+  const height = round(smallSize(pen) + 3);
   const box = { x: -width / 2, y: -height / 2, width, height, rx: boxClass.endsWith('pill') ? height / 2 : 1 };
   return text ? [['rect', { class: boxClass, ...box }], textAt(textClass, text, 0, 0.36 * size, size)] : [];
 }

@@ -79,7 +79,8 @@ function paintCallout(canvas, callout) {
   const head = canvas.heads.get(id);
   if (!head) return;
   const { text, size } = fit([callout], 3.6, width / u - 6, canvas.pen);
-  const [half, height] = [round(textWidth(text, size) / 2 + 1.5), round(size + 3.4)];
+  const half = round(textWidth(text, size) / 2 + 1.5);
+  const height = round(size + 3.4);
   const tip = head.y - radius - (id === leader?.id ? 7 : 2.5) * u;
   // Heartbeats pass below it.
   const lift = round(Math.max(1.5, Math.min(isTall ? 9.5 : 4.5, (tip - top) / u - height)));

@@ -66,7 +66,8 @@ function paintGroundWord(canvas, level) {
   const opacity = round(clamp(4 * (level - firstRow) + 1));
   if (opacity === 0) return;
   const y = word.isBelow ? floor + 0.95 * word.size : rowY(layout, level) + Math.min(rowHeight / 2, 1.3 * word.size);
-  const [text, size] = [say(pen, 'committed'), canvas.units(word.size)];
+  const text = say(pen, 'committed');
+  const size = canvas.units(word.size);
   canvas.add({
     key: 'ground word',
     layer: 'ground',
@@ -92,7 +93,8 @@ const rowOpacity = ({ firstRow }, index) => round(clamp(index - firstRow + 1));
 function paintRowNumbers(canvas, columns) {
   const { layout, pen } = canvas;
   const { rowHeight, firstRow, numbersX, topRow } = layout;
-  const [size, width] = [Math.min(3.6, canvas.units(rowHeight * 0.8)), canvas.units(2 * numbersX)];
+  const size = Math.min(3.6, canvas.units(rowHeight * 0.8));
+  const width = canvas.units(2 * numbersX);
   for (let index = Math.ceil(topRow); index > firstRow - 1; index--) {
     const name = index <= columns[0].level + 0.5 ? 'row-number covered' : 'row-number';
     canvas.add({
@@ -113,7 +115,8 @@ function paintRowNumbers(canvas, columns) {
 function paintColumn(canvas, column) {
   const { time, layout } = canvas;
   const { x, y, node, log } = column;
-  const [width, height] = [canvas.units(layout.shaftWidth), canvas.units(layout.floor - y)];
+  const width = canvas.units(layout.shaftWidth);
+  const height = canvas.units(layout.floor - y);
   if (!node.isOutside) {
     canvas.add({
       key: `column ${node.id}`,
@@ -254,7 +257,8 @@ function paintEntry(canvas, { x, y, node, level }, stored) {
       draw: () => drawEntry(bare ?? { ...entry, isRefused }, width, height, canvas.pen),
       thing: { kind: 'entry', id: node.id, index: entry.index },
     });
-  const [key, classes] = [keyOf(stored), `${classesOf(node, stored)}${bare ? ' bare' : ''}`];
+  const key = keyOf(stored);
+  const classes = `${classesOf(node, stored)}${bare ? ' bare' : ''}`;
   const isAbove = level < entry.index;
   // Above a gap in the log, an entry is solid without the ground.
   const isSolid = entry.isCommitted && level < entry.index - 1;
@@ -285,7 +289,8 @@ function paintOverwritten(canvas, { x, node, log }, stored) {
   const lift = step * (others.indexOf(stored) + 1);
   const opacity = lift > room + 0.01 ? round(1 - gone) : 1;
   if (opacity === 0) return;
-  const [width, height] = [canvas.units(layout.blockWidth), canvas.units(gone > 0 ? step : rowHeight)];
+  const width = canvas.units(layout.blockWidth);
+  const height = canvas.units(gone > 0 ? step : rowHeight);
   const line = round(width * 1.04 * clamp((time - until) / 250));
   canvas.add({
     key: `${keyOf(stored)} overwritten`,

@@ -53,7 +53,8 @@ function paintCuts(canvas) {
     const curve = routeOf(canvas, { from, to });
     if (!curve) continue;
     const [part] = split(curve, 0.5);
-    const [{ x, y }, arm] = [part[3], round(1.1 * canvas.layout.u)];
+    const { x, y } = part[3];
+    const arm = round(1.1 * canvas.layout.u);
     const d = `${curvePath(part)}M${round(x - arm)} ${round(y - arm)}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
     canvas.add({
       key: `cut ${from} ${to}`,
@@ -117,7 +118,8 @@ function paintClients(canvas) {
     const note = drawNote(canvas, id, place.note);
     if (note.length === 0) return [figure];
     const [dx, dy] = [note[0][1].x, note[0][1].y].map((edge) => -Number(edge) * u);
-    const [x, y] = [place.x + 4 * u + dx, place.y + 3 * u - dy];
+    const x = place.x + 4 * u + dx;
+    const y = place.y + 3 * u - dy;
     canvas.add({
       key: `note ${id}`,
       layer: 'clients',

@@ -28,7 +28,8 @@ import { drawMarks, element, escapeXml } from './to-svg.js';
  * @property {string} [theme] `light` or `dark`; otherwise the file follows the settings of the reader
  */
 
-const [WIDTH, HEIGHT] = [800, 450];
+const WIDTH = 800;
+const HEIGHT = 450;
 const ROOM = { width: WIDTH, height: HEIGHT, top: 0.12 * HEIGHT, bottom: 0.05 * HEIGHT };
 /** Milliseconds between two pictures that are compared. */
 const STEP = 20;

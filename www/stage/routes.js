@@ -68,7 +68,8 @@ export function routeOf(canvas, { from, to, kind }, isLost = false) {
   const a = canvas.heads.get(from);
   const b = canvas.heads.get(to);
   if (!a || !b) {
-    const [head, place] = [a ?? b, clientPlace(canvas, a ? to : from)];
+    const head = a ?? b;
+    const place = clientPlace(canvas, a ? to : from);
     if (!head || !place) return undefined;
     const start = clients
       ? { x: place.x, y: place.y + clients }

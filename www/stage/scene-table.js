@@ -146,7 +146,8 @@ class Describer {
  */
 export function describeScene(frames, epochWord, language) {
   const describer = new Describer(epochWord, language);
-  const [start, end] = [frames[0], frames[frames.length - 1]];
+  const start = frames[0];
+  const end = frames[frames.length - 1];
   const rows = end.nodes.map((node) => {
     const before = start.nodes.find(({ id }) => id === node.id);
     return [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];

@@ -192,7 +192,8 @@ export function drawCounts(counts, width, pen) {
   return counts.flatMap((count, row) => {
     const y = countY(row, counts.length, pen);
     if (counts.length > 1) {
-      const [all, name] = [Math.min(width, 26), say(pen, GROUPS[row])];
+      const all = Math.min(width, 26);
+      const name = say(pen, GROUPS[row]);
       const left = Math.min(2.4 * small, all / 2);
       const shapes = label('needs', [name, name.charAt(0)], (left - all) / 2, y, 3, left, pen);
       return [...shapes, ...drawCount(count, y, all - left, left / 2)];
@@ -228,7 +229,8 @@ export function drawBand({ voters, granted, refused, needed }, name, columns, pe
     shapes.push(['circle', { class: kind, cx: round(x), r }]);
     if (kind === 'yes') shapes.push(['path', { class: 'band-mark', d: `M${round(x - 0.95)} .1l.7 .8l1.3 -1.7` }]);
   }
-  const [word, has] = [say(pen, name), granted.length];
+  const word = say(pen, name);
+  const has = granted.length;
   const texts = [
     [say(pen, `${name} voters`), word, word.charAt(0)],
     [say(pen, `${has} of ${voters.length}`), `${has}/${voters.length}`, ''],

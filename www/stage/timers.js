@@ -54,7 +54,8 @@ export function trackTimer(id, steps, end) {
  */
 export function timerAt(track, time) {
   const next = track.findIndex(({ at }) => at > time);
-  const [from, to] = [track.at(next < 0 ? -1 : next - 1), track[next]];
+  const from = track.at(next < 0 ? -1 : next - 1);
+  const to = track[next];
   if (from?.left === undefined || to?.left === undefined) return from?.left;
   return mix(from.left, to.left, (time - from.at) / (to.at - from.at));
 }

@@ -108,7 +108,8 @@ test('steps, undo and changes of branches continue one session, also after a rel
 
 test('two tabs keep one session each, and only a step brings one to the front', async () => {
   const storage = fakeStorage();
-  const [one, other] = [await openTab(storage), await openTab(storage)];
+  const one = await openTab(storage);
+  const other = await openTab(storage);
   one.app.apply('caption', 'crash n1');
   other.app.apply('caption', 'crash n2');
   await one.session.seekTime(500_000);

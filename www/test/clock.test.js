@@ -22,7 +22,8 @@ test('virtual time is wall time times speed, in microseconds', () => {
 });
 
 test('the number of frames makes no difference', () => {
-  const [manyFrames, oneFrame] = [startClock(0.001), startClock(0.001)];
+  const manyFrames = startClock(0.001);
+  const oneFrame = startClock(0.001);
   for (let wall = 4; wall <= 96; wall += 4) manyFrames.tick(wall);
   oneFrame.tick(96);
   assert.ok(Math.abs(manyFrames.now - oneFrame.now) < 1e-6);

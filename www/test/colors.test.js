@@ -53,7 +53,8 @@ function contrast(a, b) {
  */
 function checkContrast(front, back, min) {
   for (const theme of [0, 1]) {
-    const [a, b] = [readColor(front)[theme], readColor(back)[theme]];
+    const a = readColor(front)[theme];
+    const b = readColor(back)[theme];
     const ratio = contrast(a, b);
     assert.ok(ratio >= min, `--${front} on --${back}, ${['light', 'dark'][theme]}: ${ratio.toFixed(2)} < ${min}`);
   }

@@ -126,7 +126,8 @@ test('an action in the middle of a story ends its script, also in a link, and Un
 });
 
 test('the reader can act meanwhile, and the same steps give the same run without a stage', async () => {
-  const [one, other] = [await openCalm(), await openCalm()];
+  const one = await openCalm();
+  const other = await openCalm();
   for (const { app, scenes, source, move } of [one, other]) {
     app.apply('caption', 'crash n1');
     await source.whenReady();

@@ -108,7 +108,8 @@ test('the crash of a leader is no cause of the next election, but its last heart
   const session = await failOver();
   const history = readAll(session);
   const find = (kind) => history.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
-  const [crash, elected] = [find('crashed'), find('elected')];
+  const crash = find('crashed');
+  const elected = find('elected');
   const causes = history.causesOf(elected);
   assert.ok(causes.upTo.get('n1').number < crash.number && crash.number < elected.number);
   const heartbeats = (options) => {
@@ -132,11 +133,9 @@ test('an election gets more room than the silence before it, and the times below
   const session = await failOver();
   const history = readAll(session);
   const find = (kind) => history.steps.findLast(({ events }) => events.some((event) => event.kind === kind));
-  const [crash, timeout, elected] = [
-    find('crashed'),
-    history.steps.findLast((step) => step.timerStart),
-    find('elected'),
-  ];
+  const crash = find('crashed');
+  const timeout = history.steps.findLast((step) => step.timerStart);
+  const elected = find('elected');
   assert.ok(timeout.at - crash.at > 4 * (elected.at - timeout.at));
   assert.ok(elected.x - timeout.x > timeout.x - crash.x);
   const camera = { left: crash.x, span: 450_000, now: elected.x, end: history.last.x };

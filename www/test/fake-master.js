@@ -13,7 +13,8 @@ const banner = { setAttribute() {} };
 export function fakePage(t, address = 'https://a.org/raft/room/?code=KQ7M') {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const fetch = t.mock.method(globalThis, 'fetch', () => new Promise(() => {}));
-  const [window, sockets] = [new EventTarget(), []];
+  const window = new EventTarget();
+  const sockets = [];
   class WebSocket {
     sent = [];
     isClosed = false;

@@ -62,7 +62,8 @@ for (const [name, prepare, travel, wait] of [
 ]) {
   test(`both futures of an entry are branches, and the user's branch stays: ${name}`, async () => {
     const { app, session, futureOf, entry } = await ask(prepare);
-    const [asked, { text }] = [session.view, entry()];
+    const asked = session.view;
+    const { text } = entry();
     await travel(app);
     const [own] = session.branches();
     const [overwritten, committed] = ['can-be-overwritten', 'can-be-committed'].map(futureOf);
@@ -113,7 +114,8 @@ for (const [prepare, name, isPast, isGood] of [
     const [session, question] = await prepare();
     const app = new App(session, new Player(session));
     const { claims, origin } = explain(session, question);
-    const [asked, [own]] = [session.view, session.branches()];
+    const asked = session.view;
+    const [own] = session.branches();
     const future = new Future(app, origin, claims[0]);
     const shown = [];
     await future.play(async () => shown.push(session.view.steps));

@@ -13,7 +13,10 @@ import { SwarmJob } from '../break/job-swarm.js';
  */
 function createFuzzer({ settings: { fail = [], throws, schedule }, seed: first, only }, passed) {
   const stride = only?.stride ?? 1;
-  let [seed, seeds, found, explores] = [only?.first ?? first, 0, undefined, schedule !== undefined && !only];
+  let seed = only?.first ?? first;
+  let seeds = 0;
+  let found = undefined;
+  let explores = schedule !== undefined && !only;
   return {
     advance() {
       if (found) found = { ...found, left: Math.max(found.left - 1, 0) };
@@ -39,11 +42,15 @@ function createFuzzer({ settings: { fail = [], throws, schedule }, seed: first, 
 
 /** A search whose workers and messages take turns at random. `shown` has each failure that the page has seen. */
 function createSearch(cores, random = 1, maxWorkers = Infinity) {
-  const [workers, passed, shown] = [[], [], []];
+  const workers = [];
+  const passed = [];
+  const shown = [];
   const below = (bound) => (random = (random * 48271) % 0x7fffffff) % bound;
   const createWorker = () => {
     if (workers.filter((worker) => !worker.isTerminated).length >= maxWorkers) throw new Error('too many workers');
-    const [commands, slices, reports] = [[], [], []];
+    const commands = [];
+    const slices = [];
+    const reports = [];
     let now = 0;
     const clock = { now: () => (now += 20 + below(60)), defer: (slice) => slices.push(slice) };
     const runner = new JobRunner(

@@ -61,7 +61,8 @@ test('built scripts, with their libraries, use no newer interface', () => {
   );
   const text = scripts.map((name) => readFileSync(`dist/${name}`, 'utf8')).join('\n');
   // Each feature as a script writes it. A word counts as old if any interface has had it for long.
-  const [older, newer] = [new Set(), new Set()];
+  const older = new Set();
+  const newer = new Set();
   const add = (word, feature) => (isNewer(feature) ? newer : older).add(word);
   for (const [owner, members] of [api, javascript.builtins].flatMap(Object.entries)) {
     add(owner, members);

@@ -114,7 +114,8 @@ test('the lines below the figure say where the room is, and what the class does'
 });
 
 test('a broken guarantee is told in the language of the page', async () => {
-  const [failure, broken] = ['election-safety is broken: two lead.', 'election-safety'];
+  const failure = 'election-safety is broken: two lead.';
+  const broken = 'election-safety';
   assert.equal(failureText(failure, broken, ENGLISH), failure);
   assert.equal(failureText(failure, broken, german), 'Die Garantie „election safety“ ist verletzt.');
 });

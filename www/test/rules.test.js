@@ -164,7 +164,8 @@ const ADMIN = [
 ];
 
 test('each reported rule holds for its values, each change has its rule, and every rule fires', () => {
-  const [fired, beyond] = [new Set(), new Set()];
+  const fired = new Set();
+  const beyond = new Set();
   const runs = [
     faultRun({ seed: 1 }, 1200),
     faultRun({ seed: 2, noop: false, batch: 1, hints: false }, 1200),

@@ -175,7 +175,8 @@ test('a leader counts to the quorum that it really needs, also if a bug lowers i
 partition n1 n2 | n3 n4 n5\nput c1 x 1 to n1\ndeliver c1->n1\n'''`)
       .at(-1)
       .at(-1).nodes[0];
-  const [right, wrong] = [lastOf('none'), lastOf('half_quorum')];
+  const right = lastOf('none');
+  const wrong = lastOf('half_quorum');
   assert.deepEqual([right.counts[0].needed, right.isDeposed], [3, true]);
   assert.deepEqual([wrong.counts[0].needed, wrong.isDeposed], [2, false]);
 });

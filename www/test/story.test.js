@@ -55,7 +55,8 @@ for (const { name, text } of shippedScenarios.filter((scenario) => /^ask /m.test
       asked.slice(1),
     );
     for (const question of told.flatMap((scene) => scene.question ?? [])) {
-      const [right, wrong] = [new Quiz(question), new Quiz(question)];
+      const right = new Quiz(question);
+      const wrong = new Quiz(question);
       for (const { id, is_right: isRight } of question.choices) (isRight ? right : wrong).toggle(id);
       for (const quiz of [right, wrong]) quiz.check();
       assert.match(right.feedback(ENGLISH), /^Right\. \S/);

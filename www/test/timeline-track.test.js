@@ -56,7 +56,8 @@ test('a track is longer than the run, and has a minimum', () => {
 });
 
 test('while a run grows, its track changes seldom', () => {
-  let [length, changes] = [0, 0];
+  let length = 0;
+  let changes = 0;
   for (let end = 0; end < 60 * S; end += 7919) {
     const next = trackLength(end, length);
     assert.ok(next >= end * 1.03, `${next} for ${end}`);

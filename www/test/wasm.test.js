@@ -76,7 +76,8 @@ test('a changed story is the same run after a reload, and from its link', async 
   await session.travel('scene');
   session.apply('crash n1');
   await session.travel('scene');
-  const [{ hash }, text] = [session.view, session.script()];
+  const { hash } = session.view;
+  const text = session.script();
   assert.match(session.scriptPosition.failed, /`expect up n1` does not hold/);
   const items = new Map();
   const store = new AutosaveStore(() => ({ getItem: (key) => items.get(key) ?? null, setItem: items.set.bind(items) }));
@@ -102,7 +103,8 @@ test('a session goes from protocol to protocol', async () => {
 
 test('the last start wins, and closing cancels it', async () => {
   const session = new Session(wasm, {});
-  const [first, last] = [session.start({ protocol: 'multi_paxos' }), session.start({ protocol: 'raft', seed: 9 })];
+  const first = session.start({ protocol: 'multi_paxos' });
+  const last = session.start({ protocol: 'raft', seed: 9 });
   assert.equal(await last, undefined);
   assert.equal(await first, '');
   assert.deepEqual([session.vocabulary.protocol, String(session.view.seed)], ['raft', '9']);

@@ -63,7 +63,9 @@ impl<'a> Reducer<'a> {
         let mut writes: Vec<usize> =
             places.iter().copied().filter(|place| may_write(&history.requests[*place])).collect();
         writes.sort_by_key(|place| history.requests[*place].call);
-        let (mut deletes, mut puts, mut values) = (Vec::new(), Vec::new(), Vec::new());
+        let mut deletes = Vec::new();
+        let mut puts = Vec::new();
+        let mut values = Vec::new();
         for place in writes {
             if let Op::Put(value) = &history.requests[place].op {
                 values.push((&**value, puts.len()));
@@ -186,16 +188,21 @@ pub(super) fn remove_needless(
 /// The least count for which `is_true` holds. It must hold for `most` and every count above the least. The steps away
 /// from the guess double until they pass that count; the rest is a binary search.
 pub(super) fn least_count(most: usize, mut guess: usize, mut is_true: impl FnMut(usize) -> bool) -> usize {
-    let (mut low, mut high, mut step) = (0, most, 1_usize);
+    let mut low = 0;
+    let mut high = most;
+    let mut step = 1_usize;
     guess = guess.min(most.saturating_sub(1));
     while low < high {
         if !(low..high).contains(&guess) {
-            (guess, step) = (low.midpoint(high), most);
+            guess = low.midpoint(high);
+            step = most;
         }
         if is_true(guess) {
-            (high, guess) = (guess, guess.saturating_sub(step));
+            high = guess;
+            guess = guess.saturating_sub(step);
         } else {
-            (low, guess) = (guess + 1, guess + step);
+            low = guess + 1;
+            guess += step;
         }
         step = most.min(2 * step);
     }

@@ -94,7 +94,8 @@ pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<
         request.key == *key && request.op == Op::Delete && request.call <= end && !was_refused
     };
     let deletes = history.requests.iter().filter(may_delete).count();
-    let (puts, key) = (puts().count(), excerpt(key));
+    let puts = puts().count();
+    let key = excerpt(key);
     (puts > deletes + 1).then(|| {
         format!(
             "{puts} puts of {key} succeeded, but there were only {deletes} deletes: a put never overwrites in this store, so \

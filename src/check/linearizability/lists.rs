@@ -32,13 +32,15 @@ impl Lists {
     }
 
     pub(super) fn remove(&mut self, item: usize) {
-        let (before, behind) = (self.previous[item], self.next[item]);
+        let before = self.previous[item];
+        let behind = self.next[item];
         (self.next[before], self.previous[behind]) = (behind, before);
     }
 
     /// Undoes the last removal that is not undone yet.
     pub(super) fn restore(&mut self, item: usize) {
-        let (before, behind) = (self.previous[item], self.next[item]);
+        let before = self.previous[item];
+        let behind = self.next[item];
         (self.next[before], self.previous[behind]) = (item, item);
     }
 }

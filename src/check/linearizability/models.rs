@@ -136,7 +136,8 @@ fn apply(value: &Value, action: &Action, (before, after): Effect) -> Option<Valu
 
 /// The beginnings of `goal` that appends among `actions` can extend to it, the longest first.
 fn beginnings<'a>(goal: &'a str, actions: &[&Action]) -> Vec<&'a str> {
-    let (mut lengths, mut found) = (BTreeSet::from([goal.len()]), Vec::new());
+    let mut lengths = BTreeSet::from([goal.len()]);
+    let mut found = Vec::new();
     while let Some(length) = lengths.pop_last() {
         let beginning = &goal[..length];
         found.push(beginning);

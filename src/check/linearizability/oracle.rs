@@ -94,7 +94,8 @@ fn both_checkers_reject_known_anomalies_and_accept_similar_valid_histories() {
         ),
     ];
     for (anomaly, wrong, valid) in pairs {
-        let (wrong, valid) = (History { requests: wrong }, History { requests: valid });
+        let wrong = History { requests: wrong };
+        let valid = History { requests: valid };
         let verdict = check_history(&wrong, u64::MAX);
         assert!(!is_linearizable(&wrong, false) && matches!(verdict, Verdict::NotLinearizable { .. }), "{anomaly}");
         let verdict = check_history(&valid, u64::MAX);

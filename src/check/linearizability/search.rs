@@ -103,7 +103,8 @@ pub(super) fn search(history: &KeyHistory, limit: Limit<'_>) -> (SearchResult, u
 
 /// The Zobrist key of a request.
 fn zobrist_key(kind: u64, index: usize) -> u128 {
-    let (low, high) = (StableHasher::of(&(kind, index)), StableHasher::of(&(index, kind, "high")));
+    let low = StableHasher::of(&(kind, index));
+    let high = StableHasher::of(&(index, kind, "high"));
     u128::from(high) << 64 | u128::from(low)
 }
 
@@ -151,7 +152,8 @@ impl<'a> Search<'a> {
 
     fn run(&mut self, limit: Limit<'_>) -> SearchResult {
         let mut choice_points: Vec<ChoicePoint> = Vec::new();
-        let (mut blocked_at, mut stop) = (0, 0);
+        let mut blocked_at = 0;
+        let mut stop = 0;
         loop {
             let open = self.apply_requests_without_effect();
             if self.events.items(self.history.events.len()).next().is_none() {
@@ -207,7 +209,8 @@ impl<'a> Search<'a> {
     /// calls before the next return.
     fn apply_requests_without_effect(&mut self) -> Vec<usize> {
         let head = self.history.events.len();
-        let (mut at, mut open) = (self.events.next(head), Vec::new());
+        let mut at = self.events.next(head);
+        let mut open = Vec::new();
         while at != head && !self.history.events[at].is_return {
             self.steps += 1;
             let fits = match (self.history.answered[self.history.events[at].request].constraint, self.value) {
@@ -254,7 +257,8 @@ impl<'a> Search<'a> {
             let end = [answered, first(Constraint::Absent(0))].iter().flatten().map(|at| request_of(at).end).min();
             choices.extend(delete.zip(end).map(|(delete, end)| (end, None, delete)));
         }
-        let (mut wanted, mut offered) = (Vec::new(), Vec::new());
+        let mut wanted = Vec::new();
+        let mut offered = Vec::new();
         let mut unread: Option<(u64, usize)> = None;
         let mut present: Option<u64> = None;
         for at in open {
@@ -383,7 +387,8 @@ impl<'a> Search<'a> {
 
     /// The order, as places in the history.
     fn places(&self) -> Vec<usize> {
-        let (mut deletes, mut puts) = (0, vec![0; self.history.unknown_puts.len()]);
+        let mut deletes = 0;
+        let mut puts = vec![0; self.history.unknown_puts.len()];
         let next = |count: &mut usize| {
             *count += 1;
             *count - 1

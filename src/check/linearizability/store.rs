@@ -322,9 +322,11 @@ mod tests {
 
     #[test]
     fn the_sentence_is_about_the_answer_that_is_wrong() {
-        let (put, found) = (|value: &str| Action::Put(value.into()), |value: &str| Outcome::Value(value.into()));
+        let put = |value: &str| Action::Put(value.into());
+        let found = |value: &str| Outcome::Value(value.into());
         let cas = |to: &str| Action::CompareAndSet { from: Some("1".into()), to: to.into() };
-        let (get, done) = (Action::Get, Outcome::Done);
+        let get = Action::Get;
+        let done = Outcome::Done;
         for (store, requests, sentence) in [
             (
                 Store::Create,

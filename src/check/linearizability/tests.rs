@@ -23,7 +23,8 @@ fn has_order(requests: &[&Request], value: Option<&Text>, left: u32, overwrites:
     }
     let first_end = open().filter_map(|at| requests[at].returned.as_ref().map(|(end, _)| *end)).min();
     open().filter(|at| first_end.is_none_or(|end| requests[*at].call <= end)).any(|at| {
-        let (request, rest) = (requests[at], left & !(1 << at));
+        let request = requests[at];
+        let rest = left & !(1 << at);
         let (answer, after) = serve(&request.op, value.cloned(), overwrites);
         let fits = request.returned.as_ref().is_none_or(|(_, seen)| *seen == answer);
         fits && has_order(requests, after.as_ref(), rest, overwrites)
@@ -59,7 +60,8 @@ pub(super) fn random_history(seed: u64, overwrites: bool) -> History {
 
 #[test]
 fn the_checker_agrees_with_brute_force_on_100_000_small_histories() {
-    let (mut linearizable, mut with_unknown) = (0, 0);
+    let mut linearizable = 0;
+    let mut with_unknown = 0;
     for seed in 0..100_000 {
         let overwrites = seed % 2 == 1;
         let history = random_history(seed, overwrites);
@@ -268,7 +270,8 @@ fn linearizable_histories_with_many_clients_and_unknown_outcomes_take_few_steps(
 
 #[test]
 fn one_wrong_answer_among_many_leads_to_a_small_conflict() {
-    let (mut refused, mut sizes) = (0, Vec::new());
+    let mut refused = 0;
+    let mut sizes = Vec::new();
     for seed in 0..70 {
         let overwrites = seed >= 50;
         let mut history = served_history(seed, 6, 600, 100, overwrites);
@@ -301,7 +304,8 @@ fn one_wrong_answer_among_many_leads_to_a_small_conflict() {
 /// Each value is put, read and deleted, one after another.
 fn rounds(count: u64) -> Vec<Request> {
     let round = |n: u64| {
-        let (value, start) = (n.to_string(), 10 * n);
+        let value = n.to_string();
+        let start = 10 * n;
         [put(&value, start, start + 2), get(&value, start + 1, start + 4), delete(3, start + 5, start + 7)]
     };
     (0..count).flat_map(round).collect()

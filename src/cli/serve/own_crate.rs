@@ -57,7 +57,8 @@ fn bind(wasm: &Path) -> Result<Files, Box<dyn Error>> {
     let mut bindgen = Bindgen::new();
     bindgen.input_path(wasm).out_name("raft").web(true)?.omit_default_module_path(false);
     let mut output = bindgen.generate_output()?;
-    let (script, wasm) = (Bytes::from(output.js().to_string()), Bytes::from(output.wasm_mut().emit_wasm()));
+    let script = Bytes::from(output.js().to_string());
+    let wasm = Bytes::from(output.wasm_mut().emit_wasm());
     let files = [
         ("raft.js", script),
         ("raft_bg.wasm", wasm.clone()),

@@ -42,7 +42,9 @@ pub(super) fn calm(network: &mut Network<'_>) -> Result<Duration, Stop> {
     check_understood(network, Kind::Append)?;
 
     let leader = network.settle()?;
-    let (lonely, since, old) = (network.others(leader.node)[0], Instant::now(), network.packets.len());
+    let lonely = network.others(leader.node)[0];
+    let since = Instant::now();
+    let old = network.packets.len();
     network.cut_off(&[lonely])?;
     let speaks = |network: &Network<'_>| {
         let mut own = network.packets[old..].iter().filter(|packet| packet.from == lonely);
@@ -56,7 +58,8 @@ pub(super) fn calm(network: &mut Network<'_>) -> Result<Duration, Stop> {
 
 /// Refuses a program whose requests of this kind, or their answers, have names that the referee does not know.
 fn check_understood(network: &Network<'_>, kind: Kind) -> Result<(), Stop> {
-    let (referee, dialect) = (&network.referee, &network.record.fields);
+    let referee = &network.referee;
+    let dialect = &network.record.fields;
     let (name, fields, verdict): (_, &[&str], &[&str]) = match kind {
         Kind::Vote => ("RequestVote", &["lastLogIndex", "lastLogTerm", "term"], &["voteGranted"]),
         _ => ("AppendEntries", &["prevLogIndex", "prevLogTerm", "entries", "term"], &["success"]),

@@ -111,7 +111,8 @@ pub(super) fn minority(network: &mut Network<'_>) -> Steps {
     let answer = if network.nodes.len() == 5 { Fate::Repeat } else { Fate::Pass };
     let leader = network.settle()?;
     let followers = network.others(leader.node);
-    let (partner, voter) = (followers[0], followers[1]);
+    let partner = followers[0];
+    let voter = followers[1];
     network.filter(move |packet| match packet {
         _ if packet.is_campaign() => Fate::Lose,
         _ if packet.grants(Kind::Append) => answer,
@@ -275,7 +276,8 @@ pub(super) fn older_entry_wins(network: &mut Network<'_>) -> Steps {
 pub(super) fn second_reign(network: &mut Network<'_>) -> Steps {
     let old = network.settle()?;
     let followers = network.others(old.node);
-    let (partner, last) = (followers[0], network.last_index(old.term));
+    let partner = followers[0];
+    let last = network.last_index(old.term);
     let is_ack =
         move |packet: &Packet| packet.from == partner && packet.grants(Kind::Append) && packet.meaning.end > last;
     network.cut_off(&[old.node, partner])?;

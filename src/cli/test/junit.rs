@@ -29,7 +29,8 @@ impl Report {
             let repeats =
                 self.outcomes[..place].iter().filter(|earlier| earlier.case.name == outcome.case.name).count();
             let number = if repeats > 0 { format!("-{}", repeats + 1) } else { String::new() };
-            let (name, time) = (outcome.case.name, seconds(outcome.time));
+            let name = outcome.case.name;
+            let time = seconds(outcome.time);
             let _ = write!(xml, "  <testcase classname=\"raft\" name=\"{name}{number}\" time=\"{time}\">");
             if let Some(element) = element(outcome) {
                 let details = outcome.finding().map(|finding| self.finding_text(outcome, finding));

@@ -52,7 +52,9 @@ pub(super) fn build(dir: &Path, work: &Path) -> Result<PathBuf, Refused> {
     if output.is_success && lacks_new_loops {
         output = go::build(&target, &program, &["-gcflags=course/...=-m"])?;
     }
-    let (raft, installed, wanted) = (raft.display(), go.version, module.go_version);
+    let raft = raft.display();
+    let installed = go.version;
+    let wanted = module.go_version;
     let newer_go = format!("install Go 1.{wanted} or later, as go.mod asks");
     if output.is_success {
         return match output.text.lines().find_map(shared_loop_variable) {
@@ -90,7 +92,8 @@ fn find_raft(dir: &Path) -> Result<PathBuf, Refused> {
         match (found.next(), found.next()) {
             (Some(raft), None) => return Ok(raft.clone()),
             (Some(one), Some(other)) => {
-                let (one, other) = (one.display(), other.display());
+                let one = one.display();
+                let other = other.display();
                 return Err(Refused(format!("both {one} and {other} contain a Raft: give --mit one of them")));
             }
             // Links may lead in a circle.

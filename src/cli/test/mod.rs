@@ -98,7 +98,8 @@ impl Test {
             ));
         }
         let mut outputs = Outputs::new(&self.command);
-        let (save, junit) = (outputs.optional(&self.save)?, outputs.optional(&self.junit)?);
+        let save = outputs.optional(&self.save)?;
+        let junit = outputs.optional(&self.junit)?;
         let dialect = self.dialect()?;
         stop::catch_interrupt();
         let built = self.mit.as_ref().map(|folder| build_solution(folder)).transpose()?;
@@ -181,7 +182,8 @@ impl Test {
             let (name, meaning) = pair.rsplit_once('=').unwrap_or(("", ""));
             let Some(field) = Field::named(meaning).filter(|_| !name.is_empty()) else {
                 let names = Field::ALL.map(|(name, _)| name);
-                let (all, advice) = (names.join(", "), did_you_mean(meaning, names));
+                let all = names.join(", ");
+                let advice = did_you_mean(meaning, names);
                 return Err(Refused(format!(
                     "`--field {pair}` is not understood: expected NAME=MEANING, with one of the meanings {all}{advice}"
                 )));

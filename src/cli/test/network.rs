@@ -119,7 +119,9 @@ impl<'a> Network<'a> {
 
     /// Starts a node's process, and sends it `init`.
     pub(super) fn start(&mut self, node: usize) -> Result<(), Stop> {
-        let (name, lines, life) = (self.name(node), self.lines.0.clone(), self.nodes[node].life);
+        let name = self.name(node);
+        let lines = self.lines.0.clone();
+        let life = self.nodes[node].life;
         let folder = self.folder.path().join(&name);
         let deliver = move |text| lines.send(Line { node, life, text }).is_ok();
         let output = self.nodes[node].output.clone();
@@ -134,7 +136,8 @@ impl<'a> Network<'a> {
 
     /// Kills a node's process. Its files stay.
     pub(super) fn crash(&mut self, node: usize) -> Result<(), Stop> {
-        let (life, output) = (self.nodes[node].life + 1, self.nodes[node].output.clone());
+        let life = self.nodes[node].life + 1;
+        let output = self.nodes[node].output.clone();
         let mut lost = std::mem::replace(&mut self.nodes[node], Node { life, output, ..Node::default() }).waiting;
         // The new process numbers its requests anew, and would take an old answer for that to a new request.
         let is_stale = |sent: &Packet| if sent.meaning.answers.is_some() { sent.to == node } else { sent.from == node };
@@ -172,7 +175,9 @@ impl<'a> Network<'a> {
     /// twice.
     pub(super) fn ask(&mut self, node: usize, is_write: bool, key: u64) -> Result<u64, Stop> {
         let number = self.answers.len() as u64 + 1;
-        let (id, client, to) = (self.new_id(), format!("c{number}"), self.name(node));
+        let id = self.new_id();
+        let client = format!("c{number}");
+        let to = self.name(node);
         let body = match is_write {
             true => json!({ "type": "write", "msg_id": number, "key": key, "value": number }),
             false => json!({ "type": "read", "msg_id": number, "key": key }),
@@ -211,7 +216,8 @@ impl<'a> Network<'a> {
     }
 
     fn ended(&mut self, node: usize) -> Stop {
-        let (name, ending) = (self.name(node), self.nodes[node].process.as_mut().map(Process::ending));
+        let name = self.name(node);
+        let ending = self.nodes[node].process.as_mut().map(Process::ending);
         let ending = ending.unwrap_or_default();
         if self.nodes[node].life == 0 && !self.nodes[node].is_ready {
             return Stop::Unusable(format!(
@@ -252,7 +258,8 @@ impl<'a> Network<'a> {
     }
 
     fn send(&mut self, from: usize, mut message: Value) -> Result<(), Stop> {
-        let (dest, mut body) = (message["dest"].as_str().unwrap_or_default().to_string(), message["body"].clone());
+        let dest = message["dest"].as_str().unwrap_or_default().to_string();
+        let mut body = message["body"].clone();
         // The adapter for Go sends the arguments a second time, in an encoding that only Go reads.
         body.as_object_mut().map(|fields| fields.remove("gob"));
         let Some(to) = self.referee.node(&dest) else { return self.send_to_client(from, dest, body) };
@@ -291,7 +298,8 @@ impl<'a> Network<'a> {
     fn is_flood(&mut self, from: usize, to: usize) -> bool {
         let (count, since) = self.bursts.entry((from, to)).or_insert((0, Instant::now()));
         if since.elapsed() > BURST.1 {
-            (*count, *since) = (0, Instant::now());
+            *count = 0;
+            *since = Instant::now();
         }
         *count += 1;
         self.oddities.floods |= *count > BURST.0;

@@ -43,7 +43,8 @@ impl Program {
         const BEFORE_FOLDERS: [&str; 4] = ["-cp", "-classpath", "--class-path", "-I"];
         let home = env::current_dir().unwrap_or_default();
         let absolute = |(place, word): (usize, &OsString)| {
-            let (path, before) = (home.join(word), place.checked_sub(1).map(|before| &typed[before]));
+            let path = home.join(word);
+            let before = place.checked_sub(1).map(|before| &typed[before]);
             let is_code = match before {
                 None => path.is_file() && (Path::new(word).components().count() > 1 || !is_on_path(word)),
                 Some(before) if before == "-m" || word.is_empty() => false,
@@ -181,7 +182,8 @@ fn dismiss(guard: &mut Child) {
 
 /// A line that is too long comes in several parts.
 fn lines(stream: impl Read) -> impl Iterator<Item = String> {
-    let (mut stream, mut due) = (BufReader::new(stream), Instant::now());
+    let mut stream = BufReader::new(stream);
+    let mut due = Instant::now();
     std::iter::from_fn(move || {
         const BURST: Duration = Duration::from_millis(100);
         let mut line = Vec::new();

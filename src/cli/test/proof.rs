@@ -12,7 +12,8 @@ use crate::types::excerpt;
 /// where it arrived, because only then could the node know it.
 pub(super) fn proof(record: &Record, finding: &Finding) -> Vec<String> {
     let time = |at: u64| format!("{}.{:03} s", at / 1_000_000, at / 1000 % 1000);
-    let (events, mut lines) = (&record.events[..record.events.len().min(finding.event + 1)], BTreeMap::new());
+    let events = &record.events[..record.events.len().min(finding.event + 1)];
+    let mut lines = BTreeMap::new();
     for (place, event) in events.iter().enumerate() {
         match &event.what {
             Happening::Send { id, from, to, body } if finding.messages.contains(id) => {

@@ -34,7 +34,8 @@ impl Dice {
 }
 
 pub(super) fn random(network: &mut Network<'_>, time: Duration) -> Result<(), Stop> {
-    let (timeout, all) = (network.timeout, network.all());
+    let timeout = network.timeout;
+    let all = network.all();
     network.commit(&all)?;
     let mut dice = Dice::default();
     network.filter(move |_| match dice.below(10) {
@@ -42,7 +43,9 @@ pub(super) fn random(network: &mut Network<'_>, time: Duration) -> Result<(), St
         1 | 2 => Fate::Delay(dice.part_of(timeout / 2)),
         _ => Fate::Pass,
     });
-    let (mut dice, start, mut next_fault) = (Dice::default(), Instant::now(), Instant::now());
+    let mut dice = Dice::default();
+    let start = Instant::now();
+    let mut next_fault = Instant::now();
     while start.elapsed() < time {
         let leader = network.referee.leader().map_or(0, |(leader, _)| leader);
         if Instant::now() >= next_fault {

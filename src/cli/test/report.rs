@@ -52,7 +52,9 @@ impl Outcome {
     }
 
     pub(super) fn line(&self) -> String {
-        let (case, verdict, time) = (self.case, self.verdict.name(), seconds(self.time));
+        let case = self.case;
+        let verdict = self.verdict.name();
+        let time = seconds(self.time);
         let nodes = if case.name == "random" { format!(", {} nodes", self.record.nodes.len()) } else { String::new() };
         let again = if self.attempts > 1 { format!(" (attempt {})", self.attempts) } else { String::new() };
         format!("{verdict:<13}{:<17}{time:>5} s  {}{nodes}{again}", case.name, case.about)
@@ -138,7 +140,8 @@ impl Report {
             match (&outcome.verdict, outcome.finding()) {
                 (_, Some(finding)) => parts.push(self.finding_text(outcome, finding)),
                 (Verdict::Missed(_), _) => {
-                    let (name, next) = (outcome.case.name, self.commands(outcome));
+                    let name = outcome.case.name;
+                    let next = self.commands(outcome);
                     parts.extend(outcome.reason().map(|why| format!("{name} is inconclusive. {why}\n{next}")));
                 }
                 (Verdict::Unusable(_), _) if !outcome.seen.output.is_empty() => {
@@ -171,7 +174,8 @@ impl Report {
     }
 
     pub(super) fn finding_text(&self, outcome: &Outcome, finding: &Finding) -> String {
-        let (about, record) = (finding.rule.about(), &outcome.record);
+        let about = finding.rule.about();
+        let record = &outcome.record;
         let head =
             if finding.certain { "Broken rule" } else { "A mistake, or a convention that is unknown here? Rule" };
         let mut parts = vec![
@@ -212,7 +216,8 @@ impl Report {
             })
         };
         let finding = |outcome: &Outcome| {
-            let (finding, record) = (outcome.finding()?, &outcome.record);
+            let finding = outcome.finding()?;
+            let record = &outcome.record;
             let messages = record.events.iter().filter(|event| is_proof(&event.what, finding));
             Some(json!({
                 "test": outcome.case.name, "rule": finding.rule, "certain": finding.certain, "node": finding.node,

@@ -111,7 +111,9 @@ impl Network<'_> {
 
     /// Asks these nodes, which are a connected majority, until one has carried out a write or a read.
     pub(super) fn succeed(&mut self, among: &[usize], is_write: bool) -> Result<(), Stop> {
-        let (timeout, start, first) = (self.timeout, Instant::now(), self.answers.len() as u64 + 1);
+        let timeout = self.timeout;
+        let start = Instant::now();
+        let first = self.answers.len() as u64 + 1;
         let patience = timeout * 20 + Duration::from_secs(10);
         let is_success = |answer: &Option<_>| matches!(answer, Some(ClientAnswer::Written | ClientAnswer::Read(_)));
         let is_done = |network: &Self| network.answers.range(first..).any(|(_, answer)| is_success(answer));
@@ -137,7 +139,8 @@ impl Network<'_> {
 
     fn stuck(&self, among: &[usize], is_write: bool, patience: Duration) -> Stop {
         let names: Vec<String> = among.iter().map(|node| self.name(*node)).collect();
-        let (request, seconds) = (if is_write { "write" } else { "read" }, patience.as_secs());
+        let request = if is_write { "write" } else { "read" };
+        let seconds = patience.as_secs();
         let text = format!("{} could reach each other for {seconds} s, and no {request} succeeded.", names.join(", "));
         let last: Vec<&Packet> =
             self.packets.iter().rev().filter(|packet| among.contains(&packet.from)).take(6).collect();

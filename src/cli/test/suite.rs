@@ -125,7 +125,8 @@ impl Outcome {
     }
 
     pub(super) fn not_run(case: Case, setup: &Setup) -> Outcome {
-        let (record, seen) = (new_record(case, setup), Seen::default());
+        let record = new_record(case, setup);
+        let seen = Seen::default();
         Outcome { case, verdict: Verdict::NotRun, attempts: 0, time: Duration::ZERO, record, seen }
     }
 }
@@ -146,7 +147,8 @@ pub(super) fn run_calm(setup: &mut Setup, report: &(dyn Fn(&Outcome) + Sync)) ->
     let mut outcomes = Vec::new();
     while let Some(finding) = outcome.record.findings.first_mut().filter(|finding| finding.reads_indexes) {
         // What goes wrong without faults may be a way to number entries that the referee does not know.
-        (finding.certain, outcome.verdict) = (false, Verdict::Question);
+        finding.certain = false;
+        outcome.verdict = Verdict::Question;
         if matches!(finding.rule, Rule::MajorityToCommit | Rule::CommitOwnTerm) && !setup.ignores_commit_index {
             setup.ignores_commit_index = true;
         } else {
@@ -168,7 +170,9 @@ pub(super) fn run(
     report: &(dyn Fn(&mut Outcome) + Sync),
 ) -> Vec<Outcome> {
     let cases = cases.iter().flat_map(|case| case.rounds(time, setup.timeout));
-    let (queue, outcomes, alone) = (Mutex::new(cases.enumerate()), Mutex::new(BTreeMap::new()), RwLock::new(()));
+    let queue = Mutex::new(cases.enumerate());
+    let outcomes = Mutex::new(BTreeMap::new());
+    let alone = RwLock::new(());
     let next = || queue.lock().expect("no test panics").next();
     let work = || {
         while let Some((place, case)) = next() {
@@ -221,7 +225,8 @@ fn attempt(case: Case, setup: &Setup) -> Outcome {
             return Outcome { verdict: Verdict::Unusable(why), ..outcome };
         }
     };
-    let (mut network, start) = (Network::new(setup, outcome.record, folder), Instant::now());
+    let mut network = Network::new(setup, outcome.record, folder);
+    let start = Instant::now();
     let end = setup.check_cancelled().and_then(|()| play(case, &mut network, &mut outcome.seen));
     let verdict = match judge_clients(&mut network, end) {
         Ok(()) => Verdict::Passed,

@@ -116,7 +116,8 @@ impl Expander {
         while depth >= self.len || self.frames[depth].id != id {
             let Entry { parent, move_index, .. } = shared.tree.entry(id);
             self.route.push((id, move_index));
-            (id, depth) = (parent, depth - 1);
+            id = parent;
+            depth -= 1;
         }
         (self.len, self.saved) = (depth + 1, self.saved.min(depth + 1));
         while let Some((id, move_index)) = self.route.pop() {
@@ -134,7 +135,8 @@ impl Expander {
                 self.frames.push(Frame::default());
             }
             let frame = &mut self.frames[self.len];
-            (frame.id, frame.move_index) = (id, move_index);
+            frame.id = id;
+            frame.move_index = move_index;
             std::mem::swap(&mut frame.outline, &mut self.next);
             frame.outline.enabled(shared.space, &mut frame.moves);
             self.len += 1;
@@ -149,7 +151,8 @@ impl Expander {
 
     /// Simulates a move of the last frame, and outlines the result in `self.next`. Returns whether it is possible.
     fn simulate(&mut self, shared: Shared<'_>, simulator: &mut dyn Simulator, next: Move) -> Result<bool, Failure> {
-        let (space, from) = (shared.space, &self.frames[self.len - 1].outline);
+        let space = shared.space;
+        let from = &self.frames[self.len - 1].outline;
         self.simulated += (self.len - self.saved) as u64 + 1;
         simulator.restore(self.saved - 1);
         if self.saved < self.len {

@@ -143,7 +143,9 @@ impl Memo {
         }
         let mut old = std::mem::take(&mut self.slots);
         if is_too_large {
-            (old, slots, *self.bytes.get_mut()) = (Vec::new(), wanted(0), 0);
+            old = Vec::new();
+            slots = wanted(0);
+            *self.bytes.get_mut() = 0;
         }
         (self.slots, *self.len.get_mut()) = ((0..slots).map(|_| Slot::new()).collect(), 0);
         for slot in &mut old {

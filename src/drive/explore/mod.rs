@@ -192,7 +192,8 @@ impl<P: Explorable> Explorer<P> {
         }
         cluster.stop_recording();
         let renamings = renamings(&cluster, &bounds);
-        let (link_factors, overwrites) = (link_factors(&renamings), cluster.setup().client.overwrites());
+        let link_factors = link_factors(&renamings);
+        let overwrites = cluster.setup().client.overwrites();
         let mut root_steps = Some(Vec::new());
         let root = State::new(CheckedCluster::resume(cluster, checker), &mut root_steps)?;
         let mut explorer = Explorer {
@@ -320,7 +321,8 @@ impl<P: Explorable> Explorer<P> {
             Some(Failure::Diverged) => {
                 assert!(self.memo.is_on(), "a protocol must be deterministic, but the same moves had other effects");
                 // The hashes of the protocol leave out something that matters, so the memo may have been wrong.
-                (self.memo, self.status) = (Memo::default(), Status::Running);
+                self.memo = Memo::default();
+                self.status = Status::Running;
                 self.start();
             }
             None => {}
@@ -329,7 +331,8 @@ impl<P: Explorable> Explorer<P> {
 
     /// Ends the exploration with a path that breaks an invariant. Replays the path to record its steps.
     fn report(&mut self, path: &[Move]) {
-        let (mut state, mut trace) = (self.root.fork(), Some(self.root_steps.clone()));
+        let mut state = self.root.fork();
+        let mut trace = Some(self.root_steps.clone());
         let result = path.iter().try_for_each(|next| state.apply(&self.space, *next, &mut trace));
         let Err(MoveError::Broken(violation)) = result else { panic!("the same path breaks the same invariant") };
         self.found = Some(ErrorTrace { violation, steps: trace.unwrap_or_default(), moves: path.len() as u64 });

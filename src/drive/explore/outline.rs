@@ -67,7 +67,8 @@ pub(super) struct Message {
 
 impl Message {
     pub(super) fn new(from: Process, to: Process, content: u64) -> Message {
-        let (from, to) = (number(from), number(to));
+        let from = number(from);
+        let to = number(to);
         Message { key: mix(content, link(from, to).into()), content, from, to }
     }
 
@@ -108,12 +109,14 @@ impl Core {
         self.hashes.clone_from(&other.hashes);
         self.receivers.clone_from(&other.receivers);
         self.moves.clone_from(&other.moves);
-        (self.can_duplicate, self.can_drop) = (other.can_duplicate, other.can_drop);
+        self.can_duplicate = other.can_duplicate;
+        self.can_drop = other.can_drop;
     }
 
     /// The fingerprint of this core with these messages: a hash that is equal for states with the same future.
     pub(super) fn fingerprint(&self, space: &SearchSpace, messages: &[Message]) -> u64 {
-        let (mut sums, width) = ([0; MAX_RENAMINGS], self.hashes.len());
+        let mut sums = [0; MAX_RENAMINGS];
+        let width = self.hashes.len();
         let sums = &mut sums[..width];
         sums.copy_from_slice(&self.hashes);
         for (place, message) in messages.iter().enumerate() {

@@ -82,7 +82,8 @@ impl Batch<'_> {
     /// Expands one portion after another until none is left.
     fn work<P: Explorable>(&self, Worker { expander, workspace }: &mut Worker<P>) {
         while let Some(ids) = self.take_portion() {
-            let (first, mut portion) = (ids.start, Expansions::default());
+            let first = ids.start;
+            let mut portion = Expansions::default();
             for id in ids {
                 expander.expand(self.shared, workspace, id, &mut portion);
                 if portion.failure.is_some() {
@@ -101,7 +102,8 @@ impl Batch<'_> {
     /// threads finish together.
     fn take_portion(&self) -> Option<Range<u32>> {
         let mut rest = lock(&self.rest);
-        let (first, len) = (rest.start, (rest.len() / (2 * self.threads)).clamp(PORTION.0, PORTION.1).min(rest.len()));
+        let first = rest.start;
+        let len = (rest.len() / (2 * self.threads)).clamp(PORTION.0, PORTION.1).min(rest.len());
         rest.nth(len.checked_sub(1)?).map(|last| first..last + 1)
     }
 

@@ -13,9 +13,12 @@ const MAX_MOVES: u16 = 200;
 impl<P: Explorable> Explorer<P> {
     /// Takes one more walk. It ends when no move is possible or the bound of depth is reached.
     pub(super) fn walk(&mut self, seed: u64) {
-        let (rng, max_moves) = (Rng::new(seed), self.space.bounds.depth.min(MAX_MOVES));
+        let rng = Rng::new(seed);
+        let max_moves = self.space.bounds.depth.min(MAX_MOVES);
         self.walks += 1;
-        let (mut state, mut path, mut moves) = (self.root.fork(), Vec::new(), Vec::new());
+        let mut state = self.root.fork();
+        let mut path = Vec::new();
+        let mut moves = Vec::new();
         let mut outline = Outline::default();
         state.outline(&self.space, &mut outline);
         for depth in 1..=max_moves {
@@ -27,7 +30,8 @@ impl<P: Explorable> Explorer<P> {
             let move_index = rng.below(Purpose::RandomWalk, cause, moves.len() as u64);
             let next = moves[usize::try_from(move_index).unwrap_or(0)];
             path.push(next);
-            (self.frontier.moves, self.frontier.depth) = (self.frontier.moves + 1, depth);
+            self.frontier.moves += 1;
+            self.frontier.depth = depth;
             match state.apply(&self.space, next, &mut None) {
                 Ok(()) => {
                     self.workers[0].workspace.gaps.add_all(state.checked.checker.gaps());

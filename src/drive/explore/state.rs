@@ -115,7 +115,9 @@ impl<P: Explorable> State<P> {
         self.checked.checker.clone_from(&saved.checker);
         self.messages.clone_from(&saved.messages);
         self.hashes.clone_from(&saved.hashes);
-        (self.dirty_nodes, self.dirty_clients, self.changed) = (NodeSet::EMPTY, false, NodeSet::EMPTY);
+        self.dirty_nodes = NodeSet::EMPTY;
+        self.dirty_clients = false;
+        self.changed = NodeSet::EMPTY;
     }
 
     /// How many of the messages are not in an earlier state.
@@ -133,7 +135,9 @@ impl<P: Explorable> State<P> {
         if let Move::Extra(_) = next {
             // Some steps change a machine or a client without saying so: they pause a node, or queue a request.
             let all = NodeSet::first(self.checked.cluster.count());
-            (self.changed, self.dirty_nodes, self.dirty_clients) = (all, all, true);
+            self.changed = all;
+            self.dirty_nodes = all;
+            self.dirty_clients = true;
         }
         let steps = next.steps::<P>(space, &self.used, |place| self.messages.get(place).map(|message| message.id));
         for step in steps.ok_or(MoveError::Impossible)? {
@@ -250,11 +254,13 @@ impl<P: Explorable> State<P> {
         let len = (usize::from(cluster.count()) + cluster.clients().len()) * width;
         if hashes.len() != len {
             // A new node moves the places of the clients.
-            (*dirty_nodes, *dirty_clients) = (NodeSet::first(cluster.count()), true);
+            *dirty_nodes = NodeSet::first(cluster.count());
+            *dirty_clients = true;
             *hashes = vec![0; len];
         }
         for node in std::mem::take(dirty_nodes).iter() {
-            let (host, state) = (cluster.host(node), cluster.states()[node.index()].as_ref());
+            let host = cluster.host(node);
+            let state = cluster.states()[node.index()].as_ref();
             let durable = host.disk.durable();
             let mut unnamed = StableHasher::default();
             if let Some(state) = state {
@@ -305,9 +311,12 @@ pub(super) fn renamings<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) ->
 
 /// Writes to the core of a state which moves are possible.
 fn enable_moves<P: Explorable>(bounds: &Bounds, state: &State<P>, core: &mut Core) {
-    let (used, cluster, moves) = (&state.used, &state.checked.cluster, &mut core.moves);
+    let used = &state.used;
+    let cluster = &state.checked.cluster;
+    let moves = &mut core.moves;
     moves.clear();
-    (core.can_duplicate, core.can_drop) = (used.duplicates < bounds.duplicates, used.losses < bounds.losses);
+    core.can_duplicate = used.duplicates < bounds.duplicates;
+    core.can_drop = used.losses < bounds.losses;
     let nodes = || NodeId::all(cluster.count());
     let state_of = |node: NodeId| cluster.states()[node.index()].as_ref();
     let running = |node: NodeId| state_of(node).filter(|_| !cluster.host(node).paused);
@@ -344,7 +353,8 @@ fn enable_moves<P: Explorable>(bounds: &Bounds, state: &State<P>, core: &mut Cor
             moves.push(Move::Reboot(node));
         }
     }
-    let (can_write, can_read) = (used.requests < bounds.requests, used.reads < bounds.reads);
+    let can_write = used.requests < bounds.requests;
+    let can_read = used.reads < bounds.reads;
     if (can_write || can_read)
         && let Some(client) =
             cluster.clients().iter().find(|client| client.pending.is_none() && client.queue.is_empty())

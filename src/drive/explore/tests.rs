@@ -31,7 +31,8 @@ fn explore<P: Explorable>(cluster: Cluster<P>, bounds: Bounds) -> Explorer<P> {
 
 /// The outline of a state, and its moves.
 fn outline_of<P: Explorable>(space: &SearchSpace, state: &mut State<P>) -> (Outline, Vec<Move>) {
-    let (mut outline, mut moves) = (Outline::default(), Vec::new());
+    let mut outline = Outline::default();
+    let mut moves = Vec::new();
     state.outline(space, &mut outline);
     outline.enabled(space, &mut moves);
     (outline, moves)
@@ -73,7 +74,8 @@ fn compare_memo<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) {
     for search in [Search::Breadth, Search::Depth] {
         let bounds = Bounds { states: 1_500, ..bounds.clone() };
         let new = || Explorer::new(cluster.fork(), InvariantChecker::default(), bounds.clone(), search);
-        let (mut explorer, plain) = (new().expect("valid bounds"), explore_plainly(new().expect("valid bounds")));
+        let mut explorer = new().expect("valid bounds");
+        let plain = explore_plainly(new().expect("valid bounds"));
         explorer.advance(u64::MAX);
         assert_same(&explorer, &plain);
         assert_eq!(explorer.gaps(), plain.gaps());
@@ -88,7 +90,8 @@ fn visited_nodes<P: Explorable>(explorer: &Explorer<P>) -> BTreeSet<u64> {
     let renamings = renamings(&explorer.root.checked.cluster, &Bounds::default());
     let hash = |cluster: &Cluster<P>, names: &Renaming| {
         let nodes = NodeId::all(cluster.count()).map(|id| {
-            let (mut hasher, disk) = (StableHasher::default(), cluster.host(id).disk.durable());
+            let mut hasher = StableHasher::default();
+            let disk = cluster.host(id).disk.durable();
             hasher.fold(u64::from(names.of(id).0));
             if let Some(node) = &cluster.states()[id.index()] {
                 node.fold_node(0, &mut hasher);
@@ -156,7 +159,8 @@ fn without_late_messages_fewer_states_are_reached_and_no_new_ones() {
     let cluster = raft(2, |config| config.noop = false);
     let all = explore(cluster.clone(), bounds.clone());
     let none_late = explore(cluster, Bounds { late: false, ..bounds });
-    let (most, fewer) = (visited_nodes(&all), visited_nodes(&none_late));
+    let most = visited_nodes(&all);
+    let fewer = visited_nodes(&none_late);
     println!("{} states, {} of them without late messages", all.progress().states, none_late.progress().states);
     assert!(fewer.is_subset(&most), "{} of {}", fewer.len(), most.len());
     assert!(2 * none_late.progress().states < all.progress().states);
@@ -259,7 +263,8 @@ fn depth_first_search_and_random_walks_find_the_violation_too() {
 #[test]
 fn the_memo_changes_no_result_for_any_kind_of_move() {
     let base = Bounds { epochs: 1, requests: 1, ..Bounds::default() };
-    let (n1, n2) = (NodeId(1), NodeId(2));
+    let n1 = NodeId(1);
+    let n2 = NodeId(2);
     let links = vec![Step::Isolate(n1), Step::Heal(Links::All), Step::Crash(n2), Step::Pause(n1), Step::Resume(n1)];
     for bounds in [
         Bounds { epochs: 2, late: false, ..base.clone() },
@@ -292,14 +297,16 @@ fn the_memo_changes_no_result_if_obsolete_messages_are_in_flight_at_the_start() 
 #[test]
 fn most_moves_are_not_simulated() {
     let explorer = explore(raft(3, |_| ()), Bounds { requests: 1, states: 30_000, ..Bounds::default() });
-    let (simulated, moves) = (explorer.workers[0].expander.simulated, explorer.progress().moves);
+    let simulated = explorer.workers[0].expander.simulated;
+    let moves = explorer.progress().moves;
     assert!(3 * simulated < moves, "{simulated} of {moves}");
 }
 
 #[test]
 fn a_memo_that_is_too_large_is_emptied() {
     let bounds = Bounds { states: 3_000, ..Bounds::default() };
-    let (expected, mut forgetful) = (explore(raft(3, |_| ()), bounds.clone()), explorer(raft(3, |_| ()), bounds));
+    let expected = explore(raft(3, |_| ()), bounds.clone());
+    let mut forgetful = explorer(raft(3, |_| ()), bounds);
     forgetful.memo.min_bytes = 0;
     forgetful.advance(u64::MAX);
     assert_same(&forgetful, &expected);

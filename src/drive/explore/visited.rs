@@ -106,7 +106,8 @@ mod tests {
 
     #[test]
     fn the_set_knows_every_inserted_fingerprint_and_no_other() {
-        let (mut set, mut tree) = (Fingerprints::default(), Tree::new());
+        let mut set = Fingerprints::default();
+        let mut tree = Tree::new();
         // Some are at both ends of the table.
         let fingerprint = |n: u64| match n {
             0..4 => 2 * n,

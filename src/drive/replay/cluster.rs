@@ -10,7 +10,8 @@ use crate::types::{MessageId, NodeId, Process, Time};
 
 /// A new cluster in which only this invariant is checked: one bug may break several, but only this one counts.
 pub(crate) fn start<P: Protocol>(setup: Setup<P>, invariant: &str) -> CheckedCluster<P> {
-    let (mut checked, only) = (CheckedCluster::new(setup), [invariant]);
+    let mut checked = CheckedCluster::new(setup);
+    let only = [invariant];
     let known = checked.checker.check_only(if invariant == LIVENESS { &[] } else { &only });
     assert!(known.is_ok(), "the invariant belongs to another protocol: {known:?}");
     checked.check();

@@ -117,7 +117,8 @@ impl Renumber {
         Some(match action {
             Action::Step(step) => Action::Step(self.step(step)?),
             Action::Message(op, origin) => {
-                let (from, to) = (self.process(origin.from)?, self.process(origin.to)?);
+                let from = self.process(origin.from)?;
+                let to = self.process(origin.to)?;
                 Action::Message(*op, MessageOrigin { from, to, ..*origin })
             }
             Action::Oldest { op, from, to, kind } => {

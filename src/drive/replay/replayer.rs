@@ -160,7 +160,8 @@ impl<'a> Replayer<'a> {
     }
 
     pub(super) fn into_result(self) -> ReplayResult {
-        let (violation, steps) = (self.cluster.violation().cloned(), self.cluster.steps());
+        let violation = self.cluster.violation().cloned();
+        let steps = self.cluster.steps();
         ReplayResult { done: self.done, violation, progress: false, steps }
     }
 

@@ -19,7 +19,8 @@ pub(crate) fn xml(pools: &[Pool]) -> String {
 
 fn question(exercise: &AnyExercise) -> String {
     let answer = |choice: &Choice| {
-        let (fraction, text) = (fraction(exercise, choice), text(&escaped(&choice.id)));
+        let fraction = fraction(exercise, choice);
+        let text = text(&escaped(&choice.id));
         format!("  <answer fraction=\"{fraction}\" format=\"html\">{text}</answer>\n")
     };
     // Moodle's own letters for the choices would be confused with logs that are named `a` and `b`.

@@ -68,7 +68,8 @@ fn may_vote(voter: &Log, candidate: &Log) -> bool {
 }
 
 pub(super) fn can_win(question: &ExerciseQuestion, name: &str) -> bool {
-    let (nodes, candidate) = (&question.nodes, log(question, name));
+    let nodes = &question.nodes;
+    let candidate = log(question, name);
     majorities(nodes.len())
         .iter()
         .any(|set| set.iter().all(|place| !nodes[*place].is_down && may_vote(&nodes[*place].log, candidate)))
@@ -80,7 +81,8 @@ pub(super) fn safe_entries(question: &ExerciseQuestion) -> usize {
     let first: Vec<Log> = question.nodes.iter().map(|node| node.log.clone()).collect();
     let majorities = majorities(first.len());
     let mut safe = first[0].len();
-    let (mut seen, mut open) = (BTreeSet::new(), vec![first.clone()]);
+    let mut seen = BTreeSet::new();
+    let mut open = vec![first.clone()];
     while let Some(logs) = open.pop() {
         for leader in &logs {
             if !majorities.iter().any(|set| set.iter().all(|voter| may_vote(&logs[*voter], leader))) {

@@ -37,8 +37,11 @@ pub(super) fn may_read(question: &AnyQuestion, choice: &str) -> bool {
 
 /// With sessions, only the first copy of a request counts, and each copy has its reply.
 pub(super) fn follows_from_retries(question: &AnyQuestion, choice: &str) -> bool {
-    let (has_sessions, overwrites) = (!question.text.contains("no sessions"), question.text.contains("overwrites"));
-    let (mut value, mut first_replies, mut replies) = (None, BTreeMap::new(), Vec::new());
+    let has_sessions = !question.text.contains("no sessions");
+    let overwrites = question.text.contains("overwrites");
+    let mut value = None;
+    let mut first_replies = BTreeMap::new();
+    let mut replies = Vec::new();
     for event in &question.events {
         if !has_sessions || !first_replies.contains_key(event) {
             let new = numbers(event).get(2).copied();
@@ -59,7 +62,8 @@ pub(super) fn follows_from_retries(question: &AnyQuestion, choice: &str) -> bool
 
 /// The rules of §7, on whole logs.
 pub(super) fn follows_from_snapshot(question: &AnyQuestion, choice: &str) -> bool {
-    let (leader, nodes) = (&question.nodes[0], &question.nodes);
+    let leader = &question.nodes[0];
+    let nodes = &question.nodes;
     let copies = |index: usize| nodes.iter().filter(|node| node.log.starts_with(&leader.log[..index])).count();
     let Some(follower) = nodes.iter().find(|node| node.name == choice) else {
         let commits = |index: &usize| copies(*index) * 2 > nodes.len() && Some(leader.log[index - 1]) == leader.term;
@@ -73,7 +77,8 @@ pub(super) fn follows_from_snapshot(question: &AnyQuestion, choice: &str) -> boo
 
 /// Counts voters, and tries every way to split the servers in two.
 pub(super) fn is_quorum(question: &AnyQuestion, choice: &str) -> bool {
-    let (text, group) = (&question.text, numbers(choice));
+    let text = &question.text;
+    let group = numbers(choice);
     if text.contains("learners") {
         return is_majority(&group, &between(text, "", "are voters"));
     }
@@ -85,7 +90,8 @@ pub(super) fn is_quorum(question: &AnyQuestion, choice: &str) -> bool {
             is_majority(&one, &old) && is_majority(&other, &group)
         });
     }
-    let (old, new) = (between(text, "old voters are", "new"), between(text, "new ones are", "."));
+    let old = between(text, "old voters are", "new");
+    let new = between(text, "new ones are", ".");
     is_majority(&group, &new) && (text.contains("is the new one") || is_majority(&group, &old))
 }
 
@@ -99,7 +105,8 @@ pub(super) fn holds_for_protocol(question: &AnyQuestion, choice: &str) -> bool {
         _ => reached * 2 > servers,
     };
     if text.contains("reads x") {
-        let (writer, reader) = (between(text, "c2 reaches", "tries"), between(text, "which reaches", "reads"));
+        let writer = between(text, "c2 reaches", "tries");
+        let reader = between(text, "which reaches", "reads");
         let value = serves(reader.len()).then_some(if writer == reader { 2 } else { 1 });
         return numbers(choice).get(1).copied() == value;
     }

@@ -22,13 +22,15 @@ impl Node<'_> {
 
     fn enter(&mut self, term: u64) {
         if term > self.term {
-            (self.term, self.vote) = (term, None);
+            self.term = term;
+            self.vote = None;
         }
     }
 
     fn votes_for(&mut self, from: u8, term: u64, (index, last_term): (u64, u64)) -> bool {
         self.enter(term);
-        let (own_index, own_term) = (self.log.len() as u64, self.log.last().copied().unwrap_or(0));
+        let own_index = self.log.len() as u64;
+        let own_term = self.log.last().copied().unwrap_or(0);
         let is_up_to_date = if self.makes("without comparing the logs") {
             true
         } else if self.makes("only the lengths") {

@@ -9,7 +9,9 @@ use crate::types::excerpt;
 
 impl<'a> Reader<'a> {
     pub(super) fn read_edn(&mut self, text: &'a str) -> Result<(), String> {
-        let (mut edn, mut counted, mut depth) = (Edn(text), 0, 0_usize);
+        let mut edn = Edn(text);
+        let mut counted = 0;
+        let mut depth = 0_usize;
         while let Some(token) = edn.token()? {
             let start = text.len() - edn.0.len() - token.len();
             self.state.line += text.as_bytes()[counted..start].iter().filter(|byte| **byte == b'\n').count();

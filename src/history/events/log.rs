@@ -24,7 +24,9 @@ fn split(text: &str) -> (&str, &str) {
 
 /// Looks at each three words in a row, so that the time grows only with the length of the line.
 pub(super) fn read(line: &str) -> Line<'_> {
-    let (mut process, mut from, mut after) = ("", line, line);
+    let mut process = "";
+    let mut from = line;
+    let mut after = line;
     loop {
         let (kind, after_kind) = split(after);
         if kind.is_empty() {
@@ -48,7 +50,9 @@ pub(super) fn read(line: &str) -> Line<'_> {
         if is_number && is_operation || is_cut || TYPES.iter().any(is_joined) {
             return Line::Damaged(from.trim());
         }
-        (process, from, after) = (kind, after, after_kind);
+        process = kind;
+        from = after;
+        after = after_kind;
     }
 }
 

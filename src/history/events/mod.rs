@@ -120,7 +120,9 @@ impl<'a> Reader<'a> {
 
     fn add(&mut self, [process, kind, f, key, value, index, time]: Event<'a>, failure: Failure) -> Result<(), String> {
         let word = |form: &'a str| form.trim_matches([':', '"', ' ']);
-        let (state, skipped, name) = (&mut self.state, &mut self.file.skipped, Name::of(f));
+        let state = &mut self.state;
+        let skipped = &mut self.file.skipped;
+        let name = Name::of(f);
         let known = log::TYPES.iter().map(|known| &known[1..]).find(|known| word(kind).eq_ignore_ascii_case(known));
         state.events += 1;
         // A nemesis may call its own work `delete`, but only a client gets an answer.
@@ -150,7 +152,8 @@ impl<'a> Reader<'a> {
             return self.invoke(process, name, key, value);
         }
         let Some(invoked) = invoked else {
-            let (process, f) = (excerpt(process), excerpt(f));
+            let process = excerpt(process);
+            let f = excerpt(f);
             return Err(format!(
                 "process {process} completes a `{f}` that it has not invoked: expected its invocation before"
             ));
@@ -208,7 +211,8 @@ impl<'a> Reader<'a> {
             (_, Action::Get) => {
                 let (read_key, value) = state.split(Name::Read, key, value)?;
                 if let Some(other) = read_key.filter(|key| *key != invoked_key) {
-                    let (other, key) = (excerpt(&other), excerpt(&invoked_key));
+                    let other = excerpt(&other);
+                    let key = excerpt(&invoked_key);
                     return Err(format!("this read is of the key {other}: expected {key}, as in its invocation"));
                 }
                 state.text(value, Use::Value)?.map_or(Outcome::NotFound, Outcome::Value)
@@ -221,7 +225,8 @@ impl<'a> Reader<'a> {
     }
 
     fn invoke(&mut self, process: &'a str, name: Name, key: &'a str, value: &'a str) -> Result<(), String> {
-        let (state, file) = (&mut self.state, &mut self.file);
+        let state = &mut self.state;
+        let file = &mut self.file;
         if matches!(name, Name::Get | Name::Put) {
             file.store = Store::Kv;
             if !key.is_empty() && file.format == "jepsen-edn" {
@@ -265,7 +270,8 @@ impl<'a> Reader<'a> {
             _ => None,
         }));
         file.kept_apart = state.texts.ambiguous.filter(|_| state.texts.keeps_apart);
-        let (mut of_operations, mut of_sources) = (is_failed.iter(), is_failed.iter());
+        let mut of_operations = is_failed.iter();
+        let mut of_sources = is_failed.iter();
         file.operations.retain(|_| of_operations.next() == Some(&false));
         file.sources.retain(|_| of_sources.next() == Some(&false));
         file.failed = is_failed.len() - file.operations.len();

@@ -39,7 +39,8 @@ pub(crate) fn shortened(text: &str) -> Cow<'_, str> {
     let shorten = |line: &str| match line.chars().count() {
         ..=MAX_LINE => line.to_string(),
         count => {
-            let (start, end) = (line.chars().take(KEPT), line.chars().skip(count - KEPT));
+            let start = line.chars().take(KEPT);
+            let end = line.chars().skip(count - KEPT);
             format!("{}[… {} characters …]{}", String::from_iter(start), count - 2 * KEPT, String::from_iter(end))
         }
     };

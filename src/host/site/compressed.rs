@@ -60,7 +60,8 @@ pub(crate) fn read_site(folder: &Path) -> Result<Files, Refused> {
 }
 
 fn pack(bytes: &[u8]) -> Packed {
-    let (mut gzip, mut hasher) = (Vec::new(), DefaultHasher::new());
+    let mut gzip = Vec::new();
+    let mut hasher = DefaultHasher::new();
     GzEncoder::new(bytes, Compression::default()).read_to_end(&mut gzip).expect("it is all in memory");
     hasher.write(bytes);
     Packed { gzip: gzip.into(), etag: format!("W/\"{:x}\"", hasher.finish()) }

@@ -126,7 +126,8 @@ impl<'a> Explainer<'a> {
         who: Option<Process>,
         (event, values, text): (&'static str, &Values, &EventText),
     ) {
-        let (at, steps) = (self.record.events[index].at, self.record.events[index].steps);
+        let at = self.record.events[index].at;
+        let steps = self.record.events[index].steps;
         let claim = match who {
             Some(who) => claim!("event"(at, steps, event, who), "{who} {}.", text.text),
             None => claim!("event"(at, steps, event), "{}.", text.text),

@@ -83,7 +83,8 @@ impl<'a> Explainer<'a> {
 
     /// The last elections that followed each other closely.
     pub(super) fn last_stretch(&self) -> &'a [Attempt] {
-        let (attempts, calm) = (&self.record.attempts, self.calm());
+        let attempts = &self.record.attempts;
+        let calm = self.calm();
         let gap = attempts.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > calm);
         &attempts[gap.map_or(0, |before| before + 1)..]
     }
@@ -100,7 +101,8 @@ impl<'a> Explainer<'a> {
         };
         let won = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Won).count() as u64;
         let started = stretch.len() as u64 - won;
-        let (attempts, role) = (format!("nodes started {started} {}", self.attempt_word(started)), self.leader_role());
+        let attempts = format!("nodes started {started} {}", self.attempt_word(started));
+        let role = self.leader_role();
         let times = if won == 1 { "once".to_string() } else { format!("{won} times") };
         self.say(claim!(
             "elections-counted"(since = first.at, until = last.at, started, won),
@@ -209,7 +211,9 @@ impl<'a> Explainer<'a> {
     fn add_losses(&mut self, first: usize, last: usize) {
         let events = &self.record.events[first..=last];
         let lost = events.iter().flat_map(|event| &event.lost).filter(|(_, why)| *why == LossReason::Random);
-        let (count, since, until) = (lost.count() as u64, events[0].at, self.record.events[last].at);
+        let count = lost.count() as u64;
+        let since = events[0].at;
+        let until = self.record.events[last].at;
         if count > 0 {
             self.say(claim!(
                 "messages-lost"(count, since, until),

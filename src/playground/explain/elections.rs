@@ -112,7 +112,8 @@ impl Explainer<'_> {
     /// Says what a node would refuse. `then` is its state in the copy. The value `later` is true if its reason has
     /// arisen only there.
     fn add_refusal(&mut self, candidate: &NodeCard, card: &NodeCard, refusal: &Description, then: &NodeView) {
-        let (node, who) = (candidate.id, card.id);
+        let node = candidate.id;
+        let who = card.id;
         let (event, values, text) = refusal.write(&|id| self.name(id.into()));
         let later = later_reason(candidate, card, then, &values);
         let is_later = later.is_some();

@@ -55,7 +55,8 @@ impl Explainer<'_> {
 
     /// Says that another entry is committed in the place of this one.
     pub(super) fn add_superseded(&mut self, node: NodeId, entry: &Slot) {
-        let (slot, command) = (entry.index, &entry.text);
+        let slot = entry.index;
+        let command = &entry.text;
         // After a violation, this node may have committed its own entry, too, before a crash.
         self.say(match self.view.violation {
             None => claim!(
@@ -111,7 +112,9 @@ impl Explainer<'_> {
                 self.add_other_entries(holder.id, entry);
             }
             Some((holder, entry)) => {
-                let (node, command, epoch) = (holder.id, &entry.text, &entry.epoch.text);
+                let node = holder.id;
+                let command = &entry.text;
+                let epoch = &entry.epoch.text;
                 // Acceptors can have chosen a command without any process knowing it.
                 let state = if noun == "slot" { "known to be chosen" } else { "committed" };
                 self.say(match &epoch[..] {
@@ -177,7 +180,8 @@ impl Explainer<'_> {
     fn add_other_entries(&mut self, node: NodeId, entry: &Slot) {
         let others = self.view.nodes.iter().filter_map(|card| card.slot(entry.index));
         for other in others.filter(|other| other.digest != entry.digest) {
-            let (nodes, slot) = (self.holders(other), entry.index);
+            let nodes = self.holders(other);
+            let slot = entry.index;
             self.say(claim!(
                 "other-entry"(node, slot, nodes, command = other.text),
                 "{nodes} {} another {} {slot}, `{command}`.",
@@ -191,7 +195,10 @@ impl Explainer<'_> {
     fn add_future(&mut self, holder: NodeId, entry: &Slot, fate: Fate) -> bool {
         let search = Search { run: self.run, view: self.view, holder, entry };
         let Some(Future { node, epoch, votes, crashes, steps }) = search.find(fate) else { return false };
-        let (slot, word, is_elected, votes) = (entry.index, self.words.epoch, !votes.is_empty(), Listed(votes));
+        let slot = entry.index;
+        let word = self.words.epoch;
+        let is_elected = !votes.is_empty();
+        let votes = Listed(votes);
         let crashes = Listed(crashes);
         let condition = match crashes.0 {
             NodeSet::EMPTY => String::new(),
@@ -301,7 +308,8 @@ impl Explainer<'_> {
 
     /// Says whether a node knows that an entry is committed, and what keeps it from learning that.
     fn add_knowledge(&mut self, card: &NodeCard, slot: u64) {
-        let (node, index) = (card.id, card.node.committed);
+        let node = card.id;
+        let index = card.node.committed;
         let has_entry = card.slot(slot).is_some() || slot < card.node.first_slot;
         if !has_entry {
             self.add_lacking(card, slot);

@@ -81,7 +81,8 @@ impl Search<'_> {
     }
 
     fn attempt(&self, node: NodeId, fate: Fate, opening: Opening) -> Option<Future> {
-        let (index, own) = (self.entry.index, &self.view.nodes[node.index()]);
+        let index = self.entry.index;
+        let own = &self.view.nodes[node.index()];
         let loses = fate == Fate::Overwritten;
         // Entries are in the logs of voters, or else of processes that never lead.
         let is_hopeless = match self.copy(own) {
@@ -110,7 +111,8 @@ impl Search<'_> {
             play.election = Some(TriedElection::default());
         }
         play.settle(&|id| opening == Opening::Stale && id.to == node.into() && !is_unheard(id.from));
-        let (mut lost, mut led) = (0, 0);
+        let mut lost = 0;
+        let mut led = 0;
         let View { nodes: restarted, committed, .. } = play.trial.view(Some(index));
         // From now on only this node leads. So if the slot is still open, later snapshots get what this node has there.
         let opened = &restarted[node.index()];
@@ -123,7 +125,8 @@ impl Search<'_> {
         let crashes: NodeSet = holders.iter().filter(lacks).collect();
         for _ in 0..ROUNDS {
             let view = play.trial.view(Some(index));
-            let (own, holder) = (&view.nodes[node.index()], &view.nodes[self.holder.index()]);
+            let own = &view.nodes[node.index()];
+            let holder = &view.nodes[self.holder.index()];
             let is_committed = view.nodes.iter().any(|card| self.copy(card).is_some_and(|slot| slot.committed))
                 || keeps_entry && is_compacted(own);
             let is_gone = self.copy(holder).is_none() && holder.node.first_slot <= index;
@@ -147,7 +150,8 @@ impl Search<'_> {
                 if led > 0 || loses && opening != Opening::Plain {
                     play.send_request(&view);
                 }
-                (lost, led) = (0, led + 1);
+                lost = 0;
+                led += 1;
                 let heartbeat = own.timers.iter().min_by_key(|timer| timer.due.since(timer.started));
                 if let Some(timer) = heartbeat {
                     play.take(Step::Timeout(node, timer.name));

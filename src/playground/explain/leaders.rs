@@ -15,7 +15,8 @@ impl Explainer<'_> {
             self.add_no_leader();
             return self.add_recent_changes();
         };
-        let (node, epoch) = (first.id, first.epoch_text());
+        let node = first.id;
+        let epoch = first.epoch_text();
         self.add_leads(first);
         let won = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.line.who == Some(node.into()));
         let election = self.last_event_of(node.into(), won);
@@ -28,7 +29,8 @@ impl Explainer<'_> {
         self.add_stuck_commit(first);
         self.add_cut_links(first);
         for other in stale {
-            let (word, own) = (self.words.epoch, other.epoch_text());
+            let word = self.words.epoch;
+            let own = other.epoch_text();
             self.say(claim!(
                 "other-leader"(node = other.id, epoch = own, leader = node, latest = epoch),
                 "{node} also believes that it leads{}.",
@@ -44,7 +46,8 @@ impl Explainer<'_> {
     }
 
     pub(super) fn add_leads(&mut self, leader: &NodeCard) {
-        let (node, epoch) = (leader.id, leader.epoch_text());
+        let node = leader.id;
+        let epoch = leader.epoch_text();
         self.say(match &epoch[..] {
             "" => claim!("leads"(node, epoch), "{node} leads."),
             _ => claim!("leads"(node, epoch), "{node} leads {} {epoch}.", self.words.epoch),
@@ -84,7 +87,8 @@ impl Explainer<'_> {
     /// Says if the leader does not count a node among its members.
     pub(super) fn add_if_no_member(&mut self, node: NodeId) {
         let Some(leader) = self.leaders().into_iter().next().filter(|leader| leader.id != node) else { return };
-        let (quorums, learners) = (&leader.node.quorums, leader.node.learners);
+        let quorums = &leader.node.quorums;
+        let learners = leader.node.learners;
         if self.words.can_add_nodes && !learners.contains(node) && quorums.iter().all(|voters| !voters.contains(node)) {
             self.say(claim!(
                 "not-member"(node, leader = leader.id),

@@ -64,7 +64,8 @@ impl Explainer<'_> {
 
     /// Says which of the links between nodes that match lose messages.
     pub(super) fn add_lossy_links(&mut self, matches: &dyn Fn(NodeId, NodeId) -> bool) {
-        let (links, highest) = (self.node_links(), self.highest_loss());
+        let links = self.node_links();
+        let highest = self.highest_loss();
         let is_uniform = links.iter().all(|&(from, to)| self.loss(from.into(), to.into()) == highest);
         for &(node, to) in links.iter().filter(|(from, to)| matches(*from, *to)) {
             let loss = self.loss(node.into(), to.into());
@@ -73,7 +74,8 @@ impl Explainer<'_> {
             }
             let is_alike = |card: &NodeCard| matches(node, card.id) && self.loss(node.into(), card.id.into()) == loss;
             let nodes = self.those(NodeSet::first(MAX_NODES).without(node), &is_alike);
-            let (share, loss) = (share(loss), loss.to_string());
+            let share = share(loss);
+            let loss = loss.to_string();
             self.say(match is_uniform {
                 true => claim!("network-lossy"(loss), "All links between the nodes lose {}.", share),
                 false => claim!(
@@ -95,7 +97,8 @@ impl Explainer<'_> {
         let cut_to = self.those(others, &|card| self.is_cut(node.into(), card.id.into())).0;
         let is_silent = |card: &NodeCard| self.is_blocked(node, card.id) && self.is_blocked(card.id, node);
         let nodes = self.those(cut_from.or(cut_to), &is_silent);
-        let (unheard, unreached) = (Listed(cut_from.minus(nodes.0)), Listed(cut_to.minus(nodes.0)));
+        let unheard = Listed(cut_from.minus(nodes.0));
+        let unreached = Listed(cut_to.minus(nodes.0));
         if !nodes.0.is_empty() {
             self.say(claim!("cut-off"(nodes, node), "{nodes} {} cut off from {node}.", nodes.verb("is", "are")));
         }
@@ -122,7 +125,8 @@ impl Explainer<'_> {
 
     /// Says which links from and to a node are cut or lose messages, and if it has stopped.
     pub(super) fn add_cut_links(&mut self, card: &NodeCard) {
-        let (node, all) = (card.id, NodeSet::first(MAX_NODES));
+        let node = card.id;
+        let all = NodeSet::first(MAX_NODES);
         let nodes = self.those(all, &|other| self.is_cut(node.into(), other.id.into()));
         if !nodes.0.is_empty() {
             self.say(claim!(

@@ -25,10 +25,12 @@ impl Explainer<'_> {
     }
 
     pub(super) fn explain_node(&mut self, card: &NodeCard) {
-        let (node, process) = (card.id, Process::Node(card.id));
+        let node = card.id;
+        let process = Process::Node(card.id);
         self.add_role(card);
         if let Some(tally) = card.node.tally.as_ref().filter(|_| card.up) {
-            let (granted, refused) = (Listed(tally.granted.and(tally.voters)), Listed(tally.refused.and(tally.voters)));
+            let granted = Listed(tally.granted.and(tally.voters));
+            let refused = Listed(tally.refused.and(tally.voters));
             self.say(claim!(
                 "tally"(node, voters = Listed(tally.voters), granted, refused),
                 "{} {voters}. In favour so far: {granted}. Against: {refused}.",
@@ -53,7 +55,9 @@ impl Explainer<'_> {
 
     /// `n2 is a follower in term 2. Its leader is n3.`
     pub(super) fn add_role(&mut self, card: &NodeCard) {
-        let (node, role, epoch) = (card.id, card.node.role, card.epoch_text());
+        let node = card.id;
+        let role = card.node.role;
+        let epoch = card.epoch_text();
         if !card.up {
             return self.add_stopped(card);
         }
@@ -84,7 +88,9 @@ impl Explainer<'_> {
                 let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
                 self.add_event_of(index, id.from);
                 self.add_rules(index);
-                let (from, to, at) = (id.from, id.to, event.at);
+                let from = id.from;
+                let to = id.to;
+                let at = event.at;
                 self.say(match message {
                     Some(message) => {
                         claim!("message-sent"(id, from, to, at, message), "At {at}, {from} sent {message} to {to}.")

@@ -55,7 +55,8 @@ impl<'a> Explainer<'a> {
 
     /// Says which of these nodes are down or paused.
     fn add_stopped_nodes(&mut self, nodes: NodeSet) {
-        let (down, paused) = (self.those(nodes, &|card| !card.up), self.those(nodes, &|card| card.paused));
+        let down = self.those(nodes, &|card| !card.up);
+        let paused = self.those(nodes, &|card| card.paused);
         if !down.0.is_empty() {
             self.say(claim!("down"(nodes = down), "{nodes} {} down.", down.verb("is", "are")));
         }
@@ -85,7 +86,11 @@ impl<'a> Explainer<'a> {
 
     /// Says that a message is on its way, and what keeps it from being read.
     pub(super) fn add_in_flight(&mut self, card: &MessageCard) {
-        let (id, from, to, message, due) = (card.id, card.from, card.to, card.kind, card.arrives);
+        let id = card.id;
+        let from = card.from;
+        let to = card.to;
+        let message = card.kind;
+        let due = card.arrives;
         self.say(match card.held {
             true => claim!("message-held"(id, from, to, message), "{to} has not read the {message} from {from} yet."),
             false => claim!(

@@ -111,7 +111,8 @@ impl NodeSummary {
     /// The summary of a node; of one that is down, only that it is down.
     fn of(run: &dyn Trial, id: NodeId) -> NodeSummary {
         let state = run.node(id);
-        let (up, node) = (state.is_some(), state.unwrap_or_else(|| NodeView::new("", RoleMark::Absent)));
+        let up = state.is_some();
+        let node = state.unwrap_or_else(|| NodeView::new("", RoleMark::Absent));
         let epoch = node.epoch.map_or(0, |epoch| epoch.number);
         NodeSummary {
             election: (up, node.role, epoch, node.vote, node.leader, node.tally),
@@ -403,7 +404,8 @@ impl Event {
     /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and
     /// wins if it becomes the leader other than by a restart.
     fn infer_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
-        let (was_up, is_later) = (before.election.0, after.election.2 > before.election.2);
+        let was_up = before.election.0;
+        let is_later = after.election.2 > before.election.2;
         if self.attempts.iter().any(|(node, _)| *node == id) || !was_up {
             return;
         }

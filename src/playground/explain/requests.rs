@@ -40,7 +40,9 @@ impl<'a> Explainer<'a> {
             self.add_entry_of(client, seq);
         }
         let Some((applied_in, node, applied)) = self.origin_of_answer((client, seq), index) else { return };
-        let (slot, at, noun) = (applied.slot, self.record.events[applied_in].at, self.noun());
+        let slot = applied.slot;
+        let at = self.record.events[applied_in].at;
+        let noun = self.noun();
         self.say(match applied.in_log {
             true => {
                 claim!("applied"(client, seq, node, slot, at), "It is {} {slot}, which {node} applied at {at}.", noun)
@@ -140,7 +142,8 @@ impl<'a> Explainer<'a> {
                 && matches!(earlier.outcome, Some(Ok(_)))
                 && !matches!(earlier.request.command, Command::Get { .. })
         };
-        let (before, known) = (applied.slot + u64::from(!applied.in_log), self.record.committed_before);
+        let before = applied.slot + u64::from(!applied.in_log);
+        let known = self.record.committed_before;
         let mut earlier = self.record.first_applied.iter().rev().filter(|(slot, _)| (known + 1..before).contains(slot));
         let key = key.to_string();
         match earlier.find(|(_, (_, earlier))| changes_key(earlier)) {

@@ -99,7 +99,8 @@ impl TriedElection {
             trial.apply(&step).ok()?;
             election.observe(&*trial, candidate, Some(&step));
         }
-        let (before, after) = (run.view(None), trial.view(None));
+        let before = run.view(None);
+        let after = trial.view(None);
         let mut nodes = before.nodes.iter().zip(&after.nodes);
         election.rival =
             nodes.find(|(before, after)| after.is_leader() && !before.is_leader()).map(|(card, _)| card.id);

@@ -9,7 +9,9 @@ use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 impl Explainer<'_> {
     pub(super) fn explain_waiting(&mut self, card: &ClientCard, running: &RunningRequest) {
-        let (client, seq, retry) = (card.id, running.seq, running.retry);
+        let client = card.id;
+        let seq = running.seq;
+        let retry = running.retry;
         self.say(claim!(
             "waiting"(client, seq, command = running.text, since = running.since, attempts = running.attempts),
             "{client} has waited for the answer to `{command}` since {since}{}.",
@@ -77,7 +79,8 @@ impl Explainer<'_> {
         let is_compacted = !is_in_log && self.view.nodes.iter().any(|card| card.node.first_slot > slot);
         let event = &self.record.events[index];
         let Some(&(node, _)) = event.applied.first().filter(|_| is_compacted) else { return false };
-        let (at, noun) = (event.at, self.noun());
+        let at = event.at;
+        let noun = self.noun();
         self.say(claim!(
             "applied"(client, seq, node, slot, at),
             "It is {} {slot}, which {node} applied at {at}.",
@@ -109,7 +112,8 @@ impl Explainer<'_> {
         let later = || self.record.events.iter().enumerate().skip(arrived);
         let answers = || later().flat_map(|(_, event)| &event.sent).map(|(id, _)| *id).filter(|id| id.to == me);
         let has = |kind| self.record.events[arrived].has(kind);
-        let (is_busy, is_redirected) = (has("busy"), has("redirect-sent") || has("redirect-failed"));
+        let is_busy = has("busy");
+        let is_redirected = has("redirect-sent") || has("redirect-failed");
         let mut own = answers().filter(|id| id.from == node.into());
         let own = if is_busy || is_redirected { own.next() } else { own.next_back() };
         if is_forwarded && (is_busy || is_redirected) {
@@ -205,7 +209,9 @@ impl Explainer<'_> {
     /// Says if a request or an answer was lost, and what is wrong with its link.
     pub(super) fn add_loss(&mut self, id: MessageId) {
         let Some(index) = self.last_event(|event| event.lost.iter().any(|(lost, _)| *lost == id)) else { return };
-        let (from, to, at) = (id.from, id.to, self.record.events[index].at);
+        let from = id.from;
+        let to = id.to;
+        let at = self.record.events[index].at;
         let what = if matches!(to, Process::Client(_)) { "answer" } else { "request" };
         self.say(claim!("message-lost"(id, from, to, at), "The {} from {from} to {to} was lost at {at}.", what));
         self.events.push(index);

@@ -113,7 +113,9 @@ impl Environment {
         let count = P::node_count(protocol);
         self.check_nodes(count)?;
         self.apply_to_links(link);
-        (*disk, *disks, *clocks) = (self.disk.unwrap_or(*disk), self.disks.clone(), self.clocks.clone());
+        *disk = self.disk.unwrap_or(*disk);
+        *disks = self.disks.clone();
+        *clocks = self.clocks.clone();
         self.for_each_start(count, client.overwrites(), &mut |node, start| {
             let disk = match start {
                 Start::Disk(disk) => P::initial_disk(protocol, disk),
@@ -255,7 +257,9 @@ fn display<T: fmt::Display>(value: &T) -> &dyn fmt::Display {
 impl fmt::Display for Environment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let table = || Table(String::new());
-        let (mut network, mut disk, mut clocks) = (table(), table(), table());
+        let mut network = table();
+        let mut disk = table();
+        let mut clocks = table();
         network.line(&"latency", self.latency.as_ref().map(display));
         network.line(&"loss", self.loss.as_ref().map(display));
         network.line(&"duplication", self.duplication.as_ref().map(display));

@@ -164,7 +164,10 @@ impl<M: RunState> Branch<M> {
     pub(super) fn truncate_after(&mut self, end: Position, lines: usize) {
         self.played_lines.truncate(lines);
         let past = self.fork(self.id, end);
-        let (name, parent, fork, created_by_undo) = (self.name.take(), self.parent, self.fork, self.created_by_undo);
+        let name = self.name.take();
+        let parent = self.parent;
+        let fork = self.fork;
+        let created_by_undo = self.created_by_undo;
         *self = Branch { name, parent, fork, created_by_undo, ..past };
     }
 

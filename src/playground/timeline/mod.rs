@@ -128,7 +128,8 @@ impl<M: RunState> Timeline<M> {
     /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
     pub fn step_until(&mut self, until: Time) -> Result<bool, Refused> {
         if let Some(RecordedStep { when, step, .. }) = self.next_recorded_step() {
-            let (at, step) = (when.at, step.clone());
+            let at = when.at;
+            let step = step.clone();
             if at > until {
                 return Ok(false);
             }
@@ -202,7 +203,8 @@ impl<M: RunState> Timeline<M> {
     }
 
     pub(crate) fn try_apply(&mut self, step: Step) -> Result<(), Refusal> {
-        let (when, before) = (self.moment(), self.position());
+        let when = self.moment();
+        let before = self.position();
         self.present.try_apply(&step)?;
         if before.steps < self.branch().end.steps {
             self.fork_at(before);

@@ -236,7 +236,8 @@ impl<M: RunState> Timeline<M> {
 
     /// Records that a line of a script was played by the steps since `from`.
     pub fn mark_line_played(&mut self, line: usize, from: u64) {
-        let (to, at) = (self.present.steps(), self.present.now());
+        let to = self.present.steps();
+        let at = self.present.now();
         let played = self.played_lines().len();
         self.branch_mut().played_lines.truncate(played);
         self.branch_mut().played_lines.push(PlayedLine { line, from, to, at });

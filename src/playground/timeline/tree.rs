@@ -196,7 +196,8 @@ impl<M: RunState> Timeline<M> {
     ///
     /// If one of the branches does not exist.
     pub fn common_steps(&self, left: u32, right: u32) -> Result<u64, Refused> {
-        let (left, right) = (&self.branches[self.index_of(left)?], &self.branches[self.index_of(right)?]);
+        let left = &self.branches[self.index_of(left)?];
+        let right = &self.branches[self.index_of(right)?];
         let mut pairs = (0..).map(|index| (left.script.get(index), right.script.get(index)));
         // They are equal up to the first recorded step that only one of them has, or has at another moment.
         let (first, second) = pairs.find(|(first, second)| first != second || first.is_none()).unwrap_or_default();
@@ -226,7 +227,8 @@ impl<M: RunState> Timeline<M> {
     /// A separate timeline with a copy of the current branch, at the present moment. It needs no replay.
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
     pub(crate) fn branch_copy(&self) -> Self {
-        let (present, branches) = (self.present.snapshot(), vec![self.branch().copy()]);
+        let present = self.present.snapshot();
+        let branches = vec![self.branch().copy()];
         Timeline { present, branches, current: 0, replayed: self.replayed, undone: Vec::new(), last_id: self.last_id }
     }
 
@@ -251,7 +253,8 @@ impl<M: RunState> Timeline<M> {
         branch.id = self.last_id;
         branch.scenario = scenario;
         branch.name = Some(name.to_string()).filter(|name| !name.is_empty());
-        (branch.parent, branch.fork) = (None, Position::default());
+        branch.parent = None;
+        branch.fork = Position::default();
         self.branches.push(branch);
         let common = |branch: &Branch<M>| Some((self.common_steps(branch.id, self.last_id).ok()?, branch.id));
         let rest = &self.branches[..self.branches.len() - 1];
@@ -261,7 +264,8 @@ impl<M: RunState> Timeline<M> {
         };
         let at = self.branch_copy_at(parent, steps).map_or(Time::START, |copy| copy.present.now());
         if let Some(imported) = self.branches.last_mut() {
-            (imported.parent, imported.fork) = (Some(parent), Position { steps, at });
+            imported.parent = Some(parent);
+            imported.fork = Position { steps, at };
         }
     }
 }

@@ -296,7 +296,8 @@ impl TlaTrace {
         let Term(term) = message.term();
         Some(match message {
             raft::Message::RequestVote(ask) if !ask.pre => {
-                let (last_index, last_term) = (ask.last_index.0, ask.last_term.0);
+                let last_index = ask.last_index.0;
+                let last_term = ask.last_term.0;
                 Message::RequestVote { from, to, term, last_index, last_term }
             }
             raft::Message::RequestVoteReply { granted, pre: false, .. } => {
@@ -304,7 +305,8 @@ impl TlaTrace {
             }
             raft::Message::AppendEntries(append) => {
                 let entries = self.values.entries(append.prev_index, append.entries.iter());
-                let (prev_index, prev_term) = (append.prev_index.0, append.prev_term.0);
+                let prev_index = append.prev_index.0;
+                let prev_term = append.prev_term.0;
                 // Here the receiver limits the commit index to the entries that it has. In the specification the sender
                 // does.
                 let commit = append.commit.0.min(prev_index + entries.len() as u64);

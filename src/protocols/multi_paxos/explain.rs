@@ -97,7 +97,9 @@ fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<No
             .add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
     };
     let Phase::Leading { ballot, next, open } = &leader.phase else { return };
-    let (node, ballot, missing) = (config.leader(leader.number), ballot.to_string(), leader.learned.applied.next());
+    let node = config.leader(leader.number);
+    let ballot = ballot.to_string();
+    let missing = leader.learned.applied.next();
     out.waiting = Some(node);
     if let Some(chosen) = leader.learned.chosen.get(slot) {
         if let Some(proposal) = open.get(&slot).filter(|proposal| proposal.request != *chosen) {
@@ -179,7 +181,8 @@ fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
         out.add(SYNOD, claim);
         if highest < Some(*ballot) {
             highest = Some(*ballot);
-            (out.waiting, out.waiting_for) = (Some(node), all.minus(*promised));
+            out.waiting = Some(node);
+            out.waiting_for = all.minus(*promised);
         }
     }
     if out.electable.is_empty() {

@@ -121,7 +121,8 @@ impl Leader {
                 for (&slot, proposal) in open.iter_mut() {
                     proposal.waited = proposal.waited.saturating_add(1);
                     if proposal.waited == config.max_resends {
-                        let (accepted, needed) = (proposal.accepted.len(), majority(u32::from(config.acceptors)));
+                        let accepted = proposal.accepted.len();
+                        let needed = majority(u32::from(config.acceptors));
                         out.note(Note::GivesUp { slot, request: proposal.request.clone(), accepted, needed });
                         out.reply(&proposal.request, Answer::Failed);
                     }
@@ -154,7 +155,8 @@ impl Leader {
             return true;
         }
         self.contact.silent += 1;
-        let (Contact { silent, heard }, max) = (self.contact, config.max_silence(self.failed_attempts));
+        let Contact { silent, heard } = self.contact;
+        let max = config.max_silence(self.failed_attempts);
         if silent > max / 2 && silent <= max {
             for to in config.all(Kind::Acceptor).filter(|id| !heard.contains(*id)) {
                 out.send(to, Message::Leads { ballot, applied: self.announced });
@@ -168,7 +170,8 @@ impl Leader {
         if !matches!(self.phase, Phase::Waiting) {
             self.failed_attempts = self.failed_attempts.saturating_add(1);
         }
-        (self.phase, self.contact) = (Phase::Waiting, Contact::default());
+        self.phase = Phase::Waiting;
+        self.contact = Contact::default();
         out.arm(Timer::Phase1, config.phase1_timeout(self.number, self.failed_attempts));
     }
 
@@ -243,7 +246,9 @@ impl Leader {
             }
         }
         if promised.len() >= majority(u32::from(config.acceptors)) {
-            let (ballot, promises, accepted) = (*ballot, promised.len(), std::mem::take(accepted));
+            let ballot = *ballot;
+            let promises = promised.len();
+            let accepted = std::mem::take(accepted);
             self.become_leader(config, ballot, promises, accepted, out);
         }
     }
@@ -295,7 +300,8 @@ impl Leader {
         let Phase::Leading { ballot, open, .. } = &mut self.phase else { return };
         let Some(proposal) = open.get_mut(&slot).filter(|_| of == *ballot) else { return };
         proposal.accepted.insert(from);
-        let (accepted, needed) = (proposal.accepted.len(), majority(u32::from(config.acceptors)));
+        let accepted = proposal.accepted.len();
+        let needed = majority(u32::from(config.acceptors));
         if accepted < needed {
             return;
         }
@@ -303,7 +309,8 @@ impl Leader {
         open.remove(&slot);
         out.note(Note::Chosen { slot, accepted, of: config.acceptors, needed });
         self.learned.choose(slot, request.clone(), out);
-        (self.failed_attempts, self.contact) = (0, Contact::default());
+        self.failed_attempts = 0;
+        self.contact = Contact::default();
         for to in self.learners(config) {
             out.send(to, Message::Commit { slot, request: request.clone() });
         }

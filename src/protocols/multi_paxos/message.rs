@@ -109,7 +109,8 @@ impl DescribeMessage for Message {
     }
 
     fn view(&self) -> MessageView {
-        let (plus, minus) = (Some(Sign::Plus), Some(Sign::Minus));
+        let plus = Some(Sign::Plus);
+        let minus = Some(Sign::Minus);
         let command = |request: &Request| Fact::new("command", &request.command);
         let (shape, reply, sign, ballot, label, facts) = match self {
             Message::Prepare { ballot } => (Shape::Triangle, false, None, Some(*ballot), "promise?".into(), vec![]),

@@ -166,7 +166,8 @@ impl DescribeNote for Note {
                 (Story, "dissertation §6.4", text)
             }
             Note::ReadDelayed { request } => {
-                let (command, why) = (&request.command, "it has not committed an entry of its own term");
+                let command = &request.command;
+                let why = "it has not committed an entry of its own term";
                 (
                     Story,
                     "dissertation §6.4",
@@ -309,12 +310,14 @@ impl DescribeNote for Note {
             // Commitment.
             Note::Committed { first, last, led: true, joint } => {
                 let who = if *joint { "both majorities hold" } else { "a majority holds" };
-                let (what, them) = (entries(*first, *last), if first == last { "it" } else { "them" });
+                let what = entries(*first, *last);
+                let them = if first == last { "it" } else { "them" };
                 let text = sentence!("entries-committed"(first, last, joint), "commits {}: {} {}", what, who, them);
                 (Key, "Raft §5.3", text)
             }
             Note::Committed { first, last, led: false, .. } => {
-                let (what, verb) = (entries(*first, *last), if first == last { "is" } else { "are" });
+                let what = entries(*first, *last);
+                let verb = if first == last { "is" } else { "are" };
                 (
                     Detail,
                     "Raft §5.3",

@@ -96,11 +96,15 @@ impl Raft {
             facts.push(Fact::new("quorum", listed(self.members().quorums().map(size))));
         }
         if let Some(snapshot) = &self.snapshot {
-            let (index, term, bytes) = (snapshot.index, snapshot.term, snapshot.data.len());
+            let index = snapshot.index;
+            let term = snapshot.term;
+            let bytes = snapshot.data.len();
             facts.push(Fact::new("snapshot", format!("up to {index} (term {term}), {bytes} bytes")));
         }
         if let Some(incoming) = &self.incoming_snapshot {
-            let (index, received, total) = (incoming.index(), incoming.received(), incoming.total());
+            let index = incoming.index();
+            let received = incoming.received();
+            let total = incoming.total();
             facts.push(Fact::new("snapshot on its way", format!("up to {index}, {received} of {total} bytes")));
         }
         if self.flushed < self.log.last_index() {
@@ -140,7 +144,9 @@ impl Progress {
             ProgressState::Replicate(window) => (window.len() as u64, window.bytes(), None),
             ProgressState::Snapshot { snapshot, offset, .. } => (1, 0, Some((*offset, snapshot.data.len() as u64))),
         };
-        let (next, matched, state) = (self.next.0, self.matched.0, self.state_name());
+        let next = self.next.0;
+        let matched = self.matched.0;
+        let state = self.state_name();
         Peer { node, next, matched, state, in_flight, bytes, snapshot }
     }
 }

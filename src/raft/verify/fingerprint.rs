@@ -143,7 +143,8 @@ impl Explorable for Raft {
 
     /// Messages of an earlier term, and vote requests of the current term if another candidate already has the vote.
     fn is_stale(&self, disk: &Disk, from: NodeId, message: &Message) -> bool {
-        let (term, known) = (message.term(), self.term.min(disk.term));
+        let term = message.term();
+        let known = self.term.min(disk.term);
         let is_for_other = |vote: Option<NodeId>| vote.is_some_and(|candidate| candidate != from);
         let has_voted = self.term == disk.term && is_for_other(self.vote) && is_for_other(disk.vote);
         let is_vote_request = matches!(message, Message::RequestVote(request) if !request.pre);

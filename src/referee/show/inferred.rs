@@ -91,16 +91,20 @@ impl Inferred {
 impl Cluster {
     /// `is_wrong`: whether the message breaks a rule, so that an answer tells nothing about the log.
     fn note_send(&mut self, referee: &Referee, node: usize, id: u64, is_wrong: bool) {
-        let (own, shadow, meaning) = (&mut self.nodes[node], &referee.shadows[node], referee.meaning(id));
+        let own = &mut self.nodes[node];
+        let shadow = &referee.shadows[node];
+        let meaning = referee.meaning(id);
         let is_current_request = meaning.answers.is_none() && meaning.term == shadow.term.value;
         let campaign = shadow.campaigns.get(&meaning.term).filter(|campaign| campaign.id == id);
         if let Some(campaign) = campaign.filter(|_| is_current_request) {
             own.log = campaign.last.unwrap_or(own.log);
-            (own.term, own.role) = (Some(meaning.term), Role::Candidate(NodeSet::EMPTY));
+            own.term = Some(meaning.term);
+            own.role = Role::Candidate(NodeSet::EMPTY);
             return;
         }
         if is_current_request && meaning.kind == Kind::Append {
-            (own.term, own.role) = (Some(meaning.term), Role::Leader(Vec::new()));
+            own.term = Some(meaning.term);
+            own.role = Role::Leader(Vec::new());
         }
         // The referee forgets a tail as soon as it may be gone, and the picture when another entry takes its place.
         let kept = shadow.kept.value;

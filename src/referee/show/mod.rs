@@ -131,7 +131,9 @@ impl TestRun {
     pub(crate) fn outline(&self) -> TestOutline {
         let Record { test, command, findings, events, .. } = &self.record;
         let findings = findings.iter().map(|finding| self.finding(finding)).collect();
-        let (test, command, starts) = (test.clone(), command.clone(), self.starts.clone());
+        let test = test.clone();
+        let command = command.clone();
+        let starts = self.starts.clone();
         TestOutline { test, command, steps: events.len(), starts, findings }
     }
 

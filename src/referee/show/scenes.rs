@@ -61,7 +61,8 @@ impl TestRun {
         let verdict = || Cut { first: last, end: None, sentence: finding.text.clone() };
         // A cluster that is stuck or has lost a process merely has some last messages.
         let is_by_message = finding.certain && !matches!(finding.rule, Rule::Progress | Rule::KeepRunning);
-        let (mut cuts, mut has_ended) = (vec![verdict()], false);
+        let mut cuts = vec![verdict()];
+        let mut has_ended = false;
         let mut steps = steps.range(..=last).copied().peekable();
         while let Some(first) = steps.next() {
             let sent = self.letter_at(first).map(|letter| letter.sent).filter(|sent| sent.step == first);

@@ -164,7 +164,8 @@ fn a_node_is_shown_as_it_has_last_shown_itself() {
 #[test]
 fn the_diagram_gets_each_copy_of_a_message_and_each_loss() {
     let mut script = Script::new();
-    let (twice, lost) = (script.send("n0", "n1", request_vote(1)), script.send("n0", "n2", request_vote(1)));
+    let twice = script.send("n0", "n1", request_vote(1));
+    let lost = script.send("n0", "n2", request_vote(1));
     script.add(Happening::Deliver { id: twice });
     script.add(Happening::Lose { id: lost });
     script.add(Happening::Deliver { id: twice });

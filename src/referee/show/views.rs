@@ -125,8 +125,8 @@ impl TestRun {
             }
             (Some(Happening::Restart { node }), _) => read.handled.push(self.process(node)),
             (Some(Happening::Partition { groups }), _) => {
-                (event.kind, event.weight) =
-                    (if groups.is_empty() { "links-healed" } else { "partitioned" }, Weight::Key);
+                event.kind = if groups.is_empty() { "links-healed" } else { "partitioned" };
+                event.weight = Weight::Key;
             }
             _ => {}
         }
@@ -188,8 +188,11 @@ impl TestRun {
             digest: format!("{} {}", entry.index, entry.term),
             committed: reigns.has(cluster.committed, entry) == Some(true),
         });
-        (view.epoch, view.vote, view.quorums) = (term.map(epoch), *vote, vec![all]);
-        (view.slots, view.last_slot) = (slots.collect(), count(log.index));
+        view.epoch = term.map(epoch);
+        view.vote = *vote;
+        view.quorums = vec![all];
+        view.slots = slots.collect();
+        view.last_slot = count(log.index);
         NodeCard {
             id: node_id(node),
             name: self.record.nodes[node].clone(),

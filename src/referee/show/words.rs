@@ -36,7 +36,9 @@ impl TestRun {
         if let Some((end, _)) = body.char_indices().nth(MAX_BODY) {
             body.replace_range(end.., " …");
         }
-        let (step, text, values) = (letter.sent.step, self.sending(&letter), self.values(&letter));
+        let step = letter.sent.step;
+        let text = self.sending(&letter);
+        let values = self.values(&letter);
         TestMessage { step, at: self.time_of(step), text, values, body }
     }
 
@@ -140,7 +142,9 @@ impl TestRun {
                 let terms: Vec<String> = append.entries.iter().take(MAX_TERMS).map(i64::to_string).collect();
                 let more = if append.entries.len() > MAX_TERMS { " …" } else { "" };
                 let commit = append.commit.map(|commit| format!(", leaderCommit {commit}")).unwrap_or_default();
-                let (term, index, prev_term) = (append.term, append.prev_index, append.prev_term);
+                let term = append.term;
+                let index = append.prev_index;
+                let prev_term = append.prev_term;
                 let entries = format!("terms of entries [{}{more}]", terms.join(" "));
                 format!("term {term}, prevLogIndex {index}, prevLogTerm {prev_term}, {entries}{commit}")
             }

@@ -148,13 +148,15 @@ fn number(value: &str) -> u64 {
 
 /// The first finding of a run, and how often each rule was applied. The seed also chooses the program's conventions.
 fn referee(seed: u64, config: Config) -> (Option<Finding>, BTreeMap<Rule, u64>) {
-    let (nodes, end) = (config.nodes, Time::START + Span::secs(5));
+    let nodes = config.nodes;
+    let end = Time::START + Span::secs(5);
     let names: Vec<String> = NodeId::all(nodes).map(|node| node.to_string()).collect();
     let has_ids = seed % 4 != 3 || config.bugs.any() || config.snapshot_every > 0;
     let mut cluster = Cluster::<Raft>::new(Setup { traffic: true, ..Setup::new(seed, config) });
     cluster.record();
     let (events, found, ids, unsent, keys) = Default::default();
-    let (referee, base) = (Referee::new(&names, Dialect::default()), (seed / 4 % 3).cast_signed() - 1);
+    let referee = Referee::new(&names, Dialect::default());
+    let base = (seed / 4 % 3).cast_signed() - 1;
     let mut listener = Listener { referee, events, found, base, has_ids, ids, unsent, keys };
     for (at, fault) in faults::plan_without_admin(seed, nodes, end) {
         while listener.found.is_none() && schedule::step_until(&mut cluster, at).expect("a valid step") {

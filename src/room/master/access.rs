@@ -36,7 +36,8 @@ impl Access {
     }
 
     pub(super) fn new_ticket(&self, works_from: Location) -> String {
-        let (mut tickets, text) = (super::lock(&self.tickets), random_hex(16));
+        let mut tickets = super::lock(&self.tickets);
+        let text = random_hex(16);
         tickets.truncate(TICKETS - 1);
         tickets.insert(0, Ticket { text: text.clone(), made: SystemTime::now(), works_from });
         text
@@ -59,7 +60,8 @@ mod tests {
     #[test]
     fn a_ticket_expires() {
         let access = Access::new(random_hex(16));
-        let (old, new) = (access.new_ticket(Location::Anywhere), access.new_ticket(Location::Anywhere));
+        let old = access.new_ticket(Location::Anywhere);
+        let new = access.new_ticket(Location::Anywhere);
         access.tickets.lock().unwrap()[1].made -= TICKET_TIME;
         assert_eq!(
             (access.redeem(&old, Location::ThisComputer), access.redeem(&new, Location::ThisComputer)),

@@ -22,7 +22,8 @@ use crate::host::site::responses::{file_name, not_found, redirect};
 
 /// It never takes another port, because phones must find the same address after a restart.
 pub(super) fn listen(address: SocketAddr) -> Result<TcpListener, String> {
-    let (ip, port) = (address.ip(), address.port());
+    let ip = address.ip();
+    let port = address.port();
     net::listen(address, Some(limits::SEND_BUFFER_BYTES)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("port {port} is taken: stop the program that uses it, or choose another --port")

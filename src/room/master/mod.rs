@@ -118,7 +118,8 @@ struct Context {
 impl Context {
     fn new(rooms: Rooms, key: String, address: Address, site: Site, guests: usize) -> Context {
         let [guests, screens, closing] = [guests, limits::SCREENS, limits::CLOSING].map(Semaphore::new);
-        let (access, stopping) = (Access::new(key), watch::Sender::new(false));
+        let access = Access::new(key);
+        let stopping = watch::Sender::new(false);
         Context { rooms, access, address, site, guests, screens, closing, times: limits::TIMES, stopping }
     }
 
@@ -206,7 +207,8 @@ impl Master {
 
 /// The files, and the warnings about their encodings, which a master cannot see in their texts.
 pub(super) fn read_definitions(paths: impl Iterator<Item: AsRef<Path>>) -> Result<(Vec<File>, Vec<String>), Refused> {
-    let (mut files, mut warnings) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut warnings = Vec::new();
     for path in paths {
         let (text, warning) = input::read_with_warning(&path, input::DEFINITION)?;
         files.push(File { name: input::name(&path), text });
@@ -225,7 +227,8 @@ fn failed(error: std::io::Error) -> Refused {
 }
 
 fn print_addresses(Context { address, access, .. }: &Context, code: Option<&str>) {
-    let (url, is_local) = (address.url(), address.public.is_none());
+    let url = address.url();
+    let is_local = address.public.is_none();
     println!("The master listens at {}", address.local_url());
     println!("Participants join at {url}{}", code.unwrap_or("room/"));
     match &address.network_urls()[..] {

@@ -62,7 +62,8 @@ impl Overview {
             is_new
         });
         if is_new {
-            let (line, (printed, is_printed)) = (format!("warning: {warning}"), mpsc::channel());
+            let line = format!("warning: {warning}");
+            let (printed, is_printed) = mpsc::channel();
             drop(std::thread::Builder::new().spawn(move || {
                 output::report(line);
                 printed.send(())

@@ -94,7 +94,8 @@ impl RoomHandle {
         store: Arc<Store>,
         overview: Arc<Overview>,
     ) -> Result<RoomHandle, String> {
-        let ((handle, inputs), (started, start)) = (mpsc::sync_channel(QUEUE), mpsc::channel());
+        let (handle, inputs) = mpsc::sync_channel(QUEUE);
+        let (started, start) = mpsc::channel();
         let code = code.to_string();
         let thread = std::thread::Builder::new().name(format!("room {code}")).stack_size(STACK_BYTES);
         let run = move || match attempt(|| RoomThread::new(code, make()?, origin, store, overview)) {
@@ -337,7 +338,8 @@ impl RoomThread {
         let room = &self.room;
         if room.scene_id() != self.scene_id {
             self.scene = room.scene_id().map(|_| Arc::new(compressed(&room.scene_json())));
-            (self.scene_id, self.rests_since) = (room.scene_id(), Instant::now());
+            self.scene_id = room.scene_id();
+            self.rests_since = Instant::now();
         }
         push::update(&mut self.public, &Push::Room(room.room_message().into()));
         push::update(&mut self.notes, &Push::Notes(room.notes_message()));

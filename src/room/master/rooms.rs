@@ -34,7 +34,9 @@ impl Rooms {
     /// Lets the saved rooms go on. Also returns the presenter's key.
     pub(super) fn open(folder: &Path) -> Result<(Rooms, String), String> {
         let (store, loaded) = Store::open(folder)?;
-        let (store, overview, mut handles) = (Arc::new(store), Arc::new(Overview::new()), BTreeMap::new());
+        let store = Arc::new(store);
+        let overview = Arc::new(Overview::new());
+        let mut handles = BTreeMap::new();
         overview.set_definitions(&loaded.definitions);
         loaded.warnings.iter().for_each(|warning| overview.warn(warning));
         for (code, saved) in loaded.rooms {
@@ -139,7 +141,8 @@ impl Rooms {
     /// The file goes last, because the room saves it again if somebody joins.
     pub(super) fn remove(&self, code: &str) -> Result<(), String> {
         let _turn = lock(&self.definitions);
-        let (handle, code) = (self.find(code)?, code.to_ascii_uppercase());
+        let handle = self.find(code)?;
+        let code = code.to_ascii_uppercase();
         lock(&self.handles).remove(&code);
         handle.end();
         self.overview.remove_room(&code);

@@ -139,8 +139,10 @@ async fn converse(master: &Arc<Context>, client: &Client, socket: &mut WebSocket
     };
     send(master, socket, push::text(&Push::Hello(hello(master, client)))).await?;
 
-    let (mut sent, mut stopping) = (Latest::default(), master.stopping.subscribe());
-    let (mut heard, mut used_until) = (Instant::now(), Instant::now());
+    let mut sent = Latest::default();
+    let mut stopping = master.stopping.subscribe();
+    let mut heard = Instant::now();
+    let mut used_until = Instant::now();
     let mut pings = interval_at(heard + master.times.ping, master.times.ping);
     pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {

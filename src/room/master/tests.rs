@@ -31,7 +31,9 @@ fn runtime() -> tokio::runtime::Runtime {
 
 impl Running {
     fn start(times: Times) -> Running {
-        let (folder, runtime, (stop, stopped)) = (TempDir::new().unwrap(), runtime(), oneshot::channel());
+        let folder = TempDir::new().unwrap();
+        let runtime = runtime();
+        let (stop, stopped) = oneshot::channel();
         let (rooms, key) = Rooms::open(folder.path()).unwrap();
         let code = rooms.start(Some("ten_minutes"), None, None).unwrap();
         let listener = runtime.block_on(async { http::listen((Ipv4Addr::LOCALHOST, 0).into()).unwrap() });
@@ -81,7 +83,8 @@ fn open(room: &mut Room, part: i32) -> Outcome {
 
 /// Keeps the room's thread busy until the result is dropped.
 fn block(room: RoomHandle) -> std::sync::mpsc::Sender<()> {
-    let ((release, released), (begin, begun)) = (std::sync::mpsc::channel(), std::sync::mpsc::channel());
+    let (release, released) = std::sync::mpsc::channel();
+    let (begin, begun) = std::sync::mpsc::channel();
     let work = move |_: &mut Room| Ok(json!([begin.send(()).is_ok(), released.recv().is_ok()]));
     std::thread::spawn(move || runtime().block_on(room.ask(Role::Presenter, work)));
     begun.recv().unwrap();
@@ -113,7 +116,8 @@ fn a_removed_definition_stays_removed_and_its_room_goes_on() {
 #[test]
 fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
     let running = Running::start(TIMES);
-    let (room, blocked) = (running.room(), block(running.room()));
+    let room = running.room();
+    let blocked = block(running.room());
     let (before, panicked, after, ()) = runtime().block_on(async {
         tokio::join!(
             room.ask(Role::Presenter, |room| open(room, 1)),
@@ -149,7 +153,8 @@ fn a_connection_without_a_whole_request_is_closed() {
     let long = Duration::from_secs(3600);
     for times in [Times { header: SHORT, ..TIMES }, Times { header: long, http: SHORT, ..TIMES }] {
         let running = Running::start(times);
-        let (idle, mut halfway) = (running.stream(), running.stream());
+        let idle = running.stream();
+        let mut halfway = running.stream();
         drop(halfway.write_all(b"GET / HTTP/1.1\r\nHo"));
         for mut stream in [idle, halfway] {
             let end = stream.read_to_end(&mut Vec::new()).map_err(|error| error.kind());
@@ -186,7 +191,9 @@ fn a_client_that_does_not_read_is_dropped() {
 fn a_stuck_room_delays_neither_the_others_nor_the_end() {
     let running = Running::start(TIMES);
     let key = format!("key.{}", running.master.access.key);
-    let ([mut waiting, mut other], blocked) = ([running.connect(&key), running.connect(&key)], block(running.room()));
+    let mut waiting = running.connect(&key);
+    let mut other = running.connect(&key);
+    let blocked = block(running.room());
     waiting.send(Message::text(r#"{"do":"next"}"#)).unwrap();
     other.send(Message::text(r#"{"do":"start"}"#)).unwrap();
     assert!(wait_for(&mut other, "reply")["result"]["code"].is_string());

@@ -64,7 +64,8 @@ impl App {
 
     fn history_command(&self) -> Option<Request> {
         let Item::Request(Owner { room, run, client }, request, _) = self.selected()? else { return None };
-        let (run, client) = (run.map(|run| run.name.clone()), client.id.clone());
+        let run = run.map(|run| run.name.clone());
+        let client = client.id.clone();
         Some(Request::for_room(&room.code, Command::Messages { run, client, request }))
     }
 
@@ -83,7 +84,8 @@ impl App {
             && (self.is_history_stale || self.history().is_none())
             && let Some(command) = self.history_command()
         {
-            (self.awaits_history, self.is_history_stale) = (true, false);
+            self.awaits_history = true;
+            self.is_history_stale = false;
             self.outbox.push(command);
         }
     }
@@ -99,19 +101,22 @@ impl App {
             News::Lost(text) => self.banner = Some(text),
             News::Reply(request, result) if matches!(request.command, Command::Messages { .. }) => {
                 let messages = result.and_then(|all| serde_json::from_value(all).map_err(|why| why.to_string()));
-                (self.history, self.awaits_history) = (Some((request, messages)), false);
+                self.history = Some((request, messages));
+                self.awaits_history = false;
             }
             News::Reply(request, result) => self.report(&request, result),
         }
         if let Some(code) = self.started.take_if(|code| self.overview.rooms.iter().any(|room| room.code == *code)) {
-            (self.tree.selected, self.tree.filter) = (vec![code], String::new());
+            self.tree.selected = vec![code];
+            self.tree.filter = String::new();
         }
         let rows = self.tree.rows(&self.overview);
         self.tree.select(&rows, self.tree.position(&rows));
     }
 
     fn report(&mut self, request: &Request, result: Result<Value, String>) {
-        let (what, mut hint) = (name_of(&request.command), "");
+        let what = name_of(&request.command);
+        let mut hint = "";
         match (&request.command, &result) {
             (Command::Start { .. }, Ok(started)) => {
                 self.started = Started::deserialize(started).ok().map(|started| started.code);
@@ -154,7 +159,8 @@ impl App {
             (Focus::Detail, KeyCode::Tab | KeyCode::Esc | KeyCode::Left) => self.focus = Focus::Tree,
             (Focus::Tree, KeyCode::Tab | KeyCode::Enter) => self.focus = Focus::Detail,
             (Focus::Tree | Focus::Search, KeyCode::Esc) => {
-                (self.focus, self.tree.filter) = (Focus::Tree, String::new());
+                self.focus = Focus::Tree;
+                self.tree.filter = String::new();
             }
             (Focus::Tree | Focus::Detail, KeyCode::Char(letter))
                 if (key.modifiers - KeyModifiers::SHIFT).is_empty() =>

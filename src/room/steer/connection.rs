@@ -26,7 +26,8 @@ fn backoff() -> impl Iterator<Item = Duration> {
 pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
     let mut waits = backoff();
     loop {
-        let (mut unanswered, start) = (BTreeMap::new(), Instant::now());
+        let mut unanswered = BTreeMap::new();
+        let start = Instant::now();
         let Err(Refused(mut why)) = exchange(connection, commands, news, &mut unanswered) else { return };
         // A master that accepts a connection only to end it must not be asked ever faster.
         if start.elapsed() > SILENCE {
@@ -59,7 +60,8 @@ fn exchange(
     news: &Sender<News>,
     unanswered: &mut BTreeMap<u64, Request>,
 ) -> Result<(), Refused> {
-    let (mut heard, mut pinged) = (Instant::now(), None::<Instant>);
+    let mut heard = Instant::now();
+    let mut pinged = None::<Instant>;
     loop {
         for command in commands.try_iter() {
             let sent = connection.send(command.clone());
@@ -75,7 +77,8 @@ fn exchange(
             }
             continue;
         };
-        (heard, pinged) = (Instant::now(), None);
+        heard = Instant::now();
+        pinged = None;
         let update = match message {
             Received::Overview(overview) => News::Overview(overview),
             Received::Reply(reply) => {

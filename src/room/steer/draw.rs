@@ -27,7 +27,8 @@ fn wrap(text: &Span<'_>, width: u16) -> Vec<Line<'static>> {
     let words = content.trim_start_matches(' ');
     let indent = &content[..content.len() - words.len()];
     let fits = |text: &str| indent.len() + Span::raw(text.trim_end()).width() <= width.into();
-    let (mut lines, mut line) = (Vec::new(), String::new());
+    let mut lines = Vec::new();
+    let mut line = String::new();
     for word in words.split_inclusive(' ') {
         let is_whole = fits(word);
         for piece in word.split_inclusive(|_| !is_whole) {
@@ -44,7 +45,8 @@ fn wrap(text: &Span<'_>, width: u16) -> Vec<Line<'static>> {
 /// `list` keeps how far the tree is scrolled.
 pub(super) fn draw(frame: &mut Frame<'_>, app: &mut App, list: &mut ListState, has_colors: bool) {
     let Rect { width, height, .. } = frame.area();
-    let (is_wide, is_roomy) = (width >= ROOMY.0, width >= ROOMY.0 && height >= ROOMY.1);
+    let is_wide = width >= ROOMY.0;
+    let is_roomy = width >= ROOMY.0 && height >= ROOMY.1;
     let notice = match (&app.focus, &app.notice) {
         (Focus::Confirm(_, question), _) => Some(question.clone().yellow().bold()),
         (_, Some(Ok(text))) => Some(text.clone().green()),
@@ -155,7 +157,8 @@ fn draw_detail(frame: &mut Frame<'_>, area: Rect, app: &mut App, text: &[Span<'_
 
 /// Shows the end of a text that is too long.
 fn draw_box(frame: &mut Frame<'_>, area: Rect, text: &str, has_focus: bool, block: Block<'_>) {
-    let (inner, text) = (block.inner(area), Span::raw(safe(text)));
+    let inner = block.inner(area);
+    let text = Span::raw(safe(text));
     let length = u16::try_from(text.width()).unwrap_or(u16::MAX);
     let hidden = length.saturating_sub(inner.width.saturating_sub(1));
     frame.render_widget(Paragraph::new(text).scroll((0, hidden)).block(block), area);

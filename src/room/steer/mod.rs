@@ -66,7 +66,8 @@ impl Steer {
                 "steer needs a terminal: run it in one, or steer in a browser with `steer --link`".into(),
             ));
         }
-        let ((commands, outbox), (inbox, news)) = (mpsc::channel(), mpsc::channel());
+        let (commands, outbox) = mpsc::channel();
+        let (inbox, news) = mpsc::channel();
         let thread = std::thread::spawn(move || connection::keep(&self.master, connection, &outbox, &inbox));
         let result = watch_signals().and_then(|signals| show(&commands, &news, &[thread, signals]));
         drop(ratatui::try_restore());
@@ -88,8 +89,10 @@ fn show(commands: &Sender<Request>, news: &Receiver<News>, threads: &[JoinHandle
     crossterm::style::force_color_output(true);
     // This also restores the terminal at a panic.
     let mut terminal = ratatui::try_init()?;
-    let (mut app, mut list) = (App::default(), ListState::default());
-    let (mut has_changed, mut refreshed) = (true, Instant::now());
+    let mut app = App::default();
+    let mut list = ListState::default();
+    let mut has_changed = true;
+    let mut refreshed = Instant::now();
     while !app.has_quit && !threads.iter().any(JoinHandle::is_finished) {
         if std::mem::take(&mut has_changed) {
             terminal.draw(|frame| draw::draw(frame, &mut app, &mut list, has_colors))?;

@@ -224,7 +224,8 @@ fn without_a_master_there_is_a_banner_and_nothing_is_kept_for_later() {
 
 #[test]
 fn every_size_can_be_drawn_and_text_stays_text() {
-    let (mut app, mut odd) = (App::default(), room("KQ7M", 6));
+    let mut app = App::default();
+    let mut odd = room("KQ7M", 6);
     let text = "a\x1b[2J\n\u{202e}日本語👩‍👩‍👧 ".repeat(9);
     (odd["name"], odd["steps"][0]["text"]) = (json!(text), json!(text));
     app.hear(overview(&[odd], &[]));

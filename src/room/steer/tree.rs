@@ -145,7 +145,8 @@ impl Tree {
         let opens = parent.is_empty() && name != "Shipped";
         let path = [parent, &[name]].concat();
         let is_match = !filter.is_empty() && label.to_lowercase().contains(filter);
-        let (is_shown, has_children) = (is_shown || is_match, !children.is_empty());
+        let is_shown = is_shown || is_match;
+        let has_children = !children.is_empty();
         let shows_all = is_shown && *self.is_open.get(&path).unwrap_or(&opens);
         let mut rows: Vec<_> =
             children.into_iter().flat_map(|child| self.flatten(child, &path, filter, shows_all)).collect();

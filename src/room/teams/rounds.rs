@@ -39,7 +39,9 @@ impl Planner<'_> {
         self.teams.first()?;
         let mut before = cluster.copy_at(from).ok()?;
         let mut ahead = before.copy_at(from).ok()?;
-        let (mut coming, mut first_due, mut limit) = (Vec::new(), None, to);
+        let mut coming = Vec::new();
+        let mut first_due = None;
+        let mut limit = to;
         while ahead.steps() < limit && ahead.seek(ahead.steps() + 1).is_ok() {
             let Some(decided) = Decided::in_last_step(&ahead) else { continue };
             if first_due.is_none() && self.is_due(&decided, self.asked, &ahead) {
@@ -78,7 +80,8 @@ impl Planner<'_> {
 
     /// The decisions that can be asked at the moment of `held`. They end before one that needs a round of its own.
     fn gather(&self, held: &Playground, coming: &[Decided], due: &Decided) -> Vec<(Decided, Card)> {
-        let (mut gathered, mut asked) = (Vec::<(Decided, Card)>::new(), self.asked.clone());
+        let mut gathered = Vec::<(Decided, Card)>::new();
+        let mut asked = self.asked.clone();
         for decided in coming {
             let is_due = self.is_due(decided, &asked, held);
             let comes_along = decided.topic() == due.topic() && !asked.contains(&decided.case);

@@ -37,7 +37,9 @@ fn sizes(teams: &Teams) -> Vec<usize> {
 
 /// The decisions of each round of a run.
 fn rounds(cluster: &Playground, count: usize) -> Vec<Vec<Decision>> {
-    let (mut teams, mut rounds, mut from) = (class(cluster, count), Vec::new(), 0);
+    let mut teams = class(cluster, count);
+    let mut rounds = Vec::new();
+    let mut from = 0;
     while let Some(held) = teams.hold(1, cluster, from, cluster.steps(), false) {
         assert!(held >= from);
         rounds.push(teams.decisions().to_vec());
@@ -72,7 +74,8 @@ fn by_figure_2(team: &Value) -> bool {
 
 /// Checks each decision of a run, and counts them by kind and verdict.
 fn check_cards(name: &str, cluster: &Playground, seen: &mut BTreeMap<String, usize>) {
-    let (mut teams, mut from) = (class(cluster, first_nodes(cluster).expect("Raft")), 0);
+    let mut teams = class(cluster, first_nodes(cluster).expect("Raft"));
+    let mut from = 0;
     let mut shown = cluster.copy_at(0).expect("the start");
     while teams.hold(1, &shown, from, cluster.steps(), false).is_some() {
         for decision in teams.decisions() {
@@ -171,7 +174,8 @@ fn each_refusal_rejection_and_overwrite_is_asked_once() {
     for name in ["figure_7", "figure_8_overwritten", "figure_8_committed", "election_restriction", "split_vote"] {
         let cluster = story(name);
         let asked = rounds(&cluster, first_nodes(&cluster).expect("Raft")).concat();
-        let (mut run, mut seen) = (cluster.copy_at(0).expect("the start"), BTreeSet::new());
+        let mut run = cluster.copy_at(0).expect("the start");
+        let mut seen = BTreeSet::new();
         while run.steps() < cluster.steps() {
             run.seek(run.steps() + 1).expect("a recorded step");
             let Some(it) = Decided::in_last_step(&run) else { continue };
@@ -353,7 +357,8 @@ fn the_class_decides_a_write_and_an_election() {
 #[test]
 fn teams_play_the_scenes_of_a_story_without_changing_its_run() {
     for name in ["election_restriction", "figure_8_overwritten"] {
-        let (mut with, mut without) = (room(Some(name)), room(Some(name)));
+        let mut with = room(Some(name));
+        let mut without = room(Some(name));
         steer(&mut without, json!({ "do": "set", "teams": false }));
         assert!(play_rounds(&mut with).iter().any(|round| round.contains("vote false")), "{name}");
         assert_eq!(next_round(&mut without), None);

@@ -124,7 +124,8 @@ fn steer_keeps_the_clients_and_messages_of_runs_that_have_left_the_screen() {
     while !room.show().expect("a part").is_over() {
         press(&mut room, "next");
     }
-    let (client, sent) = (room.summary()["clients"][0].take(), messages(&mut room, None).expect("a request"));
+    let client = room.summary()["clients"][0].take();
+    let sent = messages(&mut room, None).expect("a request");
     assert!(room.summary()["otherRuns"] == json!([]) && sent.as_array().is_some_and(|sent| sent.len() > 2));
     let check = |room: &mut Room, names: &[&str]| {
         let runs = room.summary()["otherRuns"].take();

@@ -24,7 +24,8 @@ pub(super) fn answer(room: &mut Room, token: &str, choices: &[&str]) -> Result<V
 #[test]
 fn the_lectures_play_to_their_end_and_can_be_taken_home() {
     for (name, scenes) in [("ten_minutes", 85), ("in_practice", 79)] {
-        let (mut room, mut count) = (shipped(name), 0);
+        let mut room = shipped(name);
+        let mut count = 0;
         assert_eq!((&room.public()["state"], room.scene_id()), (&json!("pending"), None));
         steer(&mut room, json!({ "do": "set", "plays": true }));
         while room.rest().is_some() {

@@ -50,7 +50,8 @@ fn restarted(stored: Value) -> Room {
 
 #[test]
 fn each_question_comes_once_after_its_scene_and_those_of_the_lecturer_first() {
-    let (mut room, mut asked) = (room(), Vec::new());
+    let mut room = room();
+    let mut asked = Vec::new();
     while room.public()["place"] == "part" {
         let asks = room.public()["hasQuestion"] == true && room.public().get("poll").is_none();
         press(&mut room, if asks { "ask" } else { "next" });

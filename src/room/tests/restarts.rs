@@ -30,7 +30,8 @@ fn messages(room: &Room) -> String {
 
 /// None stands for a tick.
 fn random_command(room: &Room, draw: &mut impl FnMut(usize) -> usize) -> Option<(Sender<'static>, Value)> {
-    let (public, participant) = (room.public(), Sender::Participant(TOKENS[draw(TOKENS.len())]));
+    let public = room.public();
+    let participant = Sender::Participant(TOKENS[draw(TOKENS.len())]);
     let id = |name: &str| public[name]["id"].as_u64().unwrap_or(0);
     let command = match draw(24) {
         0..4 if public["hasQuestion"] == true => json!({ "do": "ask" }),
@@ -91,7 +92,8 @@ fn after_random_commands_a_restored_room_says_and_does_the_same() {
         // It is restored before every command, so it also shows what adds up over restarts.
         let mut twin = restore(&on_disk(&room)).expect("a new room");
         for at in 0..50 {
-            let (before, version) = (on_disk(&room), room.version());
+            let before = on_disk(&room);
+            let version = room.version();
             let command = random_command(&room, &mut draw);
             let [result, other] = [&mut room, &mut twin].map(|room| match command.clone() {
                 Some((sender, command)) => send(room, sender, command).err(),
@@ -130,7 +132,8 @@ fn a_scene_that_was_stored_without_a_narration_keeps_its_steps_and_tells_its_eve
     let fields = stored["class"]["progress"]["scene"].as_object_mut().expect("a scene");
     fields.retain(|name, _| name != "narration" && name != "committed");
     fields.insert("told".into(), told.into());
-    let (restored, original) = (scene(&restore(&stored.to_string()).expect("it opens")), scene(&room));
+    let restored = scene(&restore(&stored.to_string()).expect("it opens"));
+    let original = scene(&room);
     assert_eq!(restored["tables"], original["tables"]);
     assert_eq!(restored["narration"]["saying"], original["narration"]["saying"]);
 }

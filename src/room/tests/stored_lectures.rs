@@ -21,7 +21,9 @@ struct Scene {
 
 /// The scenes with their IDs.
 fn scenes_of(text: &str) -> Vec<(String, Scene)> {
-    let (mut scenes, mut start, mut number) = (Vec::new(), 0, 0);
+    let mut scenes = Vec::new();
+    let mut start = 0;
+    let mut number = 0;
     for line in Scenario::parse(text).unwrap().script {
         match line.action {
             Some(ScriptAction::Say { name, text }) => {
@@ -43,7 +45,8 @@ fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<Scene> {
         Story::Named(name) => *scenario::shipped().iter().find(|(known, _)| known == name).unwrap(),
         Story::Text(text) => ("", text.as_str()),
     };
-    let (today, mut expected) = (scenes_of(text), Vec::new());
+    let today = scenes_of(text);
+    let mut expected = Vec::new();
     for scene in shown.as_array().unwrap() {
         let [id, say, note] = ["scene", "say", "note"].map(|key| scene[key].as_str());
         let mut pieces = split[format!("{name} {}", id.unwrap())].as_array().cloned().unwrap_or(vec![json!(id)]);
@@ -82,15 +85,18 @@ fn program_of(text: &str) -> Program {
 #[test]
 fn the_lectures_of_each_release_show_what_they_showed() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
-    let (split, mut count) = (read_json(&tests.join("split-scenes.json")), 0);
+    let split = read_json(&tests.join("split-scenes.json"));
+    let mut count = 0;
     for release in paths_in(&tests.join("released")) {
         let split = &split[release.file_name().unwrap().to_str().unwrap()];
         for path in paths_in(&release.join("lectures")).filter(|path| path.extension().unwrap() == "toml") {
-            let (text, shown) = (fs::read_to_string(&path).unwrap(), read_json(&path.with_extension("json")));
+            let text = fs::read_to_string(&path).unwrap();
+            let shown = read_json(&path.with_extension("json"));
             let Program { title, subtitle, end, parts, .. } = program_of(&text);
             assert_eq!(json!([title, subtitle, end]), json!([shown["title"], shown["subtitle"], shown["end"]]));
             for (at, part) in Lecture::parse(&text).unwrap().parts.iter().enumerate() {
-                let (shown, place) = (&shown["parts"][at], format!("part {} of {}", at + 1, path.display()));
+                let shown = &shown["parts"][at];
+                let place = format!("part {} of {}", at + 1, path.display());
                 let scenes: Vec<Scene> = scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
                 assert_eq!(scenes, expected_scenes(split, &part.story, &shown["scenes"]), "{place}");
                 assert!(shown.get("title").is_none_or(|title| *title == parts[at].title), "{place}");

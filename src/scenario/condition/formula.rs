@@ -47,7 +47,8 @@ impl Formula {
     pub(super) fn parse(mut typed: &[&str], roles: Roles) -> Result<(Formula, usize), String> {
         let mut is_negated = false;
         while is_negation(typed) {
-            (is_negated, typed) = (!is_negated, &typed[1..]);
+            is_negated = !is_negated;
+            typed = &typed[1..];
         }
         let mut words = typed.to_vec();
         let is_highest = words.first() == Some(&"highest");

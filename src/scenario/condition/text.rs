@@ -58,7 +58,9 @@ impl Condition {
             ["committed", slot, rest @ ..] => (Condition::Committed(number(slot)?), rest),
             ["committed"] => return incomplete("committed 3"),
             [kind @ ("next" | "match"), leader, of, "=", slot, rest @ ..] => {
-                let (leader, of, slot) = (roles.node(leader)?, roles.node(of)?, number(slot)?);
+                let leader = roles.node(leader)?;
+                let of = roles.node(of)?;
+                let slot = number(slot)?;
                 (Condition::Peer { next: *kind == "next", leader, of, slot }, rest)
             }
             ["next" | "match", ..] => return incomplete("match n1 n3 = 4"),
@@ -184,7 +186,8 @@ fn node_set(words: &[&str]) -> Result<NodeSet, String> {
 /// Parses sets of nodes: `n1 n2 | n2 n3`. Returns them and the remaining words.
 fn parse_sides<'a>(words: &'a [&'a str]) -> Result<(Vec<NodeSet>, &'a [&'a str]), String> {
     let side = leading_nodes(words);
-    let (mut sides, mut rest) = (vec![node_set(side)?], &words[side.len()..]);
+    let mut sides = vec![node_set(side)?];
+    let mut rest = &words[side.len()..];
     while let ["|", more @ ..] = rest {
         let side = leading_nodes(more);
         if side.is_empty() {

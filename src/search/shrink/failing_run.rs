@@ -52,7 +52,8 @@ impl FailingRun {
 
     /// The same for a scenario that was played already, with this result.
     pub(crate) fn from_played(run: &Run, result: Result<(), Failure>) -> Result<FailingRun, Refused> {
-        let (cluster, scenario) = (run.cluster(), run.scenario());
+        let cluster = run.cluster();
+        let scenario = run.scenario();
         let broken = cluster.view(None).broken;
         let mut expected = scenario.script.iter().filter_map(|line| match &line.action {
             Some(ScriptAction::Expect(Condition::Violation(Some(name)))) => Some(name.as_str()),

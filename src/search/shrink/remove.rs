@@ -48,7 +48,8 @@ const MAX_ACTIONS_FOR_PAIRS: usize = 80;
 
 pub(super) fn remove_pair(run: &FailingRun, at: usize) -> Candidate {
     let count = run.actions.len();
-    let (first, second) = (at.checked_div(count)?, at % count);
+    let first = at.checked_div(count)?;
+    let second = at % count;
     if count > MAX_ACTIONS_FOR_PAIRS || first >= count {
         return None;
     }
@@ -107,7 +108,8 @@ pub(super) fn remove_client(run: &FailingRun, at: usize) -> Candidate {
     let sizes = cluster_sizes(&run.settings);
     let clients = sizes.iter().find(|size| size.name == "num_clients")?;
     let count = usize::try_from(clients.value).ok()?;
-    let (removed, other) = (at / count, at % count);
+    let removed = at / count;
+    let other = at % count;
     if removed >= count {
         return None;
     }

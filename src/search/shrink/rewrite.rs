@@ -52,7 +52,8 @@ pub(super) fn remove_copy(run: &FailingRun, at: usize) -> Candidate {
 /// Removes the action that wakes a client for a retry. The client sends its first attempt to one of the nodes instead.
 pub(super) fn remove_retry(run: &FailingRun, at: usize) -> Candidate {
     let nodes = node_count(&run.settings).max(1);
-    let (index, node) = (at / nodes, at % nodes);
+    let index = at / nodes;
+    let node = at % nodes;
     let retry = run.actions.get(index)?;
     let Action::Step(Step::Wake(waiting)) = retry.action else { return Some(None) };
     let mut simpler = run.clone();
@@ -79,7 +80,8 @@ pub(super) fn instant_disks(run: &FailingRun, at: usize) -> Candidate {
         return None;
     }
     let mut simpler = run.clone();
-    (simpler.settings.environment.disk, simpler.settings.environment.disks) = (None, Vec::new());
+    simpler.settings.environment.disk = None;
+    simpler.settings.environment.disks = Vec::new();
     let mut last_action = SortedMap::<NodeId, u32>::default();
     // For each removed write: the action that caused it.
     let mut causes = SortedMap::<u32, u32>::default();
@@ -113,7 +115,8 @@ pub(super) fn instant_disks(run: &FailingRun, at: usize) -> Candidate {
 /// Simplifies one action. After the last action: shortens the wait at the end.
 pub(super) fn simplify_action(run: &FailingRun, at: usize) -> Candidate {
     const VARIANTS: usize = 3;
-    let (index, variant) = (at / VARIANTS, at % VARIANTS);
+    let index = at / VARIANTS;
+    let variant = at % VARIANTS;
     if at == VARIANTS * run.actions.len() {
         return Some(run.with_shortest_wait());
     }
@@ -158,7 +161,8 @@ pub(super) fn shorten_keys(run: &FailingRun, at: usize) -> Candidate {
         Action::Step(Step::Request { command, .. }) => Some(command),
         _ => None,
     });
-    let (mut keys, mut values) = (Vec::<Text>::new(), Vec::<Text>::new());
+    let mut keys = Vec::<Text>::new();
+    let mut values = Vec::<Text>::new();
     for command in commands {
         for (word, known) in [(command.key(), &mut keys), (command.value(), &mut values)] {
             let new = word.filter(|word| !known.contains(word)).cloned();

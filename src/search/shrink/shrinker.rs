@@ -43,7 +43,8 @@ impl Shrinker {
         let order = ShrinkStrategy::order(&run);
         let current = ShrinkStrategy::start(&run, order[0])
             .ok_or_else(|| Refused(format!("{} holds when this run is repeated", run.invariant)))?;
-        let (original, attempts) = (current.run.clone(), Attempts::new(&current.run));
+        let original = current.run.clone();
+        let attempts = Attempts::new(&current.run);
         Ok(Shrinker { original, order, current, best: None, finished: 0, attempts, steps: 0, done: false })
     }
 
@@ -93,7 +94,8 @@ impl Shrinker {
 
     /// How far shrinking has come.
     pub fn progress(&self) -> ShrinkProgress {
-        let (from, left) = (self.original.actions.len() as u64, self.shortest().action_count() as u64);
+        let from = self.original.actions.len() as u64;
+        let left = self.shortest().action_count() as u64;
         ShrinkProgress { trials: self.attempts.trials, from, left, done: self.done }
     }
 

@@ -194,7 +194,8 @@ impl ShrinkStrategy {
             attempts.rejected.insert(hash, ());
             return (false, steps);
         };
-        (self.run, self.failure) = (run, failure);
+        self.run = run;
+        self.failure = failure;
         (true, steps)
     }
 }

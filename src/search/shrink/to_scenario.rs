@@ -49,7 +49,8 @@ pub(super) fn shrunk_scenario(
     let bug = run.settings.bug.as_ref().map(|bug| format!(", with the bug {bug}")).unwrap_or_default();
     let title = format!("{}: {} is broken in {steps}{bug}", violation.text, violation.invariant);
     let mut story = format!("Broken guarantee: {} ({})", violation.sentence, violation.section);
-    let (from, left) = (progress.from, progress.left);
+    let from = progress.from;
+    let left = progress.left;
     if progress.done && left == 0 {
         story += &format!(" None of the {from} steps of the original run is needed.");
     } else if progress.done {

@@ -42,7 +42,8 @@ impl Folders {
                 let founding = stored.filter(|stored| stored.format == FORMAT && stored.nodes >= last);
                 let founding = founding.unwrap_or(Founding { format: FORMAT, nodes: last, started: last });
                 if nodes != founding.nodes && nodes != last {
-                    let (path, count) = (path.display(), founding.nodes);
+                    let path = path.display();
+                    let count = founding.nodes;
                     return Err(Refused(format!(
                         "the last node in {path} is n{count}: give --nodes {count}, or another folder with --data"
                     )));

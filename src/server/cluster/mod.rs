@@ -72,7 +72,8 @@ impl Cluster {
     }
 
     async fn serve(&self) -> Result<(), Refused> {
-        let (secret, listener) = (self.secret.read()?, node::listen(loopback(self.port), "--port")?);
+        let secret = self.secret.read()?;
+        let listener = node::listen(loopback(self.port), "--port")?;
         let (addresses, _reserved) =
             self.watch.clone().map_or_else(|| self.reserve_ports(), |given| Ok((given, Vec::new())))?;
         let given_site = self.site.as_deref().map(read_site).transpose()?;
@@ -119,7 +120,8 @@ impl Cluster {
         let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
         let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
         for id in lost {
-            let (folder, route) = (folders.of(id), format!("{member}/v1/members/{id}"));
+            let folder = folders.of(id);
+            let route = format!("{member}/v1/members/{id}");
             log::warn(format!(
                 "{id} has lost its log in {}, so it waits with --join: if the others are a majority, remove it with \
                  `{curl} -X DELETE {route}`, and add it again with `{curl} -X PUT {route}`",
@@ -162,7 +164,8 @@ impl Cluster {
 
     /// Linux lets a node listen at a port that is still bound here, so no other program gets it by chance.
     fn reserve_ports(&self) -> Result<(Addresses, Vec<TcpSocket>), Refused> {
-        let (mut addresses, mut sockets) = (Addresses::new(), Vec::new());
+        let mut addresses = Addresses::new();
+        let mut sockets = Vec::new();
         for id in NodeId::all(self.nodes) {
             let address = loopback(if self.port == 0 { 0 } else { self.port + u16::from(id.0) });
             let socket = net::bind(address).map_err(|error| node::unusable(address, "--port", &error))?;

@@ -27,7 +27,8 @@ impl Processes {
     pub(super) fn start(&mut self, id: NodeId, folder: &Path, shared: &[OsString]) -> Result<(), Refused> {
         let folder = std::path::absolute(folder).map_err(failed)?;
         let own = ["node".into(), "--id".into(), id.to_string().into(), "--data".into(), folder.into_os_string()];
-        let (program, arguments) = (std::env::current_exe().map_err(failed)?, [&own, shared].concat());
+        let program = std::env::current_exe().map_err(failed)?;
+        let arguments = [&own, shared].concat();
         let mut command = Command::new(&program);
         command.args(&arguments).arg("--end-with-stdin").stdin(Stdio::piped()).stdout(Stdio::piped());
         // Ctrl-C must not look like the crash of a node.

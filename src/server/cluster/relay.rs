@@ -81,7 +81,8 @@ async fn reports(relay: &Arc<Relay>, query: &str) -> Vec<Value> {
 
 impl Relay {
     async fn ask(&self, id: NodeId, address: &str, after: u64) -> Result<Value, Unreachable> {
-        let (path, mut body) = (format!("/v1/watch?after={after}"), Vec::new());
+        let path = format!("/v1/watch?after={after}");
+        let mut body = Vec::new();
         let response = self.secret.request(address, &path, "connection: close\r\n").await?;
         response.take(REPORT_BYTES).read_to_end(&mut body).await?;
         let report: Value = serde_json::from_slice(&body).map_err(std::io::Error::from)?;

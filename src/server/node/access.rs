@@ -148,7 +148,8 @@ impl Secret {
         let host = stream.peer_addr()?;
         let secret = self.0.as_ref().map(|secret| format!("authorization: Bearer {secret}\r\n")).unwrap_or_default();
         stream.write_all(format!("GET {path} HTTP/1.1\r\nhost: {host}\r\n{secret}{headers}\r\n").as_bytes()).await?;
-        let (mut stream, mut head) = (BufReader::new(stream).take(HEAD_BYTES), Vec::new());
+        let mut stream = BufReader::new(stream).take(HEAD_BYTES);
+        let mut head = Vec::new();
         while !head.ends_with(b"\r\n\r\n") {
             if stream.read_until(b'\n', &mut head).await? == 0 {
                 return Err(Unreachable::Io(std::io::ErrorKind::UnexpectedEof.into()));

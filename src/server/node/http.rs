@@ -132,18 +132,23 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
     // hyper leaves out the body of an answer to HEAD.
     let method = if request.method() == Method::HEAD { Method::GET } else { request.method().clone() };
     let uri = request.uri().clone();
-    let (path, query) = (uri.path(), uri.query().unwrap_or_default());
+    let path = uri.path();
+    let query = uri.query().unwrap_or_default();
     let end = path.match_indices('/').nth(2).map_or(path.len(), |(at, _)| at + 1);
-    let (route, name) = (&path[..end], &path[end..]);
+    let route = &path[..end];
+    let name = &path[end..];
     match (method, route) {
         (Method::GET, "/v1/keys/") => {
             // A read is safe to repeat, so its ID does not matter.
-            let (key, [_]) = (key(name)?, parameters(query, ["id"])?);
+            let key = key(name)?;
+            let [_] = parameters(query, ["id"])?;
             serve(node, RequestKind::Read, |replica, reply, now| replica.get(key, reply, now)).await
         }
         (Method::PUT, "/v1/keys/") => {
-            let (key, [id, overwrite]) = (key(name)?, parameters(query, ["id", "overwrite"])?);
-            let (if_exists, value) = (IfExists::from_overwrites(flag(overwrite)?), value(request.into_body()).await?);
+            let key = key(name)?;
+            let [id, overwrite] = parameters(query, ["id", "overwrite"])?;
+            let if_exists = IfExists::from_overwrites(flag(overwrite)?);
+            let value = value(request.into_body()).await?;
             let command = Command::Put { key, value };
             serve(node, RequestKind::Write, |replica, reply, now| {
                 replica.write(command, if_exists, id.as_deref(), reply, now);
@@ -151,7 +156,8 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
             .await
         }
         (Method::DELETE, "/v1/keys/") => {
-            let (command, [id]) = (Command::Delete { key: key(name)? }, parameters(query, ["id"])?);
+            let command = Command::Delete { key: key(name)? };
+            let [id] = parameters(query, ["id"])?;
             serve(node, RequestKind::Write, |replica, reply, now| {
                 replica.write(command, IfExists::Fail, id.as_deref(), reply, now);
             })
@@ -168,7 +174,8 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
             ask(node, |replica, reply, now| replica.pursue(goal, reply, now)).await
         }
         (Method::DELETE, "/v1/members/") | (Method::PUT, "/v1/leader/") => {
-            let (id, []) = (name.parse().map_err(invalid)?, parameters(query, [])?);
+            let id = name.parse().map_err(invalid)?;
+            let [] = parameters(query, [])?;
             let goal = if route == "/v1/leader/" { Goal::Leader(id) } else { Goal::Removed(id) };
             ask(node, |replica, reply, now| replica.pursue(goal, reply, now)).await
         }
@@ -197,7 +204,8 @@ async fn respond(node: &Arc<Node>, mut request: Request<Incoming>) -> Result<Res
         }
         (Method::GET, "/v1/peer") => {
             let from = node.peers.greet(request.headers()).map_err(Failure::Refused)?;
-            let (upgrade, receiver) = (hyper::upgrade::on(&mut request), node.clone());
+            let upgrade = hyper::upgrade::on(&mut request);
+            let receiver = node.clone();
             node.peers.replace_incoming(from, async move {
                 let stream = TokioIo::new(upgrade.await.map_err(io::Error::other)?);
                 receive_frames(stream, |frame| receiver.input(|replica, now| replica.deliver(from, frame, now))).await

@@ -174,7 +174,8 @@ impl NodeCommand {
 
     /// The first start decides the members, so the options of a later one must not seem to mean another cluster.
     fn check_founders(&self, founders: u8, first_members: Option<NodeSet>) -> Result<(), Refused> {
-        let (folder, peers) = (self.data.display(), self.peers.keys().copied().collect::<NodeSet>());
+        let folder = self.data.display();
+        let peers = self.peers.keys().copied().collect::<NodeSet>();
         if founders > 0 && self.join {
             let remedy = "leave out --join, or give an empty folder with --data if the node was removed";
             return Err(Refused(format!("{folder} has founded a cluster: {remedy}")));
@@ -191,7 +192,9 @@ impl NodeCommand {
     }
 
     async fn serve(&self) -> Result<(), Refused> {
-        let (id, secret, identity) = (self.id, self.secret.read()?, self.identity());
+        let id = self.id;
+        let secret = self.secret.read()?;
+        let identity = self.identity();
         let own = self.peers.get(&id).ok_or_else(|| Refused(format!("--peers lacks this node: add {id}=HOST:PORT")))?;
         let is_new = !self.data.join("wal").exists();
         if let Some(missing) = NodeId::all(identity.founders).find(|id| is_new && !self.peers.contains_key(id)) {
@@ -215,7 +218,8 @@ impl NodeCommand {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
         warning.into_iter().for_each(|warning| log::warn(format!("warning: {warning}")));
         let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
-        let (settings, seed) = (Settings::new(election, self.tuning.snapshot_every), getrandom::u64().map_err(failed)?);
+        let settings = Settings::new(election, self.tuning.snapshot_every);
+        let seed = getrandom::u64().map_err(failed)?;
         let replica = Replica::new(&storage, settings, seed, Instant::now());
         let replica =
             replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;

@@ -121,7 +121,8 @@ impl Peers {
     }
 
     async fn keep_connected(self: Arc<Self>, to: NodeId, mut frames: mpsc::Receiver<Packet>, has_called: Arc<Notify>) {
-        let (mut reported, mut missed) = (String::new(), 0);
+        let mut reported = String::new();
+        let mut missed = 0;
         loop {
             let address = self.with_link(to, |link| link.address.clone());
             let hello = json!(Hello { from: self.identity.clone(), to, addresses: self.addresses() });
@@ -213,7 +214,8 @@ pub(super) async fn receive_frames(stream: impl AsyncRead + AsyncWrite, deliver:
         }
     };
     let receive = async {
-        let (mut frames, mut bytes) = (BufReader::with_capacity(WRITE_BYTES, frames), vec![0; HEADER_BYTES]);
+        let mut frames = BufReader::with_capacity(WRITE_BYTES, frames);
+        let mut bytes = vec![0; HEADER_BYTES];
         let mut unanswered = 0;
         loop {
             frames.read_exact(&mut bytes[..HEADER_BYTES]).await?;

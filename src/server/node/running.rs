@@ -34,9 +34,11 @@ impl Node {
 
     /// Returns why the node must stop.
     pub(super) async fn run(&self, storage: Storage) -> String {
-        let ((to_disk, writes), (from_disk, mut flushed)) = (std::sync::mpsc::channel(), mpsc::unbounded_channel());
+        let (to_disk, writes) = std::sync::mpsc::channel();
+        let (from_disk, mut flushed) = mpsc::unbounded_channel();
         let mut disk = tokio::task::spawn_blocking(move || write_log(storage, &writes, &from_disk));
-        let (mut snapshots, mut sleep) = (JoinSet::new(), std::pin::pin!(tokio::time::sleep(Duration::ZERO)));
+        let mut snapshots = JoinSet::new();
+        let mut sleep = std::pin::pin!(tokio::time::sleep(Duration::ZERO));
         loop {
             let (output, next) = self.replica().advance(Instant::now());
             if let Some(why) = output.stop {

@@ -49,7 +49,8 @@ impl Replica {
     }
 
     fn learn(&mut self, facts: Facts) {
-        (self.facts, self.output.batch.facts) = (facts, Some(facts));
+        self.facts = facts;
+        self.output.batch.facts = Some(facts);
     }
 
     fn is_foreign(&mut self, from: NodeId, theirs: Option<ClusterId>) -> bool {

@@ -115,7 +115,8 @@ pub(crate) struct Replica {
 impl Replica {
     /// `seed` is a random number. None if the snapshot is unreadable.
     pub(crate) fn new(storage: &Storage, settings: Settings, seed: u64, now: Instant) -> Option<Replica> {
-        let (identity, facts) = (&storage.files.identity, storage.facts);
+        let identity = &storage.files.identity;
+        let facts = storage.facts;
         let core = Hosted::start(identity.node, Config { nodes: identity.founders, ..settings.config }, &storage.disk);
         // A node that has joined with an earlier release has a log, but no floor.
         let is_joining = identity.founders == 0 && facts.floor.is_none() && core.log().last_index() == LogIndex::ZERO;
@@ -331,7 +332,8 @@ impl Replica {
     /// The core ignores a command that it cannot carry out now, such as a second change of members.
     fn step_towards(&mut self, goal: Goal) {
         // A node that was killed a moment before the goal arrived must not count as running.
-        let (now, patience) = (self.now, self.core.config.election_time() + 2 * REVIEW_TIME);
+        let now = self.now;
+        let patience = self.core.config.election_time() + 2 * REVIEW_TIME;
         self.goals_seen.retain(|_, since| now < *since + patience);
         let since = *self.goals_seen.entry(goal).or_insert(now);
         let was_heard = |id: &NodeId| self.peers[id.index()].heard > Some(since);
@@ -343,7 +345,8 @@ impl Replica {
 
     /// Hands the waiting writes and reads to the core, if there is a leader to take them.
     fn submit_requests(&mut self) {
-        let (term, leads) = (self.core.term(), self.core.node.is_leader());
+        let term = self.core.term();
+        let leads = self.core.node.is_leader();
         self.forwarded.retain(|(_, sent, _)| leads && *sent == term);
         if self.core.leader().is_none() || self.is_stalled() {
             return;
@@ -355,7 +358,8 @@ impl Replica {
         }
         // The only voter of a cluster answers at once.
         loop {
-            let (number, patience) = (self.unused_number(), self.core.config.election_time());
+            let number = self.unused_number();
+            let patience = self.core.config.election_time();
             let Some(read) = self.reads.take_due(number, term, self.now, patience) else { break };
             self.handle(Input::Request(read));
         }
@@ -381,7 +385,8 @@ impl Replica {
 
     /// `received` names the message that has caused the effects, for those who watch.
     fn carry_out(&mut self, received: Option<String>) {
-        let (first_frame, mut confirmed) = (self.frames.len(), Vec::new());
+        let first_frame = self.frames.len();
+        let mut confirmed = Vec::new();
         for (to, message) in self.backlog.release() {
             self.send(to, message);
         }

@@ -51,7 +51,8 @@ impl State {
     }
 
     fn keep_names(&mut self) {
-        (self.synced_names, self.changes) = (self.names.clone(), Vec::new());
+        self.synced_names = self.names.clone();
+        self.changes = Vec::new();
     }
 
     fn change(&mut self, file: usize, from: Option<&str>, to: Option<&str>) {
@@ -105,7 +106,8 @@ impl Memory {
                 continue;
             }
             let place = |from: usize| from + dice.below(bytes.len() - from + 1);
-            let (hole, length) = (place(*synced), dice.pick(&[*synced, bytes.len(), place(*synced)]));
+            let hole = place(*synced);
+            let length = dice.pick(&[*synced, bytes.len(), place(*synced)]);
             let hole = dice.pick(&[0..0, *synced..hole, hole..place(hole)]);
             bytes[hole].fill(dice.pick(&[0, 0xa5]));
             bytes.truncate(length);
@@ -214,7 +216,8 @@ impl File for Open {
         let kind = name.split_once(['.', '-']).map_or(name.clone(), |(kind, _)| format!("new {kind}"));
         state.sync(kind, |state| {
             let file = &mut state.files[self.1];
-            (file.synced, file.old) = (file.bytes.len(), None);
+            file.synced = file.bytes.len();
+            file.old = None;
         })
     }
 }

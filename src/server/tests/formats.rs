@@ -19,8 +19,11 @@ use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Term};
 
 /// A frame of each kind, of this term, with other numbers from `n`.
 pub(super) fn frames(term: Term, dice: &Dice, n: &dyn Fn() -> u64) -> Vec<Frame> {
-    let (index, flag, node) = (|| LogIndex(n()), || dice.below(2) == 0, NodeId(dice.pick(&[1, 2, 3, 4, 16])));
-    let (old, origin) = (|| dice.pick(&[term, term, Term(n())]), (ClientId(dice.pick(&[0, 1, 2, 3, 255])), n()));
+    let index = || LogIndex(n());
+    let flag = || dice.below(2) == 0;
+    let node = NodeId(dice.pick(&[1, 2, 3, 4, 16]));
+    let old = || dice.pick(&[term, term, Term(n())]);
+    let origin = (ClientId(dice.pick(&[0, 1, 2, 3, 255])), n());
     let set = |one_in| NodeId::all(4).chain([node]).filter(|_| dice.below(one_in) == 0).collect::<NodeSet>();
     let members = Members { voters: set(2), outgoing: set(9), learners: set(9), demoted: set(30), stays: flag() };
     let get = Request::with_read(origin.0, n(), Command::Get { key: "k".into() }, dice.pick(&Read::ALL).1);
@@ -34,7 +37,8 @@ pub(super) fn frames(term: Term, dice: &Dice, n: &dyn Fn() -> u64) -> Vec<Frame>
     let part: Arc<[u8]> = dice.pick(&[&[0, 0, 0][..], &[0, 1, 1, b'k', 0, 0], &[0xff; 9], &[]]).into();
     let (total, offset) = dice.pick(&[(part.len() as u64, 0), (part.len() as u64, 0), (12, 9), (12, 0), (n(), n())]);
     let reply = |result| Message::AppendEntriesReply { term, round: n(), last: index(), result };
-    let (pre, leadership_transfer) = (flag(), flag());
+    let pre = flag();
+    let leadership_transfer = flag();
     let messages = [
         Message::RequestVote(RequestVote { term, last_index: index(), last_term: old(), pre, leadership_transfer }),
         Message::RequestVoteReply { term, granted: flag(), pre },
@@ -60,14 +64,16 @@ fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value
 
 #[test]
 fn messages_and_writes_survive_postcard_and_json() {
-    let (dice, term) = (Dice(1.into()), Some(Term(u64::MAX)));
+    let dice = Dice(1.into());
+    let term = Some(Term(u64::MAX));
     for frame in (0..20).flat_map(|_| frames(Term(2), &dice, &|| dice.pick(&[0, 1, 300, u64::MAX]))) {
         let Frame::Raft(message) = frame else { continue };
         assert_round_trips(&message);
         assert_round_trips(&match message {
             Message::AppendEntries(it) => Write::Entries { term, after: it.prev_index, entries: it.entries },
             Message::InstallSnapshot(part) => {
-                let (base, snapshot) = (part.base.index, Arc::new(Snapshot::new(part.base, part.members, part.part)));
+                let base = part.base.index;
+                let snapshot = Arc::new(Snapshot::new(part.base, part.members, part.part));
                 dice.pick(&[Write::Compact { snapshot: snapshot.clone(), base }, Write::Install { term, snapshot }])
             }
             _ => Write::TermAndVote { term: message.term(), vote: dice.pick(&[None, Some(NodeId(16))]) },
@@ -79,11 +85,14 @@ fn messages_and_writes_survive_postcard_and_json() {
 /// If this fails, nodes of two releases no longer understand each other.
 #[test]
 fn wire_format_1_has_these_bytes() {
-    let (counter, mut machine) = (std::cell::Cell::new(120), Machine::default());
+    let counter = std::cell::Cell::new(120);
+    let mut machine = Machine::default();
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n";
     let mut text = String::new();
     for frame in frames(Term(7), &Dice(1.into()), &|| counter.replace(counter.get() + 1)) {
-        let (mut packet, mut bytes, mut longer) = (Packet { frame, trailer: None }, Vec::new(), Vec::new());
+        let mut packet = Packet { frame, trailer: None };
+        let mut bytes = Vec::new();
+        let mut longer = Vec::new();
         packet.push_to(&mut bytes);
         text += &hex(&bytes);
         assert_eq!(format!("{:?}", Packet::from_record(&bytes).unwrap()), format!("{packet:?}"));

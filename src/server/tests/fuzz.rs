@@ -29,7 +29,8 @@ struct Node {
 
 impl Node {
     fn start(folder: &Memory) -> Option<Node> {
-        let (storage, now) = (folder.open(NODE, 1).ok()?.0, Instant::now());
+        let storage = folder.open(NODE, 1).ok()?.0;
+        let now = Instant::now();
         let replica = Replica::new(&storage, Settings::new(Span::millis(300), None), 1, now)?;
         Some(Node { storage, replica, now })
     }
@@ -45,7 +46,8 @@ impl Node {
     }
 
     fn serve(&mut self, takes_snapshot: bool) {
-        let ((put, _answer), (snapshot, _taken)) = (tokio::sync::oneshot::channel(), tokio::sync::oneshot::channel());
+        let (put, _answer) = tokio::sync::oneshot::channel();
+        let (snapshot, _taken) = tokio::sync::oneshot::channel();
         let command = Command::Put { key: "key".into(), value: "value".into() };
         self.replica.write(command, crate::server::IfExists::Overwrite, Some("id"), put, self.now);
         self.run(10);
@@ -134,7 +136,8 @@ fn contents(bytes: &[u8], mut position: usize) -> Vec<&[u8]> {
 /// Inputs that the target accepts.
 pub(crate) fn seeds(target: &str) -> Vec<Vec<u8>> {
     let of_file = |name: &str, variant: u8| {
-        let (bytes, start) = (used_folder(variant == HAS_SNAPSHOT).read(name).unwrap(), format_line(name).len());
+        let bytes = used_folder(variant == HAS_SNAPSHOT).read(name).unwrap();
+        let start = format_line(name).len();
         [
             [vec![variant], contents(&bytes, start).join(&SEPARATOR)].concat(),
             [&[variant | IS_RAW], &bytes[start..]].concat(),

@@ -19,7 +19,8 @@ fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
     };
     let mut machine = Machine::default();
     (0..100).for_each(|n| _ = machine.apply(&request(n)));
-    let (copy, bytes) = (machine.clone(), machine.encode());
+    let copy = machine.clone();
+    let bytes = machine.encode();
     let mut decoded = Machine::decode(&bytes).unwrap();
     (100..200).for_each(|n| assert_eq!(answer(&mut machine, &request(n)), answer(&mut decoded, &request(n))));
     assert_eq!((machine.encode(), machine.pairs().count()), (decoded.encode(), decoded.keys()));
@@ -35,7 +36,8 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
         let (writes, rest) = postcard::take_from_bytes::<u64>(&bytes).unwrap();
         Machine::decode(&[&postcard::to_allocvec(&(writes + count)).unwrap(), rest].concat()).unwrap()
     };
-    let (mut machine, first) = (Machine::default(), put(0, "a", "1"));
+    let mut machine = Machine::default();
+    let first = put(0, "a", "1");
     assert_eq!(answer(&mut machine, &first), Ok(None));
     for other in [put(0, "a", "2"), put(0, "b", "1"), first.clone().for_store(true)] {
         assert_eq!(answer(&mut machine, &other), Err(Failure::IdReused));
@@ -56,10 +58,12 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
 fn a_full_shard_answers_as_the_store_of_the_simulation() {
     let all = (0..).map(|n: u32| Text::from(n.to_string()));
     let keys: Vec<_> = all.filter(|key| StableHasher::of(key).is_multiple_of(1 << 14)).take(16).collect();
-    let (mut machine, mut store) = (Machine::default(), Store::default());
+    let mut machine = Machine::default();
+    let mut store = Store::default();
     for n in 0..2000_u64 {
         let [place, kind, ..] = StableHasher::of(&n).to_le_bytes();
-        let (key, value) = (keys[usize::from(place) % keys.len()].clone(), n.to_string().into());
+        let key = keys[usize::from(place) % keys.len()].clone();
+        let value = n.to_string().into();
         let command = if kind % 3 == 0 { Command::Delete { key } } else { Command::Put { key, value } };
         let request = Request::new(WITHOUT_ID, n, command).for_store(kind % 3 == 1);
         assert_eq!(answer(&mut machine, &request), store.execute(&request).map_err(Failure::Store));

@@ -19,7 +19,8 @@ fn workload() -> Vec<Vec<Write>> {
         Write::Entries { term: new.map(Term), after: LogIndex(after), entries }
     };
     let start = [vote(1, 1), entries(None, 0, &[1, 1, 1]), entries(Some(2), 2, &[2; 5])];
-    let (own, far) = (after(&Disk::default(), &start), Base { index: LogIndex(20), term: Term(4), ..Base::default() });
+    let own = after(&Disk::default(), &start);
+    let far = Base { index: LogIndex(20), term: Term(4), ..Base::default() };
     let at = |index| own.log().base_at(LogIndex(index)).unwrap();
     let of = |base: Base| Arc::new(Snapshot::new(base, Members::first(3), format!("{base:?}").as_bytes().into()));
     let compact = |index, base| Write::Compact { snapshot: of(at(index)), base: LogIndex(base) };
@@ -44,7 +45,8 @@ fn store(storage: &mut Storage, writes: &[Write], now: Instant) -> Result<(), St
 /// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps
 /// more.
 fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
-    let (mut disk, mut unfinished) = (Disk::default(), &[][..]);
+    let mut disk = Disk::default();
+    let mut unfinished = &[][..];
     let result = memory.open(NodeId(1), 3).and_then(|(mut storage, _)| {
         batches.iter().try_for_each(|batch| {
             unfinished = batch;
@@ -72,7 +74,8 @@ fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
 
 /// A crash at each operation. After a kill, the power also fails at each operation of the next start, and after it.
 fn loses_a_write(ignored: &'static str) -> bool {
-    let (dice, batches) = (Dice(1.into()), workload());
+    let dice = Dice(1.into());
+    let batches = workload();
     let loses = |memory: &Memory, allowed: &[Disk], times| {
         (0..times)
             .any(|_| !memory.after_power_cut(&dice).open(NodeId(1), 3).is_ok_and(|it| allowed.contains(&it.0.disk)))
@@ -115,7 +118,8 @@ fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
     let history = [12, 11, 10, 9].map(|count| folder(count).read("wal").unwrap());
     for (count, name, other) in [(11, "wal", "snapshot"), (12, "wal", "snapshot"), (12, "snapshot", "wal")] {
         // Without the mark, as in the folder of an earlier release.
-        let (memory, intact) = (folder(count).with("synced", None), history[13 - count].len());
+        let memory = folder(count).with("synced", None);
+        let intact = history[13 - count].len();
         let bytes = memory.read(name).unwrap();
         for at in 0..bytes.len() {
             let earlier = history.iter().find(|wal| name == "wal" && wal.len() <= at);
@@ -147,15 +151,19 @@ fn no_damage_to_the_end_of_the_log_passes_for_a_crash() {
             assert!(whole.is_some() && opened(&memory, "synced", mark) == whole, "{mark:?} demands nothing");
         }
     }
-    let (memory, old) = (folder(3), folder(3).read("wal").unwrap());
+    let memory = folder(3);
+    let old = folder(3).read("wal").unwrap();
     memory.open(NodeId(1), 3).unwrap();
     assert_eq!(opened(&memory, "wal", Some(&old)), None, "an earlier generation");
 }
 
 #[test]
 fn after_a_power_cut_only_the_last_second_of_a_busy_log_can_be_cut_off_unnoticed() {
-    let (dice, began, memory) = (Dice(1.into()), Instant::now(), Memory::new("", 1000));
-    let (mut storage, mut logs) = (memory.open(NodeId(1), 3).unwrap().0, Vec::new());
+    let dice = Dice(1.into());
+    let began = Instant::now();
+    let memory = Memory::new("", 1000);
+    let mut storage = memory.open(NodeId(1), 3).unwrap().0;
+    let mut logs = Vec::new();
     // A power cut can also tear the mark, but real disks write a sector as a whole.
     let misses = |log: Option<&[u8]>| {
         let cuts = (0..20).map(|_| memory.after_power_cut(&dice));

@@ -81,7 +81,8 @@ impl LecturePart {
 /// one, or else from the last.
 fn pieces_of_origins(story: &str, scenes: &[ScriptScene]) -> Vec<Vec<String>> {
     let count = scenes.iter().filter(|scene| !is_inserted(&scene.id)).count();
-    let (mut pieces, mut number) = (vec![Vec::new(); count], 0);
+    let mut pieces = vec![Vec::new(); count];
+    let mut number = 0;
     for ScriptScene { id, .. } in scenes {
         number += usize::from(!is_inserted(id));
         let is_first_half = is_inserted(id) && !SECOND_HALVES.contains(&(story, id));
@@ -122,7 +123,9 @@ impl SceneChanges {
 
     /// `scenes` are those of the script.
     fn apply(&self, script: Vec<Line>, scenes: &[ScriptScene]) -> Vec<Line> {
-        let (mut edited, mut scenes, mut keeps_notes) = (Vec::new(), scenes.iter().peekable(), true);
+        let mut edited = Vec::new();
+        let mut scenes = scenes.iter().peekable();
+        let mut keeps_notes = true;
         let at_once = |action| Line { wait: None, action: Some(action) };
         for (index, line) in script.into_iter().enumerate() {
             let Some(ScriptScene { id, name, sentence, .. }) = scenes.next_if(|scene| scene.line == index) else {

@@ -27,14 +27,17 @@ impl Lecture {
     pub(crate) fn parse(source: &str) -> Result<Lecture, LectureError> {
         let source = tidy_toml(source);
         let table = DeTable::parse(&source).map_err(|error| {
-            let (span, message) = (error.span().unwrap_or(0..0), error.message());
+            let span = error.span().unwrap_or(0..0);
+            let message = error.message();
             let why = misspelt_header(&source, span.clone(), message).unwrap_or(message);
             LectureError::NotToml((span, why.to_string()))
         })?;
-        let (file, mut warnings) = (Spanned::new(0..0, DeValue::Table(table.into_inner())), Vec::new());
+        let file = Spanned::new(0..0, DeValue::Table(table.into_inner()));
+        let mut warnings = Vec::new();
         let [format, title, subtitle, end, part] = read_keys(&file, LECTURE_KEYS, "this lecture", &mut warnings);
         format.map_or(Ok(()), check_format)?;
-        let (parts, span) = (items(part), part.map_or(0..0, Spanned::span));
+        let parts = items(part);
+        let span = part.map_or(0..0, Spanned::span);
         if parts.is_empty() {
             let why = "This lecture has no part. Write [[part]] and scenario = \"election\" below it.";
             return Err((span, why.to_string()).into());
@@ -147,7 +150,8 @@ fn read_texts(
     warnings: &mut Vec<Remark>,
 ) -> Result<Vec<(String, String)>, Remark> {
     let Some(texts) = texts else { return Ok(Vec::new()) };
-    let (entries, name) = (entries(texts), format!("`{key}` in {place}"));
+    let entries = entries(texts);
+    let name = format!("`{key}` in {place}");
     let expected = format!("must have scene numbers and texts, {TEXTS_EXAMPLE}.");
     if let Some((scene, text)) = entries.iter().find(|(scene, _)| !is_scene_id(&read_scene(scene))) {
         let is_key = LECTURE_KEYS.iter().chain(&PART_KEYS).any(|known| known.eq_ignore_ascii_case(scene));

@@ -149,7 +149,8 @@ impl LecturePart {
             _ => None,
         };
         warnings.extend(self.edit(&mut scenario, place).into_iter().map(|(_, why)| why));
-        (self.changes, self.predates_inserted_scenes) = (self.changes_for(&scenes), false);
+        self.changes = self.changes_for(&scenes);
+        self.predates_inserted_scenes = false;
         Ok(PreparedPart {
             title: if self.title.is_empty() { scenario.title.clone() } else { self.title.clone() },
             sentence: script_scenes(&scenario.script)

@@ -76,7 +76,8 @@ fn read_question(
         items(list).iter().map(|item| read_text(source, Some(item), name)).collect()
     };
     let text = read_text(source, text, "`text`")?;
-    let (labels, reasons) = (texts(choices, "each choice")?, texts(why, "each reason")?);
+    let labels = texts(choices, "each choice")?;
+    let reasons = texts(why, "each reason")?;
     let right: Vec<String> = texts(right, "`right`")?.iter().flat_map(|typed| letters_of(typed, &labels)).collect();
     let is_blank = |text: &String| text.trim().is_empty();
     if is_blank(&text) {

@@ -42,7 +42,8 @@ pub(super) fn plain_decimal(text: &str) -> Option<String> {
     let (sign, text) = text.strip_prefix('-').map_or(("", text.strip_prefix('+').unwrap_or(text)), |rest| ("-", rest));
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let (digits, exponent) = ([whole, fraction].concat(), exponent.parse::<i8>().ok()?);
+    let digits = [whole, fraction].concat();
+    let exponent = exponent.parse::<i8>().ok()?;
     if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }

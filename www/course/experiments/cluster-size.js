@@ -7,7 +7,10 @@ import { SIZES, outageScenario } from './setups.js';
 /** How much of the time each server is down. */
 export const DOWN_SHARES = [0.01, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6];
 const MOMENTS = 30;
-const [SERVERS_TOP, SERVERS_HEIGHT, BARS_TOP, BAR_HEIGHT] = [22, 117, 206, 20];
+const SERVERS_TOP = 22;
+const SERVERS_HEIGHT = 117;
+const BARS_TOP = 206;
+const BAR_HEIGHT = 20;
 
 const isDown = (/** @type {number} */ down, /** @type {number} */ server) => (down >> (server - 1)) & 1;
 const countDown = (/** @type {number} */ down) => SIZES.filter((server) => isDown(down, server)).length;
@@ -45,13 +48,15 @@ function drawMoments(size, share) {
  * @returns {import('./marks.js').Shown}
  */
 export function showClusterSize(results, [sizeAt, shareAt], texts, tag) {
-  const [size, share] = [SIZES[sizeAt], DOWN_SHARES[shareAt]];
+  const size = SIZES[sizeAt];
+  const share = DOWN_SHARES[shareAt];
   const servers = SIZES.slice(0, size);
   const moments = drawMoments(size, share);
   const shares = results.map((outcomes) => availability(outcomes, share));
   // Enough digits to show what is missing from 100%.
   const words = shares.map((up) => formatShare(up, tag, Math.max(1, Math.ceil(-Math.log10(1 - up) - 1.001))));
-  const [width, height] = [100 / MOMENTS, Math.floor(SERVERS_HEIGHT / size)];
+  const width = 100 / MOMENTS;
+  const height = Math.floor(SERVERS_HEIGHT / size);
   const yOf = (/** @type {number} */ server) => SERVERS_TOP + (server - 1) * height;
   const writes = SERVERS_TOP + SERVERS_HEIGHT + 12;
   const marks = [
@@ -68,7 +73,8 @@ export function showClusterSize(results, [sizeAt, shareAt], texts, tag) {
     ]),
     label('strong', 0, BARS_TOP - 14, texts.bars),
     ...SIZES.flatMap((other, at) => {
-      const [y, kind] = [BARS_TOP + at * BAR_HEIGHT, other === size ? 'strong' : ''];
+      const y = BARS_TOP + at * BAR_HEIGHT;
+      const kind = other === size ? 'strong' : '';
       return [
         box('track', 0, y, 100, BAR_HEIGHT - 3),
         box(`bar ${kind}`, 0, y, 100 * shares[at], BAR_HEIGHT - 3),

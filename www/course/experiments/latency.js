@@ -13,7 +13,9 @@ import { FOLLOWERS, SLOW_COUNTS, SLOW_LATENCIES, isSlow, writeScenario } from '.
  */
 
 const TICKS = [0, 50, 100, 150];
-const [LEADER, RUNS, BOTTOM] = [34, 196, 240];
+const LEADER = 34;
+const RUNS = 196;
+const BOTTOM = 240;
 const xOf = (/** @type {number} */ ms) => ms / 1.8;
 const yOf = (/** @type {number} */ server) => LEADER + (server - 1) * 34;
 
@@ -25,7 +27,8 @@ const yOf = (/** @type {number} */ server) => LEADER + (server - 1) * 34;
  * @returns {import('./marks.js').Shown}
  */
 export function showLatency(results, [countAt, latencyAt], texts, tag) {
-  const [count, latency] = [SLOW_COUNTS[countAt], SLOW_LATENCIES[latencyAt]];
+  const count = SLOW_COUNTS[countAt];
+  const latency = SLOW_LATENCIES[latencyAt];
   const { times, trips } = results[countAt][latencyAt];
   const commit = xOf(times[0]);
   // Labels stand on the side of the commit that has room.
@@ -45,7 +48,8 @@ export function showLatency(results, [countAt, latencyAt], texts, tag) {
     ),
     line('commit', commit, LEADER - 14, commit, BOTTOM),
     ...trips.flatMap(([stored, answered], at) => {
-      const [y, kind] = [yOf(FOLLOWERS[at]), answered <= times[0] ? 'done' : 'late'];
+      const y = yOf(FOLLOWERS[at]);
+      const kind = answered <= times[0] ? 'done' : 'late';
       return [
         line('message first', 0, LEADER, xOf(stored), y),
         line(`message ${kind}`, xOf(stored), y, xOf(answered), LEADER),

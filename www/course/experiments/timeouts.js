@@ -14,7 +14,8 @@ import { crashScenario } from './setups.js';
  */
 
 const KINDS = ['first', 'later', 'never'];
-const [TOP, BOTTOM] = [8, 228];
+const TOP = 8;
+const BOTTOM = 228;
 
 /**
  * @param {import('./setups.js').TimeoutSetup} setup
@@ -26,7 +27,8 @@ const [TOP, BOTTOM] = [8, 228];
  */
 export function showTimeouts({ ranges, axis }, results, [at], texts, tag) {
   const { times, outcomes, seed } = results[at];
-  const [runs, limit] = [times.length, axis[axis.length - 1]];
+  const runs = times.length;
+  const limit = axis[axis.length - 1];
   /** In thousandths of the width. */
   const lengthOf = (/** @type {number} */ ms) =>
     Math.round((1000 * Math.log(ms / axis[0])) / Math.log(limit / axis[0]));

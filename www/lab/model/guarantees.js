@@ -35,7 +35,9 @@ export function guaranteeRows(checks, allGaps) {
 /** @param {GuaranteeRow[]} rows */
 export function guaranteeSummary(rows) {
   const count = (/** @type {GuaranteeRow['state']} */ state) => rows.filter((row) => row.state === state).length;
-  const [broken, unchecked, total] = [count('broken'), count('not fully checked'), rows.length];
+  const broken = count('broken');
+  const unchecked = count('not fully checked');
+  const total = rows.length;
   if (broken > 0) return `${broken} of ${total} guarantees are broken.`;
   if (unchecked === 0) return `All ${total} guarantees hold.`;
   return `No violation was found, but ${unchecked} of ${total} ${unchecked === 1 ? 'was' : 'were'} not fully checked.`;

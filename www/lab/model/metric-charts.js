@@ -179,7 +179,8 @@ export function buildCharts(metrics, { lead_attempts: attempts, slot }) {
     histogram('answer', 'Time to answer a client', metrics.answer, 'No client has an answer yet.'),
   ];
   if (attempts === '') return charts;
-  const [started, won] = [sumNodes(metrics, 'lead_attempts'), sumNodes(metrics, 'lead_successes')];
+  const started = sumNodes(metrics, 'lead_attempts');
+  const won = sumNodes(metrics, 'lead_successes');
   const total = (/** @type {number[]} */ counts) => (counts.at(-1) ?? 0).toLocaleString('en');
   charts.push({
     id: 'attempts',

@@ -34,7 +34,8 @@ export class LabRulesPanel {
       this.#isEarlier = !report && this.#jumpId === session.jumpId && this.#report !== undefined;
       if (!this.#isEarlier) this.#report = report;
     }
-    [this.#hash, this.#jumpId] = [hash, session.jumpId];
+    this.#hash = hash;
+    this.#jumpId = session.jumpId;
     const controls = this.#isEarlier ? html`<span>${texts.earlier}</span>` : undefined;
     const isRaft = session.vocabulary.protocol === 'raft';
     this.#panel.show({ report: this.#report, isRaft, controls, isResting: !player.clock.isPlaying });

@@ -112,7 +112,8 @@ export function drawNode(face, { r, textWidth = 280 }, isDense) {
  * @param {number} r
  */
 function drawDisk(writes, r) {
-  const [x, y] = [round(r * 0.78), round(-r * 0.78)];
+  const x = round(r * 0.78);
+  const y = round(-r * 0.78);
   /** @type {ElementSpec[]} */
   const parts = [
     ['path', { class: 'disk', d: `M${x - 13} ${y - 9}v18a13 6 0 0 0 26 0v-18` }],

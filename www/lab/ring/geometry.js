@@ -339,7 +339,8 @@ export function clearRoute(route, places, half, center) {
       return { x: x + (center.x - middle.x) * way, y: y + (center.y - middle.y) * way };
     };
     const isTaken = (/** @type {number} */ piece) => places.some((place) => overlaps(place, point(piece), half));
-    let [first, last] = [0, pieces];
+    let first = 0;
+    let last = pieces;
     while (first < pieces && isTaken(first)) first += 1;
     while (last > first && isTaken(last)) last -= 1;
     if (last - first >= pieces / 4) return { from: point(first), to: point(last) };

@@ -18,7 +18,8 @@ export function runPage() {
 /** @param {{ story: string, scene: string }} shipped */
 export function sceneLink({ story, scene }) {
   const { stories } = document.documentElement.dataset;
-  const [page, format] = [pageUrl(), String(FORMATS.link)];
+  const page = pageUrl();
+  const format = String(FORMATS.link);
   // On the hosted site, each story has a page with a preview for chats.
   if (stories && !page.search && !story.includes('/'))
     return withOptions(new URL(`${stories}${story}.html`, page), { format, scene }).href;

@@ -87,7 +87,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     }
 
     fn find_near(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        let (time, at) = (end(&self.history[blocked]), self.returned_by(blocked));
+        let time = end(&self.history[blocked]);
+        let at = self.returned_by(blocked);
         // Often one contradicts the last ones before its call. That test is easy, however many others overlap.
         let ties = self.answered[..at].iter().rev().take_while(|at| end(&self.history[**at]) == time).take(SUSPECTS);
         let mut tests: Vec<Vec<usize>> = ties.map(|suspect| self.with_predecessors(*suspect)).collect();
@@ -106,7 +107,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     }
 
     fn find_window(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        let (at, count) = (self.returned_by(blocked), self.answered.len());
+        let at = self.returned_by(blocked);
+        let count = self.answered.len();
         let mut reach = 8;
         loop {
             let window = self.answered[at.saturating_sub(reach)..count.min(at + reach / 4)].to_vec();
@@ -149,7 +151,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     /// Tests each request of a large conflict against the two that were called last of those that had returned before
     /// it.
     fn find_within(&mut self, conflict: &[usize]) -> Option<Vec<usize>> {
-        let (places, history) = (self.places_near(conflict, Scope::Local), self.history);
+        let places = self.places_near(conflict, Scope::Local);
+        let history = self.history;
         let mut conflict = conflict.to_vec();
         conflict.retain(|place| matches!(self.effect(*place), (Before::Is(_), _) | (_, After::Is(_) | After::Ask)));
         conflict.sort_by_key(|place| end(&history[*place]));
@@ -292,11 +295,15 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
             Progress::Found => {}
             progress => return matches!(progress, Progress::Exhausted),
         }
-        let (model, history) = (self.subject.model, self.history);
+        let model = self.subject.model;
+        let history = self.history;
         let mut roles = self.roles(selected, places, scope);
         // The start that fits is most likely one that a selected request needs.
         roles.sort_by_key(|(_, role)| *role != Role::Answered);
-        let (mut needed, mut excluded, mut computing, mut forgets) = (Vec::new(), Vec::new(), Vec::new(), false);
+        let mut needed = Vec::new();
+        let mut excluded = Vec::new();
+        let mut computing = Vec::new();
+        let mut forgets = false;
         for (place, role) in roles {
             let (before, after) = self.effect(place);
             if after == After::Ask {
@@ -322,7 +329,8 @@ impl<'a, M: Model + ?Sized> Reducer<'a, M> {
 
     fn search(&mut self, selected: &[usize], places: &[usize], scope: Scope, start: Option<&M::State>) -> Progress {
         if self.limit.steps == 0 || (self.limit.is_out_of_time)() {
-            (self.limit.steps, self.gave_up) = (0, true);
+            self.limit.steps = 0;
+            self.gave_up = true;
             return Progress::Paused;
         }
         let roles = self.roles(selected, places, scope).into_iter();

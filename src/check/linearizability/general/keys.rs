@@ -60,8 +60,11 @@ pub(in crate::check::linearizability) fn judge_keys<O, A>(
 ) -> Verdicts {
     // An order replaces the places of its key.
     let mut keys = places_by_key(history);
-    let (mut untried, mut waiting, mut undecided) = (0..keys.len(), BinaryHeap::new(), Vec::new());
-    let (mut refuted, mut is_out_of_time) = (None, false);
+    let mut untried = 0..keys.len();
+    let mut waiting = BinaryHeap::new();
+    let mut undecided = Vec::new();
+    let mut refuted = None;
+    let mut is_out_of_time = false;
     while let Some(Reverse((had, at))) = untried.next().map(|at| Reverse((0, at))).or_else(|| waiting.pop()) {
         let (key, places) = &mut keys[at];
         let first = FIRST_STEPS.max(STEPS_PER_REQUEST.saturating_mul(places.len() as u64));

@@ -92,7 +92,9 @@ impl<M: Model + ?Sized> Subject<'_, M> {
         let roles = places.iter().map(|place| (*place, Role::Answered));
         let mut search = Search::new(Problem::new(self.model, self.history, roles, Some(&self.initial)));
         let first_patience = FIRST_PATIENCE + 2 * places.len() as u64;
-        let (mut budget, mut last_blocked, mut reducer) = (first_patience, None, None);
+        let mut budget = first_patience;
+        let mut last_blocked = None;
+        let mut reducer = None;
         let mut has_guessed = false;
         loop {
             match search.run(limit, budget) {

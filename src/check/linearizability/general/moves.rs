@@ -74,7 +74,8 @@ impl Moves {
         open: &[u32],
         spent: Option<(&Spent, Scope)>,
     ) -> bool {
-        let (state, first) = (position.state as State, problem.timed[open[0] as usize]);
+        let state = position.state as State;
+        let first = problem.timed[open[0] as usize];
         let may_leave_out = may_leave_out(problem, position, open[0]);
         let (mut present, limit) = self.list_wants(problem, position, open, may_leave_out || problem.computes);
         self.choices.clear();
@@ -157,7 +158,9 @@ impl Moves {
         limit: u64,
     ) -> bool {
         let now = problem.timed[open[0] as usize].end;
-        let (mut at, direct, mut has_more) = (0, self.wants.len(), false);
+        let mut at = 0;
+        let direct = self.wants.len();
+        let mut has_more = false;
         let mut offered = HashSet::with_hasher(FixedState::default());
         while let Some((condition, end)) = self.wants.get(at).copied() {
             at += 1;

@@ -156,8 +156,11 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         let mut number = |state| states.number(state);
         let start = start.map_or(ANYTHING, |start| number(start.clone()) as State);
         let mut ops = HashMap::with_hasher(FixedState::default());
-        let (mut timed, mut unknown) = (Vec::with_capacity(requests.size_hint().0), Vec::new());
-        let (mut asks, mut computes, mut steps) = (false, false, 0);
+        let mut timed = Vec::with_capacity(requests.size_hint().0);
+        let mut unknown = Vec::new();
+        let mut asks = false;
+        let mut computes = false;
+        let mut steps = 0;
         for (place, role) in requests {
             steps += 8;
             let Operation { op, call, returned, .. } = &history[place];
@@ -182,14 +185,17 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
                 After::Is(state) => After::Is(number(state)),
                 After::Ask => After::Ask,
             };
-            (asks, computes) = (asks || before == Before::Ask, computes || after == After::Ask);
+            asks = asks || before == Before::Ask;
+            computes = computes || after == After::Ask;
             let end = returned.as_ref().map_or(u64::MAX, |(end, _)| *end.max(call));
             let next = narrow(ops.len());
             let op = if after == After::Ask { *ops.entry(op).or_insert(next) } else { 0 };
             let request = Request { place, call: *call, end, before, after, role, op, next_conditional: 0 };
             if role == Role::Unknown { unknown.push(request) } else { timed.push(request) }
         }
-        let (classes, calls, users) = (Vec::new(), Vec::new(), vec![Users::default(); states.all.len() + 1]);
+        let classes = Vec::new();
+        let calls = Vec::new();
+        let users = vec![Users::default(); states.all.len() + 1];
         let mut problem =
             Problem { model, history, timed, unknown, classes, calls, start, computes, users, states, steps };
         if !asks && !computes {
@@ -306,7 +312,8 @@ impl<'a, M: Model + ?Sized> Problem<'a, M> {
         self.steps += 2;
         let next = self.model.step(&self.states.all[state - 1], op, answer)?;
         let size = self.model.size(&next) as u64;
-        let (known, number) = (self.states.all.len(), self.states.number(next) as State);
+        let known = self.states.all.len();
+        let number = self.states.number(next) as State;
         self.steps += if number > known { 16 + size / 4 } else { size / 64 };
         Some(number)
     }

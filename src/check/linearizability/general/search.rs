@@ -151,10 +151,14 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
             reached_by: how,
             twin: NONE,
         };
-        let (mut gone, mut before) = (NONE, 0..0);
+        let mut gone = NONE;
+        let mut before = 0..0;
         if let Some(parent) = self.positions.get(from as usize) {
-            (position.called, position.hidden, position.spent) = (parent.called, parent.hidden, parent.spent);
-            (position.debt, before) = (parent.debt, self.open(from));
+            position.called = parent.called;
+            position.hidden = parent.hidden;
+            position.spent = parent.spent;
+            position.debt = parent.debt;
+            before = self.open(from);
         }
         match how {
             Move::Apply(index) | Move::LeaveOut(index) => gone = index,
@@ -169,7 +173,9 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         if self.applied(how).is_some_and(Request::overwrites) {
             position.hidden = position.called;
         }
-        let (problem, lists, state) = (&mut self.problem, &mut self.lists, state as State);
+        let problem = &mut self.problem;
+        let lists = &mut self.lists;
+        let state = state as State;
         problem.steps += before.len() as u64;
         let mut is_placed = |problem: &mut Problem<'a, M>, index: u32| {
             let request = problem.timed[index as usize];
@@ -218,7 +224,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         if self.problem.computes || left == position.state || left as State == ANYTHING {
             return false;
         }
-        let (users, called) = (self.problem.users[left as usize], position.called);
+        let users = self.problem.users[left as usize];
+        let called = position.called;
         let mut open = open.iter().map(|index| &self.problem.timed[*index as usize]);
         let needs = |request: &Request| request.before == Before::Is(left) && request.role == Role::Answered;
         users.writers_end <= called
@@ -256,7 +263,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         self.problem.steps += STEPS_PER_POSITION;
         let first = &self.problem.timed[open[0] as usize];
         if (position.called, first.end) > (self.furthest.0, self.furthest.1) || self.positions.is_empty() {
-            (self.furthest, self.blocked) = ((position.called, first.end, self.problem.steps), first.place);
+            self.furthest = (position.called, first.end, self.problem.steps);
+            self.blocked = first.place;
             position.debt = 0;
         }
         self.positions.push(position);
@@ -265,7 +273,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
 
     /// Finds the moves from a position. Returns the most promising one, and stores the others.
     fn expand(&mut self, at: u32, scope: Option<Scope>) -> Option<(u32, Move, u32)> {
-        let (position, open) = (self.positions[at as usize], &self.lists[self.open(at)]);
+        let position = self.positions[at as usize];
+        let open = &self.lists[self.open(at)];
         let priority = |thrift: u32| i64::from(position.called) - i64::from(position.debt + thrift);
         if scope.is_some() {
             self.problem.steps += self.spent.move_to(position.spent);
@@ -297,7 +306,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         let path: Vec<u32> = std::iter::successors(Some(last), parent).collect();
         let mut order = Vec::with_capacity(self.problem.timed.len());
         // The hidden requests, each with the length of the order before the request that hides it.
-        let (mut hidden, mut last_overwrite) = (Vec::new(), 0);
+        let mut hidden = Vec::new();
+        let mut last_overwrite = 0;
         let mut used = vec![0; self.problem.classes.len()];
         for at in path.into_iter().rev() {
             let Position { parent, reached_by, state, .. } = self.positions[at as usize];
@@ -308,7 +318,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
                 Move::Apply(index) => order.push(self.problem.timed[index as usize].place),
                 Move::LeaveOut(index) => hidden.push((last_overwrite, self.problem.timed[index as usize].place)),
                 Move::Spend(class) => {
-                    let (used, first) = (&mut used[class as usize], self.problem.classes[class as usize].start);
+                    let used = &mut used[class as usize];
+                    let first = self.problem.classes[class as usize].start;
                     order.push(self.problem.unknown[first + *used].place);
                     *used += 1;
                 }
@@ -320,7 +331,8 @@ impl<'a, M: Model + ?Sized> Search<'a, M> {
         if hidden.is_empty() {
             return order;
         }
-        let (mut whole, mut done) = (Vec::with_capacity(order.len() + hidden.len()), 0);
+        let mut whole = Vec::with_capacity(order.len() + hidden.len());
+        let mut done = 0;
         for (before, place) in hidden {
             whole.extend_from_slice(&order[done..before]);
             whole.push(place);

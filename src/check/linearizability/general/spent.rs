@@ -28,7 +28,8 @@ impl Spent {
 
     /// Makes a set the one that `count` is about. Returns the work, which is small for a related set.
     pub(super) fn move_to(&mut self, set: Set) -> u64 {
-        let (mut from, mut to) = (std::mem::replace(&mut self.current, set), set);
+        let mut from = std::mem::replace(&mut self.current, set);
+        let mut to = set;
         self.passed.clear();
         while from != to {
             let (later, change) = if from > to { (&mut from, -1) } else { (&mut to, 1) };

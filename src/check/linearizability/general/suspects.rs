@@ -110,7 +110,9 @@ fn crossing(zones: &[Zone]) -> Vec<Vec<Witness>> {
 fn join_chains(zones: &[Zone]) -> (Vec<Zone>, Vec<Vec<Witness>>) {
     let is_link = |at: &usize| zones[*at].first.is_some() && !zones[*at].can_come_back();
     let parent = |at: usize| zones[at].parent.filter(|parent| is_link(&at) && is_link(parent));
-    let (mut successors, mut joined, mut guesses) = (vec![None::<usize>; zones.len()], Vec::new(), Vec::new());
+    let mut successors = vec![None::<usize>; zones.len()];
+    let mut joined = Vec::new();
+    let mut guesses = Vec::new();
     for (at, zone) in zones.iter().enumerate() {
         if let Some(parent) = parent(at)
             && let Some(rival) = successors[parent].replace(at)
@@ -134,8 +136,9 @@ fn join_chains(zones: &[Zone]) -> (Vec<Zone>, Vec<Vec<Witness>>) {
 fn find_zones<M: Model + ?Sized>(subject: &Subject<'_, M>, places: &[usize]) -> Zones {
     let mut numbers: HashMap<M::State, usize, FixedState> = HashMap::default();
     numbers.insert(subject.initial.clone(), 0);
-    let (mut zones, mut of_requests, mut computes) =
-        (vec![Zone { is_initial: true, ..Zone::default() }], Vec::new(), false);
+    let mut zones = vec![Zone { is_initial: true, ..Zone::default() }];
+    let mut of_requests = Vec::new();
+    let mut computes = false;
     let mut number = |state: M::State, zones: &mut Vec<Zone>| {
         *numbers.entry(state).or_insert_with(|| {
             zones.push(Zone::default());
@@ -143,7 +146,8 @@ fn find_zones<M: Model + ?Sized>(subject: &Subject<'_, M>, places: &[usize]) -> 
         })
     };
     for place in places.iter().copied() {
-        let (request, (before, after)) = (&subject.history[place], subject.effect(place));
+        let request = &subject.history[place];
+        let (before, after) = subject.effect(place);
         computes |= after == After::Ask;
         let needed = if let Before::Is(state) = before { Some(number(state, &mut zones)) } else { None };
         let set = if let After::Is(state) = after { Some(number(state, &mut zones)) } else { None };

@@ -142,11 +142,13 @@ fn has_order(kind: Kind, history: &[Request], value: &Value, left: u32, needed: 
 }
 
 fn assert_explains(kind: Kind, history: &[Request], order: &[usize]) {
-    let (mut value, mut now) = (None, 0);
+    let mut value = None;
+    let mut now = 0;
     for place in order {
         let Operation { op, call, returned, .. } = &history[*place];
         let (answer, next) = kind.serve(op, &value);
-        (value, now) = (next, now.max(*call));
+        value = next;
+        now = now.max(*call);
         assert!(returned.as_ref().is_none_or(|(end, seen)| *seen == answer && now <= *end), "{place} of {order:?}");
     }
     let mut sorted = order.to_vec();
@@ -176,17 +178,20 @@ fn starts(kind: Kind, history: &[Request]) -> Vec<Value> {
 
 #[test]
 fn verdicts_orders_and_conflicts_agree_with_brute_force() {
-    let (mut refused, mut local) = (0, 0);
+    let mut refused = 0;
+    let mut local = 0;
     let seeds = if cfg!(target_arch = "wasm32") { 1_000 } else { 20_000 };
     for seed in 0..seeds {
         let draw = |what: u64, bound: u64| Rng::new(seed).below(Purpose::Request, [what, 99], bound);
         let place = |what: u64, bound: usize| usize::try_from(draw(what, bound as u64)).unwrap();
-        let (kind, count) = (KINDS[place(0, 4)], 2 + draw(1, 9));
+        let kind = KINDS[place(0, 4)];
+        let count = 2 + draw(1, 9);
         let load = Load { kind, clients: 1 + draw(2, 5), count, values: 2 + draw(3, 3), unknown: 2 + draw(4, 8) };
         let mut history = served(&load, seed);
         let count = history.len();
         (0..draw(5, 5)).for_each(|n| spoil(kind, &mut history, place(10 + n, count), place(20 + n, count)));
-        let (all, answered) = (bits(0..count), bits((0..count).filter(|at| history[*at].returned.is_some())));
+        let all = bits(0..count);
+        let answered = bits((0..count).filter(|at| history[*at].returned.is_some()));
         let expected = has_order(kind, &history, &None, all, answered, false);
         let models: [&dyn Model<State = _, Op = _, Answer = _>; 2] = [kind.model(), &kind];
         for (model, has_hints) in models.into_iter().zip([true, false]) {
@@ -206,7 +211,8 @@ fn verdicts_orders_and_conflicts_agree_with_brute_force() {
             assert!(is_minimal && !has_order(needed), "{requests:?}: {}", context());
             let is_needed = |place: &usize| has_order(needed & !(1 << place));
             assert!(!has_hints || requests.iter().all(is_needed), "{requests:?}: {}", context());
-            (refused, local) = (refused + u64::from(has_hints), local + u64::from(is_local));
+            refused += u64::from(has_hints);
+            local += u64::from(is_local);
         }
     }
     assert!(refused > seeds / 8 && local > 0, "{refused} are refused, {local} with a local conflict");
@@ -251,7 +257,8 @@ fn long_histories_take_steps_in_proportion_with_or_without_a_stale_read() {
         let crowd = if matches!(kind, Kind::Create | Kind::Register) { 30 } else { 6 };
         for (clients, unknown, values, steps) in [(3, 100, 5, 100), (3, 100, u64::MAX, 100), (crowd, 50, u64::MAX, 400)]
         {
-            let (count, context) = (4_000, format!("{kind:?}, {clients} clients, {values} values"));
+            let count = 4_000;
+            let context = format!("{kind:?}, {clients} clients, {values} values");
             let mut history = served(&Load { kind, clients, count, values, unknown }, 1);
             let Judgement::Linearizable { orders } = judge_by_model(kind.model(), &history, steps * count) else {
                 panic!("{context}");

@@ -17,7 +17,9 @@ pub(super) fn copy_packages(
     target: &Path,
 ) -> Result<Option<String>, Refused> {
     let mut packages = vec![raft.to_path_buf()];
-    let (mut copied, mut bytes, mut foreign_import) = (0, 0, None);
+    let mut copied = 0;
+    let mut bytes = 0;
+    let mut foreign_import = None;
     while let Some(folder) = packages.get(copied).cloned() {
         let destination = target.join(name_in_copy(copied));
         for file in go_files(&folder) {

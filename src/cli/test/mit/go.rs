@@ -71,7 +71,8 @@ pub(super) fn run(go: &mut Command, folder: &Path, limit: Duration) -> Result<Ou
         ErrorKind::NotFound => needs_go("--mit needs Go, but there is no command `go`"),
         _ => Refused(format!("the command `go` cannot be run: {error}")),
     };
-    let (mut child, start) = (go.spawn().map_err(failed)?, Instant::now());
+    let mut child = go.spawn().map_err(failed)?;
+    let start = Instant::now();
     let status = loop {
         if let Some(status) = child.try_wait().map_err(failed)? {
             break status;

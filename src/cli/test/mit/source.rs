@@ -77,7 +77,8 @@ fn plain_constant(declaration: &str) -> Option<(&str, &str)> {
 
 /// Replaces each imported path for which `replacement` returns another.
 pub(super) fn replace_imports(text: &str, mut replacement: impl FnMut(&str) -> Option<String>) -> String {
-    let (mut result, mut done) = (String::new(), 0);
+    let mut result = String::new();
+    let mut done = 0;
     for (start, token) in header(text).filter(|(_, token)| token.starts_with('"')) {
         if let Some(path) = replacement(token.trim_matches('"')) {
             result += &format!("{}\"{path}\"", &text[done..start]);

@@ -41,7 +41,8 @@ impl Node {
     fn start(program: &Path, folder: &Path, ids: &[&str]) -> Self {
         let mut command = Command::new(program);
         command.current_dir(folder).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
-        let (mut child, (sender, lines)) = (command.spawn().unwrap(), channel());
+        let mut child = command.spawn().unwrap();
+        let (sender, lines) = channel();
         let stdout = BufReader::new(child.stdout.take().unwrap());
         std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
         let mut node = Self { child, lines };
@@ -84,7 +85,8 @@ impl Drop for Node {
 #[test]
 fn a_write_survives_a_crash_in_both_layouts() {
     for layout in ["old", "new"] {
-        let (work, folder) = (tempdir().unwrap(), tempdir().unwrap());
+        let work = tempdir().unwrap();
+        let folder = tempdir().unwrap();
         let program = build(&stand_in(layout), work.path()).unwrap();
         let mut node = Node::start(&program, folder.path(), &["n1"]);
         assert_eq!(node.ask(json!({"type": "read", "key": 1}))["code"], 20);
@@ -98,10 +100,12 @@ fn a_write_survives_a_crash_in_both_layouts() {
 
 #[test]
 fn rpcs_show_all_fields_and_their_ids_do_not_repeat_after_a_crash() {
-    let (work, folder) = (tempdir().unwrap(), tempdir().unwrap());
+    let work = tempdir().unwrap();
+    let folder = tempdir().unwrap();
     let program = build(&stand_in("new/src/raft1"), work.path()).unwrap();
     let request = Node::start(&program, folder.path(), &["n1", "n2"]).receive();
-    let (id, gob) = (&request["msg_id"], &request["gob"]);
+    let id = &request["msg_id"];
+    let gob = &request["gob"];
     let expected = json!({"type": "RequestVote", "msg_id": id, "gob": gob,
         "Term": 1, "CandidateId": 0, "LastLogIndex": 0, "LastLogTerm": 0});
     assert_eq!(request, expected);
@@ -124,7 +128,8 @@ fn an_untidy_solution_that_saves_nothing_builds_starts_twice_and_has_no_persiste
     ]);
     let tests = "package raft\nconst Beat = 5 * time.Second\n";
     write(&solution.path().join("raft/test_test.go"), tests).unwrap();
-    let (work, folder) = (tempdir().unwrap(), tempdir().unwrap());
+    let work = tempdir().unwrap();
+    let folder = tempdir().unwrap();
     let program = build(solution.path(), work.path()).unwrap();
     for _ in 0..2 {
         assert_eq!(Node::start(&program, folder.path(), &["n1", "n2"]).receive()["Term"], 1);

@@ -84,7 +84,8 @@ pub(super) struct AimedFaults {
 impl<P: Protocol> FaultRun<P> {
     /// Adds aimed faults to a run that has not advanced yet.
     pub(crate) fn aim(&mut self, config: &FaultConfig) {
-        let (cluster, end) = (&self.checked.cluster, self.plan.end);
+        let cluster = &self.checked.cluster;
+        let end = self.plan.end;
         let mut draws = Draws::new(cluster.setup().seed, STREAM);
         // Without this kind, the plan may end with nodes that stay down, and the others must be a majority.
         let changes_members = P::VOCABULARY.can_add_nodes && config.has(FaultKind::Members);

@@ -19,7 +19,8 @@ impl<P: Protocol> Fault<'_, P> {
 
     /// Lets a timer fire, a write finish or a client act before its time.
     pub(super) fn hurry(&mut self) -> Option<()> {
-        let (node, client) = (self.any_node(), self.any_client()?);
+        let node = self.any_node();
+        let client = self.any_client()?;
         match self.draws.below(4) {
             0 => self.take(Step::Flush(node)),
             1 => self.take(Step::Wake(client)),
@@ -82,7 +83,8 @@ impl<P: Protocol> Fault<'_, P> {
 
     /// Cuts the link of a client, or lets one link between nodes lose many messages, or none again.
     pub(super) fn disturb_link(&mut self) -> Option<()> {
-        let (client, node) = (self.any_client()?.into(), self.any_node().into());
+        let client = self.any_client()?.into();
+        let node = self.any_node().into();
         let links = self.draws.links(self.cluster().count());
         let most_lost = self.draws.pick([0, 0, 60])?;
         let step = match self.draws.below(4) {

@@ -95,7 +95,8 @@ impl Trial {
     /// taken only until there have been `most` since the last step of the plan.
     fn run_to(&mut self, at: Time, most: u64, budget: &Cell<u64>) -> Result<(), OutOfSteps> {
         while self.watch.outcome.is_none() {
-            let (limit, is_enough) = (self.watch.limit, self.scheduled >= most);
+            let limit = self.watch.limit;
+            let is_enough = self.scheduled >= most;
             let until = if is_enough { at.0.checked_sub(1).map(Time) } else { Some(at) };
             if until.is_some_and(|until| self.copy.step_until(until.min(limit))) {
                 budget.set(budget.get().checked_sub(1).ok_or(OutOfSteps)?);
@@ -153,7 +154,8 @@ impl<'a> Bench<'a> {
         budget: &'a Cell<u64>,
     ) -> Self {
         let watch = Watch::new(goal, deadline, start);
-        let (copy, start) = (start.fork(), start.steps());
+        let copy = start.fork();
+        let start = start.steps();
         let trial = Trial {
             copy,
             watch,
@@ -257,7 +259,8 @@ impl<'a> Bench<'a> {
     pub(super) fn ends_well(&mut self) -> Result<bool, OutOfSteps> {
         let trial = self.run(0, 0, &Change::default())?;
         let is_good = trial.success().is_some();
-        (self.places[0].controls, self.cut_drops) = (vec![is_good], trial.cut_drops);
+        self.places[0].controls = vec![is_good];
+        self.cut_drops = trial.cut_drops;
         Ok(is_good)
     }
 
@@ -275,7 +278,10 @@ impl<'a> Bench<'a> {
     /// Runs each schedule with and without a change. None unless the change makes a clear difference.
     pub(super) fn test(&mut self, change: &Change) -> Result<Option<Finding>, OutOfSteps> {
         let place = self.place_of(change.from)?;
-        let (mut failing, mut agreed, mut bad, mut example) = (0, 0, 0, None);
+        let mut failing = 0;
+        let mut agreed = 0;
+        let mut bad = 0;
+        let mut example = None;
         for schedule in 0..SCHEDULES {
             let trial = self.run(place, schedule, change)?;
             let is_good = trial.success().is_some();
@@ -285,7 +291,8 @@ impl<'a> Bench<'a> {
                 return Ok(None);
             }
             if !self.control(place, schedule)? {
-                (failing, agreed) = (failing + 1, agreed + u64::from(is_good));
+                failing += 1;
+                agreed += u64::from(is_good);
                 example = example.or(is_good.then_some(trial));
             }
         }

@@ -120,7 +120,8 @@ impl Normal<'_> {
         let mut states = Vec::from_iter(cluster.bug().map(|bug| (set(BUG, &bug), set(BUG, NO_BUG))));
         // A preset only stands for other options.
         for (option, normal) in cluster.options().iter().zip(self.options).filter(|(it, _)| it.name != "preset") {
-            let (name, normal) = (option.name, &normal.value[..]);
+            let name = option.name;
+            let normal = &normal.value[..];
             states.push((set(name, &option.value), set(name, normal)));
             for (node, value) in option.node_values.split(", ").filter_map(|own| own.split_once(' ')) {
                 let on = |value: &str| Some(Step::SetOn(node.parse().ok()?, name.into(), value.into(), FullBuild));
@@ -133,7 +134,8 @@ impl Normal<'_> {
     /// The fault as a sentence.
     pub(super) fn tell(&self, fault: &Fault, name: NodeName<'_>) -> Claim {
         let only = |node: &NodeId| Listed(NodeSet::EMPTY.with(*node));
-        let (mut section, mut quoted) = ("", None);
+        let mut section = "";
+        let mut quoted = None;
         let sentence = match (&fault.step, self.drift_bound) {
             (Step::Crash(node), _) if fault.when.is_none() => claim!("down"(nodes = only(node)), "{nodes} is down."),
             (Step::Crash(node) | Step::Tear(node), _) => claim!("crashes"(node), "{node} crashes."),
@@ -149,11 +151,13 @@ impl Normal<'_> {
             }
             (Step::Set(option, value), _) => {
                 section = self.option(option).map_or("", |option| option.section);
-                let (option, value) = (option.to_string(), value.to_string());
+                let option = option.to_string();
+                let value = value.to_string();
                 claim!("setting"(option, value), "The cluster has `{option} = {value}`.")
             }
             (Step::SetOn(node, option, value, _), _) => {
-                let (option, value) = (option.to_string(), value.to_string());
+                let option = option.to_string();
+                let value = value.to_string();
                 claim!("setting"(option, value, node), "{node} has `{option} = {value}`.")
             }
             (Step::Drift(node, drift), Some(bound)) if drift.exceeds(bound) => claim!(
@@ -191,7 +195,8 @@ impl Normal<'_> {
             let Spread { min, max } = text.parse().ok()?;
             Some(Spread { min: Span(min.0 * factor), max: Span(max.0 * factor) }.to_string())
         };
-        let (mut switches, mut times) = (Vec::new(), Vec::new());
+        let mut switches = Vec::new();
+        let mut times = Vec::new();
         for (option, normal) in cluster.options().iter().zip(self.options).filter(|(option, _)| !option.safety) {
             match option.kind {
                 Kind::Switch if option.value == "false" && normal.value == "false" => {
@@ -210,7 +215,8 @@ impl Normal<'_> {
 
 /// The state of each machine as steps, each with the step that makes it normal.
 fn machine_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
-    let (mut states, at_once) = (Vec::new(), Spread::exactly(Span::ZERO));
+    let mut states = Vec::new();
+    let at_once = Spread::exactly(Span::ZERO);
     let machines = || NodeId::all(cluster.count()).map(|id| (id, cluster.machine(id)));
     let first_disk = cluster.machine(NodeId(1)).disk;
     let has_equal_disks = machines().all(|(_, machine)| machine.disk == first_disk);
@@ -227,7 +233,8 @@ fn machine_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
 
 /// The same for links. Both directions count as one link if they are alike.
 fn link_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
-    let (table, normal) = (cluster.links(), rules(LinkRules::default()));
+    let table = cluster.links();
+    let normal = rules(LinkRules::default());
     let rule_states = |links: Links, own: LinkRules| {
         rules(own)
             .into_iter()
@@ -239,7 +246,8 @@ fn link_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
     let is_used = |from: Process, to: Process| from != to && (from.node().is_some() || to.node().is_some());
     for from in table.processes() {
         for to in table.processes().filter(|to| is_used(from, *to)) {
-            let (link, back) = (table.get(from, to), table.get(to, from));
+            let link = table.get(from, to);
+            let back = table.get(to, from);
             let links = |is_alike: bool| match is_alike {
                 true => (from < to).then_some(Links::Both(from, to)),
                 false => Some(Links::One(from, to)),

@@ -111,7 +111,8 @@ impl Watch {
             let machine = copy.machine(id);
             machine.leads.filter(|_| !machine.paused).map(|epoch| (epoch, id))
         };
-        let (now, leader) = (copy.now(), NodeId::all(copy.count()).filter_map(leads).max());
+        let now = copy.now();
+        let leader = NodeId::all(copy.count()).filter_map(leads).max();
         if leader == self.leader.map(|(leader, _)| leader) {
             return;
         }

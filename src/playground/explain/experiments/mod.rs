@@ -60,7 +60,8 @@ impl Explainer<'_> {
     /// Adds what experiments show about the outcome that the claims so far describe, if that is a bad one.
     pub(super) fn add_experiments(&mut self, asked: Asked, subject: &Subject<'_>) {
         let normal = Normal { options: subject.normal_options, drift_bound: subject.present.drift_bound() };
-        let (budget, name) = (Cell::new(BUDGET), |id: NodeId| self.name(id.into()));
+        let budget = Cell::new(BUDGET);
+        let name = |id: NodeId| self.name(id.into());
         let mut report = Report::new(subject.script, &normal, &name);
         let leader = self.leaders().first().map(|card| card.id);
         let inquiry = Inquiry { subject, normal: &normal, budget: &budget, leader, patience: self.patience() };

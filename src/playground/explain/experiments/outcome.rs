@@ -98,7 +98,8 @@ impl Explainer<'_> {
 
     /// There is no leader, or, if the question is about the latest `changes`, none that stays.
     fn leadership(&self, changes: bool) -> Option<Outcome> {
-        let (now, stretch) = (self.view.now, self.last_stretch());
+        let now = self.view.now;
+        let stretch = self.last_stretch();
         // A leader ends a timeout before the next one is sought.
         let start = stretch.first().filter(|_| changes).map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
         let past = start.map(|since| Goal::Steady { since }).or(self.leaders().is_empty().then_some(Goal::Leads))?;
@@ -129,7 +130,8 @@ impl Explainer<'_> {
 
     fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {
         let machine = present.machine(node);
-        let (now, goal) = (self.view.now, |slot| Goal::CatchesUp { node, slot, since: self.view.now });
+        let now = self.view.now;
+        let goal = |slot| Goal::CatchesUp { node, slot, since: self.view.now };
         let missed = self.commit_event(machine.committed + 1).map(|index| self.record.events[index].at);
         // A replay can commit fewer entries than the run did.
         let outcome = Outcome {

@@ -84,7 +84,8 @@ impl<'a> Report<'a> {
         let mut told: Vec<Claim> = faults.iter().map(|fault| self.normal.tell(fault, self.name)).collect();
         told.dedup();
         let (Finding { agreed, failing, .. }, schedules) = (finding, SCHEDULES);
-        let (causes, agreement) = (clauses(&told), agreement(finding));
+        let causes = clauses(&told);
+        let agreement = agreement(finding);
         let sentence = if aim.1.is_some() {
             let steps = || faults.iter().flat_map(|fault| &fault.undo.steps).map(|(_, step)| step);
             let script = Vec::from_iter(steps().map(ToString::to_string)).join(", ");
@@ -106,7 +107,8 @@ impl<'a> Report<'a> {
         let section = told.iter().map(|fault| fault.section).find(|section| !section.is_empty());
         self.add(section.unwrap_or(""), sentence, (&finding.example, aim), told);
         self.fault_steps.extend(faults.iter().filter_map(|fault| Some(fault.when?.1)));
-        (self.has_cause, self.has_fault) = (true, true);
+        self.has_cause = true;
+        self.has_fault = true;
     }
 
     pub(super) fn add_option(&mut self, option: &OptionCard, value: &str, finding: &Finding, aim: Aim<'_>) {

@@ -86,7 +86,8 @@ impl<P: Protocol> Specimen for CheckedCluster<P> {
     }
 
     fn machine(&self, id: NodeId) -> Machine {
-        let (host, state) = (self.cluster.host(id), self.cluster.states()[id.index()].as_ref());
+        let host = self.cluster.host(id);
+        let state = self.cluster.states()[id.index()].as_ref();
         let main_timer = P::VOCABULARY.main_timer.and_then(P::Timer::find);
         let timer = main_timer.and_then(|timer| host.timers.get(timer));
         Machine {

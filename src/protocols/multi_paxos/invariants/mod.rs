@@ -222,7 +222,8 @@ fn same_outcomes(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
     for_each_applied(change, &mut |slot, outcome| {
         let known = past.outcomes.get(slot);
         if known.is_some_and(|known| *known != StableHasher::of(outcome)) && found.is_ok() {
-            let (id, outcome) = (change.node, outcome_text(outcome));
+            let id = change.node;
+            let outcome = outcome_text(outcome);
             let why = Contradiction::new(format_args!(
                 "the result of slot {slot} is `{outcome}` at {id}, but another process has a different result"
             ));
@@ -236,7 +237,9 @@ fn same_outcomes(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
 /// A process that restarts applies its log again, but reports no notes about that. So the first note is about the next
 /// slot.
 fn in_order(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> CheckResult {
-    let (id, mut last, mut found) = (change.node, past.applied[change.node.index()], Ok(()));
+    let id = change.node;
+    let mut last = past.applied[change.node.index()];
+    let mut found = Ok(());
     for_each_applied(change, &mut |slot, _| {
         if slot != last.next() && found.is_ok() {
             let why = Contradiction::new(format_args!("{id} applies slot {slot} after slot {last}"));
@@ -250,7 +253,8 @@ fn in_order(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> Check
 
 fn promises_kept(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> CheckResult {
     let Some(MultiPaxos::Acceptor(acceptor)) = change.state() else { return Ok(()) };
-    let (earlier, now) = (past.flushed[change.node.index()], acceptor.promised);
+    let earlier = past.flushed[change.node.index()];
+    let now = acceptor.promised;
     if earlier > now {
         let id = change.node;
         let found = Contradiction::new(format_args!("{id} has promised {earlier}, but its promise is now only {now}"));
@@ -274,7 +278,8 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
         };
         let holders: NodeSet = config.all(Kind::Acceptor).filter(has_accepted).collect();
         if holders.len() < majority(u32::from(config.acceptors)) {
-            let (id, all) = (change.node, config.acceptors);
+            let id = change.node;
+            let all = config.acceptors;
             let found = Contradiction::new(format_args!(
                 "{id} learns a command for slot {slot} that only {} of {all} acceptors have on disk",
                 holders.len()
@@ -294,7 +299,8 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
 }
 
 fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> CheckResult {
-    let (me, disk) = (change.node, change.context.disk(change.node));
+    let me = change.node;
+    let disk = change.context.disk(change.node);
     let mut found = Ok(());
     change.context.sent(me, &mut |to, message| {
         let is_durable = match message {

@@ -58,7 +58,8 @@ fn replica(values: &[&str], applied: u64) -> Option<MultiPaxos> {
 
 fn acceptor(promised: u64, flushed: u64) -> Option<MultiPaxos> {
     let ballot = |round| Ballot { round, leader: 1 };
-    let (promised, flushed) = (ballot(promised), ballot(flushed));
+    let promised = ballot(promised);
+    let flushed = ballot(flushed);
     Some(MultiPaxos::Acceptor(Acceptor { promised, flushed, accepted: Slots::default() }))
 }
 
@@ -117,7 +118,8 @@ fn an_acceptor_that_forgets_a_promise_on_its_disk_breaks_promises_kept() {
 #[test]
 fn different_results_of_one_slot_break_same_outcomes() {
     let check = |outcomes: [Outcome; 2]| {
-        let (mut past, nodes) = (InvariantState::default(), [replica(&["1"], 1), replica(&["1"], 1)]);
+        let mut past = InvariantState::default();
+        let nodes = [replica(&["1"], 1), replica(&["1"], 1)];
         let mut last = Ok(());
         for (changed, outcome) in (1..).zip(outcomes) {
             let notes = vec![Note::Applied { slot: SlotId(1), request: put("1"), outcome }];
@@ -156,7 +158,8 @@ fn a_slot_that_is_applied_twice_or_too_early_breaks_in_order() {
 fn a_command_without_a_majority_breaks_chosen_on_quorum() {
     // A replica learns the value 1 for slot 1. `accepted` has what each acceptor has accepted there: round and value.
     let check = |accepted: [Option<(u64, &str)>; 3]| {
-        let (nodes, mut context) = ([replica(&["1"], 1)], TestContext::default());
+        let nodes = [replica(&["1"], 1)];
+        let mut context = TestContext::default();
         for (disk, accepted) in context.disks.iter_mut().zip(accepted) {
             let Some((round, value)) = accepted else { continue };
             disk.accepted.insert(SlotId(1), (Ballot { round, leader: 1 }, put(value)));
@@ -173,7 +176,8 @@ fn a_command_without_a_majority_breaks_chosen_on_quorum() {
 
 #[test]
 fn only_the_first_process_that_learns_a_command_needs_a_majority() {
-    let (mut past, nodes) = (InvariantState::default(), [replica(&["1"], 1), replica(&["1"], 1)]);
+    let mut past = InvariantState::default();
+    let nodes = [replica(&["1"], 1), replica(&["1"], 1)];
     let learns = |id| NodeChange::new(NodeId(id), &nodes, &*EMPTY);
     past.remember(&learns(1));
     assert_eq!(chosen_on_quorum(&past, &learns(2)), Ok(()));
@@ -204,8 +208,10 @@ fn a_message_that_does_not_match_the_disk_breaks_durable_before_send() {
         (commit("2"), false),
         (Message::Reject { ballot: ballot(1), promised: ballot(9) }, true),
     ] {
-        let (nodes, mut context) = ([acceptor(2, 2)], TestContext::default());
-        (context.disks[0], context.sent) = (disk.clone(), vec![message.clone()]);
+        let nodes = [acceptor(2, 2)];
+        let mut context = TestContext::default();
+        context.disks[0] = disk.clone();
+        context.sent = vec![message.clone()];
         let change = NodeChange::new(NodeId(1), &nodes, &context);
         assert_eq!(durable_before_send(&InvariantState::default(), &change).is_ok(), is_durable, "{message:?}");
     }

@@ -14,7 +14,9 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
         return out
             .add("Raft §5.3", claim!("only-leaders-commit"(), "Only a leader commits entries, and no node leads."));
     };
-    let (node, term, index) = (raft.id, raft.term, LogIndex(slot));
+    let node = raft.id;
+    let term = raft.term;
+    let index = LogIndex(slot);
     out.waiting = Some(node);
     let asked_term = asked.and_then(|id| state.nodes.get(id.index())?.as_ref()?.log.term_at(index));
     match raft.log.term_at(index) {
@@ -63,7 +65,8 @@ pub(super) fn uncommitted(state: &State<'_>, slot: u64, asked: Option<NodeId>, o
 
 /// Whether the leader knows that a majority has an entry. Adds a claim for each group of voters in which it does not.
 fn has_majority(state: &State<'_>, raft: &Raft, leader: &Leader, slot: LogIndex, out: &mut Claims) -> bool {
-    let (node, term) = (raft.id, raft.term);
+    let node = raft.id;
+    let term = raft.term;
     let has_entry = |voter: &NodeId| slot <= if *voter == node { raft.flushed } else { leader.matched(*voter) };
     let mut is_enough = true;
     for (group, voters) in voter_groups(raft.members()) {
@@ -78,7 +81,8 @@ fn has_majority(state: &State<'_>, raft: &Raft, leader: &Leader, slot: LogIndex,
         out.waiting_for = out.waiting_for.or(voters.minus(have));
         // Learners and the other group of voters may have it, too.
         let only = if voters == raft.members().all() { "only " } else { "of these only " };
-        let (voters, have) = (Listed(voters), Listed(have));
+        let voters = Listed(voters);
+        let have = Listed(have);
         let claim = claim!(
             "copies-missing"(node, term, slot, needed, voters, have),
             "Entry {slot} must be on the disks of a majority, {needed} of {}{voters}. As far as {node}, the leader of \
@@ -97,7 +101,9 @@ pub(super) fn lost_data(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let Some((raft, leader)) = relevant_leader(state, None) else { return };
     let Some(disk) = state.disks.get(node.index()) else { return };
     let log = state.nodes[node.index()].as_ref().map_or(&disk.log, |running| &running.log);
-    let (matched, last, leader) = (leader.matched(node), log.last_index(), raft.id);
+    let matched = leader.matched(node);
+    let last = log.last_index();
+    let leader = raft.id;
     if node == leader || matched <= last || !raft.members().all().contains(node) {
         return;
     }

@@ -47,7 +47,8 @@ pub(super) fn add_joint(state: &State<'_>, raft: &Raft, out: &mut Claims) {
     if !members.is_joint() {
         return;
     }
-    let (node, agreed) = (raft.id, is_agreed(&all_nodes(state), members));
+    let node = raft.id;
+    let agreed = is_agreed(&all_nodes(state), members);
     let claim = claim!(
         "members-changing"(old = Listed(members.outgoing), new = Listed(members.voters), node, agreed),
         "{} members are changing from {old} to {new}. Until that is done, {} needs a majority of the old members and a \

@@ -15,7 +15,8 @@ type State<'a> = ClusterState<'a, Raft>;
 
 pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
     let mut claims = Claims::default();
-    let (config, out) = (state.config, &mut claims);
+    let config = state.config;
+    let out = &mut claims;
     match topic {
         Topic::Uncommitted(slot, asked) => entries::uncommitted(state, slot, asked, out),
         Topic::NoLeader => no_leader::explain(state, out),
@@ -56,7 +57,8 @@ fn quorum(state: &State<'_>, node: NodeId, out: &mut Claims) {
         if reached.len() >= state.config.quorum_size(voters) {
             continue;
         }
-        let (joint, only) = (raft.members().is_joint(), if reached.is_empty() { "" } else { "only " });
+        let joint = raft.members().is_joint();
+        let only = if reached.is_empty() { "" } else { "only " };
         let claim = claim!(
             "leader-without-majority"(node, reached = Listed(reached), voters = Listed(voters), joint),
             "{node} reaches no majority{}, it exchanges messages with {}{reached}.",

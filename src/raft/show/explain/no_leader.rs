@@ -63,7 +63,8 @@ fn can_win(state: &State<'_>, members: &Members, out: &mut Claims) -> bool {
     }
     let up: NodeSet = running().map(|node| node.id).collect();
     for (group, voters) in voter_groups(members) {
-        let (running, needed) = (Listed(voters.and(up)), state.config.quorum_size(voters));
+        let running = Listed(voters.and(up));
+        let needed = state.config.quorum_size(voters);
         if running.0.len() < needed {
             let claim = claim!(
                 "voters-down"(needed, voters = Listed(voters), running),
@@ -95,8 +96,10 @@ fn can_win(state: &State<'_>, members: &Members, out: &mut Claims) -> bool {
         out.add(ELECTION, claim);
     }
     for raft in with_majority {
-        let (reached, newer) = (Listed(reachable(raft)), Listed(refusing(raft)));
-        let (last, term) = (raft.log.last_index(), raft.log.last_term());
+        let reached = Listed(reachable(raft));
+        let newer = Listed(refusing(raft));
+        let last = raft.log.last_index();
+        let term = raft.log.last_term();
         let claim = claim!(
             "log-too-old"(node = raft.id, reached, last, term, newer),
             "{node} reaches a majority ({reached}), but {}, and {newer} {}.",
@@ -176,9 +179,11 @@ fn add_unheard_votes(state: &State<'_>, candidate: &Raft, out: &mut Claims) {
 
 /// Adds how many votes a candidate has, and which nodes have answered.
 fn add_tally(config: &Config, raft: &Raft, candidate: &Candidate, out: &mut Claims) {
-    let (members, voters) = (raft.members(), raft.members().electorate());
+    let members = raft.members();
+    let voters = raft.members().electorate();
     let Candidate { pre, granted, refused, .. } = *candidate;
-    let (granted, refused) = (Listed(granted.and(voters)), Listed(refused.and(voters)));
+    let granted = Listed(granted.and(voters));
+    let refused = Listed(refused.and(voters));
     let silent = Listed(voters.minus(granted.0).minus(refused.0).without(raft.id));
     let count = |(group, voters): (&str, NodeSet)| {
         let from = if group.is_empty() { String::new() } else { format!(" from {}", group.trim_end()) };

@@ -11,7 +11,8 @@ use crate::types::{ClientId, NodeId, NodeSet};
 pub(super) fn held(state: &State<'_>, origin: (ClientId, u64), out: &mut Claims) {
     for raft in state.nodes.iter().filter_map(Option::as_ref) {
         let Some(read) = raft.follower_reads.iter().find(|read| read.request.origin == Some(origin)) else { continue };
-        let (node, applied) = (raft.id, raft.applied);
+        let node = raft.id;
+        let applied = raft.applied;
         let claim = match read.index {
             Some(index) => claim!(
                 "read-behind"(node, index, applied),
@@ -22,7 +23,8 @@ pub(super) fn held(state: &State<'_>, origin: (ClientId, u64), out: &mut Claims)
             }
         };
         out.add("dissertation §6.4", claim);
-        (out.waiting, out.waiting_for) = (Some(node), raft.leader().into_iter().collect());
+        out.waiting = Some(node);
+        out.waiting_for = raft.leader().into_iter().collect();
     }
     for (raft, leader) in leaders(state) {
         let is_held = leader.held.iter().any(|(request, _)| request.origin == Some(origin));
@@ -32,7 +34,8 @@ pub(super) fn held(state: &State<'_>, origin: (ClientId, u64), out: &mut Claims)
                 "{node} holds the request back, because it is handing over leadership to {target}."
             );
             out.add("dissertation §3.10", claim);
-            (out.waiting, out.waiting_for) = (Some(raft.id), NodeSet::EMPTY.with(transfer.target));
+            out.waiting = Some(raft.id);
+            out.waiting_for = NodeSet::EMPTY.with(transfer.target);
         }
         let is_it = |read: &&LeaderRead| match &read.reader {
             Reader::Client(request) => request.origin == Some(origin),
@@ -46,7 +49,8 @@ pub(super) fn held(state: &State<'_>, origin: (ClientId, u64), out: &mut Claims)
 }
 
 fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &LeaderRead, out: &mut Claims) {
-    let (node, term) = (raft.id, raft.term);
+    let node = raft.id;
+    let term = raft.term;
     if read.round.is_none() && !raft.has_committed_in_term() {
         let claim = claim!(
             "read-needs-commit"(node, term),
@@ -83,7 +87,8 @@ fn unconfirmed_read(state: &State<'_>, raft: &Raft, leader: &Leader, read: &Lead
 /// Explains the limit of uncommitted entries, and why these are not committed.
 pub(super) fn busy(state: &State<'_>, node: NodeId, out: &mut Claims) {
     let Some((raft, leader)) = leaders(state).find(|(raft, _)| raft.id == node) else { return };
-    let (bytes, limit) = (leader.uncommitted_bytes(), state.config.uncommitted_bytes);
+    let bytes = leader.uncommitted_bytes();
+    let limit = state.config.uncommitted_bytes;
     if limit > 0 && raft.commit < raft.log.last_index() {
         let claim = claim!(
             "back-pressure"(node, bytes, limit),

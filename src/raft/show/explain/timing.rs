@@ -14,7 +14,8 @@ fn sum(a: Spread, b: Spread) -> Spread {
 /// The time from the start of an election until a vote arrives. The candidate writes its term before it asks, and the
 /// voter writes its vote before it answers.
 fn time_of_vote(node: NodeId, voter: NodeId, delays: Delays<'_>) -> Spread {
-    let ((there, own_write), (back, voter_write)) = (delays(node, voter), delays(voter, node));
+    let (there, own_write) = delays(node, voter);
+    let (back, voter_write) = delays(voter, node);
     sum(sum(own_write, there), sum(voter_write, back))
 }
 
@@ -34,7 +35,8 @@ fn last_voter(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<Node
 /// Adds how long an election takes, and each timeout that does not suit it. Adds nothing if all do.
 pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>, out: &mut Claims) {
     let config = state.config;
-    let (timeout, heartbeat) = (config.election, config.heartbeat);
+    let timeout = config.election;
+    let heartbeat = config.heartbeat;
     let candidates = state
         .nodes
         .iter()
@@ -43,8 +45,10 @@ pub(super) fn compare(state: &State<'_>, delays: Delays<'_>, of: Option<NodeId>,
     let elections = candidates.filter_map(|raft| Some((raft.id, last_voter(state, raft, delays)?)));
     let fastest = elections.min_by_key(|(node, voter)| time_of_vote(*node, *voter, delays).min);
     let Some((node, voter)) = fastest else { return };
-    let ((there, own_write), (back, voter_write)) = (delays(node, voter), delays(voter, node));
-    let (total, round_trip) = (time_of_vote(node, voter, delays), sum(there, back));
+    let (there, own_write) = delays(node, voter);
+    let (back, voter_write) = delays(voter, node);
+    let total = time_of_vote(node, voter, delays);
+    let round_trip = sum(there, back);
     let is_slow = total.max >= timeout.min;
     let is_rare = heartbeat.0 + there.max.0 - there.min.0 >= timeout.min.0;
     let is_narrow = timeout.max.0 - timeout.min.0 < own_write.min.0 + there.min.0;

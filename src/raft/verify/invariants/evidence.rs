@@ -58,7 +58,8 @@ mod tests {
     /// Checks an invariant in one state of the cluster after another, each with the node that has changed. Returns the
     /// claims about the last state: node, slot and value.
     fn claims(invariant: &str, states: &[(u8, &[Option<Raft>])]) -> Vec<(String, u64, String)> {
-        let (mut past, mut found) = (InvariantState::default(), None);
+        let mut past = InvariantState::default();
+        let mut found = None;
         let check = ALL.iter().find(|each| each.name == invariant).expect("a known invariant").check;
         for (changed, nodes) in states {
             let context = TestContext::of(nodes);

@@ -50,7 +50,8 @@ fn election_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
     match past.leader_of.get(&node.term) {
         Some(other) if *other != node.id => {
-            let (id, term) = (node.id, node.term);
+            let id = node.id;
+            let term = node.term;
             let found = Contradiction::new(format_args!("{other} and {id} both lead term {term}"));
             Err(found.has(id, 0, format_args!("leads term {term}")).has(*other, 0, format_args!("leads term {term}")))
         }
@@ -95,7 +96,8 @@ fn log_matching(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRe
 
 fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
-    let (id, term) = (node.id, node.term);
+    let id = node.id;
+    let term = node.term;
     // Entries that were committed in earlier terms must be in this leader's log.
     let last = LogIndex(past.committed_before(term));
     if !has_prefix(&node.log, last, past.committed_digest(last)) {

@@ -188,7 +188,8 @@ impl InvariantState {
 
     /// Which parts of the node differ from its last state, as the bits of [`parts`].
     pub(in crate::raft) fn changed_parts(&self, change: &NodeChange<'_, Raft>) -> u32 {
-        let (seen, disk) = (&self.nodes[change.node.index()], change.context.disk(change.node));
+        let seen = &self.nodes[change.node.index()];
+        let disk = change.context.disk(change.node);
         let bit = |has_changed: bool, part: u32| if has_changed { part } else { 0 };
         let activity = bit(change.activity.sent, parts::SENT) | bit(change.activity.noted, parts::NOTED);
         let disk_vote = (disk.term, disk.vote) != seen.disk_vote;
@@ -274,7 +275,8 @@ impl InvariantState {
         }
         if has_changed(parts::COMMIT) {
             // The given log has the entries of a snapshot only if both end alike.
-            let (given, base) = (change.context.disk(change.node).given(), node.log.base());
+            let given = change.context.disk(change.node).given();
+            let base = node.log.base();
             let given = given.map(|given| &given.log).filter(|log| log.digest_at(base.index) == Some(base.digest));
             for index in (self.committed.len() as u64 + 1..=node.commit.0).map(LogIndex) {
                 let digest = node.log.digest_at(index).or_else(|| given?.digest_at(index));

@@ -97,14 +97,19 @@ fn vote_once(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResul
 fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     // While a node is down, only an operator can change its disk. That is no mistake of the node.
     let Some(node) = change.state() else { return Ok(()) };
-    let (before, disk) = (past.nodes[change.node.index()].disk_vote.0, change.context.disk(change.node));
+    let before = past.nodes[change.node.index()].disk_vote.0;
+    let disk = change.context.disk(change.node);
     if disk.term < before {
-        let (id, term) = (change.node, disk.term);
+        let id = change.node;
+        let term = disk.term;
         let found = Contradiction::new(format_args!("the term on {id}'s disk falls from {before} to {term}"));
         return Err(found.has(id, 0, format_args!("term {term}")).has(id, 0, format_args!("term {before}, before")));
     }
     if node.term < disk.term || node.log.last_term() > node.term {
-        let (id, term, last, index) = (node.id, node.term, node.log.last_term(), node.log.last_index());
+        let id = node.id;
+        let term = node.term;
+        let last = node.log.last_term();
+        let index = node.log.last_index();
         let found = Contradiction::new(format_args!(
             "{id} is in term {term}, but its disk is in term {} and its last entry is of term {last}",
             disk.term
@@ -134,7 +139,9 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state() else { return Ok(()) };
     let before = past.last_seen(node);
     if node.commit < before.commit || node.applied < before.applied {
-        let (id, commit, applied) = (node.id, node.commit, node.applied);
+        let id = node.id;
+        let commit = node.commit;
+        let applied = node.applied;
         let found = Contradiction::new(format_args!(
             "{id} has commitIndex {commit} and lastApplied {applied}: less than before"
         ));
@@ -144,8 +151,11 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     if node.applied != before.applied {
         applied_in_order(past, change, node)?;
     }
-    let (base, end) = (node.log.base().index, node.snapshot_index());
-    let (applied, commit, last) = (node.applied, node.commit, node.log.last_index());
+    let base = node.log.base().index;
+    let end = node.snapshot_index();
+    let applied = node.applied;
+    let commit = node.commit;
+    let last = node.log.last_index();
     if base <= end && end <= applied && applied <= commit && commit <= last {
         return Ok(());
     }
@@ -161,7 +171,8 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
 /// Whether the node has applied one entry after another in this step, starting after the last one. A snapshot may have
 /// replaced the first ones.
 fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: &Raft) -> CheckResult {
-    let (mut last, mut found) = (past.last_seen(node).applied, Ok(()));
+    let mut last = past.last_seen(node).applied;
+    let mut found = Ok(());
     let mut expect_next = |index: LogIndex, found: &mut CheckResult| {
         let after_snapshot = index <= node.snapshot_index().next() && index > last.next();
         if index != last.next() && !after_snapshot && found.is_ok() {
@@ -188,7 +199,9 @@ fn own_term_commit(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
     }
     match node.log.term_at(node.commit) {
         Some(term) if term != node.term => {
-            let (id, leads, index) = (node.id, node.term, node.commit);
+            let id = node.id;
+            let leads = node.term;
+            let index = node.commit;
             let found =
                 Contradiction::new(format_args!("{id} leads term {leads}, but commits entry {index} of term {term}"));
             let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
@@ -235,7 +248,8 @@ fn committed_on_quorum(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
 }
 
 fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
-    let (me, disk) = (change.node, change.context.disk(change.node));
+    let me = change.node;
+    let disk = change.context.disk(change.node);
     let mut found = Ok(());
     change.context.sent(me, &mut |to, message| {
         let is_durable = match message {
@@ -253,7 +267,8 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> Che
             let told = told.trim_end();
             let why =
                 Contradiction::new(format_args!("{me} sends {to} a message that does not match its disk: {told}"));
-            let (term, last) = (disk.term, disk.log.last_index());
+            let term = disk.term;
+            let last = disk.log.last_index();
             let vote = disk.vote.map_or("no vote".to_string(), |id| format!("voted for {id}"));
             let why = why.has(me, 0, format_args!("on disk: term {term}, {vote}, last entry {last}"));
             found = Err(why.has(to, 0, format_args!("is sent {told}")));
@@ -275,7 +290,8 @@ fn progress(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult
     let (end, digest) = past.last_seen(node).log_end;
     let was_checked = past.checked_progress.leader == Some((node.id, node.term))
         && (change.parts & LOG == 0 || has_prefix(&node.log, end, digest));
-    let (last, checked) = (node.log.last_index(), &past.checked_progress.matched);
+    let last = node.log.last_index();
+    let checked = &past.checked_progress.matched;
     for (index, peer) in leader.progress.iter().enumerate() {
         let is_possible = peer.matched < peer.next && peer.matched <= last;
         if !(is_possible && was_checked && checked.get(index) == Some(&peer.matched)) {
@@ -291,7 +307,10 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, index: usize, peer: &
         return Ok(());
     }
     let id = NodeId(u8::try_from(index + 1).unwrap_or(u8::MAX));
-    let (me, matched, next, last) = (node.id, peer.matched, peer.next, node.log.last_index());
+    let me = node.id;
+    let matched = peer.matched;
+    let next = peer.next;
+    let last = node.log.last_index();
     if matched >= next && !matches!(peer.state, ProgressState::Snapshot { .. }) || matched > last {
         let found = Contradiction::new(format_args!(
             "{me} has an impossible matchIndex {matched} for {id}: nextIndex is {next}, and the last entry is {last}"
@@ -303,7 +322,8 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, index: usize, peer: &
     if id == me || !node.members().all().contains(id) {
         return Ok(());
     }
-    let (disk, digest) = (change.context.disk(id), node.log.digest_at(matched).unwrap_or(0));
+    let disk = change.context.disk(id);
+    let digest = node.log.digest_at(matched).unwrap_or(0);
     if disk.term <= node.term && !has_on_disk(disk, matched, digest) {
         let found = Contradiction::new(format_args!(
             "{me} believes that {id} has its entries up to {matched}, but {id} does not have them on disk"
@@ -357,7 +377,8 @@ fn fresh_reads(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRes
         if latest != seq || *how == Read::Log || index.0 >= committed {
             return;
         }
-        let (me, command) = (change.node, &request.command);
+        let me = change.node;
+        let command = &request.command;
         let why = Contradiction::new(format_args!(
             "{me} answers `{command}` of {client} as of entry {index}, but entry {committed} was committed before \
              {client} asked"

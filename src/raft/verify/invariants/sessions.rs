@@ -42,7 +42,8 @@ fn has_session(change: &NodeChange<'_, Raft>, node: &Raft, index: LogIndex) -> b
 /// higher request number.
 fn check(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     let Some(node) = change.state().filter(|node| past.last_seen(node).applied != node.applied) else { return Ok(()) };
-    let (mut latest, mut found) = (past.executed, Ok(()));
+    let mut latest = past.executed;
+    let mut found = Ok(());
     executed(change, &mut |index, client, seq| {
         let (last, before) = latest[client.index()];
         // Usually another node has executed this entry before.

@@ -15,7 +15,8 @@ use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span, Term};
 pub(super) fn node(id: u8, term: u64, log: &[u64], commit: u64, leads: bool) -> Option<Raft> {
     let disk = Disk { term: Term(term), log: Log::of(log), ..Disk::default() };
     let mut node = Raft::start(NodeId(id), &Config::new(2), &disk, &mut Effects::default());
-    (node.commit, node.applied) = (LogIndex(commit), LogIndex(commit));
+    node.commit = LogIndex(commit);
+    node.applied = LogIndex(commit);
     if leads {
         node.role = Role::Leader(Box::default());
     }
@@ -230,7 +231,8 @@ fn a_second_vote_is_found_even_after_a_crash() {
 
 #[test]
 fn a_lower_term_is_found_even_after_a_crash() {
-    let (three, two) = ([node(1, 3, &[], 0, false)], [node(1, 2, &[], 0, false)]);
+    let three = [node(1, 3, &[], 0, false)];
+    let two = [node(1, 2, &[], 0, false)];
     let states: [(&[Option<Raft>], &TestContext); 3] =
         [(&three, &TestContext::of(&three)), (&[None], &TestContext::of(&three)), (&two, &TestContext::of(&two))];
     assert_eq!(violations(&states), ["term-monotone"]);
@@ -253,7 +255,8 @@ fn a_lower_term_is_found_even_after_a_crash() {
 
 #[test]
 fn the_commit_index_never_decreases_while_a_node_runs() {
-    let (two, one) = ([node(1, 2, &[2, 2], 2, false)], [node(1, 2, &[2, 2], 1, false)]);
+    let two = [node(1, 2, &[2, 2], 2, false)];
+    let one = [node(1, 2, &[2, 2], 1, false)];
     let down: [Option<Raft>; 1] = [None];
     let context = TestContext::of(&two);
     assert_eq!(violations(&[(&two, &context), (&one, &context)]), ["order"]);
@@ -268,7 +271,8 @@ fn the_commit_index_never_decreases_while_a_node_runs() {
 
 #[test]
 fn every_entry_is_applied_once_and_in_order() {
-    let (start, end) = ([node(1, 2, &[1, 2, 2], 1, false)], [node(1, 2, &[1, 2, 2], 3, false)]);
+    let start = [node(1, 2, &[1, 2, 2], 1, false)];
+    let end = [node(1, 2, &[1, 2, 2], 3, false)];
     let found = |applied: &[u64]| {
         let notes = applied.iter().map(|index| applies(LogIndex(*index))).collect();
         let context = TestContext { notes, has_all_notes: true, ..TestContext::of(&end) };
@@ -318,8 +322,8 @@ fn a_commit_counts_for_all_terms_after_the_earliest_one_that_knows_it() {
 #[test]
 fn committing_an_entry_of_an_earlier_term_breaks_own_term_commit() {
     let before = [node(1, 3, &[2, 3], 0, true), node(2, 3, &[2, 3], 0, false)];
-    let (old, own) =
-        ([node(1, 3, &[2, 3], 1, true), before[1].clone()], [node(1, 3, &[2, 3], 2, true), before[1].clone()]);
+    let old = [node(1, 3, &[2, 3], 1, true), before[1].clone()];
+    let own = [node(1, 3, &[2, 3], 2, true), before[1].clone()];
     let context = TestContext::of(&before);
     assert_eq!(violations(&[(&before, &context), (&old, &context)]), ["own-term-commit"]);
     assert_eq!(violations(&[(&before, &context), (&own, &context)]), NONE);
@@ -342,7 +346,9 @@ fn a_message_that_does_not_match_the_disk_breaks_durable_before_send() {
         Message::AppendEntriesReply { term: Term(2), round: 1, last: LogIndex(index), result }
     };
     let ask = |pre| {
-        let (term, last_index, last_term) = (Term(2), LogIndex(1), Term(2));
+        let term = Term(2);
+        let last_index = LogIndex(1);
+        let last_term = Term(2);
         Message::RequestVote(RequestVote { term, last_index, last_term, pre, leadership_transfer: false })
     };
     let append = Message::AppendEntries(AppendEntries {
@@ -353,7 +359,8 @@ fn a_message_that_does_not_match_the_disk_breaks_durable_before_send() {
         commit: LogIndex::ZERO,
         round: 1,
     });
-    let (valid, invalid) = (&[][..], &["durable-before-send"][..]);
+    let valid = &[][..];
+    let invalid = &["durable-before-send"][..];
     // Each message with the term and the vote on the sender's disk.
     for (message, term, vote, expected) in [
         (vote.clone(), 2, None, invalid),

@@ -82,8 +82,11 @@ impl Store {
             _ => unusable(error),
         })?;
         let store = Store { folder: std::path::absolute(folder).map_err(unusable)?, _lock: lock };
-        let (rooms_folder, key_file) = (store.folder.join(ROOMS), store.folder.join(KEY_FILE));
-        let (mut rooms, mut damaged, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+        let rooms_folder = store.folder.join(ROOMS);
+        let key_file = store.folder.join(KEY_FILE);
+        let mut rooms = Vec::new();
+        let mut damaged = Vec::new();
+        let mut warnings = Vec::new();
         // Without them, the next `apply` would overwrite their file.
         let definitions = load(&store.folder.join(DEFINITIONS_FILE), &mut damaged)
             .map_err(|why| format!("{why}, or name another folder with --state"))?
@@ -220,7 +223,8 @@ fn cannot_save(path: &Path, error: &io::Error) -> String {
 
 /// Returns the warning.
 fn set_aside(path: &Path) -> Result<String, String> {
-    let (shown, name) = (path.display(), path.file_name().unwrap_or_default().display());
+    let shown = path.display();
+    let name = path.file_name().unwrap_or_default().display();
     let free = (1..).map(|number| format!("{name}.damaged-{number}")).find(|name| !path.with_file_name(name).exists());
     let free = free.expect("a folder has fewer files than there are numbers");
     match fs::rename(path, path.with_file_name(&free)) {

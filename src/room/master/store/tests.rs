@@ -122,7 +122,8 @@ fn a_full_disk_is_one_sentence_and_leaves_the_old_file_whole() {
     use std::io::Write;
 
     let (folder, _) = filled();
-    let (before, path) = (contents(folder.path()), folder.path().join(DEFINITIONS_FILE));
+    let before = contents(folder.path());
+    let path = folder.path().join(DEFINITIONS_FILE);
     let fill = |mut file: &fs::File| file.write_all(b"{\"form").and_then(|()| fs::write("/dev/full", "at"));
     let why = cannot_save(&path, &files::replace_with(&path, fill).err().unwrap());
     assert!(

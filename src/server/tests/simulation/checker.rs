@@ -85,7 +85,9 @@ impl Checker {
     }
 
     pub(super) fn observe(&mut self, id: NodeId, core: &Hosted) -> Checked {
-        let (term, commit, log) = (core.term(), core.commit(), core.log());
+        let term = core.term();
+        let commit = core.commit();
+        let log = core.log();
         let last = self.committed.last_key_value().map_or(LogIndex::ZERO, |(index, _)| *index);
         if core.leader() == Some(id) && !self.leaders.contains_key(&term) {
             // An election can end after a later one.

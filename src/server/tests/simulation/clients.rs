@@ -101,7 +101,8 @@ impl Clients {
         command: Command,
         limit: Duration,
     ) -> Checked {
-        let (began, answer) = (world.now, self.call(world, id, command.clone())?);
+        let began = world.now;
+        let answer = self.call(world, id, command.clone())?;
         let is_served = !matches!(answer, Err(Failure::Unavailable | Failure::Unknown)) && world.now <= began + limit;
         require(is_served, || format!("{id} answers `{command}` after {:?} with {answer:?}", world.now - began))
     }
@@ -123,15 +124,17 @@ impl Clients {
         let is_free = |request: &usize| self.clients.iter().flat_map(|it| &it.attempt).all(|it| it.request != *request);
         let retried = recent.filter(|request| self.history[*request].id.is_some()).filter(is_free);
         let request = retried.unwrap_or_else(|| {
-            let (key, name) = (dice.pick(&*KEYS), dice.below(usize::MAX).to_string());
-            let (get, put) =
-                (Command::Get { key: key.clone() }, Command::Put { key: key.clone(), value: (*name).into() });
+            let key = dice.pick(&*KEYS);
+            let name = dice.below(usize::MAX).to_string();
+            let get = Command::Get { key: key.clone() };
+            let put = Command::Put { key: key.clone(), value: (*name).into() };
             let command = dice.pick(&[get.clone(), get, put.clone(), put, Command::Delete { key }]);
             let has_id = !matches!(command, Command::Get { .. }) && dice.one_in(2);
             self.add(command, dice.one_in(2), has_id.then_some(name))
         });
         let reuses_id = self.history[request].returned.is_some() && dice.one_in(4);
-        let (node, due) = (dice.pick(&running), world.now + dice.millis(&[100, 500, 500, 500, 1500, 12_000]));
+        let node = dice.pick(&running);
+        let due = world.now + dice.millis(&[100, 500, 500, 500, 1500, 12_000]);
         self.clients[place] = Client { attempt: Some(self.send(world, node, request, reuses_id)), due };
     }
 

@@ -81,7 +81,8 @@ impl Drill<'_> {
     }
 
     fn expect_unfinished(&mut self, goal: Goal) -> Checked {
-        let (began, answer) = (self.world.now, self.pursue(self.leader, goal, GOAL_TIME + SECOND)?);
+        let began = self.world.now;
+        let answer = self.pursue(self.leader, goal, GOAL_TIME + SECOND)?;
         let has_waited = self.world.now >= began + GOAL_TIME;
         require(has_waited && answer == Err(goal.unfinished()), || format!("{goal:?} ends with {answer:?}"))
     }
@@ -150,7 +151,8 @@ fn lost_entry(drill: &mut Drill<'_>) -> Checked {
 /// A node sends reads and writes with an ID again by itself.
 fn lost_request(drill: &mut Drill<'_>) -> Checked {
     drill.cut_one_direction();
-    let (is_read, last) = (drill.world.dice.one_in(2), drill.core(drill.leader).log().last_index());
+    let is_read = drill.world.dice.one_in(2);
+    let last = drill.core(drill.leader).log().last_index();
     let put = Command::Put { key: "outside the history".into(), value: "".into() };
     let answer = drill.world.ask(drill.follower, move |replica, reply, now| match is_read {
         true => replica.probe(reply, now),
@@ -206,8 +208,8 @@ fn removal(drill: &mut Drill<'_>) -> Checked {
 /// The answer means that the snapshot is on the disk. No earlier one has left a file behind.
 fn snapshot(drill: &mut Drill<'_>) -> Checked {
     let id = drill.world.dice.pick(&[drill.leader, drill.follower]);
-    let (commit, answer) =
-        (drill.core(id).commit(), drill.world.ask(id, |replica, reply, _| replica.take_snapshot(reply)));
+    let commit = drill.core(id).commit();
+    let answer = drill.world.ask(id, |replica, reply, _| replica.take_snapshot(reply));
     drill.world.wait_for(answer, SECOND)?.map_err(|why| format!("{why:?}"))?;
     let names = drill.world.node(id).folder.names().unwrap();
     require(names == ["has-wal", "snapshot", "synced", "wal"], || format!("{id} has the files {names:?}"))?;

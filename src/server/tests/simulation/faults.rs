@@ -85,10 +85,13 @@ impl Faults {
 
 fn inject(world: &mut World, fault: Fault) {
     world.reach(format!("{fault:?}"));
-    let (dice, now) = (&world.dice, world.now);
+    let dice = &world.dice;
+    let now = world.now;
     let any = || dice.pick(&NodeId::all(NODES).collect::<Vec<_>>());
-    let (id, other) = (world.leader().filter(|_| dice.one_in(3)).unwrap_or_else(any), any());
-    let (time, link) = (dice.millis(&[100, 500, 2000, 12_000]), dice.pick(&[(id, other), (other, id)]));
+    let id = world.leader().filter(|_| dice.one_in(3)).unwrap_or_else(any);
+    let other = any();
+    let time = dice.millis(&[100, 500, 2000, 12_000]);
+    let link = dice.pick(&[(id, other), (other, id)]);
     let node = &mut world.nodes[id.index()];
     match fault {
         Fault::Kill => world.kill(id),

@@ -30,12 +30,14 @@ impl Loss {
     pub(super) fn inflict(self, world: &mut World, id: NodeId) -> Checked {
         // A node that is down may have lost power while it was busy, and then docs/real-cluster.md promises less.
         let Some(process) = &world.node(id).process else { return Ok(()) };
-        let (founders, is_sealed) = (process.storage.files.identity.founders, process.is_sealed);
+        let founders = process.storage.files.identity.founders;
+        let is_sealed = process.is_sealed;
         let backup = world.node(id).backup.clone();
         if is_sealed && self != Loss::DeletedFolder {
             world.cut_power(id);
         }
-        let (folder, dice) = (&world.nodes[id.index()].folder, &world.dice);
+        let folder = &world.nodes[id.index()].folder;
+        let dice = &world.dice;
         let folder = match self {
             Loss::DamagedFile => damage(folder, dice),
             // One file stays, since an empty folder looks like a new one.
@@ -50,7 +52,8 @@ impl Loss {
             }
             Loss::OldCopy => backup,
             Loss::DeletedFolder => {
-                let (is_unnoticed, node) = (world.without == Without::PresenceCheck, world.node(id));
+                let is_unnoticed = world.without == Without::PresenceCheck;
+                let node = world.node(id);
                 let names = node.folder.delete();
                 node.folder.state().unnoticed.extend(names.into_iter().filter(|_| is_unnoticed));
                 node.is_lost = true;
@@ -63,7 +66,9 @@ impl Loss {
         };
         world.reach(format!("{self:?}"));
         let node = world.node(id);
-        (node.folder, node.is_lost, node.is_foreign) = (folder, true, self == Loss::ForeignFolder);
+        node.folder = folder;
+        node.is_lost = true;
+        node.is_foreign = self == Loss::ForeignFolder;
         world.start(id)?;
         let node = world.node(id);
         node.is_lost = node.process.is_none() || matches!(self, Loss::ForeignFolder | Loss::OldCopy);
@@ -78,9 +83,11 @@ fn damage(folder: &Memory, dice: &Dice) -> Memory {
     if bytes.is_empty() || dice.one_in(8) {
         return folder.with(name, None);
     }
-    let (length, sector) = (bytes.len(), dice.pick(&[16, 64, 512]));
+    let length = bytes.len();
+    let sector = dice.pick(&[16, 64, 512]);
     let at = dice.pick(&[dice.below(length), length - 1 - dice.below(length.min(200))]);
-    let (start, fill) = (at - at % sector, dice.pick(&[0, 0xa5]));
+    let start = at - at % sector;
+    let fill = dice.pick(&[0, 0xa5]);
     match dice.below(4) {
         0 => bytes[at] ^= 1 << dice.below(8),
         1 => bytes[start..length.min(start + sector)].fill(fill),
@@ -106,7 +113,8 @@ fn foreign_folder(world: &World, id: NodeId, founders: u8) -> Checked<Memory> {
     let founders = dice.pick(&[founders, founders, NODES]).max(id.0).max(3);
     let other_dice = Dice((dice.below(1 << 60) as u64).into());
     let mut other = World::new(other_dice, founders, world.settings.clone(), Without::Nothing);
-    let (mut clients, end) = (Clients::default(), Duration::from_secs(1) + dice.millis(&[500, 3000]));
+    let mut clients = Clients::default();
+    let end = Duration::from_secs(1) + dice.millis(&[500, 3000]);
     while other.now < end {
         other.step(end)?;
         clients.act(&mut other, Some(Duration::from_millis(50)))?;

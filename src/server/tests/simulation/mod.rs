@@ -64,13 +64,18 @@ fn draw_settings(dice: &Dice, without: Without) -> Settings {
 
 fn run(seed: u64, without: Without) -> Checked<World> {
     let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
-    let (settings, founders) = (draw_settings(&dice, without), dice.pick(&[1, 2, 3, 3, 3, 3, 5]));
-    let (mut faults, mut operator) = (Faults::new(&dice), Operator::new(&dice, founders));
-    let (mut clients, pause) = (Clients::default(), dice.millis(&[30, 200, 1000]));
+    let settings = draw_settings(&dice, without);
+    let founders = dice.pick(&[1, 2, 3, 3, 3, 3, 5]);
+    let mut faults = Faults::new(&dice);
+    let mut operator = Operator::new(&dice, founders);
+    let mut clients = Clients::default();
+    let pause = dice.millis(&[30, 200, 1000]);
     let mut world = World::new(dice, founders, settings, without);
-    let (dice, network) = (&world.dice, &mut world.network);
-    (network.latency, network.lost, network.held) =
-        (dice.millis(&[1, 5, 30]), dice.pick(&[0, 0, 10, 100]), dice.pick(&[0, 10, 100]));
+    let dice = &world.dice;
+    let network = &mut world.network;
+    network.latency = dice.millis(&[1, 5, 30]);
+    network.lost = dice.pick(&[0, 0, 10, 100]);
+    network.held = dice.pick(&[0, 10, 100]);
     let mut simulate = || {
         while world.now < FAULT_TIME {
             world.step(10 * MILLISECOND)?;
@@ -130,7 +135,8 @@ const SAFEGUARDS: [(Without, &str); 8] = [
 
 fn find_each(safeguards: &[(Without, &str)]) {
     for &(without, sign) in safeguards {
-        let (began, first) = (Instant::now(), variable("SEED").unwrap_or(0));
+        let began = Instant::now();
+        let first = variable("SEED").unwrap_or(0);
         let mut failures = (first..first + 5000).filter_map(|seed| run(seed, without).err());
         let found = failures.find_map(|why| why.lines().next().filter(|line| line.contains(sign)).map(String::from));
         std::println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(sign));
@@ -152,7 +158,8 @@ fn every_missing_safeguard_is_found() {
 #[test]
 #[ignore = "it takes ten minutes"]
 fn many_seeds_pass() {
-    let (began, first) = (Instant::now(), variable("SEED").unwrap_or(SEEDS));
+    let began = Instant::now();
+    let first = variable("SEED").unwrap_or(SEEDS);
     let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
     for seed in first.. {
         run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));

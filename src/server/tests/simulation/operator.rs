@@ -45,7 +45,8 @@ pub(super) struct Operator {
 
 impl Operator {
     pub(super) fn new(dice: &Dice, founders: u8) -> Operator {
-        let (voters, pause) = (NodeSet::first(founders), dice.millis(&[5, 100, 100, 500, 5000]));
+        let voters = NodeSet::first(founders);
+        let pause = dice.millis(&[5, 100, 100, 500, 5000]);
         let losses = LOSSES.into_iter().chain([Loss::DamagedFile; 3]).filter(|_| dice.one_in(2)).collect();
         let (learners, tasks, answer) = Default::default();
         Operator { voters, learners, wanted: voters, tasks, losses, answer, pause, due: dice.about(pause) }

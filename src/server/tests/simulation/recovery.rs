@@ -38,7 +38,8 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
 
 /// The operator's change ends, and all members come to the leader's state.
 fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
-    let (began, mut calm_since) = (world.now, world.now);
+    let began = world.now;
+    let mut calm_since = world.now;
     // That is time enough for the elections and snapshots that the last delayed frames may cause.
     while world.now < calm_since + 3 * SECOND {
         for id in operator.wanted.iter().filter(|id| world.replica(*id).is_none()).collect::<Vec<_>>() {
@@ -62,7 +63,8 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
         }
         if world.now > began + RECOVERY_TIME {
             let states = NodeId::all(NODES).filter_map(|id| world.replica(id)).map(|it| format!("\n{}", it.status()));
-            let (obstacle, states) = (obstacle.unwrap_or_default(), states.collect::<String>());
+            let obstacle = obstacle.unwrap_or_default();
+            let states = states.collect::<String>();
             return Err(format!("the cluster does not recover: {obstacle}; to do: {:?}{states}", operator.tasks));
         }
     }
@@ -78,7 +80,8 @@ fn stay_idle(world: &mut World, members: NodeSet) -> Checked {
     let before = counts(world);
     world.run_for(10 * Duration::from_micros(world.settings.config.heartbeat.0))?;
     members.iter().zip(before).zip(counts(world)).try_for_each(|((id, before), after)| {
-        let (frames, receivers) = (after.0 - before.0, if world.leader() == Some(id) { NODES - 1 } else { 1 });
+        let frames = after.0 - before.0;
+        let receivers = if world.leader() == Some(id) { NODES - 1 } else { 1 };
         require(frames <= 11 * u64::from(receivers), || format!("{id} sends {frames} frames in ten idle heartbeats"))?;
         require(before.1 == after.1, || format!("{id} is idle, but writes"))
     })
@@ -87,7 +90,8 @@ fn stay_idle(world: &mut World, members: NodeSet) -> Checked {
 /// How a member differs from the leader, or the leader from what the operator was told.
 fn disagreement(world: &World, operator: &Operator) -> Option<String> {
     let Some(leader) = world.leader().and_then(|id| world.replica(id)) else { return Some("no leader".into()) };
-    let (members, last) = (leader.core.members(), leader.core.log().last_index());
+    let members = leader.core.members();
+    let last = leader.core.log().last_index();
     if (members.voters, members.learners) != (operator.voters, operator.learners) {
         return Some(format!("the members are {members}, not {} and {}", operator.voters, operator.learners));
     }

@@ -125,7 +125,8 @@ fn an_empty_joiner_does_not_elect_a_node_that_has_missed_its_removal() {
 fn neither_does_a_joiner_with_the_beginning_of_the_log_even_after_a_power_cut() {
     let scene = |without| {
         let mut settings = settings();
-        (settings.config.batch, settings.config.window) = (1, 1);
+        settings.config.batch = 1;
+        settings.config.window = 1;
         let mut stage = Stage::new(settings, without, N1);
         stage.world.kill(N2);
         stage.replace_n3_with_n4();
@@ -148,7 +149,8 @@ fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
         // As a new leader, n2 knows nothing of the log of n3, and so cannot notice that it is gone.
         stage.world.network.cuts.insert((N3, N2));
         stage.reach(N2, Goal::Leader(N2));
-        let (now, node) = (stage.world.now, stage.world.node(N2));
+        let now = stage.world.now;
+        let node = stage.world.node(N2);
         (node.paused_until, node.clock) = (now + 20 * SECOND, node.clock - 20 * SECOND);
         stage.world.network.split(set(&[N2]));
         stage.world.run_for(SECOND)?;
@@ -166,7 +168,8 @@ fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
 #[test]
 fn a_joiner_that_lacks_its_floor_votes_for_a_node_that_has_it() {
     let mut settings = settings();
-    (settings.config.batch, settings.config.window) = (1, 1);
+    settings.config.batch = 1;
+    settings.config.window = 1;
     let mut stage = Stage::new(settings, Without::Nothing, N1);
     (0..100).for_each(|_| stage.put(N1, "x", "old"));
     stage.world.kill(N3);
@@ -226,7 +229,8 @@ fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
         let term = stage.world.replica(N2).unwrap().core.term();
         slow.iter().for_each(|id| stage.world.node(*id).sync_time = 700 * MILLISECOND);
         stage.world.kill(N1);
-        let (mut clients, end) = (Clients::default(), stage.world.now + 15 * SECOND);
+        let mut clients = Clients::default();
+        let end = stage.world.now + 15 * SECOND;
         while stage.world.now < end {
             stage.world.step(SECOND).and_then(|()| clients.act(&mut stage.world, Some(50 * MILLISECOND))).unwrap();
         }
@@ -258,7 +262,8 @@ fn a_leader_whose_disk_hangs_says_so_queues_little_and_is_replaced() {
 #[test]
 fn a_distant_follower_needs_one_snapshot_and_few_round_trips_while_the_leader_takes_more() {
     let mut settings = Settings { snapshot_every: Some(4), ..settings() };
-    (settings.config.chunk, settings.config.window_bytes) = (100, 4000);
+    settings.config.chunk = 100;
+    settings.config.window_bytes = 4000;
     let mut stage = Stage::new(settings, Without::Nothing, N1);
     stage.world.kill(N3);
     (0..200).for_each(|key| stage.put(N1, &key.to_string(), &"v".repeat(400)));
@@ -282,9 +287,11 @@ fn a_distant_follower_needs_one_snapshot_and_few_round_trips_while_the_leader_ta
 fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
     for seed in 0..super::variable("SEEDS").unwrap_or(6) {
         let mut world = Stage::new(Settings { snapshot_every: Some(12), ..settings() }, Without::Nothing, N1).world;
-        (world.checker, world.dice) = (None, Dice(seed.into()));
+        world.checker = None;
+        world.dice = Dice(seed.into());
         for _ in 0..300 {
-            let (dice, to) = (&world.dice, world.dice.pick(&[N1, N2, N3]));
+            let dice = &world.dice;
+            let to = world.dice.pick(&[N1, N2, N3]);
             let Some(status) = world.replica(to).map(|replica| replica.status()) else { continue };
             let near = |name: &str| status[name].as_u64().unwrap().wrapping_add(dice.pick(&[0, 0, 0, 0, 0, 1, !0]));
             let number = || match dice.below(8) {

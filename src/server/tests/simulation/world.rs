@@ -123,7 +123,8 @@ impl World {
             sync_time: MILLISECOND,
             sent_frames: 0,
         };
-        let (nodes, checker) = (NodeId::all(NODES).map(node).collect(), Some(Checker::default()));
+        let nodes = NodeId::all(NODES).map(node).collect();
+        let checker = Some(Checker::default());
         let (now, network, events, scheduled, hash, printed, reached) = Default::default();
         let mut world = World {
             dice,
@@ -164,7 +165,8 @@ impl World {
 
     pub(super) fn start(&mut self, id: NodeId) -> Checked {
         self.kill(id);
-        let (seed, node) = (self.dice.below(usize::MAX) as u64, &mut self.nodes[id.index()]);
+        let seed = self.dice.below(usize::MAX) as u64;
+        let node = &mut self.nodes[id.index()];
         node.backup = node.folder.after_kill(None);
         if self.without == Without::Mark {
             node.folder = node.folder.with("synced", None);
@@ -181,8 +183,8 @@ impl World {
             checker.started(id, &storage.disk, !self.checks_starts)?;
         }
         let (queue, is_writing, last_write, wake) = Default::default();
-        (node.process, node.stopped) =
-            (Some(Process { storage, replica, queue, is_writing, last_write, is_sealed: true, wake }), None);
+        node.process = Some(Process { storage, replica, queue, is_writing, last_write, is_sealed: true, wake });
+        node.stopped = None;
         self.reached.extend(warning.map(|_| "torn write".to_string()));
         self.advance(id)
     }
@@ -200,7 +202,10 @@ impl World {
     /// Starts a node with `--join` and an empty folder.
     pub(super) fn join(&mut self, id: NodeId) -> Checked {
         let node = &mut self.nodes[id.index()];
-        (node.folder, node.founders, node.is_lost, node.is_foreign) = (empty_folder(self.without), 0, false, false);
+        node.folder = empty_folder(self.without);
+        node.founders = 0;
+        node.is_lost = false;
+        node.is_foreign = false;
         self.checker.iter_mut().for_each(|checker| checker.stored(id, &Disk::default()));
         self.start(id)
     }
@@ -293,7 +298,8 @@ impl World {
     /// Returns why the node stops.
     fn handle(&mut self, id: NodeId, event: Event) -> Result<(), String> {
         let node = &mut self.nodes[id.index()];
-        let (now, process) = (node.clock + self.now, node.process.as_mut().unwrap());
+        let now = node.clock + self.now;
+        let process = node.process.as_mut().unwrap();
         match event {
             Event::Frame(from, bytes) if process.storage.files.identity.admit(&from, id).is_ok() => {
                 let mut packet = Packet::from_record(&bytes).unwrap();
@@ -315,7 +321,9 @@ impl World {
                 if node.folder.names().unwrap().iter().any(|name| name == "wal") {
                     checker.iter_mut().for_each(|checker| checker.stored(id, &process.storage.disk));
                 }
-                (process.is_writing, process.last_write, process.is_sealed) = (false, self.now, false);
+                process.is_writing = false;
+                process.last_write = self.now;
+                process.is_sealed = false;
                 self.schedule(id, MILLISECOND / 20, Event::Flushed(flushed));
                 self.schedule(id, QUIET_TIME, Event::Seal);
             }
@@ -336,9 +344,12 @@ impl World {
 
     fn advance(&mut self, id: NodeId) -> Checked {
         let node = &mut self.nodes[id.index()];
-        let (now, is_foreign, sync_time) = (node.clock + self.now, node.is_foreign, self.dice.about(node.sync_time));
+        let now = node.clock + self.now;
+        let is_foreign = node.is_foreign;
+        let sync_time = self.dice.about(node.sync_time);
         let process = node.process.as_mut().unwrap();
-        let ((output, next), identity) = (process.replica.advance(now), process.storage.files.identity.clone());
+        let (output, next) = process.replica.advance(now);
+        let identity = process.storage.files.identity.clone();
         if let Some(why) = output.stop {
             return self.stop(id, why);
         }
