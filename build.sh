@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds, serves, tests and measures the Raft Playground. `./build.sh help` lists the commands.
-# tools/install.sh installs missing tools and pins their versions. tools/test.sh runs the stages that tools/test-stages.sh
-# defines, tools/fuzz.sh the fuzzers and tools/bench.sh the benchmarks.
+# tools/shell/install.sh installs missing tools and pins their versions. tools/shell/test.sh runs the stages that tools/shell/test-stages.sh
+# defines, tools/shell/fuzz.sh the fuzzers and tools/shell/bench.sh the benchmarks.
 # `serve` and `build` also run on macOS, which has bash 3.2 and lacks GNU's tools, such as sha256sum and flock.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -53,22 +53,22 @@ die() {
   exit 1
 }
 
-# shellcheck source=tools/install.sh
-. tools/install.sh
-# shellcheck source=tools/install-browsers.sh
-. tools/install-browsers.sh
-# shellcheck source=tools/processes.sh
-. tools/processes.sh
-# shellcheck source=tools/dependency-cache.sh
-. tools/dependency-cache.sh
-# shellcheck source=tools/test-stages.sh
-. tools/test-stages.sh
-# shellcheck source=tools/test.sh
-. tools/test.sh
-# shellcheck source=tools/fuzz.sh
-. tools/fuzz.sh
-# shellcheck source=tools/bench.sh
-. tools/bench.sh
+# shellcheck source=tools/shell/install.sh
+. tools/shell/install.sh
+# shellcheck source=tools/shell/install-browsers.sh
+. tools/shell/install-browsers.sh
+# shellcheck source=tools/shell/processes.sh
+. tools/shell/processes.sh
+# shellcheck source=tools/shell/dependency-cache.sh
+. tools/shell/dependency-cache.sh
+# shellcheck source=tools/shell/test-stages.sh
+. tools/shell/test-stages.sh
+# shellcheck source=tools/shell/test.sh
+. tools/shell/test.sh
+# shellcheck source=tools/shell/fuzz.sh
+. tools/shell/fuzz.sh
+# shellcheck source=tools/shell/bench.sh
+. tools/shell/bench.sh
 
 TARGET_DIR=${CARGO_TARGET_DIR:-target}
 readonly TARGET_DIR
@@ -95,7 +95,7 @@ wasm_package() {
   # are not reused, and all control flow is rebuilt in one way.
   local optimise=(-Oz --flatten --rereloop -Oz -Oz --reorder-functions --low-memory-unused
     --one-caller-inline-max-function-size=0 --skip-pass=local-cse --skip-pass=merge-similar-functions)
-  stamp="$(cat "$wasm" tools/function-order.mjs | cksum) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]}"
+  stamp="$(cat "$wasm" tools/bundle/function-order.mjs | cksum) wasm-bindgen $WASM_BINDGEN_VERSION $(wasm-opt --version) ${optimise[*]}"
   if [ ! -f "$folder/.made-from" ] || [ "$(<"$folder/.made-from")" != "$stamp" ]; then
     note "wasm-bindgen -> $folder"
     fresh=$(mktemp -d target/pkg-XXXXXX)
@@ -107,7 +107,7 @@ wasm_package() {
       wasm=$fresh/${name}_bg.wasm
       note "wasm-opt ${optimise[0]}"
       wasm-opt "${optimise[@]}" "$wasm" -o "$wasm"
-      node tools/function-order.mjs "$wasm"
+      node tools/bundle/function-order.mjs "$wasm"
       # The levels run no passes, but without them the file would be written less compactly.
       wasm-opt --reorder-functions-by-name --optimize-level 2 --shrink-level 2 "$wasm" -o "$wasm"
     fi
@@ -153,8 +153,8 @@ build_page() {
     flock 9
   fi
   "$1_packages"
-  note "tools/bundle.mjs: www/ -> dist/"
-  node tools/bundle.mjs www dist
+  note "tools/bundle/bundle.mjs: www/ -> dist/"
+  node tools/bundle/bundle.mjs www dist
   exec 9>&-
 }
 
@@ -170,7 +170,7 @@ site() {
   need_npm test
   need_browsers chromium
   build
-  node tools/site.mjs "$@"
+  node tools/site/site.mjs "$@"
 }
 
 # ---------------------------------------------------------------------------------------------- releases
@@ -289,14 +289,14 @@ serve)
   [ $# -le 1 ] || unknown "serve takes one argument, the port"
   [[ ${1:-8080} =~ ^[0-9]{1,5}$ ]] || unknown "\"$1\" is not a port"
   build_page local
-  exec node tools/serve.mjs dist "${1:-8080}"
+  exec node tools/shared/serve.mjs dist "${1:-8080}"
   ;;
 dev)
   [ $# -le 1 ] || unknown "dev takes one argument, the port"
   need_wasm_target
   need_wasm_bindgen
   need_npm serve
-  exec node tools/dev.mjs "$@"
+  exec node tools/bundle/dev.mjs "$@"
   ;;
 test)
   case ${1:-} in

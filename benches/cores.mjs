@@ -4,8 +4,8 @@
 //
 // Counts the simulated events that the page reports within some seconds of real time. The peer is the same page if the
 // browser claims to have one core. Both take turns, and the medians are compared.
-import { staticServer } from '../tools/serve.mjs';
-import { visit } from '../tools/visit.mjs';
+import { staticServer } from '../tools/shared/serve.mjs';
+import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const ROUNDS = IS_SMOKE ? 1 : 3;

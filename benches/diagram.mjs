@@ -11,8 +11,8 @@
 // Style and layout of the browser are not included. The peer is one frame at 60 Hz, 16.7 ms. Prints
 // `bench NAME ms ours=N peer=16.7 ratio=X` for the median and the 95th percentile.
 import { chromium } from '@playwright/test';
-import { browsers } from '../tools/browsers.js';
-import { staticServer } from '../tools/serve.mjs';
+import { browsers } from '../tools/shared/browsers.js';
+import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const BUDGET = 1000 / 60;

@@ -6,8 +6,8 @@
 // The work is processor time, so other programs do not change it much. An empty document's share is subtracted. Each
 // number is the median of several documents.
 import { gzipSync } from 'node:zlib';
-import { staticServer } from '../tools/serve.mjs';
-import { visit } from '../tools/visit.mjs';
+import { staticServer } from '../tools/shared/serve.mjs';
+import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const FIGURE = '<raft-playground scenario="figure_8_overwritten" scene="3" controls="full"></raft-playground>';

@@ -2,8 +2,8 @@
 // figures move, and how large the smallest texts are on an old projector.
 //
 //   node benches/lecture.mjs dist
-import { staticServer } from '../tools/serve.mjs';
-import { visit } from '../tools/visit.mjs';
+import { staticServer } from '../tools/shared/serve.mjs';
+import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const [folder = 'dist'] = process.argv.slice(2);

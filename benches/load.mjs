@@ -13,8 +13,8 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { TYPES, fileFor } from '../tools/serve.mjs';
-import { visit } from '../tools/visit.mjs';
+import { TYPES, fileFor } from '../tools/shared/serve.mjs';
+import { visit } from '../tools/shared/visit.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const VISITS = Number(process.argv[3] ?? (IS_SMOKE ? 1 : 5));

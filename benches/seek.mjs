@@ -6,8 +6,8 @@
 // seek goes to a random event of the hour and reads its view. The memory is the growth of the wasm memory, which never
 // shrinks.
 import { chromium, firefox } from '@playwright/test';
-import { browsers } from '../tools/browsers.js';
-import { staticServer } from '../tools/serve.mjs';
+import { browsers } from '../tools/shared/browsers.js';
+import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const SECONDS = IS_SMOKE ? 10 : 3600;

@@ -8,7 +8,7 @@
 // `bench NAME UNIT ours=N peer=N ratio=X`, where the peer is the native build.
 import { execFileSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { loadSimulation } from '../tools/simulation.mjs';
+import { loadSimulation } from '../tools/shared/simulation.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const ROUNDS = IS_SMOKE ? 1 : 5;

@@ -6,8 +6,8 @@
 // A time is the shortest of some repeats. Each has a run of its own, because a run keeps what its first answer has
 // recorded. The peer is the limit that the project has set for shipped stories.
 import { chromium } from '@playwright/test';
-import { browsers } from '../tools/browsers.js';
-import { staticServer } from '../tools/serve.mjs';
+import { browsers } from '../tools/shared/browsers.js';
+import { staticServer } from '../tools/shared/serve.mjs';
 import { App } from '../www/app/app.js';
 import { Player } from '../www/app/player.js';
 import { Session } from '../www/app/session.js';

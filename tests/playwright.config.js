@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { createServer } from 'node:net';
-import { browsers } from '../tools/browsers.js';
+import { browsers } from '../tools/shared/browsers.js';
 
 /** @returns {Promise<number>} a free port */
 function findFreePort() {
@@ -18,7 +18,7 @@ function findFreePort() {
 process.env.E2E_PORT ??= String(await findFreePort());
 const url = `http://127.0.0.1:${process.env.E2E_PORT}/`;
 
-// tools/install-browsers.sh finds it. The full Chromium also works, but is slower.
+// tools/shell/install-browsers.sh finds it. The full Chromium also works, but is slower.
 const { launchOptions } = browsers.chromium;
 const executablePath = process.env.HEADLESS_SHELL_BIN ?? launchOptions.executablePath;
 const headlessShell = { ...browsers.chromium, launchOptions: { ...launchOptions, executablePath } };
@@ -40,7 +40,7 @@ export default defineConfig({
   reporter: [['list']],
   use: { baseURL: url, viewport: { width: 1280, height: 800 }, actionTimeout: 60_000, navigationTimeout: 60_000 },
   webServer: {
-    command: `node tools/serve.mjs dist ${process.env.E2E_PORT} --exact`,
+    command: `node tools/shared/serve.mjs dist ${process.env.E2E_PORT} --exact`,
     cwd: '..',
     url,
     reuseExistingServer: false,

@@ -43,8 +43,8 @@ for (const name of (await readdir(folder, { recursive: true })).filter((name) =>
   const text = await readFile(join(folder, name), 'utf8');
   await writeFile(join(folder, name), text.replace(/^\/[/*]# sourceMappingURL=.*\n/m, ''));
 }
-await cp('tools/npx.mjs', join(folder, 'bin/npx.mjs'));
-const server = { entryPoints: ['tools/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };
+await cp('tools/shared/npx.mjs', join(folder, 'bin/npx.mjs'));
+const server = { entryPoints: ['tools/shared/serve.mjs'], outfile: join(folder, 'bin/serve.mjs') };
 await build({ ...server, bundle: true, platform: 'node', format: 'esm' });
 const guide = await readFile('docs/embedding.md', 'utf8');
 const manifest = {

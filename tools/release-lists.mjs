@@ -7,9 +7,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { listFields } from './json-fields.mjs';
-import { SERVERS, listAnswers } from './routes.mjs';
-import { rustApi } from './rust-api.mjs';
+import { listFields } from './compat/json-fields.mjs';
+import { SERVERS, listAnswers } from './compat/routes.mjs';
+import { rustApi } from './compat/rust-api.mjs';
 
 /** The input of the commands below. The lists keep a copy, so they do not depend on the shipped scenarios. */
 const FILES = {

@@ -9,8 +9,8 @@ import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FIRST_STORY } from '../www/story/recording.js';
-import { TRANSLATIONS } from './languages.mjs';
-import { filesOfLesson, lessonSizes } from './lesson-sizes.mjs';
+import { TRANSLATIONS } from './shared/languages.mjs';
+import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
 
 /**
  * All limits of the built page, in bytes with gzip. They catch accidents, such as a large import, and are no reason to

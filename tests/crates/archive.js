@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checksumOf, TAR } from '../../tools/archive.mjs';
+import { checksumOf, TAR } from '../../tools/package/archive.mjs';
 import { BARE, cleanUp, HOME, serve } from './programs.js';
 
 /** Unpacks an archive into a new folder, and returns the path of its program. */

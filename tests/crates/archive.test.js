@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { archivePath } from '../../tools/archive.mjs';
+import { archivePath } from '../../tools/package/archive.mjs';
 import { testServers, unpack } from './archive.js';
 import { BARE, HOME, TARGET } from './programs.js';
 

@@ -3,7 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { makeArchive } from '../../tools/archive.mjs';
+import { makeArchive } from '../../tools/package/archive.mjs';
 import { unpack } from './archive.js';
 import { HOME, TARGET } from './user.js';
 

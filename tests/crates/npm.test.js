@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { staticServer } from '../../tools/serve.mjs';
+import { staticServer } from '../../tools/shared/serve.mjs';
 import { cleanups, expect, HOME, newPage, seeLeader, serve } from './user.js';
 
 /** @param {string} command @param {...string} args */

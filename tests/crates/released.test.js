@@ -6,8 +6,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { findMissing, listNpmPackage } from '../../tools/public-names.mjs';
-import { listAnswers } from '../../tools/routes.mjs';
+import { findMissing, listNpmPackage } from '../../tools/compat/public-names.mjs';
+import { listAnswers } from '../../tools/compat/routes.mjs';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { PROGRAM } from '../e2e/master.js';
 

@@ -1,7 +1,7 @@
 // What a user does outside of the repository: starts programs and servers, and opens browsers. All end with the tests.
 
 import { chromium, expect as quickExpect, firefox } from '@playwright/test';
-import { browsers } from '../../tools/browsers.js';
+import { browsers } from '../../tools/shared/browsers.js';
 import { cleanups } from './programs.js';
 
 export * from './programs.js';

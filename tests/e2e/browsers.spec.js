@@ -2,8 +2,8 @@
 
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { browsers } from '../../tools/browsers.js';
-import { staticServer } from '../../tools/serve.mjs';
+import { browsers } from '../../tools/shared/browsers.js';
+import { staticServer } from '../../tools/shared/serve.mjs';
 import { expect, test } from './fixtures.js';
 import { openDocument, openPage, openScenarioText, waitUntilReady } from './page.js';
 

@@ -1,7 +1,7 @@
 // The text of a lesson and its figures work together. The tests find their places in the text, so that it can change.
 
 import { readFileSync, readdirSync } from 'node:fs';
-import { filesOfLesson, lessonSizes } from '../../tools/lesson-sizes.mjs';
+import { filesOfLesson, lessonSizes } from '../../tools/lessons/lesson-sizes.mjs';
 import { expect, expectAccessible, test } from './fixtures.js';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));

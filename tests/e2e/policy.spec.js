@@ -1,6 +1,6 @@
-// All tests run under the Content-Security-Policy of tools/csp.mjs, and fail if it refuses something. These are about the policy.
+// All tests run under the Content-Security-Policy of tools/shared/csp.mjs, and fail if it refuses something. These are about the policy.
 
-import { policyFor } from '../../tools/csp.mjs';
+import { policyFor } from '../../tools/shared/csp.mjs';
 import { expect, test } from './fixtures.js';
 
 const isError = (message) => message.type() === 'error';

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import ts from 'typescript';
-import { listObserved, observeElement } from '../../tools/element-names.mjs';
-import { findMissing, listMembers } from '../../tools/public-names.mjs';
+import { listObserved, observeElement } from '../../tools/compat/element-names.mjs';
+import { findMissing, listMembers } from '../../tools/compat/public-names.mjs';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
 import { waitUntilReady } from './page.js';

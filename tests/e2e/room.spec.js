@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { browsers } from '../../tools/browsers.js';
+import { browsers } from '../../tools/shared/browsers.js';
 import { test as base, expect, expectAccessible } from './fixtures.js';
 import { Client, Master, Network, PROGRAM } from './master.js';
 import { slowDown } from './slow.js';

@@ -3,8 +3,8 @@
 import { unzipSync } from 'fflate';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { staticServer } from '../../tools/serve.mjs';
-import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site.mjs';
+import { staticServer } from '../../tools/shared/serve.mjs';
+import { addServiceWorker, makeSite, registerServiceWorker } from '../../tools/site/site.mjs';
 import { encodeLink } from '../../www/app/share-link.js';
 import { expect, test } from './fixtures.js';
 import { findInRing, readView } from './page.js';

@@ -4,8 +4,8 @@ import { execFile } from 'node:child_process';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, extname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { browsers } from '../../tools/browsers.js';
-import { staticServer, TYPES } from '../../tools/serve.mjs';
+import { browsers } from '../../tools/shared/browsers.js';
+import { staticServer, TYPES } from '../../tools/shared/serve.mjs';
 
 const FOLDER = resolve('target/hosts');
 /** The longest time for one command and for one test, in milliseconds. */

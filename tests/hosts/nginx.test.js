@@ -10,7 +10,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { browsers } from '../../tools/browsers.js';
+import { browsers } from '../../tools/shared/browsers.js';
 import { Master, PROGRAM } from '../e2e/master.js';
 import { LIMIT } from './host.js';
 

@@ -6,12 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { System } from './system.js';
 
-const SCRIPTS = [
-  'build.sh',
-  ...readdirSync('tools')
-    .filter((name) => name.endsWith('.sh'))
-    .map((name) => `tools/${name}`),
-];
+const SCRIPTS = ['build.sh', ...readdirSync('tools/shell').map((name) => `tools/shell/${name}`)];
 const [, BINDGEN] = /^version = "(.*)"/m.exec(readFileSync('tools/wasm-bindgen/Cargo.toml', 'utf8'));
 
 /** They write tiny files where the real ones write theirs. */
@@ -33,7 +28,7 @@ test('serve and build need only the tools of POSIX, only build makes the wasm sm
     'Cargo.lock',
     'package-lock.json',
     '.npmrc',
-    'tools/function-order.mjs',
+    'tools/bundle/function-order.mjs',
     'tools/wasm-bindgen/Cargo.toml',
   ];
   for (const file of [...SCRIPTS, ...others]) cpSync(file, join(system.home, 'clone', file));
@@ -42,7 +37,7 @@ test('serve and build need only the tools of POSIX, only build makes the wasm sm
   assert.equal(first.status, 0, first.stderr);
   assert.doesNotMatch(first.stderr, /not found/);
   assert.match(first.stderr, /installing npm.*wasm-bindgen -> /s);
-  assert.match(first.stdout, /node tools\/serve.mjs dist 8080\n$/);
+  assert.match(first.stdout, /node tools\/shared\/serve.mjs dist 8080\n$/);
   assert.doesNotMatch(first.stderr, /wasm-opt/);
   const published = await system.run('bash ~/clone/build.sh build');
   assert.equal(published.status, 0, published.stderr);

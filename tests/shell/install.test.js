@@ -25,7 +25,7 @@ const UBUNTU = {
 };
 const NEED_ALL = 'need_browsers chromium chromedriver firefox webkit; echo "$CHROMIUM_BIN $FIREFOX_BIN"';
 const SITE = 'need_npm() { :; }; build() { :; }; node() { echo "$CHROMIUM_BIN"; }; site';
-const [, FIREFOX_VERSION] = /FIREFOX_VERSION=(.*)/.exec(readFileSync('tools/install.sh', 'utf8'));
+const [, FIREFOX_VERSION] = /FIREFOX_VERSION=(.*)/.exec(readFileSync('tools/shell/install.sh', 'utf8'));
 
 /** Puts the archives of the browsers' makers where the system's curl finds them. */
 function offerDownloads(system) {

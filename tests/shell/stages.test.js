@@ -1,13 +1,13 @@
 // Which stages `./build.sh test` runs, what it installs for them, and how it reports them.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { System } from './system.js';
 
 const ONLY_BY_NAME = ['faults', 'git', 'hosts', 'simulation'];
-const DEFINED = [...readFileSync('tools/test-stages.sh', 'utf8').matchAll(/^stage_(\S+)\(\)/gm)].map(
+const DEFINED = [...readFileSync('tools/shell/test-stages.sh', 'utf8').matchAll(/^stage_(\S+)\(\)/gm)].map(
   ([, name]) => name,
 );
 
@@ -80,8 +80,7 @@ test('npm installs the linters only on demand, and never goes back to fewer pack
 /** Runs `./build.sh test` in a copy of the scripts, in which these functions replace the real ones and nothing is installed. */
 function runWithStages(t, functions, ...args) {
   const { home } = new System(t);
-  const scripts = readdirSync('tools').filter((name) => name.endsWith('.sh'));
-  for (const file of ['Cargo.lock', ...scripts.map((name) => `tools/${name}`)]) cpSync(file, join(home, file));
+  for (const path of ['Cargo.lock', 'tools/shell']) cpSync(path, join(home, path), { recursive: true });
   const replacements = `
     need_test_tools() { :; }; need_npm() { :; }; restore_dependencies() { :; }; save_dependencies() { :; }
     passes() { echo 'test result: ok. 2 passed; 0 failed'; echo 'ℹ pass 3'; echo '  4 passed (1s)'; }

@@ -16,10 +16,10 @@ const TIME_LIMIT = 240_000;
 /** These are parts of the benchmarks. */
 const MODULES = ['benches/measure.mjs', 'benches/smoke.mjs'];
 
-/** The commands of tools/bench.sh, each as a list of words. They are only printed, and get the debug build. */
+/** The commands of tools/shell/bench.sh, each as a list of words. They are only printed, and get the debug build. */
 function listCommands() {
   const script = `set -euo pipefail
-    . tools/bench.sh
+    . tools/shell/bench.sh
     for name in say build uname need_{rust,npm,browsers,etcd} die; do eval "$name() { :; }"; done
     guard() { "\${@:2}"; }
     node() { echo node "$@"; }

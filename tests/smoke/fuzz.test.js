@@ -6,15 +6,15 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { loadSimulation } from '../../tools/simulation.mjs';
+import { loadSimulation } from '../../tools/shared/simulation.mjs';
 import { readPastedText } from '../../www/app/share-link.js';
 
 const OPTIONS = { encoding: 'utf8', timeout: 120_000 };
 const { Playground } = await loadSimulation('www/pkg/raft/raft_bg.wasm');
 
-/** Runs a command among the functions of tools/fuzz.sh. */
+/** Runs a command among the functions of tools/shell/fuzz.sh. */
 function shell(command, ...args) {
-  const script = `set -euo pipefail; need_npm() { :; }; . tools/fuzz.sh; ${command}`;
+  const script = `set -euo pipefail; need_npm() { :; }; . tools/shell/fuzz.sh; ${command}`;
   return execFileSync('bash', ['-c', script, 'bash', ...args], OPTIONS);
 }
 

@@ -66,7 +66,12 @@ test('the embedded source lacks only tests and workflows, and the build of the p
     [],
   );
   const scripts = FILES.filter((file) => /^www\/(?!test\/).*\.js$/.test(file));
-  const entryPoints = [...scripts, 'tools/bundle.mjs', 'tools/function-order.mjs', 'tools/serve.mjs'];
+  const entryPoints = [
+    ...scripts,
+    'tools/bundle/bundle.mjs',
+    'tools/bundle/function-order.mjs',
+    'tools/shared/serve.mjs',
+  ];
   // The build itself makes www/pkg/.
   const external = ['./www/pkg/*', '#languages', '*.css?text'];
   const options = { bundle: true, splitting: true, write: false, format: 'esm', packages: 'external', outdir: 'out' };

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { addStoryPages } from '../../tools/story-pages.mjs';
+import { addStoryPages } from '../../tools/site/story-pages.mjs';
 import { HOME } from '../crates/programs.js';
 
 test('stories and tasks, also those without scenes or whose scenes all have letters, get a preview without an error in it', async () => {
@@ -24,6 +24,6 @@ test('stories and tasks, also those without scenes or whose scenes all have lett
 
 test('the script starts, and reads the address that the workflow gives it', () => {
   const [, flag] = /build\.sh site (\S+)/.exec(readFileSync('.github/workflows/test.yml', 'utf8'));
-  const { stderr } = spawnSync(process.execPath, ['tools/site.mjs', flag, 'example'], { encoding: 'utf8' });
+  const { stderr } = spawnSync(process.execPath, ['tools/site/site.mjs', flag, 'example'], { encoding: 'utf8' });
   assert.match(stderr, /"example" is not the address of a site/);
 });

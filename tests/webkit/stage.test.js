@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { staticServer } from '../../tools/serve.mjs';
+import { staticServer } from '../../tools/shared/serve.mjs';
 import { KEYS, WebKit } from './browser.js';
 
 const server = staticServer('dist');

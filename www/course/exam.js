@@ -13,7 +13,7 @@ const START = '#result=';
 
 /** @typedef {typeof import('./texts/en/book.js').texts} Book */
 /**
- * The texts are part of the page, so no other language loads: see `resultTexts` in tools/book.mjs.
+ * The texts are part of the page, so no other language loads: see `resultTexts` in tools/lessons/book.mjs.
  *
  * @typedef {Record<'done' | 'solved' | 'continueWith' | 'rightOf' | 'newerLink', string> & {
  *   exam: Record<keyof Book['exam'], string>, copying: Record<'copy' | 'copied' | 'selected', string> }} Texts

@@ -1,5 +1,5 @@
 // Text and figure work together: a name in the text has the color of its server or entry and lights it up, and a link
-// moves the figure to a scene. tools/lesson-figures.mjs has marked both.
+// moves the figure to a scene. tools/lessons/lesson-figures.mjs has marked both.
 
 import { createDock } from './dock.js';
 

@@ -50,7 +50,7 @@ correctAddress();
 // The text is ready before DOMContentLoaded, which waits for the script of the figures.
 document.addEventListener('readystatechange', () => {
   if (document.readyState !== 'interactive') return;
-  /** tools/book.mjs has chosen them. @type {typeof import('./texts/en/book.js').texts} */
+  /** tools/lessons/book.mjs has chosen them. @type {typeof import('./texts/en/book.js').texts} */
   const texts = JSON.parse(document.body.dataset.texts ?? '');
   document.addEventListener('DOMContentLoaded', () => connectFigures(texts.closeFigure));
   playOpener();

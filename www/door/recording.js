@@ -1,5 +1,5 @@
-// Plays the recording that tools/first-picture.mjs has put into index.html, and keeps the visitor's clicks, until
-// door.js takes over. This is a part of first-paint.js, so the two share only attributes of the document.
+// Plays the recording that tools/bundle/first-picture.mjs has put into index.html, and keeps the visitor's clicks,
+// until door.js takes over. This is a part of first-paint.js, so the two share only attributes of the document.
 //
 // SVG's own animations would need no script, but they begin only when the whole page has loaded.
 

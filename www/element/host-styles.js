@@ -58,8 +58,8 @@ export function createShadowRoot(element) {
 }
 
 /**
- * What a printer gets if the reader has not come near the element. The build has drawn it, see tools/picture.mjs. A
- * browser loads hidden lazy images only to print them.
+ * What a printer gets if the reader has not come near the element. The build has drawn it, see
+ * tools/shared/picture.mjs. A browser loads hidden lazy images only to print them.
  *
  * @param {HTMLElement} element
  */

@@ -1,5 +1,5 @@
-// The script of the manual; tools/manual.mjs makes the pages. Without it, they lack only the search and the buttons
-// that copy.
+// The script of the manual; tools/manual/manual.mjs makes the pages. Without it, they lack only the search and the
+// buttons that copy.
 
 import { copyText } from '../ui/clipboard.js';
 import { connectSearch } from './search-box.js';

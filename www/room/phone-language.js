@@ -1,5 +1,5 @@
 // The language of a phone. The translations of all stories would be a third of what it may load, so its bundle leaves
-// them out (see tools/bundle.mjs), and it fetches them story by story.
+// them out (see tools/bundle/bundle.mjs), and it fetches them story by story.
 
 import { loadLanguage } from '../texts/languages.js';
 

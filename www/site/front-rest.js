@@ -1,4 +1,4 @@
-// Puts in the front page below its first heading; see tools/front-page.mjs.
+// Puts in the front page below its first heading; see tools/site/front-page.mjs.
 
 import { loadOverviewStyles } from '../ui/styles.js';
 import './footer.js';

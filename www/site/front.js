@@ -2,7 +2,7 @@
 
 /** @param {Promise<unknown>} started settles when the cluster has loaded */
 export function loadFrontLater(started) {
-  /** @type {HTMLElement | null} see tools/front-page.mjs */
+  /** @type {HTMLElement | null} see tools/site/front-page.mjs */
   const front = document.querySelector('.front');
   const load = () => {
     // Other views hide it.

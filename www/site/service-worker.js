@@ -1,7 +1,7 @@
 // Keeps all files of the hosted page, so that it works without a network after the first visit.
 //
-// tools/site.mjs writes the list of files before this text. Each file is stored under its name and its checksum. So an
-// update loads only what has changed, and a page that is open never gets a file of another version.
+// tools/site/site.mjs writes the list of files before this text. Each file is stored under its name and its checksum.
+// So an update loads only what has changed, and a page that is open never gets a file of another version.
 
 const worker = /** @type {any} */ (self);
 /** The checksum of each file, as in the attribute `integrity`. @type {Record<string, string>} */

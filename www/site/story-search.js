@@ -1,4 +1,4 @@
-// The script of the page Stories; see tools/gallery-page.mjs. The page contains every result, so the search loads
+// The script of the page Stories; see tools/site/gallery-page.mjs. The page contains every result, so the search loads
 // nothing, and after Back the results are there when the browser scrolls to the old place.
 
 import { AutosaveStore } from '../app/autosave-store.js';

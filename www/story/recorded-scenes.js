@@ -1,5 +1,5 @@
 // The scenes of a shipped story, or of the front door, without the simulation, from the recording that
-// tools/recordings.mjs has made.
+// tools/bundle/recordings.mjs has made.
 
 import { routeLabel } from '../model/names.js';
 import { sceneIds } from '../model/scene-ids.js';

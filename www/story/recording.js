@@ -27,8 +27,8 @@ export const FIRST_STORY = 'election';
  */
 
 /**
- * Applies a change that tools/pack-recording.mjs has found. What it does not name stays, and null removes a field. In a
- * list, a number takes over the old item at that place, and a pair takes it over with a change.
+ * Applies a change that tools/bundle/pack-recording.mjs has found. What it does not name stays, and null removes a
+ * field. In a list, a number takes over the old item at that place, and a pair takes it over with a change.
  *
  * @param {any} old
  * @param {any} change

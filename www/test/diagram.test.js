@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readStyles } from '../../tools/styles.mjs';
+import { readStyles } from '../../tools/shared/styles.mjs';
 import { Session } from '../app/session.js';
 import { Camera } from '../diagram/camera.js';
 import { describeStep } from '../diagram/describe.js';

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { resultTexts } from '../../tools/book.mjs';
-import { readLessons } from '../../tools/lesson-files.mjs';
-import { parsePractice, parseRules } from '../../tools/lesson-end.mjs';
+import { resultTexts } from '../../tools/lessons/book.mjs';
+import { readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { parsePractice, parseRules } from '../../tools/lessons/lesson-end.mjs';
 import { parseResult, resultHash, summaryHtml } from '../course/exam.js';
 import { resultOf, saveProgress } from '../course/progress.js';
 import { texts } from '../course/texts/en/book.js';

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { test } from 'node:test';
-import { editions } from '../../tools/book.mjs';
-import { readLessons } from '../../tools/lesson-files.mjs';
-import { COUNT, KINDS, LEVELS } from '../../tools/exercises.mjs';
-import { exercisesHtml, parsePractice } from '../../tools/lesson-end.mjs';
+import { editions } from '../../tools/lessons/book.mjs';
+import { readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { COUNT, KINDS, LEVELS } from '../../tools/lessons/exercises.mjs';
+import { exercisesHtml, parsePractice } from '../../tools/lessons/lesson-end.mjs';
 
 const sentencesOf = (questions) =>
   questions.flatMap(({ text, events, requests, choices }) =>

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { loadResults } from '../../tools/experiments-runs.mjs';
-import { LAYOUTS, addExperiments } from '../../tools/experiments.mjs';
+import { loadResults } from '../../tools/lessons/experiments-runs.mjs';
+import { LAYOUTS, addExperiments } from '../../tools/lessons/experiments.mjs';
 import { decodeLink } from '../app/share-link.js';
 import { DOWN_SHARES, availability } from '../course/experiments/cluster-size.js';
 import { experiments } from '../course/experiments/list.js';
 import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../course/experiments/setups.js';
-import { COURSE_LANGUAGES } from '../../tools/languages.mjs';
+import { COURSE_LANGUAGES } from '../../tools/shared/languages.mjs';
 import { Playground } from './packages.js';
 
 const WASM = 'www/pkg/fast/fast_bg.wasm';

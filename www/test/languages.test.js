@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { readStoryTexts } from '../../tools/story-texts.mjs';
+import { readStoryTexts } from '../../tools/bundle/story-texts.mjs';
 import { Session } from '../app/session.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../story/scenes.js';

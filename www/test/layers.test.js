@@ -65,8 +65,8 @@ test('no imports go in a circle, between files or between folders', () => {
   const imports = [...page, ...tools].flatMap(({ path, text }) =>
     importsOf({ path, text: text.replace(/^\s*\/\*\*.*?\*\//gms, '') }).map((target) => [path, target]),
   );
-  // Files, then folders such as www/lab/ring, then those such as www/lab.
-  for (const unit of [/^.*/, /^www\/.+\/|^.*/, /^www\/.+?\/|^.*/]) {
+  // Files, then folders such as www/lab/ring, then those such as www/lab and tools/site.
+  for (const unit of [/^.*/, /^www\/.+\/|^.*/, /^(www|tools)\/.+?\/|^.*/]) {
     assert.deepEqual(
       findCircles(imports, (path) => unit.exec(path)[0]),
       [],

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { oneLine, readLessons } from '../../tools/lesson-files.mjs';
+import { oneLine, readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { play } from './packages.js';
 
 const FOLDER = 'tests/lesson-claims';

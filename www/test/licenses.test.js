@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { listCrates, listPackages } from '../../tools/licenses.mjs';
+import { listCrates, listPackages } from '../../tools/package/licenses.mjs';
 
 test('LICENSES.txt names each npm package and each crate in the page', () => {
   const text = readFileSync('dist/LICENSES.txt', 'utf8');

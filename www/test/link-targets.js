@@ -4,9 +4,9 @@
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listQuestions } from '../../tools/book.mjs';
-import { readLessons } from '../../tools/lesson-files.mjs';
-import { ruleListsOf } from '../../tools/lesson-end.mjs';
+import { listQuestions } from '../../tools/lessons/book.mjs';
+import { readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
 import { unpackRecording } from '../story/recording.js';
 import { currentName } from '../course/progress.js';
 import { RENAMED_QUESTIONS } from '../course/renamed-questions.js';

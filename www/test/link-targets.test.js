@@ -5,10 +5,10 @@ import { appendFile, cp, mkdir, mkdtemp, readFile, rename, rm, symlink, writeFil
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
-import { readLessons } from '../../tools/lesson-files.mjs';
-import { loadExercises } from '../../tools/exercises.mjs';
-import { ruleListsOf } from '../../tools/lesson-end.mjs';
-import { recordStories } from '../../tools/recordings.mjs';
+import { readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { loadExercises } from '../../tools/lessons/exercises.mjs';
+import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
+import { recordStories } from '../../tools/bundle/recordings.mjs';
 import { parseResult } from '../course/exam.js';
 import { rightAnswers } from '../course/progress.js';
 import { findScene } from '../model/scene-ids.js';

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { readGroups } from '../../tools/manual-contents.mjs';
-import { htmlOf } from '../../tools/manual-text.mjs';
-import { readManual, searchedSections } from '../../tools/manual.mjs';
+import { readGroups } from '../../tools/manual/manual-contents.mjs';
+import { htmlOf } from '../../tools/manual/manual-text.mjs';
+import { readManual, searchedSections } from '../../tools/manual/manual.mjs';
 import { createSearch } from '../manual/search.js';
 
 const DOCS = new URL('../../dist/docs/', import.meta.url);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { TRANSLATIONS } from '../../tools/languages.mjs';
+import { TRANSLATIONS } from '../../tools/shared/languages.mjs';
 
 /** The scripts, styles, pages and data of the page and of its build. */
 const FILES = ['www', 'tools']
@@ -40,9 +40,9 @@ test('the stage and every product find the files of a made-up language', async (
     mkdirSync(dirname(own), { recursive: true });
     writeFileSync(own, readFileSync(path, 'utf8').replace(/\bde\.js\b/g, 'xx.js'));
   }
-  await (await load('tools/language-files.mjs')).writeLanguageFiles(join(copy, 'www'));
+  await (await load('tools/bundle/language-files.mjs')).writeLanguageFiles(join(copy, 'www'));
   assert.ok((await load('www/pkg/languages.js')).LANGUAGES.includes('xx'));
-  assert.ok((await load('tools/languages.mjs')).COURSE_LANGUAGES.includes('xx'));
+  assert.ok((await load('tools/shared/languages.mjs')).COURSE_LANGUAGES.includes('xx'));
 
   const { ENGLISH, loadLanguage, withTexts } = await load('www/texts/languages.js');
   const language = await loadLanguage('xx-YY');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
-import { readStyles } from '../../tools/styles.mjs';
+import { readStyles } from '../../tools/shared/styles.mjs';
 import { OLDEST } from '../model/oldest-browsers.js';
 
 const { api, css, javascript, webassembly } = createRequire(import.meta.url)('@mdn/browser-compat-data');
@@ -29,7 +29,7 @@ const NEWER_IN_SCRIPTS = {
 const OTHER_MEANINGS = /^\.([a-z]+|isVisible|fullScreen)$/;
 
 const NEWER_IN_STYLES = {
-  'color-mix()': 'tools/styles.mjs adds a plain color',
+  'color-mix()': 'tools/shared/styles.mjs adds a plain color',
   ':has': 'only shares out the room between panels, and hides the header’s title during a question',
   '@container': 'only adapts small figures and timelines',
   container: 'the same',

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { LANGUAGES, TRANSLATIONS } from '../../tools/languages.mjs';
-import { OVERVIEW_PAGES } from '../../tools/overview-pages.mjs';
+import { LANGUAGES, TRANSLATIONS } from '../../tools/shared/languages.mjs';
+import { OVERVIEW_PAGES } from '../../tools/site/overview-pages.mjs';
 import { LECTURES } from '../model/lectures.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { readPictureStyles } from '../../tools/picture.mjs';
+import { readPictureStyles } from '../../tools/shared/picture.mjs';
 import { unpackRecording } from '../story/recording.js';
 import { animate } from '../stage/animation.js';
 import { findPieces } from '../stage/keyframes.js';

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readLessons } from '../../tools/lesson-files.mjs';
-import { COUNT, KINDS, LEVELS } from '../../tools/exercises.mjs';
-import { ruleListsOf } from '../../tools/lesson-end.mjs';
-import { loadSimulation } from '../../tools/simulation.mjs';
+import { readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { COUNT, KINDS, LEVELS } from '../../tools/lessons/exercises.mjs';
+import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
+import { loadSimulation } from '../../tools/shared/simulation.mjs';
 import { decodeLink } from '../app/share-link.js';
 import { parseOptions } from '../app/url-options.js';
 import { parseResult } from '../course/exam.js';

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { loadSimulation } from '../../tools/simulation.mjs';
+import { loadSimulation } from '../../tools/shared/simulation.mjs';
 import { releasedFiles } from './released-files.js';
 
 const { TestRun } = await loadSimulation('www/pkg/fast/fast_bg.wasm');

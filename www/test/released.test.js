@@ -14,7 +14,7 @@ import {
   listTypes,
   loadPackages,
   loadSim,
-} from '../../tools/public-names.mjs';
+} from '../../tools/compat/public-names.mjs';
 import { Session } from '../app/session.js';
 import { sendTold } from '../app/compat.js';
 import * as fast from '../pkg/fast/fast.js';

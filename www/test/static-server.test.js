@@ -1,10 +1,10 @@
-// tools/serve.mjs, the server of `./build.sh serve`.
+// tools/shared/serve.mjs, the server of `./build.sh serve`.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { test } from 'node:test';
-import { staticServer } from '../../tools/serve.mjs';
+import { staticServer } from '../../tools/shared/serve.mjs';
 
 test('it answers only to local names, and leads from a folder to its page', async (t) => {
   const server = staticServer('dist').listen(0, '127.0.0.1');

@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { editions } from '../../tools/book.mjs';
-import { figuresOf, readLessons } from '../../tools/lesson-files.mjs';
-import { ruleListsOf } from '../../tools/lesson-end.mjs';
+import { editions } from '../../tools/lessons/book.mjs';
+import { figuresOf, readLessons } from '../../tools/lessons/lesson-files.mjs';
+import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
 import { terms } from '../course/texts/en/terms.js';
 
 /**
  * What must be equal in all languages.
  *
- * @param {import('../../tools/book.mjs').Lesson} lesson
+ * @param {import('../../tools/lessons/book.mjs').Lesson} lesson
  */
 const shapeOf = (lesson) => ({
   headings: lesson.text.match(/^## /gm)?.length,

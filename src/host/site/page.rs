@@ -38,7 +38,7 @@ pub(crate) fn load() -> Result<Files, Refused> {
 /// Builds the source that the program contains, unless a program with the same source has done so. Returns the folder
 /// of the page.
 fn build_in_cache() -> Result<PathBuf, Refused> {
-    // The same folder as in tools/install.sh.
+    // The same folder as in tools/shell/install.sh.
     let chosen = std::env::var_os("XDG_CACHE_HOME").filter(|folder| !folder.is_empty()).map(PathBuf::from);
     let cache = chosen.or_else(|| Some(std::env::home_dir()?.join(".cache")));
     let cache = cache.ok_or_else(|| Refused("there is no home folder for the page: set XDG_CACHE_HOME".to_string()))?;

@@ -20,7 +20,7 @@ fn compile(source: &Path, arguments: &[&str], out: &Path) -> Result<(), String> 
     if output.status.success() { Ok(()) } else { Err(stderr(&output)) }
 }
 
-/// `tools/rust-api.mjs` explains the lines of the list.
+/// `tools/compat/rust-api.mjs` explains the lines of the list.
 #[test]
 fn every_public_item_can_be_used_as_in_each_release() {
     let folder = empty_folder("released_items");

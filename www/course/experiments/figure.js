@@ -1,4 +1,4 @@
-// Redraws the figure of an experiment when a slider moves. tools/experiments.mjs bundles this with the results.
+// Redraws the figure of an experiment when a slider moves. tools/lessons/experiments.mjs bundles this with the results.
 
 import { encodeLink } from '../../app/share-link.js';
 import { experiments } from './list.js';

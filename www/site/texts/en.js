@@ -3,7 +3,7 @@
 export const texts = {
   language: 'English',
   scenes: (/** @type {number} */ count) => `${count} scenes`,
-  /** A short title and one line for each story that has a picture; see tools/story-cards.mjs. */
+  /** A short title and one line for each story that has a picture; see tools/site/story-cards.mjs. */
   cards: {
     election: ['Leader election', 'Three votes of five make a leader.'],
     replication: ['Log replication', 'One write, message by message.'],

@@ -1,0 +1,497 @@
+// Bundles the modules and styles of www/ into dist/, the folder that is served.
+//
+//   node tools/bundle/bundle.mjs [from] [to]
+//
+// Scripts and styles are bundled and minified. Everything else is copied.
+// `./build.sh dev` uses the same function; see tools/bundle/dev.mjs.
+import { build } from 'esbuild';
+import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parse } from 'smol-toml';
+import { LECTURES } from '../../www/model/lectures.js';
+import { makeBook, practiceScript } from '../lessons/book.mjs';
+import { addPolicy, allowInline } from '../shared/csp.mjs';
+import { withDoor } from './door-page.mjs';
+import { frontPage } from '../site/front-page.mjs';
+import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
+import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
+import { makeManual } from '../manual/manual.mjs';
+import { writeOverviewPages } from '../site/overview-pages.mjs';
+import { drawScenes } from '../shared/picture.mjs';
+import { withPreview } from '../shared/preview-tags.mjs';
+import { loadSimulation, openWasm } from '../shared/simulation.mjs';
+import { siteHeader } from '../shared/site-header.mjs';
+import { readStoryTexts } from './story-texts.mjs';
+import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
+import { translationImports } from './translation-imports.mjs';
+
+/** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
+const ENTRIES = [
+  'page/main.js',
+  'styles/style.css',
+  'styles/late.css',
+  'styles/site.css',
+  'styles/overview.css',
+  'styles/picture.css',
+  'lab/styles/lab.css',
+  'lab/styles/plots.css',
+  'break/styles/break.css',
+  'course/styles/learn.css',
+];
+/** The simulation: the package of the page, and last that of the workers, which has everything. */
+const WASM = ['raft', 'fast'].map((name) => `pkg/${name}/${name}_bg.wasm`);
+
+/**
+ * `import css from './file.css?text'` gives the text of a style sheet, with its imports.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const cssText = {
+  name: 'css-text',
+  setup(context) {
+    context.onResolve({ filter: /\.css\?text$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path.replace('?text', '')),
+      namespace: 'css-text',
+    }));
+    context.onLoad({ filter: /.*/, namespace: 'css-text' }, async ({ path }) => ({
+      contents: await readStyles(path),
+      loader: 'text',
+    }));
+  },
+};
+
+/**
+ * The script of each wasm package stays a file of its own, so that `serve` can put a user's protocol in its place.
+ *
+ * @type {import('esbuild').Plugin}
+ */
+const separatePackages = {
+  name: 'separate-packages',
+  setup(context) {
+    context.onResolve({ filter: /\/pkg\/(raft|fast)\// }, ({ path, kind }) =>
+      kind === 'entry-point' ? undefined : { path: `./${basename(path)}`, external: true },
+    );
+  },
+};
+
+/** The element has its styles in its scripts, and a page of a room in one sheet. @type {import('esbuild').Plugin} */
+const ownStyles = {
+  name: 'own-styles',
+  setup(context) {
+    context.onResolve({ filter: /\/ui\/styles\.js$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path, '../../element/no-styles.js'),
+    }));
+  },
+};
+
+/**
+ * Imports of these scripts stay imports of the built files.
+ *
+ * @param {Record<string, string>} files
+ * @returns {import('esbuild').Plugin}
+ */
+const separateFiles = (files) => ({
+  name: 'separate-files',
+  setup(context) {
+    context.onResolve({ filter: /^\.\// }, ({ path, kind }) => {
+      const file = kind === 'entry-point' ? undefined : files[path.slice(2)];
+      return file === undefined ? undefined : { path: `./${file}`, external: true };
+    });
+  },
+});
+
+/**
+ * A built script or style sheet, without the address of its source map.
+ *
+ * @param {string} path
+ */
+const readBuilt = async (path) => (await readFile(path, 'utf8')).replace(/\n\/[/*]# sourceMappingURL.*\n$/, '');
+
+/** @param {string} path */
+const exists = (path) =>
+  stat(path).then(
+    () => true,
+    () => false,
+  );
+
+/**
+ * What the page lists of each shipped scenario, in the order of `list.toml`.
+ *
+ * @param {string} from the page's sources
+ */
+async function listScenarios(from) {
+  const wasm = await openWasm(from);
+  const read = (/** @type {string} */ name) => readFile(join(from, `scenarios/${name}.toml`), 'utf8');
+  const themes = /** @type {{ name: string, scenarios: string[] }[]} */ (parse(await read('list')).theme);
+  const names = themes.flatMap(({ name: theme, scenarios }) => scenarios.map((name) => ({ name, theme })));
+  return Promise.all(
+    names.map(async ({ name, theme }) => {
+      const text = await read(name);
+      const { title, story, protocol, scenes } = wasm.read_outline(text);
+      const { keywords = '' } = Object.fromEntries(wasm.scenario_entries(text));
+      return { name, theme, title, keywords, story: story.trim(), protocol, scenes: scenes.length };
+    }),
+  );
+}
+
+/**
+ * What a file imports, directly and through others, but not with `import()`.
+ *
+ * @template {{ imports: { path: string, kind: string, external?: boolean }[] }} File
+ * @param {Record<string, File>} files inputs or outputs of esbuild
+ * @param {string} first
+ */
+function importsOf(files, first) {
+  const found = new Set([first]);
+  for (const path of found) {
+    for (const { path: other, kind, external } of files[path].imports) {
+      if (kind === 'import-statement' && !external) found.add(other);
+    }
+  }
+  return [...found];
+}
+
+/**
+ * Puts all modules that a script imports into one file, and those that only the second script imports into another one.
+ * By default, esbuild makes a file for each group of modules that the same parts share: 20 files, many of them tiny.
+ *
+ * @param {import('esbuild').BuildOptions} options
+ * @param {string} main
+ * @param {string} [second] which the first one loads with `import()`
+ * @returns {Promise<import('esbuild').BuildOptions>}
+ */
+async function withFewChunks(options, main, second) {
+  const { inputs } = (await build({ ...options, metafile: true, write: false })).metafile;
+  const modulesOf = (/** @type {string} */ entry) => importsOf(inputs, entry).filter((path) => !path.includes(':'));
+  const first = modulesOf(main);
+  const more = second ? modulesOf(second).filter((path) => !first.includes(path)) : [];
+  /** @type {Record<string, string[]>} */
+  const groups = { core: first.slice(1), 'second-core': more.slice(1) };
+  // Whatever needs one module of the second group gets all, so they stay together.
+  const needsMore = (/** @type {string} */ path) =>
+    !groups['second-core'].includes(path) &&
+    inputs[path]?.imports.some((other) => other.kind === 'import-statement' && more.includes(other.path));
+  /** @type {import('esbuild').Plugin} */
+  const core = {
+    name: 'core',
+    setup(context) {
+      context.onResolve({ filter: /^(second-)?core$/ }, ({ path }) => ({ path, namespace: 'core' }));
+      context.onLoad({ filter: /.*/, namespace: 'core' }, ({ path: name }) => ({
+        contents: groups[name].map((path) => `import ${JSON.stringify(resolve(path))};\n`).join(''),
+        resolveDir: resolve('.'),
+      }));
+      context.onLoad({ filter: /\.js$/, namespace: 'file' }, async ({ path }) =>
+        needsMore(relative('.', path).replaceAll('\\', '/'))
+          ? { contents: `import 'second-core';${await readFile(path, 'utf8')}` }
+          : undefined,
+      );
+    },
+  };
+  return { ...options, inject: ['core'], plugins: [...(options.plugins ?? []), core] };
+}
+
+/**
+ * Elements that let the browser load at once what the first action needs. Otherwise it finds one file after the other.
+ *
+ * @param {import('esbuild').Metafile} metafile
+ * @param {string[]} scripts
+ */
+function preloads({ outputs }, scripts) {
+  const outputOf = (/** @type {string} */ entry) =>
+    Object.keys(outputs).find((path) => outputs[path].entryPoint?.endsWith(entry)) ?? '';
+  const modules = [...new Set(scripts.flatMap((script) => importsOf(outputs, outputOf(script)))), 'raft.js'];
+  return [
+    // It starts at once, since it takes longest, but gives way to the modules, with which the invited click plays.
+    '<link rel="preload" as="fetch" crossorigin fetchpriority="low" href="./raft_bg.wasm" />',
+    ...modules.map((path) => `<link rel="modulepreload" href="./${basename(path)}" />`),
+  ].join('\n    ');
+}
+
+/**
+ * Classic scripts say that a browser is too old, so it must be able to read them.
+ *
+ * @type {import('esbuild').BuildOptions}
+ */
+const CLASSIC = { format: 'iife', target: ['es2018', ...TARGET] };
+
+/**
+ * @param {string} outdir
+ * @param {import('esbuild').BuildOptions} options
+ * @returns {import('esbuild').BuildOptions}
+ */
+const sharedOptions = (outdir, options) => ({
+  outdir,
+  entryNames: '[name]',
+  chunkNames: '[name]-[hash]',
+  bundle: true,
+  format: 'esm',
+  target: TARGET,
+  minify: true,
+  sourcemap: true,
+  // LICENSES.txt has them, also for packages without such comments.
+  legalComments: 'none',
+  logLevel: 'warning',
+  ...options,
+  plugins: [cssText, lowerStyles, translationImports, ...(options.plugins ?? []), separatePackages],
+});
+
+/**
+ * Bundles the element <raft-playground> with all that it loads, and sim.js. The element shares only the simulation with
+ * the page, because it must load little until its figure is visible.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {string[]} wasm
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundleElement(from, to, wasm, options) {
+  const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
+  const view = join(from, 'element/view.js');
+  const hashed = { ...shared, entryNames: '[name]-[hash]' };
+  /** @type {Record<string, string>} */
+  const recordedLanguages = {};
+  for (const file of TRANSLATIONS.map((tag) => `recorded-${tag}.js`)) {
+    const { metafile } = await build({ ...hashed, entryPoints: [join(from, 'pkg', file)], metafile: true });
+    recordedLanguages[file] = basename(Object.keys(metafile.outputs).find((path) => path.endsWith('.js')) ?? '');
+  }
+  const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages)];
+  const viewOptions = { ...hashed, entryPoints: [view], splitting: true, plugins };
+  const { metafile } = await build({ ...(await withFewChunks(viewOptions, view)), metafile: true });
+  const viewOutput = Object.keys(metafile.outputs).find((path) => metafile.outputs[path].entryPoint === view) ?? '';
+  const entries = { 'view.js': basename(viewOutput), 'raft-playground.js': 'raft-playground.js' };
+  const entryPoints = ['raft-playground.js', 'frame.js'].map((entry) => join(from, 'element', entry));
+  await build({ ...shared, entryPoints, plugins: [...(shared.plugins ?? []), separateFiles(entries)] });
+  await build({ ...shared, entryPoints: [join(from, 'app/worker.js')], splitting: true });
+  const scripts = wasm.map((path) => path.replace('_bg.wasm', '.js'));
+  await build({ ...shared, entryPoints: [join(from, 'sim.js'), ...scripts] });
+  await build({ ...shared, entryPoints: [join(from, 'element/frame-error.js')], ...CLASSIC });
+  // The scripts of wasm-bindgen load the wasm from their own folder.
+  for (const path of wasm) await cp(path, join(to, basename(path)));
+  await cp(join(from, 'LICENSES.txt'), join(to, 'LICENSES.txt'));
+  await cp(join(from, 'scenarios'), join(to, 'scenarios'), { recursive: true });
+  // The program knows these as `bug/NAME`, too.
+  await cp(join(from, '../src/host/bug_runs'), join(to, 'scenarios/bug'), { recursive: true });
+  await writePage(join(to, 'frame.html'), await readFile(join(from, 'element/frame.html'), 'utf8'));
+  await drawScenes(from, join(to, 'pictures'));
+}
+
+/**
+ * Bundles the page for practice once for each language, so that a reader loads only the words of one.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundlePractice(from, to, options) {
+  for (const tag of COURSE_LANGUAGES) {
+    const path = resolve(from, 'course/texts', tag, 'book.js');
+    /** @type {import('esbuild').Plugin} */
+    const ownBook = {
+      name: 'own-book',
+      setup: (context) => context.onResolve({ filter: /^\.\/texts\/en\/book\.js$/ }, () => ({ path })),
+    };
+    const shared = sharedOptions(to, { ...options, plugins: [ownBook, ...(options.plugins ?? [])] });
+    await build({ ...shared, entryPoints: { [practiceScript(tag)]: join(from, 'course/practice.js') }, ...CLASSIC });
+  }
+}
+
+/**
+ * Programs written against a release import `all_protocols.js`, and some host only that file and its wasm. So both are
+ * whole copies of the workers' package. No page of ours loads them.
+ *
+ * @param {string} folder with the built files
+ */
+async function copyAllProtocols(folder) {
+  const script = await readBuilt(join(folder, 'fast.js'));
+  await writeFile(join(folder, 'all_protocols.js'), script.replace('fast_bg.wasm', 'all_protocols_bg.wasm'));
+  await cp(join(folder, 'fast_bg.wasm'), join(folder, 'all_protocols_bg.wasm'));
+}
+
+/** The pages of a room, by the name of their script. */
+const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.html' };
+
+/**
+ * Bundles each page of a room by itself, so that neither the first page nor a phone pays for the others.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundleRoom(from, to, options) {
+  for (const tag of TRANSLATIONS) {
+    await cp(join(from, 'texts', tag, 'stories'), join(to, `stories-${tag}`), { recursive: true });
+  }
+  // A phone fetches the translation of each story when it comes. It has only the title pages of the lectures at once.
+  /** @type {import('esbuild').Plugin} */
+  const noStories = {
+    name: 'no-stories',
+    setup(context) {
+      for (const tag of TRANSLATIONS) {
+        context.onLoad({ filter: new RegExp(`sentences-${tag}\\.js$`) }, async () => {
+          const stories = await readStoryTexts(from, tag);
+          return { contents: sentencesModule(Object.keys(LECTURES).map((name) => stories[name])) };
+        });
+      }
+    },
+  };
+  for (const [name, page] of Object.entries(ROOM_PAGES)) {
+    const script = join(from, `room/${name}.js`);
+    const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
+    const entryPoints = [script, join(from, `room/styles/room-${name}.css`)];
+    await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
+    await writePage(join(to, page), await readFile(join(from, 'room', page), 'utf8'));
+  }
+}
+
+/**
+ * The script and the styles of the docs.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+function bundleManual(from, to, options) {
+  const entryPoints = ['manual/manual.js', 'manual/styles/manual.css'].map((path) => join(from, path));
+  return build({ ...sharedOptions(to, options), entryPoints, splitting: true });
+}
+
+/**
+ * The page that watches a real cluster.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundleCluster(from, to, options) {
+  const entryPoints = ['cluster/cluster.js', 'cluster/styles/cluster.css'].map((path) => join(from, path));
+  await build({ ...sharedOptions(to, options), entryPoints });
+  await writePage(join(to, 'index.html'), await readFile(join(from, 'cluster/index.html'), 'utf8'));
+}
+
+/**
+ * The page that plays a run of `raft-playground test`.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {import('esbuild').BuildOptions} options
+ */
+async function bundleTest(from, to, options) {
+  const entryPoints = ['referee/test.js', 'referee/styles/test.css'].map((path) => join(from, path));
+  await build({ ...sharedOptions(to, options), entryPoints, splitting: true });
+  const html = await readFile(join(from, 'referee/test.html'), 'utf8');
+  await writePage(join(to, 'test.html'), html, { root: './', content: '<h1></h1>' });
+}
+
+/**
+ * @param {string} path
+ * @param {string} html
+ * @param {Parameters<typeof siteHeader>[0]} [header] by default that of a page in a folder
+ */
+function writePage(path, html, header = { root: '../' }) {
+  const page = html.replace('<!-- site header -->', () => siteHeader(header));
+  return writeFile(path, addPolicy(page, basename(path)));
+}
+
+/**
+ * Puts the script and the style sheet of the first paint into the page, which then moves after a single request.
+ *
+ * @param {string} html
+ * @param {string} folder with the built files
+ */
+async function withFirstPaint(html, folder) {
+  const [script, style] = await Promise.all(
+    ['first-paint.js', 'style.css'].map((name) => readBuilt(join(folder, name))),
+  );
+  return allowInline(html, script, style)
+    .replace('<link rel="stylesheet" href="./style.css" />', () => `<style>${style}</style>`)
+    .replace('<script src="./first-paint.js"></script>', () => `<script>${script}</script>`);
+}
+
+/**
+ * Builds the page from the sources in `from`, and puts it in the place of the folder `to`.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {{ wasm?: string[], options?: import('esbuild').BuildOptions }} [development] other wasm files than those of
+ *   `from`, and changed options for esbuild
+ */
+export async function bundle(from, to, development) {
+  const { wasm = WASM.map((path) => join(from, path)), options = {} } = development ?? {};
+  for (const path of wasm) if (!(await exists(path))) throw new Error(`${path} is missing: run ./build.sh build.`);
+
+  // The build goes to a temporary folder first, so that an open page never loads half of it.
+  await mkdir('target', { recursive: true });
+  const fresh = await mkdtemp(join('target', 'dist-'));
+  try {
+    const main = join(from, 'page/main.js');
+    const live = join(from, 'page/live-page.js');
+    await writeLanguageFiles(from);
+    if (!development) await (await import('./recordings.mjs')).recordStories(from, join(from, 'pkg/recordings'));
+    const shared = sharedOptions(fresh, options);
+    const pages = {
+      ...shared,
+      entryPoints: ENTRIES.map((entry) => join(from, entry)),
+      // What the page loads later goes to files of its own.
+      splitting: true,
+    };
+    // Classic scripts cannot import anything.
+    const classic = [
+      'page/first-paint.js',
+      'site/theme.js',
+      'course/experiments/sliders.js',
+      'course/learn.js',
+      'course/results.js',
+    ].map((path) => join(from, path));
+    const buildPage = async () =>
+      build({ ...(development ? pages : await withFewChunks(pages, main, live)), metafile: true });
+    // esbuild has its own process, which works while this one makes the lessons and the pictures.
+    const parts = /** @type {const} */ ([
+      buildPage(),
+      bundleElement(from, fresh, wasm, options),
+      build({ ...shared, entryPoints: classic, ...CLASSIC }),
+      build({ ...shared, entryPoints: ['site/footer.js', 'site/story-search.js'].map((path) => join(from, path)) }),
+      bundlePractice(from, fresh, options),
+      makeBook(from, fresh, wasm[wasm.length - 1]),
+      makeManual(join(from, '..'), fresh),
+      bundleManual(from, join(fresh, 'docs'), options),
+      bundleRoom(from, join(fresh, 'room'), options),
+      bundleCluster(from, join(fresh, 'cluster'), options),
+      bundleTest(from, fresh, options),
+    ]);
+    // After an error, no part may still write into the folder when it is removed.
+    await Promise.allSettled(parts);
+    const [{ metafile }] = await Promise.all(parts);
+    let page = await withDoor(await readFile(join(from, 'page/index.html'), 'utf8'));
+    if (!development) {
+      await copyAllProtocols(fresh);
+      const recording = await (await import('./first-picture.mjs')).recordDoor(from);
+      page = page
+        .replace('<!-- preload -->', () => preloads(metafile, [main, live]))
+        .replace('<!-- recording -->', () => recording);
+    }
+    const sources = { from, scenarios: await listScenarios(from), wasm: await loadSimulation(wasm[wasm.length - 1]) };
+    await writeOverviewPages(sources, fresh);
+    const front = await frontPage(sources, fresh);
+    page = withPreview(page.replace('<!-- front -->', () => front));
+    page = addPolicy(page, 'index.html');
+    await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
+    await cp(join(from, 'lecture/lectures'), join(fresh, 'lectures'), { recursive: true });
+    await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(sources.scenarios));
+    await chmod(fresh, 0o755);
+    await mkdir(dirname(to), { recursive: true });
+    await rm(to, { recursive: true, force: true });
+    await rename(fresh, to);
+  } finally {
+    await rm(fresh, { recursive: true, force: true });
+  }
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  const [from = 'www', to = 'dist'] = process.argv.slice(2);
+  bundle(from, to).catch((error) => {
+    // esbuild has printed its own errors already.
+    if (!error.errors) console.error(`bundle: ${error.message}`);
+    process.exitCode = 1;
+  });
+}

@@ -1,0 +1,54 @@
+// Writes to www/pkg/ all that has to name each language, so that no source does.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
+import { readStoryTexts } from './story-texts.mjs';
+
+/**
+ * The sentences of all stories in one module, because a live stage can open any story.
+ *
+ * @param {Record<string, string>[]} stories
+ */
+export const sentencesModule = (stories) =>
+  `/** @type {Record<string, string>} */\nexport const sentences = ${JSON.stringify(Object.assign({}, ...stories))};\n`;
+
+/**
+ * See www/element/recorded-language.js.
+ *
+ * @param {string} tag
+ */
+const recordedModule = (tag) => `import { recordedLanguage } from '../element/recorded-language.js';
+import { labels } from '../texts/${tag}/labels.js';
+import { glossary, texts } from '../texts/${tag}/stage.js';
+export const load = recordedLanguage({ tag: '${tag}', texts, glossary, labels });
+`;
+
+const recordedLoaders = `/** @type {Record<string, () => Promise<{ load: import('../element/recorded-language.js').LoadLanguage }>>} */
+export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => import('./recorded-${tag}.js')`).join(', ')} };
+`;
+
+/**
+ * index.html has the header, the front door and the words of its recording in every language, and these rules show one.
+ * A door shows only once something follows it: if the browser painted a part of it while reading index.html, the rest
+ * would shift that part.
+ *
+ * @param {string} tag
+ */
+const doorStyles = (
+  tag,
+) => `[data-door][lang='${tag}'] .stage-page .door[lang='${tag}']:nth-last-child(n + 2) { display: block; }
+:root:not([lang='${tag}']) body.playground :is(.if-${tag}, .site-header[lang='${tag}']) { display: none; }
+`;
+
+/** @param {string} from the page's sources */
+export async function writeLanguageFiles(from) {
+  await mkdir(join(from, 'pkg'), { recursive: true });
+  const write = (/** @type {string} */ name, /** @type {string} */ text) => writeFile(join(from, 'pkg', name), text);
+  await write('languages.js', `export const LANGUAGES = ${JSON.stringify(LANGUAGES)};\n`);
+  await write('door-languages.css', LANGUAGES.map(doorStyles).join(''));
+  await write('recorded-languages.js', recordedLoaders);
+  for (const tag of TRANSLATIONS) {
+    await write(`sentences-${tag}.js`, sentencesModule(Object.values(await readStoryTexts(from, tag))));
+    await write(`recorded-${tag}.js`, recordedModule(tag));
+  }
+}

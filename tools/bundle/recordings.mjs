@@ -1,0 +1,130 @@
+// Records the stories that come with the page, and its front door, so that a figure can play them without the
+// simulation.
+//
+// A recording is plain JSON: the frames of each scene, as www/stage/frame.js describes them.
+import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Scenes } from '../../www/story/scenes.js';
+import { Session } from '../../www/app/session.js';
+import { RUN, playCrashScene, playRound } from '../../www/door/run.js';
+import { textsOf } from '../../www/story/recorded-texts.js';
+import { loadLanguage } from '../../www/texts/languages.js';
+import { pageNames } from '../../www/texts/names.js';
+import { TRANSLATIONS } from '../shared/languages.mjs';
+import { packRecording } from './pack-recording.mjs';
+import { openWasm, settingNames } from '../shared/simulation.mjs';
+
+/** @typedef {import('../../www/story/recording.js').Recording} Recording */
+/** @typedef {import('../../www/app/wasm.js').Wasm} Wasm */
+
+/**
+ * @param {string} from the page's sources
+ * @param {string} to where the recordings go
+ */
+export async function recordStories(from, to) {
+  const wasm = await openWasm(from);
+  await rm(to, { recursive: true, force: true });
+  await mkdir(to, { recursive: true });
+  for (const tag of TRANSLATIONS) await mkdir(join(to, tag));
+  const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
+  /** @type {string[]} */
+  const names = [];
+  for (const file of await readdir(join(from, 'scenarios'))) {
+    const text = await readFile(join(from, 'scenarios', file), 'utf8');
+    if (file === 'list.toml' || wasm.read_outline(text).scenes.length === 0) continue;
+    const recording = await record(wasm, text).catch((error) => {
+      throw new Error(`${file} cannot be recorded: ${error.message}`);
+    });
+    const name = file.replace('.toml', '');
+    await writeFile(join(to, `${name}.json`), packRecording(recording));
+    for (const language of languages) {
+      const { tag, translate } = language;
+      // A recording cannot translate the word for a client.
+      const texts = textsOf(recording).map(([said, claims]) =>
+        claims ? pageNames(translate(said, claims), language) : translate(said),
+      );
+      await writeFile(join(to, tag, `${name}.${tag}.json`), JSON.stringify(texts));
+    }
+    // Each recording knows where its translations are, so that no figure loads a list of them all.
+    const translations = TRANSLATIONS.map((tag) => `'${tag}': () => import('./${tag}/${name}.${tag}.json')`);
+    await writeFile(
+      join(to, `${name}.js`),
+      `export { default } from './${name}.json';\nexport const translations = { ${translations.join(', ')} };\n`,
+    );
+    names.push(name);
+  }
+  // A module for each recording: so every bundler can include them, and a figure loads only its own.
+  const loaders = names.map((name) => `  ${name}: () => import('./${name}.js'),\n`).join('');
+  const module = `export const recordings = {\n${loaders}};
+export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n`;
+  await writeFile(join(to, 'index.js'), module);
+  await writeFile(
+    join(to, 'front-door.js'),
+    `export const recording = ${packRecording(await recordFrontDoor(wasm))};\n`,
+  );
+}
+
+/** What the player needs of a scene that no script has told. */
+const DOOR_FIELDS = /** @type {const} */ ([
+  'sentence',
+  'event',
+  'isState',
+  'cue',
+  'meanwhile',
+  'name',
+  'frames',
+  'from',
+  'to',
+  'place',
+  'ending',
+  'isIdle',
+]);
+
+/**
+ * A round of heartbeats, the crash of the leader, and its consequences.
+ *
+ * @param {Wasm} wasm
+ * @returns {Promise<Recording>}
+ */
+export async function recordFrontDoor(wasm) {
+  const session = new Session(wasm, {});
+  const live = new Scenes(session);
+  /** @type {any[]} */
+  const scenes = [];
+  let error = await session.open(RUN);
+  while (error === undefined && (scenes.length < 2 || !live.isSettled)) {
+    error = await (scenes.length === 0 ? playRound(live) : playCrashScene(session, live));
+    scenes.push(Object.fromEntries(DOOR_FIELDS.map((name) => [name, live.current?.[name]])));
+  }
+  if (error !== undefined || !scenes[0].isIdle)
+    throw new Error(`the front door cannot be recorded: ${error ?? 'it is not calm'}`);
+  const recording = { title: session.scenario.title, epoch: session.vocabulary.epoch, scenes };
+  session.close();
+  return recording;
+}
+
+/**
+ * @param {Wasm} wasm
+ * @param {string} text of a scenario
+ * @returns {Promise<Recording>}
+ */
+async function record(wasm, text) {
+  const session = new Session(wasm, {});
+  const check = (/** @type {string | undefined} */ error) => {
+    if (error !== undefined) throw new Error(error);
+  };
+  check(await session.open(text));
+  const story = new Scenes(session);
+  /** @type {import('../../www/story/scenes.js').StoryScene[]} */
+  const scenes = [];
+  while (scenes.length < (story.total ?? 0)) {
+    check(await story.next());
+    await story.question();
+    scenes.push(/** @type {import('../../www/story/scenes.js').StoryScene} */ (story.current));
+  }
+  const { epoch } = session.vocabulary;
+  const task = session.goal()?.text;
+  session.close();
+  const recorded = scenes.map(({ sentence, name, frames, question }) => ({ sentence, name, frames, question }));
+  return { title: session.scenario.title, epoch, ...(task && { task }), scenes: recorded };
+}

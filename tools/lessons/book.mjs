@@ -1,0 +1,419 @@
+// Makes the pages of the lessons, `learn/`, from the Markdown files in www/course/lessons/. docs/teaching.md explains
+// what a lesson contains.
+//
+// The pages in other languages are in folders `learn/TAG/`.
+import { Marked } from 'marked';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import { escapeXml } from '../../www/stage/to-svg.js';
+import { loadLanguage } from '../../www/texts/languages.js';
+import { addExperiments } from './experiments.mjs';
+import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
+import { COURSE_LANGUAGES } from '../shared/languages.mjs';
+import { findMistakes } from './lesson-checks.mjs';
+import { exercisesHtml, parsePractice, resultHtml, switchesHtml } from './lesson-end.mjs';
+import { linkFigures, openerHtml } from './lesson-figures.mjs';
+import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
+import { measureLesson } from './lesson-length.mjs';
+import { addQuestions, plainQuestions } from './lesson-questions.mjs';
+import { addPaper } from './paper.mjs';
+import { sitePage } from '../shared/site-page.mjs';
+
+/** @typedef {import('./lesson-files.mjs').Lesson} Lesson */
+/**
+ * A lesson with the estimate of how long it takes.
+ *
+ * @typedef {Lesson & { minutes: number }} TimedLesson
+ */
+
+const PAPER = 'https://raft.github.io/raft.pdf';
+/** Parts of a page in which no term becomes a link, all other tags, and the texts between them. */
+const TEXTS = /(<(a|h\d|code|blockquote|form|table|raft-playground)\b.*?<\/\2>|<[^>]*>)|([^<]+)/gs;
+const FIGURE = /<div class="frame">(<raft-playground [^>]*>)<\/raft-playground><\/div>/g;
+/** The first lesson of each part of the course. The texts have the names of the parts. */
+const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
+
+/**
+ * The book in one language.
+ *
+ * @typedef {object} Edition
+ * @property {string} tag `en`
+ * @property {string} folder of its pages
+ * @property {typeof import('../../www/course/texts/en/book.js').texts} texts
+ * @property {import('../../www/texts/languages.js').Language['texts']} stage the texts of the figures
+ * @property {import('../../www/texts/languages.js').Language['glossary']} terms
+ * @property {string[]} englishTerms their English names
+ * @property {(sentence: string) => string} translate the sentences of the stories
+ */
+
+/**
+ * Without what only a build can translate.
+ *
+ * @param {string} tag
+ * @returns {Promise<Omit<Edition, 'stage' | 'translate'>>}
+ */
+async function loadEdition(tag) {
+  const isEnglish = tag === 'en';
+  const { texts } = await import(`../../www/course/texts/${tag}/book.js`);
+  const { terms } = await import(`../../www/course/texts/${tag}/terms.js`);
+  const folder = isEnglish ? 'learn' : `learn/${tag}`;
+  const englishTerms = isEnglish ? [] : Object.keys(terms);
+  return { tag, folder, texts, terms: Object.values(terms), englishTerms };
+}
+
+export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
+
+/** @param {string} name of a term */
+const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
+
+/**
+ * The first use of each term becomes a link, which www/course/ opens within the page.
+ *
+ * @param {Edition} edition
+ * @param {string} html
+ */
+export function linkTerms({ terms }, html) {
+  const unused = new Set(terms);
+  const patterns = terms.map(([pattern]) => `(?:${pattern.source})`).join('|');
+  const isTerm = new RegExp(`(?<![\\p{L}\\d-])(?:${patterns})(?![\\p{L}\\d-])`, 'giu');
+  return html.replace(TEXTS, (all, tag, _, text) => {
+    if (tag) return all;
+    // The end of a line can be in the middle of a term.
+    return text.replace(/(?<=\p{L})\s+(?=\p{L})/gu, ' ').replace(isTerm, (/** @type {string} */ word) => {
+      const term = terms.find(([pattern]) => pattern.test(word));
+      if (!term || !unused.delete(term)) return word;
+      const [, meaning, name] = term;
+      return `<a class="term" href="glossary.html#${idOf(name)}" data-meaning="${escapeXml(meaning)}">${word}</a>`;
+    });
+  });
+}
+
+/**
+ * Gives each figure a name and its first sentence, which screen readers get until it has loaded, and a picture for
+ * readers whose browser cannot load it.
+ *
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {string} html
+ * @param {Edition['texts']['figure']} nameOf
+ */
+async function addPictures({ folder, texts, stage, translate }, from, html, nameOf) {
+  const names = new Set(figuresOf(html).map(({ scenario }) => scenario));
+  const stories = new Map(
+    await Promise.all([...names].map(async (name) => /** @type {const} */ ([name, await readStory(from, name)]))),
+  );
+  let number = 0;
+  return html.replace(FIGURE, (_, tag) => {
+    const [{ scenario, scene = '1', controls }] = figuresOf(tag);
+    const { sentenceOf, task } = stories.get(scenario) ?? {};
+    const button = task ? stage.task.start : stage.tryIt;
+    const hint = task || controls === 'full' ? `\n<p class="hint">${texts.hint(button)}</p>` : '';
+    const sentence = sentenceOf?.(scene);
+    const said = escapeXml(translate(sentence ?? ''));
+    const picture = `<img src="${wayTo(folder)}pictures/${scenario}-${scene}.svg" alt="${said}" loading="lazy" /><span>${said}</span>`;
+    const name = nameOf((number += 1), figuresOf(html).length);
+    return `<div class="frame">${tag.slice(0, -1)} role="group" aria-label="${name}">${sentence ? picture : ''}</raft-playground></div>${hint}`;
+  });
+}
+
+/**
+ * The way from a page to a folder of the built page.
+ *
+ * @param {string} from the page's folder
+ * @param {string} [to]
+ */
+const wayTo = (from, to = '') => `${posix.relative(from, to)}/`;
+
+/**
+ * Links to the same page in the other languages.
+ *
+ * @param {Edition} edition
+ * @param {string} name of the page
+ */
+const linksToLanguages = ({ folder }, name) =>
+  editions
+    .filter((other) => other.folder !== folder)
+    .map(({ tag, texts, folder: other }) => {
+      const way = `${wayTo(folder, other)}${name === 'index' ? '' : `${name}.html`}`;
+      return `<a href="${way}" hreflang="${tag}" lang="${tag}">${texts.language}</a>`;
+    })
+    .join('');
+
+/**
+ * What www/course/learn.js says. It is part of the page, so no other language loads.
+ *
+ * @param {Edition['texts']} texts
+ */
+const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure }) => ({
+  ...{ right, wrong, newerProgress, closeFigure },
+  practice: { right: practice.right, wrong: practice.wrong },
+  print: { lesson: print.lesson, withAnswers: print.withAnswers },
+});
+
+/**
+ * What www/course/results.js says, with `{name}` in the place of a number.
+ *
+ * @param {Edition['texts']} texts
+ */
+export const resultTexts = ({
+  done,
+  solved,
+  continueWith,
+  rightOf,
+  newerLink,
+  exam,
+  practice: { copy, copied, selected },
+}) => ({
+  ...{ done, solved, newerLink, continueWith: continueWith('{number}'), rightOf: rightOf('{right}', '{all}') },
+  exam: { ...exam, rightOf: exam.rightOf('{right}', '{all}') },
+  copying: { copy, copied, selected },
+});
+
+/**
+ * @param {Edition} edition
+ * @param {{ title: string, description?: string, name: string, content: string, place?: string, script?: string }} page
+ *   `place` says where in the course it is
+ */
+function pageOf(edition, { title, description, name, content, place = '', script = 'raft-playground.js' }) {
+  const { tag, folder, texts } = edition;
+  const root = wayTo(folder);
+  // Only these pages show progress, which needs more texts and the earlier names of questions.
+  const results = ['index', 'exam'].includes(name)
+    ? `<script src="${root}results.js" data-texts="${escapeXml(JSON.stringify(resultTexts(texts)))}"></script>`
+    : '';
+  const toList = name === 'index' ? '' : `<a href="./">${texts.allLessons}</a>`;
+  return sitePage({
+    ...{ root, tag, title, description },
+    place: 'learn',
+    styles: ['learn.css'],
+    head: `<script src="${root}learn.js"></script>${results}`,
+    scripts: [script],
+    attributes: {
+      class: content.includes(' beside"') ? 'book has-passages' : 'book',
+      'data-page': name,
+      'data-texts': JSON.stringify(scriptTexts(texts)),
+    },
+    body: `<nav class="course" aria-label="${texts.book}">${toList}<span>${place}</span>${linksToLanguages(edition, name)}</nav>
+<main id="content" tabindex="-1">
+${content}
+</main>`,
+  });
+}
+
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {TimedLesson} lesson
+ * @param {Lesson[]} lessons
+ * @param {string} end after its text
+ */
+async function lessonPage(edition, from, lesson, lessons, end) {
+  const { name, number, title, idea, section, minutes, text, questions } = lesson;
+  const { texts } = edition;
+  const next = lessons[number];
+  const after = next
+    ? `<a class="button primary next" href="${next.name}.html"><span>${texts.next}</span> ${escapeXml(next.title)}</a>`
+    : `<a class="button primary next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
+  const withQuestions = addQuestions(linkTerms(edition, (await new Marked().parse(text)) + end), questions);
+  const linked = await linkFigures(from, withQuestions);
+  for (const problem of [...findMistakes(lesson, lessons, texts), ...linked.problems])
+    console.warn(`${lesson.file}: ${problem}`);
+  const html = await addPaper(from, await addPictures(edition, from, linked.html, texts.figure), edition);
+  const opener = await addPictures(edition, from, await openerHtml(from, lesson), () => texts.opener);
+  const [introduction] = html.split(/<h2|<div class="passage/);
+  return pageOf(edition, {
+    title,
+    description: idea,
+    name,
+    place: texts.placeOf(number, lessons.length),
+    content: `<div class="opener beside">
+<p class="facts"><span class="paper">${texts.lesson(number)}</span>${texts.minutes(minutes)} · <a href="${PAPER}">${texts.paper}, ${section}</a></p>
+<h1>${escapeXml(title)}</h1>
+<p class="idea">${escapeXml(idea)}</p>
+${opener}
+${introduction}</div>
+${html.slice(introduction.length)}
+${switchesHtml(lesson.bugs, wayTo(edition.folder), texts)}<nav class="end" aria-label="${texts.next}">${after}</nav>`,
+  });
+}
+
+/**
+ * What a lesson asks in its text, in its figures and at its end, by the names that the progress stores.
+ *
+ * @param {string} from
+ * @param {Lesson} lesson
+ */
+export async function listQuestions(from, { text, questions, practice }) {
+  const inFigures = figuresOf(text).map(async (figure) => {
+    const story = await readStory(from, figure.scenario);
+    return [figure.questions === undefined ? [] : story.questions, story.task ?? []].flat();
+  });
+  const exercises = parsePractice(practice).map(({ kind, level, seed }) => `${kind} ${level} ${seed}`);
+  return [...new Set([...questions, ...(await Promise.all(inFigures)).flat(), ...exercises])];
+}
+
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {TimedLesson[]} lessons
+ */
+async function indexPage(edition, from, lessons) {
+  const { texts, translate } = edition;
+  const itemOf = async (/** @type {TimedLesson} */ lesson) => {
+    const stories = await Promise.all(figuresOf(lesson.text).map(({ scenario }) => readStory(from, scenario)));
+    const tasks = stories.flatMap(({ task }) => task ?? []);
+    const questions = (await listQuestions(from, lesson)).filter((name) => !tasks.includes(name));
+    const toTasks = tasks.map(
+      (task) => `<a href="${lesson.name}.html#task">${texts.task(escapeXml(translate(task)))}</a>`,
+    );
+    return `<li data-lesson="${lesson.name}" data-questions="${questions.length}" data-tasks="${escapeXml(JSON.stringify(tasks))}">
+  <a href="${lesson.name}.html">${escapeXml(lesson.title)}</a>
+  <p>${escapeXml(lesson.idea)}</p>
+  <p class="facts">${texts.minutes(lesson.minutes)}<span class="result"></span>${toTasks.join('')}</p>
+</li>`;
+  };
+  const starts = PARTS.map((first) => lessons.findIndex(({ name }) => name === first));
+  const parts = starts.map(async (start, at) => {
+    if (start < 0) return '';
+    const items = await Promise.all(
+      lessons
+        .slice(
+          start,
+          starts.find((next) => next > start),
+        )
+        .map(itemOf),
+    );
+    const [title, about] = texts.parts[at];
+    return `<h2>${title}</h2>\n<p>${about}</p>\n<ol class="lessons" start="${start + 1}">\n${items.join('\n')}\n</ol>`;
+  });
+  const hours = Math.round(lessons.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
+  return pageOf(edition, {
+    title: texts.book,
+    description: texts.question,
+    name: 'index',
+    content: `<h1>${texts.book}</h1>
+<p class="idea">${texts.question}</p>
+<p>${texts.introduction}</p>
+<p>${texts.howToRead(hours)}</p>
+<p><a class="button primary start" href="${lessons[0].name}.html">${texts.startWith(1)}</a></p>
+${(await Promise.all(parts)).join('\n')}
+<p><a href="practice.html">${texts.practice.link}</a></p>
+<p><a href="glossary.html">${texts.allTerms}</a></p>`,
+  });
+}
+
+/**
+ * A translation also gives the English terms, for readers of the paper.
+ *
+ * @param {Edition} edition
+ */
+function glossaryPage(edition) {
+  const { tag, texts, terms, englishTerms } = edition;
+  const items = terms
+    .map(([, meaning, name], at) => ({ meaning, name, english: englishTerms[at] ?? name }))
+    .sort((a, b) => a.name.localeCompare(b.name, tag))
+    .map(({ meaning, name, english }) => {
+      const original = english.toLowerCase() === name.toLowerCase() ? '' : ` <small lang="en">${english}</small>`;
+      return `<dt id="${idOf(name)}">${escapeXml(name)}${original}</dt><dd>${escapeXml(meaning)}</dd>`;
+    });
+  return pageOf(edition, {
+    title: texts.terms,
+    name: 'glossary',
+    content: `<h1>${texts.terms}</h1>\n<dl>\n${items.join('\n')}\n</dl>`,
+  });
+}
+
+/**
+ * The name of the built www/course/practice.js.
+ *
+ * @param {string} tag
+ */
+export const practiceScript = (tag) => (tag === 'en' ? 'practice' : `practice-${tag}`);
+
+/**
+ * www/course/practice.js shows the exercises.
+ *
+ * @param {Edition} edition
+ */
+function practicePage(edition) {
+  const { practice, kinds } = edition.texts;
+  const options = Object.entries(kinds).map(([kind, title]) => `<option value="${kind}">${title}</option>`);
+  return pageOf(edition, {
+    title: practice.title,
+    name: 'practice',
+    script: `${practiceScript(edition.tag)}.js`,
+    content: `<h1>${practice.title}</h1>
+<noscript><p>${practice.needsScript}</p></noscript>
+<p class="fields">
+<label>${practice.kind} <select id="kind">${options.join('')}</select></label>
+<label>${practice.level} <select id="level">${LEVELS.map((level) => `<option>${level}</option>`).join('')}</select></label>
+</p>
+<section id="exercise" class="exercise" data-count="${COUNT}" data-folder="${wayTo(edition.folder, `learn/exercises/${edition.tag}`)}"></section>
+<p class="fields">
+<label>${practice.address} <input id="link" readonly /></label>
+<button id="copy" type="button">${practice.copy}</button>
+<span id="copied" role="status"></span>
+</p>`,
+  });
+}
+
+/**
+ * An error tells the author which file has it.
+ *
+ * @template T
+ * @param {Lesson} lesson
+ * @param {() => Promise<T>} work
+ */
+export const inFileOf = ({ file }, work) =>
+  work().catch((cause) => {
+    throw new Error(`${file}: ${cause.message}`, { cause });
+  });
+
+/**
+ * @param {Edition} edition
+ * @param {string} from
+ * @param {string} to
+ * @param {import('./exercises.mjs').Exercises} exercises
+ * @param {string} wasm
+ */
+async function makeEdition(edition, from, to, exercises, wasm) {
+  // A translation takes as long as the original.
+  const lengths = await Promise.all(
+    (await readLessons()).map((lesson) => inFileOf(lesson, () => measureLesson(from, lesson))),
+  );
+  const minutes = new Map(lengths.map((length) => [length.name, length.minutes]));
+  const lessons = (await readLessons(edition.tag)).map((lesson) => ({
+    ...lesson,
+    minutes: minutes.get(lesson.name) ?? 0,
+  }));
+  const folder = join(to, edition.folder);
+  await mkdir(folder, { recursive: true });
+  for (const lesson of lessons) {
+    await inFileOf(lesson, async () => {
+      const end = exercisesHtml(lesson.practice, exercises, edition) + resultHtml(lesson, edition.texts);
+      const page = await lessonPage(edition, from, lesson, lessons, end);
+      const place = { wasm, tag: edition.tag, folder, root: wayTo(edition.folder) };
+      await writeFile(join(folder, `${lesson.name}.html`), await addExperiments(page, place));
+    });
+  }
+  await writeFile(join(folder, 'index.html'), await indexPage(edition, from, lessons));
+  await writeFile(join(folder, 'glossary.html'), glossaryPage(edition));
+  await writeFile(join(folder, 'practice.html'), practicePage(edition));
+  // The editor of lectures offers these questions.
+  const asked = lessons.map(({ title, text }) => ({ title, questions: plainQuestions(text) }));
+  await writeFile(join(folder, 'questions.json'), JSON.stringify(asked));
+}
+
+/**
+ * @param {string} from the page's sources
+ * @param {string} to the folder of the built page
+ * @param {string} wasm the package of the workers, which makes the exercises and runs the experiments
+ */
+export async function makeBook(from, to, wasm) {
+  const exercises = await loadExercises(wasm);
+  await writeExercises(exercises, join(to, 'learn/exercises'));
+  for (const edition of editions) {
+    const { translate, texts: stage } = await loadLanguage(edition.tag);
+    await makeEdition({ ...edition, stage, translate }, from, to, exercises, wasm);
+  }
+}

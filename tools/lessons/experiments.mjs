@@ -1,0 +1,86 @@
+// Fills each `<figure data-experiment="NAME"></figure>` of a lesson with sliders and a first picture of real runs,
+// which also serves on paper and without JavaScript. The other results go into a script next to the lesson.
+import { build } from 'esbuild';
+import { join } from 'node:path';
+import { encodeLink } from '../../www/app/share-link.js';
+import { DOWN_SHARES } from '../../www/course/experiments/cluster-size.js';
+import { experiments } from '../../www/course/experiments/list.js';
+import { SHORT_TIMEOUTS, SIZES, SLOW_COUNTS, SLOW_LATENCIES, TIMEOUTS } from '../../www/course/experiments/setups.js';
+import { loadResults } from './experiments-runs.mjs';
+import { TARGET } from '../shared/styles.mjs';
+
+const FIGURE = /<figure data-experiment="(.*?)"><\/figure>/g;
+
+/**
+ * The height of each picture, the classes in its legend, the stops of its sliders, and where they start.
+ *
+ * @type {Record<string, { height: number, legend: string[], stops: unknown[][], start: number[] }>}
+ */
+export const LAYOUTS = {
+  timeouts: { height: 276, legend: ['first', 'later', 'never'], stops: [TIMEOUTS.ranges], start: [4] },
+  'short-timeouts': { height: 276, legend: ['first', 'later', 'never'], stops: [SHORT_TIMEOUTS.ranges], start: [7] },
+  'cluster-size': { height: 386, legend: ['up', 'down', 'done', 'cross'], stops: [SIZES, DOWN_SHARES], start: [2, 3] },
+  latency: { height: 288, legend: ['first', 'done', 'late'], stops: [SLOW_COUNTS, SLOW_LATENCIES], start: [2, 4] },
+};
+
+/**
+ * @typedef {object} Place
+ * @property {string} wasm the package of the workers, which runs the experiments
+ * @property {string} tag of the lesson's language
+ * @property {string} folder into which the lesson is written
+ * @property {string} root the way from there to the root of the built page
+ */
+
+/**
+ * @param {string} outfile
+ * @param {unknown} results
+ * @param {Record<string, string>} texts
+ */
+function writeScript(outfile, results, texts) {
+  const contents = `import { connectSliders } from './figure.js';
+connectSliders(document.currentScript.parentElement, ${JSON.stringify(results)}, ${JSON.stringify(texts)});`;
+  const stdin = { contents, resolveDir: 'www/course/experiments' };
+  return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
+}
+
+/**
+ * @param {string} name
+ * @param {Place} place
+ */
+async function makeFigure(name, { wasm, tag, folder, root }) {
+  if (!Object.hasOwn(LAYOUTS, name)) {
+    throw new Error(`There is no experiment "${name}": choose one of ${Object.keys(LAYOUTS).join(', ')}.`);
+  }
+  const { height, legend, stops, start } = LAYOUTS[name];
+  /** @type {typeof import('../../www/course/texts/en/experiments.js')} */
+  const { texts } = await import(`../../www/course/texts/${tag}/experiments.js`);
+  const words = texts.figures[name];
+  const results = await loadResults(name, wasm);
+  await writeScript(join(folder, `experiment-${name}.js`), results, words.shown);
+  const { marks, values, result, scenario } = experiments[name](results, start, words.shown, tag);
+  // A browser that restored a slider's position would leave the picture behind, hence no autocomplete.
+  const sliders = stops.map(
+    ({ length }, at) => `<label><span>${words.sliders[at]}</span> <b aria-hidden="true">${values[at]}</b>
+<input type="range" max="${length - 1}" value="${start[at]}" aria-valuetext="${values[at]}" autocomplete="off" disabled /></label>`,
+  );
+  return `<figure class="experiment" data-experiment="${name}" data-error="${texts.error}">
+<p class="keys" aria-hidden="true">${legend.map((kind, at) => `<span class="${kind}">${words.legend[at]}</span>`).join(' ')}</p>
+<svg class="picture" height="${height}" role="img" aria-label="${words.picture}">${marks.join('')}</svg>
+<div class="sliders">${sliders.join('')}</div>
+<p class="outcome" aria-live="polite">${result}</p>
+<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?lang=${tag}${await encodeLink(scenario)}">${texts.open}</a></figcaption>
+</figure>`;
+}
+
+/**
+ * @param {string} html the page of a lesson
+ * @param {Place} place
+ */
+export async function addExperiments(html, place) {
+  const names = [...html.matchAll(FIGURE)].map(([, name]) => name);
+  if (names.length === 0) return html;
+  const figures = await Promise.all(names.map((name) => makeFigure(name, place)));
+  return html
+    .replace(FIGURE, (_, name) => figures[names.indexOf(name)])
+    .replace('</body>', `  <script src="${place.root}sliders.js"></script>\n  $&`);
+}

@@ -1,0 +1,120 @@
+// Joins the text of a lesson to its figures. www/course/figures.js brings the result to life.
+//
+// A passage is a figure with the text that belongs to it: its section, up to the next figure. There the servers and
+// entries of the story get their color, and `[words](#scene=5a)` becomes a link that moves the figure.
+import { epochClass } from '../../www/model/epoch-colors.js';
+import { findScene, isNumbered, sceneIds } from '../../www/model/scene-ids.js';
+import { figuresOf } from './lesson-files.mjs';
+import { readRecording } from '../shared/picture.mjs';
+
+/** @typedef {import('../../www/story/recording.js').Recording} Recording */
+
+const FIGURE = /<p><raft-playground ([^>]*)><\/raft-playground><\/p>/;
+const SCENE_LINK = /<a href="#scene=([^"]*)">/g;
+/**
+ * An entry, then what is left alone, and then a server (A1, L1 or R1 in Paxos). Marks in a question would give its
+ * answer away.
+ */
+const NAMES = /<code>(\w+=\w+|no-op)<\/code>|<(h\d|code|fieldset|figure)\b.*?<\/\2>|<[^>]*>|\b([nALR]\d+)\b/gs;
+/** Code such as `overwrite=true` is not meant as an entry. */
+const MEANT = /^(n\d+|[a-z]=\w+)$/;
+
+/**
+ * The color of each server and entry: in the scene that the figure opens with, or else when it first appears.
+ *
+ * @param {Recording} recording
+ * @param {number} start the position of that scene, from 1
+ */
+function colorsOf({ scenes }, start) {
+  const frames = [...(scenes[start - 1]?.frames.slice(-1) ?? []), ...scenes.flatMap(({ frames }) => frames)];
+  const colored = frames.flatMap(({ nodes }) =>
+    nodes.flatMap(({ name, isUp, epoch, entries }) => [
+      [name.replace(/^(\w)\w* /, (_, letter) => letter.toUpperCase()), epochClass(isUp ? epoch : undefined)],
+      ...entries.map((entry) => [entry.text, epochClass(entry.epoch)]),
+    ]),
+  );
+  // A value can also be in a request, an answer or a store.
+  const plain = JSON.stringify(frames.map(({ nodes, clients }) => [nodes.map(({ values }) => values), clients]));
+  const values = (plain.match(/\w+=\w+/g) ?? []).map((value) => [value, epochClass(undefined)]);
+  return new Map(/** @type {[string, string][]} */ ([...colored, ...values].reverse()));
+}
+
+/**
+ * @param {string} from the page's sources
+ * @param {string} html with one figure
+ * @param {string} id for it
+ * @param {string[]} problems
+ */
+async function linkPassage(from, html, id, problems) {
+  const [{ scenario, scene = '1', questions }] = figuresOf(html);
+  const recording = await readRecording(from, scenario).catch(() => undefined);
+  if (!recording) problems.push(`${scenario} is no shipped story with scenes.`);
+  const { scenes = [], task } = recording ?? {};
+  const names = scenes.map(({ name }) => name);
+  const ids = sceneIds(names);
+  const start = findScene(names, scene);
+  const colors = recording ? colorsOf(recording, start) : new Map();
+  const marked = html.replace(NAMES, (all, entry, _, node) => {
+    const name = entry ?? node;
+    if (colors.has(name)) {
+      const tag = entry ? 'code' : 'span';
+      return `<${tag} class="name ${colors.get(name)}">${name}</${tag}>`;
+    }
+    // In a task, the reader adds servers and entries.
+    if (MEANT.test(name ?? '') && !task) problems.push(`the text names ${name}, which ${scenario} never has.`);
+    return all;
+  });
+  const linked = marked.replace(SCENE_LINK, (_, target) => {
+    const end = findScene(names, target);
+    if (end === 0) problems.push(`a link leads to scene ${target}, which ${scenario} does not have.`);
+    const asks = ids.filter(
+      (_, at) => questions !== undefined && scenes[at].question && at >= start - 1 && at < end - 1,
+    );
+    return `<a href="#${id}" data-scene="${ids[end - 1] ?? target}"${asks.length > 0 ? ` data-asks="${asks.join(' ')}"` : ''}>`;
+  });
+  // Without the name of a scene, the element would load the simulation for such a story.
+  const opening = scene === '1' && start > 0 && !isNumbered(names) ? ` scene="${ids[0]}"` : '';
+  const frame = (/** @type {string} */ _, /** @type {string} */ attributes) =>
+    `<div class="frame"><raft-playground id="${id}" ${opening ? attributes.replace('scene="1"', '') : attributes}${opening}></raft-playground></div>`;
+  return `<div ${task ? 'class="passage" id="task"' : 'class="passage beside"'}>\n${linked.replace(FIGURE, frame)}</div>\n`;
+}
+
+/**
+ * The figure beside a lesson's title. www/course/opener.js plays it as far as it gives no answer away.
+ *
+ * @param {string} from the page's sources
+ * @param {import('./lesson-files.mjs').Lesson} lesson
+ */
+export async function openerHtml(from, { opener, text }) {
+  if (!figuresOf(text).some(({ scenario }) => scenario === opener))
+    throw new Error('Write a line "opener: NAME" at the top, with the scenario of one of the lesson’s figures.');
+  const { scenes } = await readRecording(from, opener);
+  const names = scenes.map(({ name }) => name);
+  const ids = sceneIds(names);
+  const last = ids[scenes.findIndex(({ question }) => question)] ?? ids.at(-1);
+  const opening = isNumbered(names) ? '' : ` scene="${ids[0]}"`;
+  return `<div class="frame"><raft-playground scenario="${opener}"${opening} data-last="${last}"></raft-playground></div>`;
+}
+
+/**
+ * @param {string} from the page's sources
+ * @param {string} html of a lesson
+ * @returns {Promise<{ html: string, problems: string[] }>} a sentence for each mistake of the author
+ */
+export async function linkFigures(from, html) {
+  /** @type {string[]} */
+  const problems = [];
+  const pieces = html.split(/(?=<h2)/).flatMap((section) => {
+    const [before, first = '', ...others] = section.split(/(?=<p><raft-playground )/);
+    return [before + first, ...others];
+  });
+  let linked = '';
+  let count = 0;
+  for (const piece of pieces) {
+    if (FIGURE.test(piece)) linked += await linkPassage(from, piece, `figure-${(count += 1)}`, problems);
+    else linked += piece;
+  }
+  for (const [, target] of linked.matchAll(SCENE_LINK))
+    problems.push(`a link leads to scene ${target}, but its section has no figure.`);
+  return { html: linked, problems: [...new Set(problems)] };
+}

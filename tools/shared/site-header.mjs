@@ -1,0 +1,57 @@
+// The header of every page of the site, as HTML. It needs no script; www/styles/header.css has its styles.
+import { pageTexts } from '../../www/texts/page.js';
+import { useTranslation } from '../../www/texts/languages.js';
+import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
+
+/** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */
+
+const LOGO = `<svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="3.4" r="2.8"/><circle cx="3" cy="12" r="2.8"/><circle cx="13" cy="12" r="2.8"/></svg>`;
+const MENU = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 7H20M4 12H20M4 17H20"/></svg>';
+
+// A whole language would need files of www/pkg/, which a first build has not written yet.
+await Promise.all(TRANSLATIONS.map(useTranslation));
+
+/**
+ * The address of each place, from the root of the site.
+ *
+ * @param {string} tag of a language
+ * @returns {Record<Place, string>}
+ */
+export function placesIn(tag) {
+  const [folder, option] = tag === 'en' ? ['', ''] : [`${tag}/`, `lang=${tag}`];
+  const page = (query = '') => [query, option].filter(Boolean).join('&amp;').replace(/^./, '?$&');
+  return {
+    home: page(),
+    learn: `learn/${COURSE_LANGUAGES.includes(tag) ? folder : ''}`,
+    stories: `stories/${folder}`,
+    teach: `teach/${folder}`,
+    lab: page('view=lab'),
+    break: page('view=break'),
+    docs: 'docs/',
+  };
+}
+
+/**
+ * @param {object} page
+ * @param {string} page.root the way from the page to the root of the site, such as `./` or `../../`
+ * @param {string} [page.tag] of its language
+ * @param {Place} [page.place] that it belongs to
+ * @param {string} [page.content] HTML that follows the name of the site
+ */
+export function siteHeader({ root, tag = 'en', place, content = '' }) {
+  const { site: words } = pageTexts(tag);
+  const { home, ...places } = placesIn(tag);
+  const links = Object.entries(places)
+    .map(([name, href]) => {
+      const current = name === place ? ' aria-current="page"' : '';
+      return `<a href="${root}${href}" data-place="${name}"${current}>${words[/** @type {keyof places} */ (name)]}</a>`;
+    })
+    .join('');
+  const nav = `<nav aria-label="${words.places}">${links}</nav>`;
+  return [
+    `<header class="site-header" lang="${tag}">`,
+    `<a class="brand" href="${root}${home}" aria-label="Raft Playground">${LOGO}<span>Raft Playground</span></a>${content}`,
+    // Without a script, only a second list can be always open on a wide screen and fold on a narrow one.
+    `${nav}<details><summary aria-label="${words.menu}">${MENU}</summary>${nav}</details></header>`,
+  ].join('');
+}

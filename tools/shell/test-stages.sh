@@ -1,0 +1,252 @@
+# shellcheck shell=bash
+# Defines the stages of `./build.sh test`. tools/shell/test.sh runs each in a shell of its own, often beside another one, and
+# gives them the directory $TEST_RUN to share.
+
+# ---------------------------------------------------------------------------------------------- shared steps
+
+# need_page published|local: builds the page, unless another stage of this run has done so. Waits if one is doing so now.
+need_page() {
+  need_npm test
+  {
+    flock 6
+    if ! grep -qsx "$1" "$TEST_RUN/page"; then
+      build_page "$1"
+      echo "$1" >"$TEST_RUN/page"
+    fi
+  } 6>"$TEST_RUN/page.lock"
+}
+
+# Builds the command line. With an example, the dependencies get the features that they have in tests, so this is the
+# build of the stage native. Once is enough: cargo would wait for the other stage even if it had nothing to do.
+need_program() {
+  [ ! -f "$TEST_RUN/program" ] || return 0
+  cargo build --locked --bins --examples
+  touch "$TEST_RUN/program"
+}
+
+# reuse_dependencies FROM TO: fills the new folder of a cargo profile with what another one has compiled. cargo checks
+# which of it fits. The fingerprints come last, so that it trusts nothing that was copied in part.
+reuse_dependencies() {
+  [ ! -d "$2/.fingerprint" ] || return 0
+  mkdir -p "$2"
+  cp -a "$1"/{deps,build,.fingerprint} "$2"
+}
+
+# Prints the names of the integration tests, which cargo finds in the same way.
+list_test_targets() {
+  local path
+  for path in tests/*.rs tests/*/main.rs; do basename "${path%/main.rs}" .rs; done
+}
+
+# wasm_tests ARGS...: runs `wasm-pack test`. It prints all results at the end, and has its own time limits.
+wasm_tests() {
+  need_wasm_pack
+  cargo build --locked --tests --target "$WASM_TARGET"
+  WASM_BINDGEN_TEST_TIMEOUT=900 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=120 guard 1000 wasm-pack test "$@" --locked
+}
+
+# browser_tests SECONDS FILE...: tests in Node that open the page. SECONDS is for `guard`.
+browser_tests() {
+  need_page published
+  guard "$1" node --test --test-reporter=spec "${@:2}"
+}
+
+# clippy_template NAME COMMAND...: checks the crate that a command writes, with its tests. It gets the library that this
+# clone has built, since cargo would check all dependencies again.
+clippy_template() {
+  local folder=$TEST_RUN/template_$1 debug crate
+  debug=$(cd "$TARGET_DIR/debug" && pwd)
+  (cd "$TEST_RUN" && "$debug/raft-playground" "${@:2}" "template_$1" >/dev/null)
+  crate=$(sed -n '/^name = /{s/^name = "\(.*\)"/\1/p;q;}' "$folder/Cargo.toml")
+  local clippy=(clippy-driver --edition 2024 --emit metadata -D warnings --out-dir "$folder" -L "$debug/deps"
+    --extern "raft_playground=$debug/deps/libraft_playground.rlib")
+  "${clippy[@]}" --test "$folder/src/lib.rs"
+  "${clippy[@]}" --crate-type lib --crate-name "$crate" "$folder/src/lib.rs"
+  "${clippy[@]}" --extern "$crate=$folder/lib$crate.rmeta" "$folder/src/main.rs"
+}
+
+# ---------------------------------------------------------------------------------------------- stages
+
+stage_fmt() {
+  need_component fmt rustfmt
+  cargo fmt --all --check
+  rustfmt --edition 2024 --check templates/*/src/*.rs
+}
+stage_workflows() {
+  need_actionlint
+  need_shellcheck
+  # Without pyflakes, which it would call only where that is installed.
+  actionlint -pyflakes= .github/workflows/*.yml
+}
+stage_shellcheck() {
+  need_shellcheck
+  # It reads the scripts in tools/shell/ as parts of build.sh, and so knows their variables.
+  shellcheck --check-sourced build.sh .ci/run
+}
+stage_go() {
+  need_go
+  local unformatted module=$TEST_RUN/adapter
+  unformatted=$(gofmt -l templates tests/referee)
+  [ -z "$unformatted" ] || die "These files need gofmt -w: $unformatted"
+  go vet templates/starter/raft.go
+  (cd tests/referee/mit/old/src && GO111MODULE=off go vet ./...)
+  (cd tests/referee/mit/new/src && go vet ./...)
+  # The adapter compiles only together with a solution.
+  cp -r templates/mit "$module"
+  cp tests/referee/mit/old/src/raft/persister.go "$module/raft"
+  echo 'package raft; func Make() {}' >"$module/raft/make.go"
+  echo 'package labrpc; type ClientEnd struct{ endname any }' >"$module/labrpc/labrpc.go"
+  printf 'module course\ngo 1.%s\n' "$GO_AT_LEAST" >"$module/go.mod"
+  (cd "$module" && go vet ./...)
+}
+stage_python() {
+  need_python_linters
+  ruff check --config tools/config/ruff.toml templates/starter tests/referee
+  ruff format --check --config tools/config/ruff.toml templates/starter tests/referee
+  mypy --strict --cache-dir "$TARGET_DIR/mypy" templates/starter/raft.py
+}
+stage_shell() {
+  need_npm test
+  need_download_tools
+  node --test --test-reporter=spec tests/shell/*.test.js
+}
+stage_clippy() {
+  need_component clippy clippy
+  need_command c++ g++
+  cargo clippy --locked --workspace --all-targets --features serve -- -D warnings
+  need_program
+  clippy_template protocol new-protocol
+  clippy_template lab new-lab
+  clippy_template solution new-lab --solution
+}
+stage_clippy-wasm() {
+  need_component clippy clippy
+  need_wasm_target
+  cargo clippy --locked --lib --tests --target "$WASM_TARGET" -- -D warnings
+  # The package of the page, and the library with Raft only.
+  cargo clippy --locked --lib --target "$WASM_TARGET" --no-default-features --features protocols,bugs -- -D warnings
+  cargo clippy --locked --lib --no-default-features -- -D warnings
+}
+stage_doc() {
+  need_wasm_target
+  # Only an unstable flag checks the links in hidden items. If cargo saw RUSTC_BOOTSTRAP, it would rebuild dependencies.
+  export RUSTDOC=$PWD/target/rustdoc RUSTDOCFLAGS='-D warnings -Z unstable-options --document-hidden-items'
+  printf '#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc "$@"\n' >"$RUSTDOC"
+  chmod +x "$RUSTDOC"
+  cargo doc --locked --no-deps --lib --document-private-items
+  cargo doc --locked --no-deps --lib --document-private-items --target "$WASM_TARGET"
+}
+stage_native() {
+  need_tmux
+  need_go
+  need_python
+  cargo test --locked --no-run
+  touch "$TEST_RUN/program"
+  # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
+  # their simulations would delay the heartbeats.
+  local waiting=(--test cluster --test referee --test room) computing=(--lib) name status=0
+  for name in $(list_test_targets); do
+    is_in "$name" "${waiting[@]}" || computing+=(--test "$name")
+  done
+  cargo test --locked "${waiting[@]}" >"$TEST_RUN/waiting.log" 2>&1 &
+  # A failure in the foreground ends them, so that its message is the last thing in the log.
+  trap 'end_tree $(jobs -rp) 2>/dev/null' EXIT
+  nice -n 5 cargo test --locked "${computing[@]}"
+  cargo test --locked --doc
+  wait $! || status=$?
+  cat "$TEST_RUN/waiting.log"
+  return "$status"
+}
+# The stage native runs the same tests, with each kind of fault but few of them.
+stage_faults() {
+  FAULTS=${FAULTS:-1000} cargo test --locked --test cluster -- --nocapture
+}
+# The stage native runs the first seeds of the same simulation.
+stage_simulation() {
+  cargo test --locked --lib server::tests::simulation -- --ignored --nocapture
+}
+stage_wasm-firefox() {
+  need_browsers firefox
+  need_geckodriver
+  wasm_tests --headless --firefox --
+}
+stage_wasm-chrome() {
+  need_browsers chromium chromedriver
+  wasm_tests --headless --chrome -- --test wasm_browser
+}
+stage_wasm-node() {
+  need_node
+  wasm_tests --node -- --test wasm_node
+}
+stage_build() { need_page published; }
+stage_build-local() { need_page local; }
+stage_sizes() {
+  need_page published
+  node tools/sizes.mjs dist
+}
+stage_tsc() {
+  need_page published
+  tsc -p tsconfig.json
+  tsc -p tools/config/tsconfig.tools.json
+}
+stage_eslint() {
+  need_npm all
+  eslint --config tools/config/eslint.config.js --max-warnings 0 .
+}
+stage_prettier() {
+  need_npm all
+  prettier --check '**/*.{js,mjs,ts,css,html,json}'
+}
+stage_unit() {
+  need_page "$TEST_PAGE"
+  node --test --test-concurrency="$(nproc)" --test-reporter=spec www/test/*.test.js
+}
+stage_tour() {
+  need_browsers firefox
+  need_page "$TEST_PAGE"
+  guard 700 playwright test -c tests --project=tour
+}
+stage_e2e() {
+  need_browsers chromium headless-shell firefox
+  need_page published
+  [ -n "${RAFT_PLAYGROUND_BIN:-}" ] || need_program
+  # tests/playwright.config.js has the time limit of a single test.
+  guard 700 playwright test -c tests --project=chromium --project=firefox
+}
+stage_webkit() {
+  need_browsers webkit
+  need_program
+  browser_tests 300 --test-concurrency=1 tests/webkit/*.test.js
+}
+stage_crates() {
+  need_browsers chromium firefox
+  need_page published
+  node tools/npm-package.mjs target/npm
+  need_program
+  # With the lock of cargo, because another stage may be building there.
+  { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
+  # The first build of a new crate prints nothing.
+  browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm,released,serve}.test.js
+}
+# The commands of docs/command-line.md, and a short form of what otherwise runs only by name.
+stage_smoke() {
+  need_browsers chromium firefox
+  need_page published
+  need_program
+  browser_tests 700 --test-concurrency=2 tests/smoke/*.test.js
+}
+stage_git() {
+  need_npm test
+  need_browsers chromium
+  guard 2400 node --test --test-reporter=spec tests/crates/git.test.js
+}
+stage_hosts() {
+  need_browsers chromium
+  need_documentation_tools
+  PATH=$PATH:/usr/sbin need_command nginx nginx-light
+  need_command openssl openssl
+  need_page published
+  need_program
+  node tools/npm-package.mjs target/npm
+  browser_tests 900 tests/hosts/*.test.js
+}

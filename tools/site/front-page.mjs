@@ -1,0 +1,116 @@
+// The front page below the cluster. index.html is all that the first motion waits for, so it gets only the heading that
+// the first screen shows. The rest is a file for each language, which www/site/front-rest.js puts in.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { EXAMPLE } from '../../www/diagram/example-history.js';
+import { WINDOW_SIZE, layoutWindow } from '../../www/diagram/history-window.js';
+import { LECTURES } from '../../www/model/lectures.js';
+import { BAR } from '../../www/model/request-chart.js';
+import { element, escapeXml } from '../../www/stage/to-svg.js';
+import { COURSE_LANGUAGES, LANGUAGES } from '../shared/languages.mjs';
+import { readLessons } from '../lessons/lesson-files.mjs';
+import { captionedPicture, entrance, footer, openEdition, picture } from './overview-parts.mjs';
+import { storyCards } from './story-cards.mjs';
+
+/** @typedef {import('./overview-parts.mjs').Edition} Edition */
+
+/** @type {import('./story-cards.mjs').CardName[]} */
+const STORIES = ['election', 'partition', 'figure_8_overwritten', 'install_snapshot'];
+/** The room for the names of the clients, left of a history's chart. */
+const LANE_NAMES = 16;
+
+/** @param {Edition} edition */
+async function learn(edition) {
+  const { tag, place } = edition;
+  const words = edition.words.front;
+  const lessons = await readLessons(COURSE_LANGUAGES.includes(tag) ? tag : 'en');
+  const { number, section, title } = lessons.filter(({ text }) => text.includes('scenario="replication"'))[0];
+  return entrance({
+    title: words.learn,
+    figure: `<small>${words.lesson(number, section)}</small><b>${escapeXml(title)}</b>${await picture(edition, 'replication', { scene: '5' })}`,
+    text: words.learnText(lessons.filter(({ rules }) => !rules).length),
+    links: [
+      [words.firstLesson, `${place('learn')}${lessons[0].name}.html`],
+      [words.lessons, place('learn')],
+    ],
+  });
+}
+
+/** @param {Edition} edition */
+async function teach(edition) {
+  const words = edition.words.front;
+  const [[name, title]] = Object.entries(LECTURES);
+  return entrance({
+    title: words.teach,
+    figure: await captionedPicture(edition, 'election_restriction', { scene: '4', isAsked: true }),
+    text: words.teachText,
+    links: [
+      [edition.translate(title), edition.link(`lecture=${name}`)],
+      [words.teachMore, edition.place('teach')],
+    ],
+  });
+}
+
+/** @param {import('../../www/model/request-chart.js').RequestChart} chart */
+function drawHistory({ width, height, lanes, bars }) {
+  const names = lanes.map(({ label, y }) =>
+    element('text', { x: -LANE_NAMES, y: y + BAR.top + 18 }, escapeXml(label.replace('process ', 'p'))),
+  );
+  const requests = bars.flatMap(({ x, y, width: length, label, place = '' }) => [
+    element('rect', { x, y, width: length, height: BAR.height }, ''),
+    element('text', { class: 'request', x: x + 7, y: y + 19 }, escapeXml(label)),
+    element('text', { class: 'wrong', x, y: y - 6 }, escapeXml(place)),
+  ]);
+  const viewBox = `${-LANE_NAMES} 0 ${LANE_NAMES + width} ${height}`;
+  return element('svg', { class: 'requests', viewBox }, [...names, ...requests].join(''));
+}
+
+/** @param {Edition} edition */
+function test({ wasm, link, place, words: { front: words } }) {
+  const history = new wasm.JudgedHistory(EXAMPLE.name, EXAMPLE.text, undefined, 1);
+  history.find_conflict();
+  /** @type {import('../../www/diagram/history-window.js').FileReport} */
+  const report = history.report(undefined, undefined, WINDOW_SIZE, false);
+  if (!report.isConflict) throw new Error(`The checker finds no contradiction in ${EXAMPLE.name}.`);
+  return entrance({
+    title: words.test,
+    figure: `<small>${EXAMPLE.name}</small><b class="wrong">${words.notLinearizable}</b>
+${drawHistory(layoutWindow(report))}<span>${words.conflict(report.total)}</span>`,
+    text: words.testText,
+    links: [
+      [words.testGuide, `${place('docs')}test-your-raft.html`],
+      [words.check, link('check=example')],
+    ],
+  });
+}
+
+/** @param {Edition} edition */
+function runItYourself({ crate, root, words: { front: words } }) {
+  const commands = [`cargo install --locked --git ${crate.repository}`, 'raft-playground serve'];
+  return `<div><h2>${words.run}</h2><p>${words.runText}</p></div>
+<div class="commands"><pre>${commands.map((line) => `<code>${line}</code>`).join('\n')}</pre>
+<p>${words.needs} <a href="${root}docs/install.html">${words.otherWays}</a></p><p role="status"></p>
+<button type="button" data-copied="${words.copied}" data-selected="${words.selected}">${words.copy}</button></div>`;
+}
+
+/** @param {Edition} edition */
+const rest = async (edition) => `${await storyCards(edition, STORIES)}
+<div class="entrances band">${await learn(edition)}${await teach(edition)}${test(edition)}</div>
+${footer(edition, 'home', runItYourself(edition))}`;
+
+/** @param {Edition} edition */
+const heading = ({ tag, names, stories, place, words: { front: words } }) =>
+  `<div class="front-head if-${tag}"><h2>${names.stories}</h2><p>${words.stories}</p><a href="${place('stories')}">${words.all(stories.length)}</a></div>`;
+
+/**
+ * @param {import('./overview-parts.mjs').Sources} sources
+ * @param {string} to the built folder, which gets `front-en.json` and so on
+ * @returns {Promise<string>} HTML for index.html
+ */
+export async function frontPage(sources, to) {
+  const editions = await Promise.all(LANGUAGES.map((tag) => openEdition(sources, tag, './')));
+  // A host may add its own code to a file that looks like a page.
+  for (const edition of editions)
+    await writeFile(join(to, `front-${edition.tag}.json`), JSON.stringify(await rest(edition)));
+  return `<div class="front">${editions.map(heading).join('')}<div class="overview"></div></div>`;
+}

@@ -1,0 +1,85 @@
+// The page Stories: some as cards, the others by theme, and all once more as the results that www/site/story-search.js
+// shows.
+import { escapeXml } from '../../www/stage/to-svg.js';
+import { CARDS, storyCards } from './story-cards.mjs';
+
+/** @typedef {import('./overview-parts.mjs').Edition} Edition */
+/** @typedef {import('../../www/model/scenario-search.js').ListedScenario} Story */
+
+/** A theme shows so many rows, of which the last may unfold the rest. */
+const ROWS = 5;
+
+/**
+ * @param {Edition} edition
+ * @param {Story} story
+ */
+const themeOf = ({ words }, { theme }) => words.themes[theme] ?? theme;
+
+/**
+ * Stories without scenes have no translation.
+ *
+ * @param {Edition} edition
+ * @param {Story} story
+ */
+const titleOf = ({ tag, translate }, { title }) =>
+  tag !== 'en' && translate(title) === title
+    ? `<span lang="en">${escapeXml(title)}</span>`
+    : escapeXml(translate(title));
+
+/**
+ * @param {Edition} edition
+ * @param {Story[]} stories
+ */
+function byTheme(edition, stories) {
+  /** @type {Map<string, string[]>} */
+  const themes = new Map();
+  for (const story of stories) {
+    const row = `<li><a href="${edition.link(`story=${story.name}`)}">${titleOf(edition, story)}</a></li>`;
+    themes.set(themeOf(edition, story), [...(themes.get(themeOf(edition, story)) ?? []), row]);
+  }
+  // Themes of the same height stand side by side.
+  const ordered = [...themes].sort(
+    ([, one], [, other]) => Math.min(other.length, ROWS + 1) - Math.min(one.length, ROWS + 1),
+  );
+  const lists = ordered.map(([theme, rows]) => {
+    const folded = rows.length > ROWS ? rows.splice(ROWS - 1) : [];
+    const more = `<details><summary>${edition.words.stories.more(folded.length)}</summary><ul>${folded.join('')}</ul></details>`;
+    return `<div><h3>${escapeXml(theme)}</h3><ul>${rows.join('')}</ul>${folded.length > 0 ? more : ''}</div>`;
+  });
+  return `<div class="themes">${lists.join('\n')}</div>`;
+}
+
+/**
+ * @param {Edition} edition
+ * @param {Story} story
+ */
+function result(edition, story) {
+  const { words, link, wasm, translate } = edition;
+  const { name, title, keywords, scenes } = story;
+  const protocol = wasm.protocols().find((/** @type {Story} */ each) => each.protocol === story.protocol).title;
+  const isProtocolClear = story.protocol === 'raft' || title.includes(protocol);
+  const facts = [!isProtocolClear && protocol, themeOf(edition, story), scenes && words.scenes(scenes)];
+  // What a card calls the story finds it, and so does its English title in each language.
+  const [card] = words.cards[/** @type {keyof CARDS} */ (name)] ?? [];
+  const others = [card, translate(title) !== title && title].filter(Boolean);
+  return `<li data-keywords="${escapeXml([keywords, ...others].join(', '))}" data-protocol="${escapeXml(protocol)}">
+<a href="${link(`story=${name}`)}">${titleOf(edition, story)}</a> <small>${escapeXml(facts.filter(Boolean).join(' · '))}</small>
+<p lang="en">${escapeXml(story.story.replace(/\s+/g, ' ').replaceAll('`', ''))}</p></li>`;
+}
+
+/** @param {Edition} edition */
+export async function galleryPage(edition) {
+  const { stories, names, link } = edition;
+  const words = edition.words.stories;
+  const others = stories.filter(({ name }) => !(name in CARDS));
+  const search = words.search(stories.length);
+  const content = `<div class="page-head"><h1>${names.stories}</h1>
+<form role="search"><input type="search" name="q" aria-label="${search}" placeholder="${search}" aria-keyshortcuts="/" autocomplete="off" /><kbd aria-hidden="true">/</kbd></form>
+<div class="links"><a class="resume" href="${link('show=sessions')}" hidden>${words.resume}</a>
+<a href="${link('show=open')}">${words.open}</a> <a href="${link('record')}">${edition.words.record}</a></div></div>
+<div class="gallery">${await storyCards(edition, /** @type {(keyof CARDS)[]} */ (Object.keys(CARDS)))}
+<h2>${words.byTheme(others.length)}</h2>${byTheme(edition, others)}</div>
+<p role="status" data-found="${words.found}" data-not-found="${words.notFound}"></p>
+<ol class="results" hidden>${stories.map((story) => result(edition, story)).join('\n')}</ol>`;
+  return { description: words.description(stories.length), scripts: ['story-search.js'], content };
+}

@@ -1,0 +1,102 @@
+// What the pages Stories and Teach and the front page are made of. www/styles/overview.css has the styles.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parse } from 'smol-toml';
+import { siteTexts } from '../../www/site/texts.js';
+import { escapeXml } from '../../www/stage/to-svg.js';
+import { loadLanguage } from '../../www/texts/languages.js';
+import { pageTexts } from '../../www/texts/page.js';
+import { LANGUAGES } from '../shared/languages.mjs';
+import { readRecording } from '../shared/picture.mjs';
+import { placesIn } from '../shared/site-header.mjs';
+import { sceneOf, thumbnail } from './thumbnail.mjs';
+
+/**
+ * @typedef {object} Sources
+ * @property {string} from the page's sources
+ * @property {import('../../www/model/scenario-search.js').ListedScenario[]} scenarios all that are shipped
+ * @property {any} wasm the package of the workers
+ */
+/** @typedef {Awaited<ReturnType<typeof openEdition>>} Edition */
+/** @typedef {[label: string, href: string]} Link */
+
+/**
+ * All that a page in one language is made from.
+ *
+ * @param {Sources} sources
+ * @param {string} tag
+ * @param {string} root the way to the root of the site
+ */
+export async function openEdition({ from, scenarios, wasm }, tag, root) {
+  const { translate } = await loadLanguage(tag);
+  const cargo = /** @type {any} */ (parse(await readFile(join(from, '../Cargo.toml'), 'utf8')));
+  return {
+    ...{ from, wasm, tag, root, translate },
+    /** @type {{ repository: string, license: string }} */
+    crate: cargo.package,
+    // Tasks belong to the course.
+    stories: scenarios.filter(({ theme }) => theme !== 'Tasks'),
+    words: siteTexts(tag),
+    names: pageTexts(tag).site,
+    /** @param {import('../shared/site-header.mjs').Place} name */
+    place: (name) => root + placesIn(tag)[name],
+    /**
+     * An address of the simulation.
+     *
+     * @param {string} query
+     */
+    link: (query) => `${root}?${query}${tag === 'en' ? '' : `&amp;lang=${tag}`}`,
+  };
+}
+
+/**
+ * @param {Edition} edition
+ * @param {string} story
+ * @param {import('./thumbnail.mjs').Moment} moment
+ */
+export const picture = async ({ from, translate }, story, moment) =>
+  thumbnail(await readRecording(from, story), moment, translate);
+
+/**
+ * A scene below its sentence, or below its question.
+ *
+ * @param {Edition} edition
+ * @param {string} story
+ * @param {import('./thumbnail.mjs').Moment} moment
+ */
+export async function captionedPicture(edition, story, moment) {
+  const { sentence, question } = sceneOf(await readRecording(edition.from, story), moment.scene);
+  const caption = edition.translate(moment.isAsked && question ? question.text : sentence);
+  return `<b>${escapeXml(caption)}</b>${await picture(edition, story, moment)}`;
+}
+
+/**
+ * A way into a part of the site. The first link looks like a button, and the figure leads there, too.
+ *
+ * @param {{ title: string, figure: string, text: string, links: Link[] }} content as HTML
+ * @param {'h2' | 'h3'} [heading]
+ */
+export function entrance({ title, figure, text, links }, heading = 'h2') {
+  const actions = links.map(([label, href]) => `<a href="${href}">${label}</a>`);
+  return `<div class="entrance"><${heading}>${title}</${heading}>
+<a class="frame" href="${links[0][1]}" tabindex="-1" aria-hidden="true">${figure}</a>
+<p>${text}</p><div class="links">${actions.join(' ')}</div></div>`;
+}
+
+/**
+ * @param {Edition} edition
+ * @param {'home' | 'stories' | 'teach'} place
+ * @param {string} [content] HTML above its links
+ */
+export function footer({ tag, root, words, crate }, place, content = '') {
+  const { source, or, changelog, theme } = words.footer;
+  const languages = LANGUAGES.filter((other) => other !== tag).map((other) => {
+    // The front page would choose the language of the browser again.
+    const href = place === 'home' ? `?lang=${other}` : placesIn(other)[place];
+    return `<a href="${root}${href}" lang="${other}" hreflang="${other}">${siteTexts(other).language}</a>`;
+  });
+  return `<footer>${content}<div class="links"><a href="${crate.repository}"><b>${source}</b></a>
+<a href="${root}LICENSES.txt">${crate.license.replace(' OR ', ` ${or} `)}</a>
+<a href="${root}docs/CHANGELOG.html">${changelog}</a> ${languages.join(' ')}
+<button type="button" data-theme-toggle>${theme}</button></div></footer>`;
+}

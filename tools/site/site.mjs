@@ -1,0 +1,230 @@
+// Makes the hosted site from dist/. docs/hosting.md explains what is in it.
+//
+//   node tools/site/site.mjs [folder] [--url https://example.org/raft/]
+import { zipSync } from 'fflate';
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { cp, mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { parseArgs, promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
+import { policyFor, policyIn } from '../shared/csp.mjs';
+import { sitePage } from '../shared/site-page.mjs';
+import { addStoryPages } from './story-pages.mjs';
+
+const ZIP = 'raft-playground.zip';
+/** Pictures would not become smaller, and only developers load source maps. */
+const UNCOMPRESSED = /\.(png|zip|map)$|^[_.]/;
+/**
+ * These files are for developers, hosts, chats, rooms and real clusters: readers without a network do not need them.
+ */
+const ONLINE =
+  /\.(map|png|zip|br|gz)$|^s\/.*\.json$|^(room|cluster)\/|^(_headers|\.nojekyll|404\.html|service-worker\.js)$/;
+
+/** The folders that have pages. */
+const FOLDERS = ['s', 'stories', 'teach', 'learn', 'docs', 'room', 'cluster'];
+
+/** Only other people's programs load this copy of the workers' package, so no visitor stores it. */
+const UNCACHED = /^all_protocols/;
+
+const HOW_TO_START = `Raft Playground, for a computer without a network
+
+Browsers load this page only from a web server. Python has one. Open a terminal in this folder and run:
+
+  python3 start.py                                    (Windows: py start.py)
+
+Then open this address:
+
+  http://127.0.0.1:8080/                              the page
+  http://127.0.0.1:8080/?lecture=ten_minutes          the first lecture
+  http://127.0.0.1:8080/?lecture=in_practice          the second lecture
+
+Any other server works too, such as "python3 -m http.server", if it sends .js files as text/javascript.
+`;
+
+/**
+ * A host shows it at any depth, so it names files from the top.
+ *
+ * @param {string} root the path of the site
+ */
+const notFound = (root) =>
+  sitePage({
+    root,
+    title: 'Not found',
+    styles: ['overview.css'],
+    body: `<div class="overview"><main id="content" tabindex="-1"><div class="page-head"><h1>There is no such page</h1></div>
+<div class="links"><a href="${root}">Go to the front page</a> <a href="${root}stories/">Search the stories</a></div></main></div>`,
+  });
+
+/**
+ * The names of all files in a folder, with slashes.
+ *
+ * @param {string} folder
+ */
+async function listFiles(folder) {
+  const names = await readdir(folder, { recursive: true });
+  return names
+    .filter((name) => statSync(join(folder, name)).isFile())
+    .map((name) => name.replaceAll('\\', '/'))
+    .sort();
+}
+
+/**
+ * The files that work without a network.
+ *
+ * @param {string} folder
+ */
+async function readOffline(folder) {
+  const names = (await listFiles(folder)).filter((name) => !ONLINE.test(name));
+  return Promise.all(names.map(async (name) => ({ name, bytes: await readFile(join(folder, name)) })));
+}
+
+/**
+ * @param {string} folder
+ * @param {number} level from 0 to 9
+ */
+async function addZip(folder, level) {
+  const files = (await readOffline(folder)).map(({ name, bytes }) => [`raft-playground/${name}`, bytes]);
+  const text = new TextEncoder().encode(HOW_TO_START);
+  const zip = zipSync(
+    {
+      'raft-playground/HOW-TO-START.txt': text,
+      'raft-playground/start.py': await readFile('www/site/start.py'),
+      ...Object.fromEntries(files),
+    },
+    { level: /** @type {9} */ (level) },
+  );
+  await writeFile(join(folder, ZIP), zip);
+}
+
+/**
+ * Lets the page start the service worker.
+ *
+ * @param {string} folder
+ */
+export async function registerServiceWorker(folder) {
+  await cp('www/site/register-worker.js', join(folder, 'register-worker.js'));
+  const index = await readFile(join(folder, 'index.html'), 'utf8');
+  const script = '  <script async src="./register-worker.js"></script>\n  </body>';
+  await writeFile(join(folder, 'index.html'), index.replace('</body>', script));
+}
+
+/**
+ * Writes the service worker with the checksums of all files.
+ *
+ * @param {string} folder
+ * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
+ */
+export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
+  const checksum = (/** @type {Buffer} */ bytes) => `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
+  const files = (await readOffline(folder))
+    .filter(({ name }) => !UNCACHED.test(name))
+    .map(({ name, bytes }) => [name, checksum(bytes)]);
+  const code = await readFile('www/site/service-worker.js', 'utf8');
+  const list = JSON.stringify(Object.fromEntries(files), undefined, 1);
+  await writeFile(
+    join(folder, 'service-worker.js'),
+    `self.files = ${list};\nself.patience = ${JSON.stringify(patience)};\n\n${code}`,
+  );
+}
+
+/**
+ * Rules for hosts that read a file _headers, such as Netlify and Cloudflare Pages.
+ *
+ * @param {string} index the first page
+ */
+function headers(index) {
+  const policy = (/** @type {string} */ file) => [`Content-Security-Policy: ${policyFor(file)}`];
+  const frame = policy('frame.html');
+  const first = [`Content-Security-Policy: ${policyIn(index)}`];
+  /** @type {Record<string, string[]>} */
+  const rules = {
+    // Other sites load the element with its files.
+    '/*': ['Access-Control-Allow-Origin: *', 'X-Content-Type-Options: nosniff'],
+    ...{ '/': first, '/index.html': first },
+    ...Object.fromEntries(FOLDERS.map((name) => [`/${name}/*`, policy('index.html')])),
+    // Some hosts leave out `.html`.
+    ...{ '/frame.html': frame, '/frame': frame },
+    // Their names contain a checksum.
+    '/chunk-*': ['Cache-Control: public, max-age=31536000, immutable'],
+    '/raft_bg.wasm': ['Content-Type: application/wasm'],
+    '/fast_bg.wasm': ['Content-Type: application/wasm'],
+    '/all_protocols_bg.wasm': ['Content-Type: application/wasm'],
+  };
+  return Object.entries(rules)
+    .map(([path, lines]) => `${path}\n${lines.map((line) => `  ${line}\n`).join('')}`)
+    .join('');
+}
+
+/**
+ * Writes `.br` and `.gz` next to each file, for servers that send them.
+ *
+ * @param {string} folder
+ * @param {number} level
+ */
+async function compress(folder, level) {
+  const names = (await listFiles(folder)).filter((name) => !UNCOMPRESSED.test(name));
+  // The best level of gzip is 9, that of brotli 11.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: level === 9 ? constants.BROTLI_MAX_QUALITY : level };
+  await Promise.all(
+    names.map(async (name) => {
+      const path = join(folder, name);
+      const bytes = await readFile(path);
+      await writeFile(`${path}.br`, await promisify(brotliCompress)(bytes, { params }));
+      await writeFile(`${path}.gz`, await promisify(gzip)(bytes, { level }));
+    }),
+  );
+}
+
+/**
+ * @param {string} text
+ * @returns {string} with a slash at the end
+ */
+function parseUrl(text) {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  if (!url || !/^https?:$/.test(url.protocol) || url.search || url.hash) {
+    throw new Error(`"${text}" is not the address of a site. Example: --url https://example.org/raft/`);
+  }
+  return url.href.replace(/\/?$/, '/');
+}
+
+/**
+ * @param {string} from the built page
+ * @param {string} to the folder of the site; it is replaced
+ * @param {{ url?: string, stories?: string[], level?: number }} [options] `url` is the address of the site. Tests make
+ *   only some stories, and compress less.
+ */
+export async function makeSite(from, to, { url, stories, level = 9 } = {}) {
+  const address = url === undefined ? undefined : parseUrl(url);
+  await rm(to, { recursive: true, force: true });
+  await mkdir(dirname(to), { recursive: true });
+  await cp(from, to, { recursive: true });
+  await cp('www/site/open-story.js', join(to, 'open-story.js'));
+  await addStoryPages(to, address, stories);
+  // The zip has no service worker: at the address of a local server, it would also answer for the user's other pages.
+  await addZip(to, level);
+  await registerServiceWorker(to);
+  await writeFile(join(to, '404.html'), notFound(address ? new URL(address).pathname : '/'));
+  await writeFile(join(to, '_headers'), headers(await readFile(join(to, 'index.html'), 'utf8')));
+  // Without this file, GitHub Pages would leave out some files.
+  await writeFile(join(to, '.nojekyll'), '');
+  await addServiceWorker(to);
+  await compress(to, level);
+}
+
+/** @param {string[]} args */
+async function main(args) {
+  const { values, positionals } = parseArgs({ args, options: { url: { type: 'string' } }, allowPositionals: true });
+  const [folder = 'target/site'] = positionals;
+  await makeSite('dist', folder, values);
+  console.log(`The site is in ${folder}/. docs/hosting.md says how to publish it.`);
+  if (!values.url) console.log('Chats show a picture for its links if you add --url with the address of the site.');
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
+  main(process.argv.slice(2)).catch((error) => {
+    console.error(`site: ${error.message}`);
+    process.exitCode = 1;
+  });
+}

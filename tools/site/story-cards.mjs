@@ -1,0 +1,40 @@
+// The stories that have a card with a picture. Their words are in www/site/texts/.
+import { escapeXml } from '../../www/stage/to-svg.js';
+import { picture } from './overview-parts.mjs';
+
+/** @typedef {keyof import('./overview-parts.mjs').Edition['words']['cards']} CardName */
+
+/**
+ * The moment that tells most about each, in the order of the page.
+ *
+ * @type {Record<CardName, import('./thumbnail.mjs').Moment>}
+ */
+export const CARDS = {
+  election: { scene: '3' },
+  replication: { scene: '4' },
+  leader_crash: { scene: '4' },
+  partition: { scene: '6' },
+  split_vote: { scene: '2' },
+  no_quorum: { scene: '5' },
+  log_repair: { scene: '3' },
+  figure_8_overwritten: { scene: '8' },
+  any_log_wins: { scene: '5' },
+  stale_read: { scene: '4' },
+  install_snapshot: { scene: '0f' },
+  joint_election: { scene: '0f' },
+};
+
+/**
+ * @param {import('./overview-parts.mjs').Edition} edition
+ * @param {CardName[]} names
+ */
+export async function storyCards(edition, names) {
+  const { words, stories, link } = edition;
+  const card = async (/** @type {CardName} */ name) => {
+    const [title, line] = words.cards[name].map(escapeXml);
+    const { scenes = 0 } = stories.find((story) => story.name === name) ?? {};
+    return `<li><a href="${link(`story=${name}`)}"><div class="frame">${await picture(edition, name, CARDS[name])}</div>
+<b>${title}</b> <small>${words.scenes(scenes)}</small> <span>${line}</span></a></li>`;
+  };
+  return `<ul class="cards">${(await Promise.all(names.map(card))).join('\n')}</ul>`;
+}

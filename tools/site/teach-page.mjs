@@ -1,0 +1,112 @@
+// The page Teach: the lectures, the recorder, the live room and the exercises.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parse } from 'smol-toml';
+import { epochClass } from '../../www/model/epoch-colors.js';
+import { LECTURES } from '../../www/model/lectures.js';
+import { escapeXml } from '../../www/stage/to-svg.js';
+import { KINDS, LEVELS, translateExercise } from '../lessons/exercises.mjs';
+import { captionedPicture, entrance } from './overview-parts.mjs';
+import { CARDS } from './story-cards.mjs';
+
+/** @typedef {import('./overview-parts.mjs').Edition} Edition */
+/** @typedef {{ title: string, subtitle: string, part: { scenario: string }[] }} Lecture */
+
+const EXERCISE = { kind: 'who-can-win', level: 2, seed: 4 };
+
+/**
+ * @param {string} from the page's sources
+ * @param {string} name
+ */
+const readLecture = async (from, name) =>
+  /** @type {Lecture} */ (parse(await readFile(join(from, `lecture/lectures/${name}.toml`), 'utf8')));
+
+/**
+ * Its picture is that of a part in its middle, but none with a word that needs a lesson.
+ *
+ * @param {Edition} edition
+ * @param {string} name
+ */
+async function lecture(edition, name) {
+  const { from, words, link, translate } = edition;
+  const { title, subtitle, part } = await readLecture(from, name);
+  const pictured = part.map(({ scenario }) => scenario).filter((story) => story in CARDS && story !== 'joint_election');
+  const story = /** @type {keyof CARDS} */ (pictured[Math.floor(pictured.length / 2)]);
+  const figure = await captionedPicture(edition, story, CARDS[story]);
+  const text = `${escapeXml(translate(subtitle))} (${words.teach.stories(part.length)}).`;
+  return entrance(
+    { title: escapeXml(translate(title)), figure, text, links: [[words.teach.start, link(`lecture=${name}`)]] },
+    'h3',
+  );
+}
+
+/**
+ * Its picture is the list that the editor starts with.
+ *
+ * @param {Edition} edition
+ */
+async function ownLecture({ from, root, words: { teach }, stories, link, translate }) {
+  const { part } = await readLecture(from, Object.keys(LECTURES)[0]);
+  const titles = part.map(({ scenario }) => stories.find(({ name }) => name === scenario)?.title ?? scenario);
+  const figure = `<ol>${titles.map((title) => `<li>${escapeXml(translate(title))}</li>`).join('')}</ol>`;
+  /** @type {import('./overview-parts.mjs').Link[]} */
+  const links = [
+    [teach.prepare, link('show=lecture-editor')],
+    [teach.manual, `${root}docs/lecture.html`],
+  ];
+  return entrance({ title: teach.own, figure, text: teach.ownText, links }, 'h3');
+}
+
+/** @param {Edition} edition */
+function exerciseFigure({ wasm, tag }) {
+  const { kind, seed, level } = EXERCISE;
+  const { text, nodes } = translateExercise(wasm.exercise(kind, seed, level).question, tag);
+  const entry = (/** @type {number} */ number) => `<td class="${epochClass({ number })}">${number}</td>`;
+  const rows = nodes.map(({ name, log }) => `<tr><th>☐ ${name}</th>${log.map(entry).join('')}</tr>`);
+  return `<b>${escapeXml(text)}</b><table>${rows.join('')}</table>`;
+}
+
+/** @param {Edition} edition */
+export async function teachPage(edition) {
+  const { root, names, link, place } = edition;
+  const words = edition.words.teach;
+  const lectures = await Promise.all(Object.keys(LECTURES).map((name) => lecture(edition, name)));
+  const recorder = entrance({
+    title: words.recorder,
+    figure: await captionedPicture(edition, 'leader_crash', CARDS.leader_crash),
+    text: words.recorderText,
+    links: [
+      [edition.words.record, link('record')],
+      [words.manual, `${root}docs/recording.html`],
+    ],
+  });
+  const room = entrance({
+    title: words.room,
+    figure: await captionedPicture(edition, 'election_restriction', { scene: '4', isAsked: true }),
+    text: words.roomText,
+    links: [
+      [words.roomStart, `${root}docs/classroom.html`],
+      [words.install, `${root}docs/install.html`],
+    ],
+  });
+  const exercises = entrance({
+    title: words.exercises,
+    figure: exerciseFigure(edition),
+    text: words.exercisesText(Object.keys(KINDS).length, LEVELS.length),
+    links: [
+      [
+        words.exercisesStart,
+        `${place('learn')}practice.html?${Object.entries(EXERCISE)
+          .map((pair) => pair.join('='))
+          .join('&amp;')}`,
+      ],
+      [words.manual, `${root}docs/exercises.html`],
+    ],
+  });
+  const content = `<div class="page-head"><h1>${names.teach}</h1>
+<div class="links"><a href="${root}docs/teaching.html">${words.course}</a></div></div>
+<h2>${words.lectures}</h2><p class="lead">${words.presenting}</p>
+<div class="entrances">${lectures.join('\n')}${await ownLecture(edition)}</div>
+<div class="entrances band">${recorder}${room}${exercises}</div>`;
+  return { description: words.description, scripts: [], content };
+}
