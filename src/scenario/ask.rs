@@ -214,12 +214,6 @@ fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) 
     if claims.first().is_some_and(|first| first.kind == "chosen-unlearned") {
         claims.retain(|claim| !["chosen-unlearned", "never-overwritten"].contains(&claim.kind));
     }
-    // The question already supposes the election.
-    let is_plain =
-        |claim: &&mut Claim| ["pre", "later"].map(|name| claim.values.get(name)) == [Some(&Value::Bool(false)); 2];
-    for claim in claims.iter_mut().filter(is_plain) {
-        claim.text = claim.text.replacen("would refuse", "refuses", 1);
-    }
     // The learner sees the entry, and needs only the reason.
     if claims.len() > 1 && claims[0].kind == "not-committed" {
         claims.remove(0);

@@ -1,9 +1,14 @@
 //! An answer in the making. The files next to this one add the claims for each kind of question.
+//!
+//! A method named `explain_*` answers a whole question. One named `add_*` appends claims if they apply, and otherwise
+//! does nothing. Claims are shown in the order of these calls, and one that the answer already has is not repeated.
 
 use super::breach::Breach;
 use super::claim::Claim;
-use super::record::{Event, Record};
+use super::event::Event;
+use super::record::Record;
 use super::source::ExplainSource;
+use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{EventText, RoleMark, Slot, Vocabulary};
 use crate::protocol::{Claims, Sentence, Topic, Values, claim};
@@ -15,11 +20,27 @@ pub(super) struct Explainer<'a> {
     pub record: &'a Record,
     /// None if the steps of the run are unknown.
     pub breaches: Option<&'a [Breach]>,
+    /// The cluster at the moment of the question.
     pub view: &'a View,
     pub words: Vocabulary,
     pub claims: Vec<Claim>,
-    /// The recorded events that the claims are about.
+    /// The events that the claims are about, as indexes into the record. The answer lists their causal past.
     pub events: Vec<usize>,
+}
+
+/// A line of the event list that an answer quotes.
+pub(super) struct QuotedLine<'a> {
+    /// The subject of the sentence, if it has one.
+    pub who: Option<Process>,
+    pub kind: &'static str,
+    pub values: &'a Values,
+    pub text: &'a EventText,
+}
+
+impl<'a> From<&'a LoggedEvent> for QuotedLine<'a> {
+    fn from(logged: &'a LoggedEvent) -> Self {
+        QuotedLine { who: logged.line.who, kind: logged.kind, values: &logged.values, text: &logged.line.event }
+    }
 }
 
 impl NodeCard {
@@ -38,6 +59,12 @@ impl NodeCard {
 }
 
 impl<'a> Explainer<'a> {
+    /// An empty answer that knows nothing about breaches, and so states no guarantee.
+    pub(super) fn new(run: &'a dyn ExplainSource, record: &'a Record, view: &'a View) -> Self {
+        Explainer { run, record, breaches: None, view, words: run.words(), claims: Vec::new(), events: Vec::new() }
+    }
+
+    /// Looks up a node that the user has named.
     pub(super) fn card(&self, id: NodeId) -> Result<&'a NodeCard, String> {
         let count = self.view.nodes.len();
         self.view.nodes.get(id.index()).ok_or_else(|| format!("there is no {id}: expected n1 to n{count}"))
@@ -49,9 +76,20 @@ impl<'a> Explainer<'a> {
         card.map_or_else(|| process.to_string(), |card| card.name.clone())
     }
 
-    /// Whether the protocol speaks of elections and votes.
+    /// Whether the protocol speaks of elections and votes, as Raft does. [`Vocabulary::has_elections`] is wider: it
+    /// holds for any protocol that reports attempts to lead.
     pub(super) fn has_votes(&self) -> bool {
         self.words.lead_attempts == "elections"
+    }
+
+    /// Whether the protocol decides each slot separately, as Multi-Paxos does, instead of committing a log prefix.
+    pub(super) fn decides_slots_separately(&self) -> bool {
+        self.words.slots == "slots"
+    }
+
+    /// What a slot is called in a sentence: `entry`, or `slot` in Multi-Paxos.
+    pub(super) fn noun(&self) -> &'static str {
+        if self.decides_slots_separately() { "slot" } else { "entry" }
     }
 
     /// What the protocol calls the node that leads: `leader`, `primary`.
@@ -68,6 +106,12 @@ impl<'a> Explainer<'a> {
         leaders
     }
 
+    /// The leader of the latest epoch. Any other leader is stale.
+    pub(super) fn latest_leader(&self) -> Option<&'a NodeCard> {
+        self.leaders().first().copied()
+    }
+
+    /// Turns a sentence into a claim with the display names of the nodes, without adding it.
     pub(super) fn write(&self, section: &'static str, claim: &Sentence) -> Claim {
         Claim::new(section, claim, &|id| self.name(id.into()))
     }
@@ -93,10 +137,15 @@ impl<'a> Explainer<'a> {
         }
         match waiting {
             Some(waiting) => self.add_obstacles(waiting, waiting_for),
-            None => waiting_for.iter().for_each(|id| self.events.extend(self.stop_event(id))),
+            None => {
+                for id in waiting_for.iter() {
+                    self.events.extend(self.stop_event(id));
+                }
+            }
         }
     }
 
+    /// Asks the protocol about a topic, and adds what it says.
     pub(super) fn add_topic(&mut self, topic: Topic<'_>) {
         self.add_claims(self.run.claims(topic));
     }
@@ -114,26 +163,20 @@ impl<'a> Explainer<'a> {
     /// Quotes the most important lines that the event list has for a step.
     pub(super) fn add_event(&mut self, index: usize) {
         for line in self.record.events[index].main_lines(None) {
-            self.add_line(index, line.line.who, (line.kind, &line.values, &line.line.event));
+            self.add_line(index, line.into());
         }
         self.events.push(index);
     }
 
-    /// Quotes one line of the event list.
-    pub(super) fn add_line(
-        &mut self,
-        index: usize,
-        who: Option<Process>,
-        (event, values, text): (&'static str, &Values, &EventText),
-    ) {
-        let at = self.record.events[index].at;
-        let steps = self.record.events[index].steps;
-        let claim = match who {
-            Some(who) => claim!("event"(at, steps, event, who), "{who} {}.", text.text),
-            None => claim!("event"(at, steps, event), "{}.", text.text),
+    /// Quotes one line of the event list, which belongs to the recorded event `index`.
+    pub(super) fn add_line(&mut self, index: usize, line: QuotedLine<'_>) {
+        let Event { at, steps, .. } = self.record.events[index];
+        let sentence = match line.who {
+            Some(who) => claim!("event"(at, steps, event = line.kind, who), "{who} {}.", line.text.text),
+            None => claim!("event"(at, steps, event = line.kind), "{}.", line.text.text),
         };
-        let mut claim = self.write(text.section, &claim);
-        claim.values.extend(values);
+        let mut claim = self.write(line.text.section, &sentence);
+        claim.values.extend(line.values);
         self.push(claim);
     }
 
@@ -147,19 +190,23 @@ impl<'a> Explainer<'a> {
     /// Quotes what happens to a process in an event.
     pub(super) fn add_event_of(&mut self, index: usize, of: Process) {
         for line in self.record.events[index].main_lines(Some(of)) {
-            self.add_line(index, line.line.who, (line.kind, &line.values, &line.line.event));
+            self.add_line(index, line.into());
         }
         self.events.push(index);
     }
 
     /// States the rules that explain an event.
     pub(super) fn add_rules(&mut self, index: usize) {
-        self.record.events[index].main_rules().for_each(|rule| self.add_rule(rule.section, rule.text));
+        for rule in self.record.events[index].main_rules() {
+            self.add_rule(rule.section, rule.text);
+        }
     }
 
     /// Says that the cause of the last claim is not among the recorded events, if there were earlier ones.
     pub(super) fn add_unrecorded(&mut self) {
-        if let Some(first) = self.record.events.first().filter(|_| !self.record.is_complete) {
+        if !self.record.is_complete
+            && let Some(first) = self.record.events.first()
+        {
             self.say(claim!("unexamined"(before = first.at), "Events before {before} are not examined."));
         }
     }

@@ -47,11 +47,10 @@ impl Explainer<'_> {
 
     /// Says if a node's disk was wiped or restored, and what follows from it.
     pub(super) fn add_lost_data(&mut self, id: NodeId) {
-        let changes = self.breaches.unwrap_or_default().iter().rev().find_map(|breach| match breach {
-            Breach::Disk(node, op, at) if *node == id => Some((*op == DiskOp::Wipe, *at)),
-            _ => None,
-        });
-        let Some((wiped, at)) = changes else { return };
+        let mut latest_first = self.breaches.unwrap_or_default().iter().rev();
+        let last_loss = latest_first.find(|breach| matches!(breach, Breach::Disk(node, ..) if *node == id));
+        let Some(&Breach::Disk(_, op, at)) = last_loss else { return };
+        let wiped = op == DiskOp::Wipe;
         self.say(claim!(
             "data-lost"(node = id, at, wiped),
             "At {at} the disk of {node} was {}.",
@@ -61,10 +60,8 @@ impl Explainer<'_> {
                 "restored from a backup, so it lost all that it had stored since"
             }
         ));
-        self.events.extend(
-            self.record
-                .last_event_of(id.into(), usize::MAX, |event| event.has("disk-wiped") || event.has("disk-restored")),
-        );
+        let event = self.last_event_of(id.into(), |event| event.has("disk-wiped") || event.has("disk-restored"));
+        self.events.extend(event);
         self.add_topic(Topic::LostData(id));
     }
 }

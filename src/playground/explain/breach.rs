@@ -19,16 +19,18 @@ pub(crate) enum Breach {
 impl Breach {
     /// The breaches of a run that started with this bug, has these options, and got these steps.
     pub(crate) fn all(bug: Option<&str>, options: &[OptionCard], script: &[RecordedStep]) -> Vec<Breach> {
-        let setting = |name: &str, value: &str| {
-            let is_unsafe = match options.iter().find(|option| option.name == name) {
-                _ if name == "bug" => value != NO_BUG,
-                option => option.is_some_and(|option| option.safety && option.default != value),
+        let breach_by = |name: &str, value: &str| {
+            let is_unsafe = if name == "bug" {
+                value != NO_BUG
+            } else {
+                let option = options.iter().find(|option| option.name == name);
+                option.is_some_and(|option| option.safety && option.default != value)
             };
             is_unsafe.then(|| Breach::Option(name.to_string(), value.to_string()))
         };
-        let mut breaches: Vec<Breach> = bug.and_then(|bug| setting("bug", bug)).into_iter().collect();
+        let mut breaches: Vec<Breach> = bug.and_then(|bug| breach_by("bug", bug)).into_iter().collect();
         for option in options {
-            breaches.extend(setting(option.name, &option.initial));
+            breaches.extend(breach_by(option.name, &option.initial));
         }
         for RecordedStep { when, step, .. } in script {
             breaches.extend(match step {
@@ -36,7 +38,7 @@ impl Breach {
                 Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
                     Some(Breach::ForcedCluster(*node, when.at))
                 }
-                Step::Set(name, value) | Step::SetOn(_, name, value, _) => setting(name, value),
+                Step::Set(name, value) | Step::SetOn(_, name, value, _) => breach_by(name, value),
                 _ => None,
             });
         }

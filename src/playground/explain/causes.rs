@@ -10,7 +10,8 @@ use std::collections::BinaryHeap;
 
 use serde::Serialize;
 
-use crate::playground::explain::record::{Changed, Event, LinkFault, Record, Rule};
+use super::event::{Changed, Event, FaultyLink, LinkFault, Rule};
+use super::record::Record;
 use crate::playground::timeline::LoggedEvent;
 use crate::protocol::view::Weight;
 use crate::sim::LossReason;
@@ -61,8 +62,20 @@ pub struct CausalPast {
     pub all: Vec<u64>,
 }
 
-/// A cause of an event: the index of an earlier event, and its distance. Nearer causes explain more.
-type Cause = (usize, u32);
+/// A direct cause of an event.
+struct Cause {
+    /// The index of an earlier event.
+    event: usize,
+    /// How far it is from its effect. Nearer causes explain more, so they are the first to enter a chain.
+    distance: u32,
+}
+
+/// The distance from a lost message to the fault that kept it from arriving.
+const TO_FAULT: u32 = 1;
+/// The distance from a message to its sending, and from an election timeout to whatever silenced the leader.
+const TO_TRIGGER: u32 = 2;
+/// The distance from an event to the last change of a process that took part in it.
+const TO_OWN_PAST: u32 = 3;
 
 impl Record {
     /// The causal past of some events.
@@ -70,6 +83,7 @@ impl Record {
         let relevant = self.nearest_first(of, usize::MAX, |event| self.relevant_causes(event));
         let mut chain = relevant[..relevant.len().min(LINKS)].to_vec();
         chain.sort_unstable();
+        // Asking for one more than the limit shows whether there are too many.
         let all = self.nearest_first(of, MAX_ALL + 1, |event| self.all_causes(event));
         let mut steps: Vec<u64> = Vec::new();
         if all.len() <= MAX_ALL {
@@ -90,17 +104,18 @@ impl Record {
         let mut seen = vec![false; self.events.len()];
         let mut order = Vec::new();
         while let Some((Reverse(distance), event)) = heap.pop() {
-            if std::mem::replace(&mut seen[event], true) {
+            if seen[event] {
                 continue;
             }
+            seen[event] = true;
             order.push(event);
             if order.len() == most {
                 break;
             }
-            for (cause, further) in causes(event) {
-                debug_assert!(cause < event, "a cause precedes its effect");
-                if !seen[cause] {
-                    heap.push((Reverse(distance + further), cause));
+            for cause in causes(event) {
+                debug_assert!(cause.event < event, "a cause precedes its effect");
+                if !seen[cause.event] {
+                    heap.push((Reverse(distance + cause.distance), cause.event));
                 }
             }
         }
@@ -111,10 +126,8 @@ impl Record {
     fn all_causes(&self, index: usize) -> Vec<Cause> {
         let previous =
             self.events[index].who.iter().filter_map(|process| self.last_event_of(*process, index, |_| true));
-        previous
-            .chain(self.relevant_causes(index).into_iter().map(|(event, _)| event))
-            .map(|event| (event, 1))
-            .collect()
+        let relevant = self.relevant_causes(index).into_iter().map(|cause| cause.event);
+        previous.chain(relevant).map(|event| Cause { event, distance: 1 }).collect()
     }
 
     /// The direct causes that help to explain an event: the sending of the messages that arrived or were lost, and the
@@ -123,26 +136,30 @@ impl Record {
         let event = &self.events[index];
         let mut causes: Vec<Cause> = Vec::new();
         let mut add = |cause: Option<usize>, distance: u32| {
-            causes.extend(cause.filter(|cause| *cause < index).map(|cause| (cause, distance)));
+            // A message can be sent and lost in the same step, which is not its own cause.
+            if let Some(event) = cause.filter(|cause| *cause < index) {
+                causes.push(Cause { event, distance });
+            }
         };
         for id in &event.arrived {
-            add(self.sent_in(*id, index), 2);
+            add(self.sent_in(*id, index), TO_TRIGGER);
         }
         for (id, why) in &event.lost {
-            add(self.sent_in(*id, index), 2);
-            add(self.cause_of_loss(*id, *why, index), 1);
+            add(self.sent_in(*id, index), TO_TRIGGER);
+            add(self.cause_of_loss(*id, *why, index), TO_FAULT);
         }
         for (_, original) in &event.copied {
-            add(self.sent_in(*original, index), 2);
+            add(self.sent_in(*original, index), TO_TRIGGER);
         }
-        add(self.cause_of_timeout(index), 2);
+        add(self.cause_of_timeout(index), TO_TRIGGER);
         // A crash or a pause comes from outside, so the node's own past does not explain it.
-        if stops(&event.step) {
+        if event.stops_a_node() {
             return causes;
         }
-        for process in &event.who {
-            let matters = |changed: Changed| changed.election || changed.slots || changed.logged;
-            add(self.last_event_of(*process, index, |event| event.change_of(*process).is_some_and(matters)), 3);
+        let matters = |changed: Changed| changed.election || changed.slots || changed.logged;
+        for &process in &event.who {
+            let last_change = self.last_event_of(process, index, |event| event.change_of(process).is_some_and(matters));
+            add(last_change, TO_OWN_PAST);
         }
         causes
     }
@@ -161,9 +178,10 @@ impl Record {
 
     /// The event that kept a message from arriving.
     fn cause_of_loss(&self, id: MessageId, why: LossReason, index: usize) -> Option<usize> {
+        let link_with = |fault| FaultyLink { from: id.from, to: id.to, fault };
         match why {
-            LossReason::Cut => self.last_link_fault((id.from, id.to, LinkFault::Cut), index),
-            LossReason::Random => self.last_link_fault((id.from, id.to, LinkFault::Loss), index),
+            LossReason::Cut => self.last_link_fault(link_with(LinkFault::Cut), index),
+            LossReason::Random => self.last_link_fault(link_with(LinkFault::Loss), index),
             LossReason::Down => self.last_event_of(id.to, index, |event| event.stopped(id.to)),
             LossReason::Manual => None,
         }
@@ -173,16 +191,19 @@ impl Record {
     fn cause_of_timeout(&self, index: usize) -> Option<usize> {
         let node: Process = self.events[index].timer_fired?.into();
         // Only an election timer has this effect.
-        self.events[index].change_of(node).filter(|changed| changed.election)?;
+        if !self.events[index].changes_election_of(node) {
+            return None;
+        }
         let heard = self.last_event_of(node, index, |event| event.arrived.iter().any(|id| id.to == node))?;
         let from = self.events[heard].arrived.iter().find(|id| id.to == node)?.from;
         let silences = |event: &Event| {
-            event.link_faults.iter().any(|fault| (fault.0, fault.1) == (from, node)) || event.stopped(from)
+            event.link_faults.iter().any(|link| link.from == from && link.to == node) || event.stopped(from)
         };
         let since = heard + 1;
         self.events[since..index].iter().position(silences).map(|found| since + found)
     }
 
+    /// A recorded event as an answer lists it.
     fn link(&self, index: usize, name: &dyn Fn(Process) -> String) -> ChainLink {
         let event = &self.events[index];
         let number = |line: Option<&LoggedEvent>| line.map_or(0, |line| line.line.number);
@@ -203,11 +224,6 @@ impl Record {
     }
 }
 
-/// Whether a step stops a node.
-pub(super) fn stops(step: &str) -> bool {
-    matches!(step.split(' ').next(), Some("crash" | "tear" | "pause"))
-}
-
 impl Event {
     fn change_of(&self, process: Process) -> Option<Changed> {
         self.changed.iter().find(|(of, _)| *of == process).map(|(_, changed)| *changed)
@@ -215,7 +231,7 @@ impl Event {
 
     /// Whether the process crashed or was paused in this event.
     fn stopped(&self, process: Process) -> bool {
-        stops(&self.step) && self.who.contains(&process)
+        self.stops_a_node() && self.who.contains(&process)
     }
 
     fn highest_weight(&self) -> Option<Weight> {
@@ -243,6 +259,7 @@ impl Event {
         };
         let section = self.main_lines(None).map(|line| line.line.event.section).find(|section| !section.is_empty());
         let texts: Vec<String> = self.main_lines(None).map(text).collect();
-        (if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") }, section.unwrap_or(""))
+        let sentence = if texts.is_empty() { format!("`{}`", self.step) } else { texts.join("; ") };
+        (sentence, section.unwrap_or(""))
     }
 }

@@ -1,32 +1,41 @@
 //! Explains why the leader keeps changing, or why none is ever elected. This is about a stretch of time, not a moment.
 
 use super::answer::Explainer;
-use super::record::{Attempt, Challenge};
+use super::record::{Attempt, Challenge, LeaderLoss};
 use crate::protocol::view::LeadAttempt;
 use crate::protocol::{Topic, claim};
 use crate::sim::LossReason;
 use crate::types::{NodeId, NodeSet, Span};
 
-/// Elections belong to one stretch if they are no further apart than this, or than five election timeouts.
-const CALM: Span = Span::secs(2);
-/// The answer about a moment mentions the stretch if that has elections for so many epochs.
+/// A stretch is a series of elections that follow each other closely. It ends after a gap that is longer than this, and
+/// also longer than [`CALM_TIMEOUTS`] election timeouts.
+const MIN_CALM: Span = Span::secs(2);
+const CALM_TIMEOUTS: u64 = 5;
+/// The answer about a moment mentions the stretch if that has elections for this many epochs.
 const MANY_EPOCHS: u64 = 4;
+/// The order in which an answer lists the reasons for challenging a leader.
+const CHALLENGES: [Challenge; 5] =
+    [Challenge::Removed, Challenge::CutOff, Challenge::LeaderPaused, Challenge::Unheard, Challenge::Told];
 
 impl<'a> Explainer<'a> {
     /// The answer to the question `changes`.
     pub(super) fn explain_changes(&mut self) {
         let stretch = self.last_stretch();
-        let leader = self.leaders().into_iter().next();
-        if let Some(last) = stretch.last().filter(|_| self.is_over(stretch)) {
+        let is_over = self.is_over(stretch);
+        let leader = self.latest_leader();
+        // If the changes have stopped, the answer begins with that.
+        if is_over && let Some(last) = stretch.last() {
             self.say(claim!(
                 "no-elections"(since = last.at),
                 "No {} has begun or ended since {since}.",
                 self.attempt_word(1)
             ));
-            leader.iter().for_each(|leader| self.add_leads(leader));
+            if let Some(leader) = leader {
+                self.add_leads(leader);
+            }
         }
         self.add_stretch(stretch);
-        if !self.is_over(stretch) {
+        if !is_over {
             self.add_bad_timing(None);
         }
         match leader {
@@ -38,11 +47,13 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// Whether the stretch is long and still goes on.
+    /// Whether the last stretch spans many epochs and is still going on.
     pub(super) fn has_recent_changes(&self) -> bool {
         let stretch = self.last_stretch();
-        let epochs = || stretch.iter().map(|attempt| attempt.epoch);
-        !self.is_over(stretch) && epochs().max().unwrap_or(0) + 1 >= epochs().min().unwrap_or(0) + MANY_EPOCHS
+        let lowest = stretch.iter().map(|attempt| attempt.epoch).min().unwrap_or(0);
+        let highest = stretch.iter().map(|attempt| attempt.epoch).max().unwrap_or(0);
+        let epochs = highest - lowest + 1;
+        epochs >= MANY_EPOCHS && !self.is_over(stretch)
     }
 
     pub(super) fn add_recent_changes(&mut self) {
@@ -56,7 +67,8 @@ impl<'a> Explainer<'a> {
     pub(super) fn add_bad_timing(&mut self, of: Option<NodeId>) {
         let mut timing = self.run.claims(Topic::Timing(&|from, to| self.run.delays(from, to), of));
         // A slow clock can give a candidate the time that it needs.
-        if self.view.nodes.iter().filter_map(|card| card.drift.as_ref()).any(|drift| drift.starts_with('-')) {
+        let mut drifts = self.view.nodes.iter().filter_map(|card| card.drift.as_ref());
+        if drifts.any(|drift| drift.starts_with('-')) {
             timing.list.retain(|(_, claim)| claim.kind() != "timeout-too-short");
         }
         self.add_claims(timing);
@@ -67,16 +79,23 @@ impl<'a> Explainer<'a> {
         match self.words.lead_attempts {
             "" => format!("{} change{}", self.words.epoch, plural(count)),
             several if count != 1 => several.to_string(),
-            several => several.strip_suffix('s').map_or_else(|| several.replacen("s ", " ", 1), str::to_string),
+            // The vocabulary has only the plural, whose `s` ends the last word or else an earlier one.
+            several => match several.strip_suffix('s') {
+                Some(singular) => singular.to_string(),
+                None => several.replacen("s ", " ", 1),
+            },
         }
     }
 
+    /// The longest gap between two elections of one stretch.
     pub(super) fn calm(&self) -> Span {
         let timers = self.view.nodes.iter().flat_map(|card| &card.timers);
-        let main = timers.filter(|timer| Some(timer.name) == self.words.main_timer);
-        main.map(|timer| Span(timer.due.since(timer.started).0 * 5)).fold(CALM, Span::max)
+        let election_timers = timers.filter(|timer| Some(timer.name) == self.words.main_timer);
+        let timeouts = election_timers.map(|timer| timer.due.since(timer.started));
+        timeouts.map(|timeout| Span(timeout.0 * CALM_TIMEOUTS)).fold(MIN_CALM, Span::max)
     }
 
+    /// Whether an election that began now would belong to a new stretch. False for an empty stretch.
     fn is_over(&self, stretch: &[Attempt]) -> bool {
         stretch.last().is_some_and(|last| self.view.now.since(last.at) > self.calm())
     }
@@ -89,77 +108,115 @@ impl<'a> Explainer<'a> {
         &attempts[gap.map_or(0, |before| before + 1)..]
     }
 
-    /// Counts the elections of a stretch and their causes.
+    /// Summarizes a stretch: how many elections it had, how leaders were lost, and which nodes challenged them.
     fn add_stretch(&mut self, stretch: &[Attempt]) {
         let (Some(first), Some(last)) = (stretch.first(), stretch.last()) else {
-            self.say(match self.words.lead_attempts {
-                "" => claim!("no-elections"(), "No node has taken over as the {}.", self.leader_role()),
-                "elections" => claim!("no-elections"(), "No node has reported an election."),
-                attempts => claim!("no-elections"(), "No node has reported any {}.", attempts),
-            });
-            return self.add_unrecorded();
+            return self.add_no_elections();
         };
         let won = stretch.iter().filter(|attempt| attempt.step == LeadAttempt::Won).count() as u64;
         let started = stretch.len() as u64 - won;
-        let attempts = format!("nodes started {started} {}", self.attempt_word(started));
-        let role = self.leader_role();
-        let times = if won == 1 { "once".to_string() } else { format!("{won} times") };
+        let period = match first.at == last.at {
+            true => format!("At {}", first.at),
+            false => format!("From {} to {}", first.at, last.at),
+        };
         self.say(claim!(
             "elections-counted"(since = first.at, until = last.at, started, won),
             "{}, {}.",
-            if first.at == last.at { format!("At {}", first.at) } else { format!("From {} to {}", first.at, last.at) },
-            match (self.words.has_elections(), won) {
-                (true, 0) => format!("{attempts} and won none"),
-                (true, _) => format!("{attempts} and won {won}"),
-                (false, 0) => format!("{attempts}, and no node became the {role}"),
-                (false, _) if started == 0 => format!("a node became the {role} {times}"),
-                (false, _) => format!("{attempts}, and a node became the {role} {times}"),
-            }
+            period,
+            self.election_counts(started, won)
         ));
         self.events.push(last.event);
+
+        // The links are known only as they are now, which says nothing about a stretch that has ended.
         if !self.is_over(stretch) {
-            self.add_lossy_links(&|_, _| true);
+            self.add_all_lossy_links();
         }
-        if let Some(last_won) = stretch.iter().rfind(|attempt| attempt.step == LeadAttempt::Won)
-            && !self.words.has_elections()
+        // These attempts were inferred from changes of state, so quote how the protocol itself words the last success.
+        if !self.words.has_elections()
+            && let Some(last_won) = stretch.iter().rfind(|attempt| attempt.step == LeadAttempt::Won)
         {
             self.add_event(last_won.event);
         }
         self.add_disturber(stretch, started);
-        // The end of a leadership comes an election timeout before the next election.
-        let since = self.record.events.partition_point(|event| event.at + self.calm() < first.at);
-        for crashed in [true, false] {
-            let mut ends =
-                self.record.leaders_gone.iter().filter(|end| (since..last.event).contains(&end.0) && end.1 == crashed);
-            let (Some((earliest, _)), count) = (ends.clone().next(), ends.clone().count() as u64) else { continue };
-            self.say(claim!(
-                "leaders-gone"(since = self.record.events[*earliest].at, until = last.at, count, crashed),
-                "{} {}{} at {since}.",
-                if count == 1 { format!("A {role}") } else { format!("{count} times a {role}") },
-                if crashed { "crashed" } else { "stepped down for lack of a majority" },
-                if count == 1 { "" } else { ", the first time" }
-            ));
-            self.events.extend(ends.next_back().map(|(event, _)| *event));
-        }
-        for why in [Challenge::Removed, Challenge::CutOff, Challenge::LeaderPaused, Challenge::Unheard, Challenge::Told]
-        {
+        self.add_leaders_gone(first, last);
+
+        for why in CHALLENGES {
             for card in &self.view.nodes {
                 self.add_challenges(stretch, card.id, why);
             }
+            // Lost heartbeats may be why a node did not hear the leader, so they are counted right after that claim.
             if why == Challenge::Unheard && stretch.iter().any(|attempt| attempt.challenge == Some(why)) {
                 self.add_losses(first.event, last.event);
             }
         }
     }
 
+    fn add_no_elections(&mut self) {
+        self.say(if self.has_votes() {
+            claim!("no-elections"(), "No node has reported an election.")
+        } else if self.words.has_elections() {
+            claim!("no-elections"(), "No node has reported any {}.", self.words.lead_attempts)
+        } else {
+            claim!("no-elections"(), "No node has taken over as the {}.", self.leader_role())
+        });
+        self.add_unrecorded();
+    }
+
+    /// A clause in the protocol's own words, such as `nodes started 3 elections and won 1`.
+    fn election_counts(&self, started: u64, won: u64) -> String {
+        let attempts = format!("nodes started {started} {}", self.attempt_word(started));
+        if self.words.has_elections() {
+            return match won {
+                0 => format!("{attempts} and won none"),
+                _ => format!("{attempts} and won {won}"),
+            };
+        }
+        let role = self.leader_role();
+        let times = if won == 1 { "once".to_string() } else { format!("{won} times") };
+        match (started, won) {
+            (_, 0) => format!("{attempts}, and no node became the {role}"),
+            (0, _) => format!("a node became the {role} {times}"),
+            _ => format!("{attempts}, and a node became the {role} {times}"),
+        }
+    }
+
+    /// Counts the leaders that crashed during the stretch from `first` to `last`, and then those that stepped down.
+    fn add_leaders_gone(&mut self, first: &Attempt, last: &Attempt) {
+        let record = self.record;
+        let role = self.leader_role();
+        // A leadership ends an election timeout before the next election, so look back from the start of the stretch.
+        let calm = self.calm();
+        let window = record.events.partition_point(|event| event.at + calm < first.at)..last.event;
+
+        for crashed in [true, false] {
+            let is_counted = |loss: &&LeaderLoss| loss.crashed == crashed && window.contains(&loss.event);
+            let losses: Vec<&LeaderLoss> = record.leaders_gone.iter().filter(is_counted).collect();
+            let Some(earliest) = losses.first() else { continue };
+            let count = losses.len() as u64;
+            self.say(claim!(
+                "leaders-gone"(since = record.events[earliest.event].at, until = last.at, count, crashed),
+                "{} {}{} at {since}.",
+                if count == 1 { format!("A {role}") } else { format!("{count} times a {role}") },
+                if crashed { "crashed" } else { "stepped down for lack of a majority" },
+                if count == 1 { "" } else { ", the first time" }
+            ));
+            self.events.extend(losses.last().map(|latest| latest.event));
+        }
+    }
+
     /// Names a node that started most elections of a stretch and won none, and what keeps it from winning.
     fn add_disturber(&mut self, stretch: &[Attempt], started: u64) {
-        let count = |node: NodeId, step| stretch.iter().filter(|it| (it.node, it.step) == (node, step)).count() as u64;
-        let Some(card) = self.view.nodes.iter().max_by_key(|card| count(card.id, LeadAttempt::Started)) else {
+        let count_of = |node: NodeId, step: LeadAttempt| {
+            stretch.iter().filter(|attempt| attempt.node == node && attempt.step == step).count() as u64
+        };
+        let Some(card) = self.view.nodes.iter().max_by_key(|card| count_of(card.id, LeadAttempt::Started)) else {
             return;
         };
-        let (node, count, won) = (card.id, count(card.id, LeadAttempt::Started), count(card.id, LeadAttempt::Won));
-        if count < MANY_EPOCHS || 2 * count <= started || won > 0 {
+        let node = card.id;
+        let count = count_of(node, LeadAttempt::Started);
+        let started_most = count >= MANY_EPOCHS && 2 * count > started;
+        let has_won = count_of(node, LeadAttempt::Won) > 0;
+        if !started_most || has_won {
             return;
         }
         self.say(claim!(
@@ -170,21 +227,28 @@ impl<'a> Explainer<'a> {
                 false => format!("the {}, and did not become the {}", self.attempt_word(count), self.leader_role()),
             }
         ));
+
+        // The rest describes the present, which explains the losses only while the node is still trying.
         if self.is_over(stretch) || !card.up {
             return;
         }
         let voters = card.node.quorums.iter().fold(NodeSet::EMPTY, |all, voters| all.or(*voters));
         self.add_if_no_member(node);
-        match voters {
-            NodeSet::EMPTY => self.add_cut_links(card),
-            voters => drop(self.add_unreachable(node, voters)),
+        if voters.is_empty() {
+            self.add_cut_links(card);
+        } else {
+            self.add_unreachable(node, voters);
         }
         self.add_bad_timing(Some(node));
     }
 
     /// Says how often a node started an election for this reason.
     fn add_challenges(&mut self, stretch: &[Attempt], node: NodeId, why: Challenge) {
-        let has_reason = |it: &Attempt| it.challenge == Some(why) || why == Challenge::Told && it.is_told;
+        let has_reason = |attempt: &Attempt| match why {
+            // A requested election counts even if there was no leader to challenge.
+            Challenge::Told => attempt.is_told,
+            _ => attempt.challenge == Some(why),
+        };
         let mut own = stretch.iter().filter(|attempt| attempt.node == node && has_reason(attempt));
         let count = own.clone().count() as u64;
         let Some(last) = own.next_back() else { return };

@@ -43,21 +43,32 @@ impl Claim {
     /// The kind of a claim that quotes the event list.
     pub(crate) const EVENT: &str = "event";
 
+    /// Writes out a sentence, capitalized. `section` is empty if it needs no reference.
     pub(crate) fn new(section: &'static str, sentence: &Sentence, name: NodeName<'_>) -> Claim {
         let (kind, values, mut text) = sentence.write(name);
-        // A name such as `acceptor 2` can come first. An ID keeps its small letter.
-        if text.as_bytes().get(1).is_some_and(|second| !second.is_ascii_digit())
-            && let Some(first) = text.get_mut(..1)
-        {
+        // A name such as `acceptor 2` is capitalized like any other word, but an ID such as `n2` stays as it is.
+        let starts_with_word = text.as_bytes().get(1).is_some_and(|second| !second.is_ascii_digit());
+        if starts_with_word && let Some(first) = text.get_mut(..1) {
             first.make_ascii_uppercase();
         }
         Claim { kind, values, text, section, schedule: Vec::new(), experiment: None }
     }
 
+    /// The claim as an answer prints it. A quote from the event list gets its time in front.
     pub(super) fn reason(&self) -> Reason {
-        match self.values.get("at").filter(|_| self.kind == Claim::EVENT) {
-            Some(at) => Reason::new(self.section, format!("At {at}: {}", self.text)),
-            None => Reason::new(self.section, &self.text),
+        if self.kind == Claim::EVENT
+            && let Some(at) = self.values.get("at")
+        {
+            return Reason::new(self.section, format!("At {at}: {}", self.text));
         }
+        Reason::new(self.section, &self.text)
+    }
+
+    /// How much room the claim takes in an answer.
+    ///
+    /// This measures the text, since the kind does not determine it: protocols supply their rules, notes and invariants
+    /// as plain strings of any length.
+    pub(super) fn length_in_sentences(&self) -> usize {
+        1 + self.text.matches(". ").count()
     }
 }

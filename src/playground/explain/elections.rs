@@ -4,37 +4,60 @@
 //! nothing is computed here. In a copy of the cluster the election timer of the node fires, and all messages arrive.
 
 use super::answer::Explainer;
+use super::source::{RefusedSupport, TriedElection};
 use crate::playground::view::NodeCard;
-use crate::protocol::view::{Description, NodeView, Shape};
+use crate::protocol::view::{NodeView, Shape};
 use crate::protocol::{Listed, Value, Values, claim};
 use crate::rng::Ratio;
-use crate::types::{NodeId, NodeSet};
+use crate::types::NodeId;
+
+/// How an election would end for a node that started one now.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Prospect {
+    LeadsAlready,
+    Wins,
+    /// Also if the node cannot start an election.
+    Loses,
+}
+
+/// How to word a vote that is refused in the copy of the cluster.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mood {
+    /// `n2 would refuse to vote`.
+    Conditional,
+    /// `n2 refuses to vote`, for a question to a learner that already supposes the election.
+    Indicative,
+}
 
 impl Explainer<'_> {
     /// The answer to the question `elections`.
     pub(super) fn explain_elections(&mut self) {
         self.add_bad_timing(None);
-        self.add_lossy_links(&|_, _| true);
+        self.add_all_lossy_links();
         let slow = self.claims.iter().any(|claim| claim.kind == "timeout-too-short");
         // The copy delivers them in one order, and a request for votes can overtake them in another.
-        let mut messages = self.view.messages.iter().filter(|card| card.lost.is_none());
-        if self.words.has_elections() && messages.any(|card| card.shape == Shape::Square && !card.reply) {
+        let mut in_flight = self.view.messages.iter().filter(|message| message.lost.is_none());
+        let has_entries_in_flight = in_flight.any(|message| message.shape == Shape::Square && !message.reply);
+        if self.words.has_elections() && has_entries_in_flight {
             self.say(claim!(
                 "entries-under-way"(),
                 "Entries are still on their way, and this answer tries only one order in which messages arrive."
             ));
         }
         for card in &self.view.nodes {
+            // Each node's reasons are collected apart: they follow its outcome, which is known only afterward, and they
+            // must not be dropped as repetitions of another node's reasons.
             let earlier = std::mem::take(&mut self.claims);
-            let wins = self.add_candidacy(card);
+            let prospect = self.add_candidacy(card, Mood::Conditional);
             let reasons = std::mem::replace(&mut self.claims, earlier);
-            wins.iter().for_each(|wins| self.add_outcome(card.id, *wins, slow));
+            self.add_prospect(card.id, prospect, slow);
             self.claims.extend(reasons);
         }
     }
 
-    /// In the copy no message is lost at random and no other timer runs out. `slow`: in the run, one certainly does.
-    fn add_outcome(&mut self, node: NodeId, wins: bool, slow: bool) {
+    /// Says whether a node would win, with the conditions under which the copy resembles the run: in the copy, no
+    /// message is lost at random and no other timer runs out. `slow` means that in the run, a timer certainly does.
+    fn add_prospect(&mut self, node: NodeId, prospect: Prospect, slow: bool) {
         let lossy = self.highest_loss() != Ratio::NEVER;
         let (goal, when) = match self.has_votes() {
             true => ("win an election".to_string(), " now"),
@@ -46,95 +69,128 @@ impl Explainer<'_> {
             (true, false) => ("If no message were lost, ", ", unless a timer runs out first".to_string()),
             (false, false) => ("", format!("{when}, unless a timer runs out first")),
         };
-        self.say(match wins {
-            true => claim!("would-win"(node, lossy, slow), "{}{node} would {}{}.", condition, goal, ending),
-            false => claim!("would-lose"(node), "{node} would not {}{}.", goal, when),
+        match prospect {
+            Prospect::LeadsAlready => {}
+            Prospect::Wins => {
+                self.say(claim!("would-win"(node, lossy, slow), "{}{node} would {}{}.", condition, goal, ending));
+            }
+            Prospect::Loses => self.say(claim!("would-lose"(node), "{node} would not {}{}.", goal, when)),
+        }
+    }
+
+    /// Tries an election of this node in a copy of the cluster, and adds the reasons for its result. The result itself
+    /// is only returned.
+    pub(super) fn add_candidacy(&mut self, card: &NodeCard, mood: Mood) -> Prospect {
+        if !card.up || card.paused {
+            self.add_stopped(card);
+            return Prospect::Loses;
+        }
+        let is_latest_leader = self.latest_leader().is_some_and(|leader| leader.id == card.id);
+        // Where leaders have the same timer as all others, a stale one would seem to win just because it still leads.
+        let would_seem_to_win = card.is_leader() && !self.words.has_elections();
+        if is_latest_leader || would_seem_to_win {
+            self.add_leads(card);
+            return Prospect::LeadsAlready;
+        }
+        match self.run.try_election(card.id) {
+            Some(election) if election.wins => {
+                self.add_supporters(card.id, &election);
+                Prospect::Wins
+            }
+            Some(election) => {
+                self.add_defeat(card, &election, mood);
+                Prospect::Loses
+            }
+            None => {
+                self.add_starts_no_election(card);
+                Prospect::Loses
+            }
+        }
+    }
+
+    fn add_starts_no_election(&mut self, card: &NodeCard) {
+        let wording = if self.has_votes() {
+            "starts no election"
+        } else if self.words.has_elections() {
+            "makes no attempt to lead"
+        } else {
+            "has no timer running"
+        };
+        self.say(claim!(
+            "starts-no-election"(node = card.id, role = card.node.role),
+            "In its role, {role}, {node} {}.",
+            wording
+        ));
+    }
+
+    /// Names the other nodes that would elect a node, if the protocol has elections.
+    fn add_supporters(&mut self, node: NodeId, election: &TriedElection) {
+        if !self.words.has_elections() {
+            return;
+        }
+        let votes = Listed(election.supporters.without(node));
+        self.say(match votes.0.is_empty() {
+            true => claim!("would-support"(node, votes), "{node} needs no other node."),
+            false => claim!("would-support"(node, votes), "{votes} would support {node}, so it has a majority."),
         });
     }
 
-    /// Says how an election of this node would end. Returns whether it wins; none for the current leader.
-    pub(super) fn add_candidacy(&mut self, card: &NodeCard) -> Option<bool> {
+    /// Says why a node would lose: another one wins first, or voters refuse or cannot answer.
+    fn add_defeat(&mut self, card: &NodeCard, election: &TriedElection, mood: Mood) {
         let node = card.id;
-        if !card.up || card.paused {
-            self.add_stopped(card);
-            return Some(false);
-        }
-        let is_latest = self.leaders().first().is_some_and(|leader| leader.id == node);
-        // Where leaders have the same timer as all others, a stale one would seem to win.
-        if is_latest || card.is_leader() && !self.words.has_elections() {
-            self.add_leads(card);
-            return None;
-        }
-        let Some(election) = self.run.try_election(node) else {
-            self.say(claim!(
-                "starts-no-election"(node, role = card.node.role),
-                "In its role, {role}, {node} {}.",
-                match self.words.lead_attempts {
-                    "" => "has no timer running",
-                    "elections" => "starts no election",
-                    _ => "makes no attempt to lead",
-                }
-            ));
-            return Some(false);
-        };
-        let votes = Listed(election.supporters.without(node));
-        if election.wins {
-            self.say(match votes.0 {
-                _ if !self.words.has_elections() => return Some(true),
-                NodeSet::EMPTY => claim!("would-support"(node, votes), "{node} needs no other node."),
-                _ => claim!("would-support"(node, votes), "{votes} would support {node}, so it has a majority."),
-            });
-            return Some(true);
-        }
         self.add_if_no_member(node);
         if let Some(rival) = election.rival {
-            self.say(claim!(
-                "would-be-beaten"(node, rival),
-                "{rival} would {}.",
-                match self.has_votes() {
-                    true => "win first, in an election that is already under way".to_string(),
-                    false => format!("become the {} instead", self.leader_role()),
-                }
-            ));
-            return Some(false);
+            let action = match self.has_votes() {
+                true => "win first, in an election that is already under way".to_string(),
+                false => format!("become the {} instead", self.leader_role()),
+            };
+            // The refusals would stem from the rival's election, and say nothing about this node.
+            return self.say(claim!("would-be-beaten"(node, rival), "{rival} would {}.", action));
         }
-        for (who, refusal, state) in &election.refusals {
-            self.add_refusal(card, &self.view.nodes[who.index()], refusal, state);
+        for refusal in &election.refusals {
+            self.add_refusal(card, refusal, mood);
         }
         if self.words.has_elections() {
             self.add_unreachable(node, election.silent);
         } else {
+            // Without a tally, it is unknown which nodes it waits for.
             self.add_cut_links(card);
         }
-        Some(false)
     }
 
-    /// Says what a node would refuse. `then` is its state in the copy. The value `later` is true if its reason has
-    /// arisen only there.
-    fn add_refusal(&mut self, candidate: &NodeCard, card: &NodeCard, refusal: &Description, then: &NodeView) {
+    /// Says that a node would refuse to support a candidate, and why. The claim's value `later` is true if the reason
+    /// has arisen only in the copy.
+    fn add_refusal(&mut self, candidate: &NodeCard, refusal: &RefusedSupport, mood: Mood) {
         let node = candidate.id;
-        let who = card.id;
-        let (event, values, text) = refusal.write(&|id| self.name(id.into()));
-        let later = later_reason(candidate, card, then, &values);
-        let is_later = later.is_some();
-        let action = match (event, later) {
-            ("vote-refused", Some(reason)) => format!("refuse to vote for {node}, because {reason}"),
+        let who = refusal.node;
+        let (event, values, text) = refusal.description.write(&|id| self.name(id.into()));
+        let reason_in_copy = later_reason(candidate, &self.view.nodes[who.index()], &refusal.state, &values);
+        let later = reason_in_copy.is_some();
+
+        let action = match (event, reason_in_copy) {
+            ("vote-refused", Some(reason)) => format!("would refuse to vote for {node}, because {reason}"),
             ("vote-refused", None) => {
-                format!("refuse to vote for {node}: {}", text.text.split_once(": ").unwrap_or_default().1)
+                // A pre-vote asks only what a node would do, so its refusal is conditional in any mood.
+                let is_real_vote = values.get("pre") == Some(&Value::Bool(false));
+                let refuses = if mood == Mood::Indicative && is_real_vote { "refuses" } else { "would refuse" };
+                // The event reads `refuses to vote for n3: REASON`.
+                let (_, reason) = text.text.split_once(": ").unwrap_or_default();
+                format!("{refuses} to vote for {node}: {reason}")
             }
             _ => match values.get("ballot").zip(values.get("promised")) {
-                Some((ballot, promised)) => format!("reject ballot {ballot}, which is lower than {promised}"),
-                None => format!("refuse to support {}", candidate.name),
+                Some((ballot, promised)) => format!("would reject ballot {ballot}, which is lower than {promised}"),
+                None => format!("would refuse to support {}", candidate.name),
             },
         };
-        let claim = claim!("would-refuse"(node, who, event, later = is_later), "{who} would {}.", action);
-        let mut claim = self.write(text.section, &claim);
+        let sentence = claim!("would-refuse"(node, who, event, later), "{who} {}.", action);
+        let mut claim = self.write(text.section, &sentence);
         claim.values.extend(&values);
         self.push(claim);
     }
 }
 
-/// The reason for a refused vote, if it does not hold in the run itself.
+/// The reason for a refused vote, if it does not hold in the run itself. `voter` is the node in the run, `then` is its
+/// state in the copy, and `values` are those of its refusal there.
 fn later_reason(candidate: &NodeCard, voter: &NodeCard, then: &NodeView, values: &Values) -> Option<String> {
     let now = &voter.node;
     Some(match &values.get("why")?.to_string()[..] {

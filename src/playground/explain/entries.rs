@@ -3,12 +3,23 @@
 //! An entry is committed once the commit index of some node has reached it, even if that node has forgotten it since.
 
 use super::answer::Explainer;
-use super::futures::{Fate, Future, Search};
+use super::futures::{EntryFate, Future, Search};
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{Landmark, Slot};
-use crate::protocol::{Listed, Topic, Value, claim, listed};
+use crate::protocol::{Listed, Sentence, Topic, Value, claim, listed};
 use crate::sim::Step;
 use crate::types::{MAX_NODES, NodeId, NodeSet};
+
+/// How the node of a [`Future`] comes to lead.
+enum WayToLead {
+    Elected,
+    /// It leads the same epoch at the moment of the question.
+    LeadsAlready,
+    /// It needs no election, or its protocol reports none.
+    Unelected {
+        restarts: bool,
+    },
+}
 
 /// The committed entry of a slot, in the log of a node that has it. `view` must show this slot.
 fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
@@ -19,18 +30,16 @@ fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slot)> {
 /// one.
 pub(super) fn superseded_entry<'v>(view: &View, card: &'v NodeCard, slot: u64) -> Option<&'v Slot> {
     let entry = card.slot(slot).filter(|entry| !entry.committed && card.node.applied < slot)?;
-    let is_other =
-        committed_entry(view, slot).map_or(slot <= view.committed, |(_, other)| other.digest != entry.digest);
-    is_other.then_some(entry)
+    let is_superseded = match committed_entry(view, slot) {
+        Some((_, committed)) => committed.digest != entry.digest,
+        // No log shows the committed entry, if there is one. This one would be marked if it were the same.
+        None => slot <= view.committed,
+    };
+    is_superseded.then_some(entry)
 }
 
-impl Explainer<'_> {
-    /// What a slot is called in a sentence: `entry`, or `slot` in Multi-Paxos.
-    pub(super) fn noun(&self) -> &'static str {
-        if self.words.slots == "slots" { "slot" } else { "entry" }
-    }
-
-    /// The view must show this slot.
+impl<'a> Explainer<'a> {
+    /// The answer to the question `entry 5`, or to `entry n2 5` if there is a node `of`. The view must show this slot.
     pub(super) fn explain_entry(&mut self, of: Option<&NodeCard>, slot: u64) {
         if slot > self.view.committed && committed_entry(self.view, slot).is_none() {
             return self.explain_uncommitted(of, slot);
@@ -85,75 +94,94 @@ impl Explainer<'_> {
         }
         match committed_entry(self.view, slot) {
             Some((holder, entry)) => {
-                self.add_future(holder.id, entry, Fate::Overwritten);
+                self.add_future(holder.id, entry, EntryFate::Overwritten);
             }
+            // A snapshot includes it.
             None if self.view.nodes.iter().any(|card| card.node.first_slot > slot) => {}
             None => self.say(claim!("lost"(slot), "But it is lost: no node has it any more.")),
         }
         self.add_breaches();
     }
 
+    /// Explains a slot that no node has known to be committed: whether its entry can still be overwritten, what its
+    /// commit is waiting for, and who can still commit it.
     fn explain_uncommitted(&mut self, of: Option<&NodeCard>, slot: u64) {
-        let noun = self.noun();
-        // Without a node, the entry of the latest leader is meant, or else the one with the most copies.
-        let leader = self.leaders().into_iter().next();
-        let copies = self.view.nodes.iter().rev().filter_map(|card| Some((card, card.slot(slot)?)));
-        let meant = copies.max_by_key(|(card, entry)| {
-            let is = |other: Option<&NodeCard>| other.is_some_and(|other| other.id == card.id);
-            (is(of), is(leader), self.holders(entry).0.len(), entry.epoch.number)
-        });
+        let meant = self.entry_in_question(of, slot);
         if let Some(card) = of.filter(|card| card.slot(slot).is_none()) {
             self.add_lacking(card, slot);
         }
-        let chosen = self.add_chosen(slot);
+        let chosen_by = self.add_chosen(slot);
         match meant {
-            // The guarantee for a chosen command leaves nothing to search for.
-            Some((holder, entry)) if self.assumptions_hold() && !self.holders(entry).0.and(chosen).is_empty() => {
-                self.add_other_entries(holder.id, entry);
-            }
             Some((holder, entry)) => {
-                let node = holder.id;
-                let command = &entry.text;
-                let epoch = &entry.epoch.text;
-                // Acceptors can have chosen a command without any process knowing it.
-                let state = if noun == "slot" { "known to be chosen" } else { "committed" };
-                self.say(match &epoch[..] {
-                    "" => claim!(
-                        "not-committed"(slot, node, command, epoch),
-                        "{} {slot} of {node}, `{command}`, is not {}.",
-                        noun,
-                        state
-                    ),
-                    _ => claim!(
-                        "not-committed"(slot, node, command, epoch),
-                        "{} {slot} of {node}, `{command}` from {} {epoch}, is not {}.",
-                        noun,
-                        self.words.epoch,
-                        state
-                    ),
-                });
-                if self.words.main_timer.is_some() && !self.add_future(node, entry, Fate::Overwritten) {
-                    self.say(claim!(
-                        "no-overwrite-found"(slot, node),
-                        "No schedule that overwrites it was found, which is no guarantee: the search is not complete."
-                    ));
+                let is_chosen = !self.holders(entry).0.and(chosen_by).is_empty();
+                if is_chosen && self.assumptions_hold() {
+                    // The guarantee for a chosen command leaves nothing to search for.
+                    self.add_other_entries(holder, entry);
+                } else {
+                    self.add_not_committed(holder, entry);
                 }
             }
-            None => self.say(claim!("no-entry"(slot), "No node has {} {slot}.", noun)),
+            None => self.say(claim!("no-entry"(slot), "No node has {} {slot}.", self.noun())),
         }
-        // A leader of Multi-Paxos has its proposals outside of its slots.
-        if meant.is_some() || slot <= self.view.last_slot || noun == "slot" {
-            self.add_uncommitted(
-                meant.map(|(holder, _)| holder.id).filter(|_| noun != "slot").or(of.map(|card| card.id)),
-                slot,
-            );
+
+        let asked_node = of.map(|card| card.id);
+        if self.decides_slots_separately() {
+            // A Multi-Paxos leader keeps its proposals outside its slots, so it may be working on one that no node has.
+            self.add_uncommitted(asked_node, slot);
+        } else if let Some((holder, _)) = meant {
+            self.add_uncommitted(Some(holder), slot);
+        } else if slot <= self.view.last_slot {
+            self.add_uncommitted(asked_node, slot);
         }
+
         // These come after the reason, which must be among the first sentences.
         if let Some((holder, entry)) = meant {
-            self.add_future(holder.id, entry, Fate::Committed);
-            self.add_other_entries(holder.id, entry);
+            self.add_future(holder, entry, EntryFate::Committed);
+            self.add_other_entries(holder, entry);
         }
         self.add_breaches();
+    }
+
+    /// Nodes can have different entries in an uncommitted slot. Returns the one that the question most likely means,
+    /// with a node that has it: that of the node `of`, else the latest leader's, else the one with the most replicas.
+    fn entry_in_question(&self, of: Option<&NodeCard>, slot: u64) -> Option<(NodeId, &'a Slot)> {
+        let asked_node = of.map(|card| card.id);
+        let leader = self.latest_leader().map(|card| card.id);
+        // `max_by_key` returns the last of equals, so going backward prefers the lowest node.
+        let entries = self.view.nodes.iter().rev().filter_map(|card| Some((card.id, card.slot(slot)?)));
+        entries.max_by_key(|&(node, entry)| {
+            let replicas = self.holders(entry).0.len();
+            (Some(node) == asked_node, Some(node) == leader, replicas, entry.epoch.number)
+        })
+    }
+
+    /// Says that a node's entry is not committed, and whether a schedule was found that overwrites it.
+    fn add_not_committed(&mut self, node: NodeId, entry: &Slot) {
+        let slot = entry.index;
+        let command = &entry.text;
+        let epoch = &entry.epoch.text;
+        // Acceptors can have chosen a command without any process knowing it.
+        let state = if self.decides_slots_separately() { "known to be chosen" } else { "committed" };
+        let origin = if epoch.is_empty() { String::new() } else { format!(" from {} {epoch}", self.words.epoch) };
+        self.say(claim!(
+            "not-committed"(slot, node, command, epoch),
+            "{} {slot} of {node}, `{command}`{}, is not {}.",
+            self.noun(),
+            origin,
+            state
+        ));
+
+        // The search makes a node lead by firing its election timer.
+        if self.words.main_timer.is_none() {
+            return;
+        }
+        let can_be_overwritten = self.add_future(node, entry, EntryFate::Overwritten);
+        if !can_be_overwritten {
+            self.say(claim!(
+                "no-overwrite-found"(slot, node),
+                "No schedule that overwrites it was found, which is no guarantee: the search is not complete."
+            ));
+        }
     }
 
     /// Says if a slot is decided although no process knows it. Returns the nodes that have decided it.
@@ -171,7 +199,7 @@ impl Explainer<'_> {
 
     /// The nodes that have this entry.
     fn holders(&self, entry: &Slot) -> Listed {
-        self.those(NodeSet::first(MAX_NODES), &|card| {
+        self.nodes_where(NodeSet::first(MAX_NODES), &|card| {
             card.slot(entry.index).is_some_and(|own| own.digest == entry.digest)
         })
     }
@@ -191,76 +219,109 @@ impl Explainer<'_> {
         }
     }
 
-    /// Looks for a schedule in which an entry has this fate, and adds it. Returns whether there is one.
-    fn add_future(&mut self, holder: NodeId, entry: &Slot, fate: Fate) -> bool {
+    /// Looks for a schedule in which the entry of `holder` meets this fate, and adds it. Returns whether one was found.
+    fn add_future(&mut self, holder: NodeId, entry: &Slot, fate: EntryFate) -> bool {
         let search = Search { run: self.run, view: self.view, holder, entry };
-        let Some(Future { node, epoch, votes, crashes, steps }) = search.find(fate) else { return false };
-        let slot = entry.index;
-        let word = self.words.epoch;
-        let is_elected = !votes.is_empty();
-        let votes = Listed(votes);
-        let crashes = Listed(crashes);
-        let condition = match crashes.0 {
-            NodeSet::EMPTY => String::new(),
-            nodes => format!(
-                " if a crash of {} comes before it is on disk there",
-                listed(nodes.iter().map(|id| self.name(id.into())))
-            ),
+        let Some(future) = search.find(fate) else { return false };
+        let sentence = match fate {
+            EntryFate::Overwritten => self.can_be_overwritten(holder, entry.index, &future),
+            EntryFate::Committed => self.can_be_committed(holder, entry.index, &future),
         };
-        let card = &self.view.nodes[node.index()];
-        let restarts = !card.up || steps.contains(&Step::Crash(node));
-        let leads_now = card.is_leader() && !restarts && card.epoch_text() == epoch && !epoch.is_empty();
-        let support = if self.has_votes() { votes.verb("vote", "votes") } else { "support" };
-        // For a node that needs no election, or whose protocol reports none.
-        let when = if restarts { "after a restart, " } else { "" };
-        let role = match &epoch[..] {
-            _ if card.name == self.leader_role() => String::new(),
-            "" => format!(" as the {}", self.leader_role()),
-            _ => format!(" as the {} of {word} {epoch}", self.leader_role()),
+        let mut claim = self.write("", &sentence);
+        claim.schedule = future.steps.iter().map(ToString::to_string).collect();
+        self.push(claim);
+        true
+    }
+
+    /// Words a future in which the entry that `holder` has in `slot` is overwritten.
+    fn can_be_overwritten(&self, holder: NodeId, slot: u64, future: &Future) -> Sentence {
+        let Future { node, epoch, .. } = future;
+        let votes = Listed(future.votes);
+        let crashes = Listed(future.crashes);
+        let condition = if future.crashes.is_empty() {
+            String::new()
+        } else {
+            let names = listed(future.crashes.iter().map(|id| self.name(id.into())));
+            format!(" if a crash of {names} comes before it is on disk there")
         };
-        let claim = match fate {
-            Fate::Overwritten if !is_elected && !leads_now => claim!(
-                "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarts),
-                "It can still be discarded{}: {}{node} can go on without it{}.",
-                condition,
-                when,
-                role
-            ),
-            Fate::Committed if !is_elected && !leads_now => claim!(
-                "can-be-committed"(slot, holder, node, epoch, votes, restarts),
-                "It can still be committed: {}{node} can do that{}.",
-                when,
-                role
-            ),
-            Fate::Overwritten if is_elected => claim!(
+        match self.way_to_lead(future) {
+            WayToLead::Elected => claim!(
                 "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
                 "It can still be overwritten{}: {node} can win {} {epoch} without it, with the {} of {votes}.",
                 condition,
-                word,
-                support
+                self.words.epoch,
+                self.support_word(votes)
             ),
-            Fate::Overwritten => claim!(
+            WayToLead::LeadsAlready => claim!(
                 "can-be-overwritten"(slot, holder, node, epoch, votes, crashes),
                 "It can still be overwritten by {node}, which leads {} {epoch} without it{}.",
-                word,
+                self.words.epoch,
                 condition
             ),
-            Fate::Committed if is_elected => claim!(
+            WayToLead::Unelected { restarts } => claim!(
+                "can-be-overwritten"(slot, holder, node, epoch, votes, crashes, restarts),
+                "It can still be discarded{}: {}{node} can go on without it{}.",
+                condition,
+                if restarts { "after a restart, " } else { "" },
+                self.as_leader(future)
+            ),
+        }
+    }
+
+    /// Words a future in which the entry that `holder` has in `slot` is committed.
+    fn can_be_committed(&self, holder: NodeId, slot: u64, future: &Future) -> Sentence {
+        let Future { node, epoch, .. } = future;
+        let votes = Listed(future.votes);
+        match self.way_to_lead(future) {
+            WayToLead::Elected => claim!(
                 "can-be-committed"(slot, holder, node, epoch, votes),
                 "It can still be committed: {node} can win {} {epoch} with the {} of {votes}.",
-                word,
-                support
+                self.words.epoch,
+                self.support_word(votes)
             ),
-            Fate::Committed => claim!(
+            WayToLead::LeadsAlready => claim!(
                 "can-be-committed"(slot, holder, node, epoch, votes),
                 "It can still be committed by {node}, which leads {} {epoch}.",
-                word
+                self.words.epoch
             ),
-        };
-        let mut claim = self.write("", &claim);
-        claim.schedule = steps.iter().map(ToString::to_string).collect();
-        self.push(claim);
-        true
+            WayToLead::Unelected { restarts } => claim!(
+                "can-be-committed"(slot, holder, node, epoch, votes, restarts),
+                "It can still be committed: {}{node} can do that{}.",
+                if restarts { "after a restart, " } else { "" },
+                self.as_leader(future)
+            ),
+        }
+    }
+
+    fn way_to_lead(&self, future: &Future) -> WayToLead {
+        if !future.votes.is_empty() {
+            return WayToLead::Elected;
+        }
+        let card = &self.view.nodes[future.node.index()];
+        let restarts = !card.up || future.steps.contains(&Step::Crash(future.node));
+        let keeps_epoch = !future.epoch.is_empty() && card.epoch_text() == future.epoch;
+        if card.is_leader() && keeps_epoch && !restarts {
+            WayToLead::LeadsAlready
+        } else {
+            WayToLead::Unelected { restarts }
+        }
+    }
+
+    /// What these nodes give to a candidate: `vote`, `votes` or `support`.
+    fn support_word(&self, voters: Listed) -> &'static str {
+        if self.has_votes() { voters.verb("vote", "votes") } else { "support" }
+    }
+
+    /// A phrase such as ` as the primary of view 2`. Empty if the node is named after that role anyway.
+    fn as_leader(&self, future: &Future) -> String {
+        let role = self.leader_role();
+        if self.view.nodes[future.node.index()].name == role {
+            String::new()
+        } else if future.epoch.is_empty() {
+            format!(" as the {role}")
+        } else {
+            format!(" as the {role} of {} {}", self.words.epoch, future.epoch)
+        }
     }
 
     /// Says why the commit index of the leader has not reached a slot.
@@ -271,7 +332,9 @@ impl Explainer<'_> {
         }
         let leader = claims.waiting.map(|id| &self.view.nodes[id.index()]);
         self.add_claims(claims);
-        leader.iter().for_each(|leader| self.add_latest_epoch(leader));
+        if let Some(leader) = leader {
+            self.add_latest_epoch(leader);
+        }
         if self.leaders().is_empty() {
             self.add_no_leader();
         }
@@ -283,10 +346,13 @@ impl Explainer<'_> {
         changes.find(|change| change.node == id && change.reaches(slot)).map(|change| change.event)
     }
 
-    /// The event in which a slot was committed. Nodes learn of it again after each restart.
+    /// The event in which a slot was committed, if that is recorded.
     pub(super) fn commit_event(&self, slot: u64) -> Option<usize> {
-        let first = self.record.commits.iter().find(|change| change.reaches(slot));
-        first.filter(|_| slot > self.record.committed_before).map(|change| change.event)
+        // Nodes learn of a commit again after each restart, which must not be mistaken for the commit itself.
+        if slot <= self.record.committed_before {
+            return None;
+        }
+        self.record.commits.iter().find(|change| change.reaches(slot)).map(|change| change.event)
     }
 
     /// Says when and why an entry was committed.
@@ -294,9 +360,10 @@ impl Explainer<'_> {
         let Some(index) = self.commit_event(slot) else { return self.add_unrecorded() };
         let event = &self.record.events[index];
         if let Some(commit) = event.marks(Landmark::Commit) {
-            self.add_line(index, commit.line.who, (commit.kind, &commit.values, &commit.line.event));
-            let rule = event.rules.iter().find(|rule| rule.section == commit.line.event.section);
-            rule.iter().for_each(|rule| self.add_rule(rule.section, rule.text));
+            self.add_line(index, commit.into());
+            if let Some(rule) = event.rules.iter().find(|rule| rule.section == commit.line.event.section) {
+                self.add_rule(rule.section, rule.text);
+            }
         }
         self.events.push(index);
     }
@@ -318,8 +385,8 @@ impl Explainer<'_> {
             return self.add_stopped(card);
         }
         let knows = has_entry && slot <= index;
-        // A process of Multi-Paxos knows single slots.
-        if self.noun() != "slot" {
+        // A commit index says nothing where a process learns each slot separately.
+        if !self.decides_slots_separately() {
             self.say(claim!(
                 "commit-index"(node, slot, index, knows),
                 "The {} of {node} is {index}, so it {} that {} {slot} is committed.",
@@ -333,7 +400,7 @@ impl Explainer<'_> {
         }
         self.add_if_no_member(node);
         self.events.extend(self.arrival_of_slot(node, slot));
-        match self.leaders().first() {
+        match self.latest_leader() {
             Some(leader) if leader.id == node => self.add_uncommitted(Some(node), slot),
             Some(leader) if leader.epoch_number() < card.epoch_number() => self.add_later_epoch(card, leader),
             Some(leader) => {

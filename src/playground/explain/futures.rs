@@ -4,8 +4,8 @@
 //! The search tries each node as the leader. Other leaders crash and restart, all faults end, and then only messages
 //! from and to this node arrive and only its election timer runs out. So it is quick, but does not find every schedule.
 
-use super::source::{ExplainSource, MAX_STEPS, Trial, TriedElection};
-use crate::kv::Command;
+use super::schedule::Schedule;
+use super::source::ExplainSource;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::{RoleMark, Slot};
 use crate::sim::{Links, Step};
@@ -13,15 +13,16 @@ use crate::types::{MessageId, NodeId, NodeSet, Process};
 
 /// How often the chosen node starts an election or sends heartbeats. It may need one election to learn the current
 /// term, two more against nodes of a higher priority, and then a few rounds to replicate its log.
-const ROUNDS: u32 = 10;
-/// After so many lost elections in a row, the search tries the next node.
-const ELECTIONS: u32 = 5;
-/// How often a client retries its request, at a random node, until that is the chosen one.
-const RETRIES: u32 = 12;
+const MAX_ROUNDS: u32 = 10;
+/// After this many lost elections in a row, the search tries the next node.
+const MAX_CAMPAIGNS: u32 = 5;
+/// The chosen node first tries this many elections without the former leaders, because a schedule in which the other
+/// nodes elect it is easier to follow, as in Figure 8 of the Raft paper.
+const CAMPAIGNS_WITHOUT_FORMER_LEADERS: u32 = 2;
 
-/// What is to happen to the entry.
+/// What the search tries to make happen to the entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum EntryFate {
     Overwritten,
     Committed,
 }
@@ -39,10 +40,11 @@ enum Opening {
     Unaware,
 }
 
-/// A schedule that was found.
+/// A schedule in which the entry meets its fate.
 pub(super) struct Future {
-    /// The leader at its end.
+    /// The leader at the end of the schedule.
     pub node: NodeId,
+    /// The epoch that it leads, as a text.
     pub epoch: String,
     /// The nodes that elect it; none if it leads already.
     pub votes: NodeSet,
@@ -51,194 +53,270 @@ pub(super) struct Future {
     pub steps: Vec<Step>,
 }
 
-/// The entry of a node, and the run in which it has it. `view` shows its slot.
+/// A search for the futures of one log entry.
 pub(super) struct Search<'a> {
     pub run: &'a dyn ExplainSource,
+    /// The cluster at the moment of the question. It must show the entry's slot.
     pub view: &'a View,
+    /// The node whose entry the question is about. Other nodes may have the same one.
     pub holder: NodeId,
     pub entry: &'a Slot,
 }
 
 impl Search<'_> {
-    pub(super) fn find(&self, fate: Fate) -> Option<Future> {
+    /// Tries every node as the leader, with every opening that suits the fate, and returns the first success.
+    pub(super) fn find(&self, fate: EntryFate) -> Option<Future> {
         // The most telling schedules come first: a leader that needs no election, then a node with a rival entry.
         let mut cards: Vec<&NodeCard> = self.view.nodes.iter().collect();
-        let rank = |card: &&NodeCard| {
-            let is_other = fate == Fate::Committed && card.id != self.holder;
-            (!card.is_leader(), card.slot(self.entry.index).is_none(), is_other, card.id)
+        cards.sort_by_key(|card| {
+            let needs_election = !card.is_leader();
+            let has_empty_slot = card.slot(self.entry.index).is_none();
+            let commits_for_other = fate == EntryFate::Committed && card.id != self.holder;
+            // `false` sorts before `true`.
+            (needs_election, has_empty_slot, commits_for_other, card.id)
+        });
+        let openings: &[Opening] = match fate {
+            EntryFate::Overwritten => &[Opening::Plain, Opening::Stale, Opening::Unaware],
+            EntryFate::Committed => &[Opening::Stale],
         };
-        cards.sort_by_key(rank);
-        let openings = match fate {
-            Fate::Overwritten => &[Opening::Plain, Opening::Stale, Opening::Unaware][..],
-            Fate::Committed => &[Opening::Stale],
-        };
-        openings.iter().find_map(|opening| cards.iter().find_map(|card| self.attempt(card.id, fate, *opening)))
+        for &opening in openings {
+            for card in &cards {
+                if let Some(future) = self.attempt(card.id, fate, opening) {
+                    return Some(future);
+                }
+            }
+        }
+        None
     }
 
-    /// The entry in a node's log, if it has this one.
-    fn copy<'v>(&self, card: &'v NodeCard) -> Option<&'v Slot> {
+    /// The entry in a node's log, unless that slot is empty, compacted or has a different entry.
+    fn entry_in<'v>(&self, card: &'v NodeCard) -> Option<&'v Slot> {
         card.slot(self.entry.index).filter(|slot| slot.digest == self.entry.digest)
     }
 
-    fn attempt(&self, node: NodeId, fate: Fate, opening: Opening) -> Option<Future> {
-        let index = self.entry.index;
-        let own = &self.view.nodes[node.index()];
-        let loses = fate == Fate::Overwritten;
-        // Entries are in the logs of voters, or else of processes that never lead.
-        let is_hopeless = match self.copy(own) {
-            Some(_) => loses && own.unflushed == 0,
-            None => !loses && !own.node.quorums.is_empty(),
-        };
-        if is_hopeless {
+    fn has_entry(&self, card: &NodeCard) -> bool {
+        self.entry_in(card).is_some()
+    }
+
+    /// Tries to make `node` the leader in a copy of the cluster, and to keep it leading until the entry has met `fate`.
+    /// Returns the schedule that did so, or `None` if this attempt fails. The run itself does not change.
+    fn attempt(&self, node: NodeId, fate: EntryFate, opening: Opening) -> Option<Future> {
+        let holders = self.view.nodes.iter().filter(|card| self.has_entry(card)).map(|card| card.id).collect();
+        let attempt = Attempt { search: self, node, fate, opening, holders };
+        if attempt.is_hopeless() {
             return None;
         }
-        let holders: NodeSet =
-            self.view.nodes.iter().filter(|card| self.copy(card).is_some()).map(|card| card.id).collect();
-        let mut play = Play { trial: self.run.fork()?, node, steps: Vec::new(), election: None };
-        for card in self.view.nodes.iter().filter(|card| card.up) {
-            let forgets = loses && holders.contains(card.id) && card.unflushed > 0;
-            if forgets || if card.id == node { opening == Opening::Unaware } else { card.is_leader() } {
-                play.take(Step::Crash(card.id));
+
+        let mut schedule = Schedule::new(self.run.fork()?, node);
+        attempt.play_opening(&mut schedule);
+        let baseline = Baseline::new(&attempt, &schedule.view(self.entry.index));
+
+        let mut progress = Progress::default();
+        for _ in 0..MAX_ROUNDS {
+            let view = schedule.view(self.entry.index);
+            let card = &view.nodes[node.index()];
+            // The answer names the node as the leader, so the schedule must end while it leads.
+            if card.is_leader() && attempt.has_met_fate(&view, &baseline) {
+                return Some(Future {
+                    node,
+                    epoch: card.epoch_text(),
+                    votes: schedule.supporters(),
+                    crashes: baseline.lost_in_crash,
+                    steps: schedule.steps,
+                });
             }
-        }
-        play.take(Step::ResumeAll);
-        if self.view.links.iter().any(|link| link.cut) {
-            play.take(Step::Heal(Links::All));
-        }
-        let is_unheard =
-            |process: Process| loses && process.node().is_some_and(|id| id != node && holders.contains(id));
-        if opening == Opening::Stale && own.node.mark == RoleMark::Seeking {
-            play.election = Some(TriedElection::default());
-        }
-        play.settle(&|id| opening == Opening::Stale && id.to == node.into() && !is_unheard(id.from));
-        let mut lost = 0;
-        let mut led = 0;
-        let View { nodes: restarted, committed, .. } = play.trial.view(Some(index));
-        // From now on only this node leads. So if the slot is still open, later snapshots get what this node has there.
-        let opened = &restarted[node.index()];
-        let has_led_on = own.is_leader() && opened.is_leader() && own.node.epoch == opened.node.epoch;
-        let keeps_entry = self.copy(if has_led_on { own } else { opened }).is_some();
-        let is_open = committed < index || has_led_on && self.view.committed < index;
-        let is_compacted = |card: &NodeCard| is_open && card.node.first_slot > index;
-        let lacks =
-            |id: &NodeId| self.view.nodes[id.index()].unflushed > 0 && self.copy(&restarted[id.index()]).is_none();
-        let crashes: NodeSet = holders.iter().filter(lacks).collect();
-        for _ in 0..ROUNDS {
-            let view = play.trial.view(Some(index));
-            let own = &view.nodes[node.index()];
-            let holder = &view.nodes[self.holder.index()];
-            let is_committed = view.nodes.iter().any(|card| self.copy(card).is_some_and(|slot| slot.committed))
-                || keeps_entry && is_compacted(own);
-            let is_gone = self.copy(holder).is_none() && holder.node.first_slot <= index;
-            let is_overwritten = is_gone && (!crashes.contains(self.holder) || holder.slot(index).is_some())
-                || !keeps_entry && is_compacted(holder);
-            if own.is_leader()
-                && if loses {
-                    is_overwritten && (self.entry.committed || !is_committed) && self.copy(own).is_none()
-                } else {
-                    is_committed
-                }
-            {
-                let epoch = own.epoch_text();
-                let votes = play.election.map_or(NodeSet::EMPTY, |election| election.supporters);
-                return Some(Future { node, epoch, votes, crashes, steps: play.steps });
-            }
-            if lost == ELECTIONS || loses && self.copy(own).is_some() {
+
+            let keeps_losing = progress.campaigns_in_a_row == MAX_CAMPAIGNS;
+            // A leader replicates its own log, so a node that has the entry would spread it and not overwrite it.
+            let would_spread_entry = fate == EntryFate::Overwritten && self.has_entry(card);
+            if keeps_losing || would_spread_entry {
                 return None;
             }
-            if own.is_leader() {
-                if led > 0 || loses && opening != Opening::Plain {
-                    play.send_request(&view);
-                }
-                lost = 0;
-                led += 1;
-                let heartbeat = own.timers.iter().min_by_key(|timer| timer.due.since(timer.started));
-                if let Some(timer) = heartbeat {
-                    play.take(Step::Timeout(node, timer.name));
-                }
-            } else {
-                lost += 1;
-                play.campaign(&view)?;
-            }
-            // An election without the former leader is easier to follow, as in Figure 8.
-            let has_led = |process: Process| {
-                process.node().is_some_and(|id| id != node && self.view.nodes[id.index()].is_leader())
-            };
-            let is_silent = |process| {
-                !own.is_leader()
-                    && (opening == Opening::Unaware && is_unheard(process) || lost <= 2 && has_led(process))
-            };
-            let concerns = |id: MessageId| id.from == node.into() || id.to == node.into();
-            play.settle(&|id| concerns(id) && !is_silent(id.from) && !is_silent(id.to));
+            attempt.lead_or_campaign(&mut schedule, &view, &mut progress)?;
+            schedule.settle(&|message| attempt.may_arrive(message, &progress));
         }
         None
     }
 }
 
-/// A schedule in the making, in which `node` is to lead.
-struct Play {
-    trial: Box<dyn Trial>,
+/// One try of a search: this node is to lead, after this opening.
+struct Attempt<'a> {
+    search: &'a Search<'a>,
+    /// The chosen node.
     node: NodeId,
-    steps: Vec<Step>,
-    /// Its last election.
-    election: Option<TriedElection>,
+    fate: EntryFate,
+    opening: Opening,
+    /// All nodes that have the entry at the moment of the question.
+    holders: NodeSet,
 }
 
-impl Play {
-    /// Takes a step if it is possible.
-    fn take(&mut self, step: Step) -> bool {
-        let is_possible = self.trial.try_apply(&step).is_ok();
-        if is_possible {
-            if let Some(election) = &mut self.election {
-                election.observe(&*self.trial, self.node, Some(&step));
-            }
-            self.steps.push(step);
-        }
-        is_possible
+/// What the chosen node has done in the rounds so far.
+#[derive(Default)]
+struct Progress {
+    /// The elections that it has started since its last round as the leader.
+    campaigns_in_a_row: u32,
+    rounds_as_leader: u32,
+}
+
+impl Attempt<'_> {
+    /// A node at the moment of the question, before any step of the schedule.
+    fn at_start(&self, id: NodeId) -> &NodeCard {
+        &self.search.view.nodes[id.index()]
     }
 
-    /// Completes all writes, and delivers or drops all messages.
-    fn settle(&mut self, arrives: &dyn Fn(MessageId) -> bool) {
-        for _ in 0..MAX_STEPS {
-            match self.trial.next_step() {
-                Some(Step::Deliver(id)) if !arrives(id) => self.take(Step::Drop(id)),
-                Some(step) => self.take(step),
-                None => break,
-            };
+    /// Whether the chosen node's log alone rules it out, which saves copying the cluster.
+    fn is_hopeless(&self) -> bool {
+        let card = self.at_start(self.node);
+        let has_entry = self.holders.contains(self.node);
+        match self.fate {
+            // It must lead without the entry, but a crash only removes what is not on disk yet.
+            EntryFate::Overwritten => has_entry && card.unflushed == 0,
+            // A Raft leader commits only entries of its own log. A Multi-Paxos leader, whose view lists no quorums,
+            // can learn the entry from the acceptors.
+            EntryFate::Committed => !has_entry && !card.node.quorums.is_empty(),
         }
     }
 
-    /// Lets the election timer run out. Before that, the other timers of followers do, so that none withholds its vote.
-    fn campaign(&mut self, view: &View) -> Option<()> {
-        let main = self.trial.words().main_timer?;
-        for card in view.nodes.iter().filter(|card| !matches!(card.node.mark, RoleMark::Crown | RoleMark::Seeking)) {
-            for timer in card.timers.iter().filter(|timer| timer.name != main) {
-                self.take(Step::Timeout(card.id, timer.name));
-            }
-        }
-        self.election = Some(TriedElection::default());
-        self.take(Step::Timeout(self.node, main)).then_some(())
+    /// Whether a process could pass the entry on to the chosen node, which needs to lead without it.
+    fn could_reveal_entry(&self, process: Process) -> bool {
+        let is_other_holder = |id: NodeId| id != self.node && self.holders.contains(id);
+        self.fate == EntryFate::Overwritten && process.node().is_some_and(is_other_holder)
     }
 
-    /// Lets a client send a request to the node: a new one if a client is free.
-    fn send_request(&mut self, view: &View) {
-        let to = Some(self.node);
-        if let Some(free) = view.clients.iter().find(|client| client.running.is_none() && client.queued == 0) {
-            let command = Command::Put { key: "later".into(), value: "1".into() };
-            self.take(Step::Request { client: free.id, command, to, read: None });
-        } else if let Some(client) = view.clients.last() {
-            for _ in 0..RETRIES {
-                self.take(Step::Wake(client.id));
-                if self.trial.view(None).clients.last().and_then(|client| client.running.as_ref()?.to) == to {
-                    break;
-                }
+    /// Crashes the nodes that are in the way, ends all faults, and delivers or drops the messages in flight. Afterward,
+    /// all nodes run, and no node other than the chosen one leads.
+    fn play_opening(&self, schedule: &mut Schedule) {
+        let start = self.search.view;
+        for card in start.nodes.iter().filter(|card| card.up) {
+            let may_forget_entry =
+                self.fate == EntryFate::Overwritten && self.holders.contains(card.id) && card.unflushed > 0;
+            let is_rival_leader = card.id != self.node && card.is_leader();
+            let must_start_unaware = card.id == self.node && self.opening == Opening::Unaware;
+            if may_forget_entry || is_rival_leader || must_start_unaware {
+                schedule.take(Step::Crash(card.id));
             }
         }
-        // It must arrive before any answer of another node does.
-        let messages = self.trial.view(None).messages;
-        let requests = messages.iter().filter(|it| it.lost.is_none() && it.from.node().is_none() && it.to.node() == to);
-        for request in requests {
-            self.take(Step::Deliver(request.id));
+        // This also restarts the nodes that have just crashed.
+        schedule.take(Step::ResumeAll);
+        if start.links.iter().any(|link| link.cut) {
+            schedule.take(Step::Heal(Links::All));
+        }
+
+        let keeps_messages = self.opening == Opening::Stale;
+        // The votes that are in flight may elect a candidate before the first round.
+        if keeps_messages && self.at_start(self.node).node.mark == RoleMark::Seeking {
+            schedule.start_counting_votes();
+        }
+        schedule.settle(&|message| {
+            keeps_messages && message.to == self.node.into() && !self.could_reveal_entry(message.from)
+        });
+    }
+
+    /// Whether the entry has met its fate in `view`, a state of the copy.
+    fn has_met_fate(&self, view: &View, baseline: &Baseline) -> bool {
+        let search = self.search;
+        let slot = search.entry.index;
+        let chosen = &view.nodes[self.node.index()];
+        let holder = &view.nodes[search.holder.index()];
+        let has_compacted_since = |card: &NodeCard| baseline.is_slot_open && card.node.first_slot > slot;
+
+        // Only committed entries are compacted, and with frequent snapshots that can happen within one round.
+        let is_committed_in_snapshot = baseline.keeps_entry && has_compacted_since(chosen);
+        let is_committed_in_log =
+            view.nodes.iter().filter_map(|card| search.entry_in(card)).any(|entry| entry.committed);
+        let is_committed = is_committed_in_log || is_committed_in_snapshot;
+
+        match self.fate {
+            EntryFate::Committed => is_committed,
+            EntryFate::Overwritten => {
+                let is_gone_from_log = !search.has_entry(holder) && holder.node.first_slot <= slot;
+                // Losing the entry in a crash is not enough: another entry has to take its place.
+                let is_only_forgotten = baseline.lost_in_crash.contains(search.holder) && holder.slot(slot).is_none();
+                let is_replaced_by_snapshot = !baseline.keeps_entry && has_compacted_since(holder);
+                let is_overwritten = (is_gone_from_log && !is_only_forgotten) || is_replaced_by_snapshot;
+                // If the schedule commits the entry on other nodes, it survives. An entry that was committed from the
+                // start is searched only in a run that breaks the protocol's assumptions, and there the loss counts.
+                let is_newly_committed = is_committed && !search.entry.committed;
+                is_overwritten && !is_newly_committed && !search.has_entry(chosen)
+            }
+        }
+    }
+
+    /// Begins a round: the chosen node sends heartbeats if it leads in `view`, and starts an election otherwise.
+    /// Returns `None` if it cannot start one.
+    fn lead_or_campaign(&self, schedule: &mut Schedule, view: &View, progress: &mut Progress) -> Option<()> {
+        let card = &view.nodes[self.node.index()];
+        if !card.is_leader() {
+            progress.campaigns_in_a_row += 1;
+            return schedule.campaign(view);
+        }
+
+        // A leader may need a new entry: as the rival of the old one, or to commit entries of earlier terms (Raft
+        // §5.4.2). Its first round does without, unless the opening depends on appending before it hears other nodes.
+        let must_append_at_once = self.fate == EntryFate::Overwritten && self.opening != Opening::Plain;
+        if progress.rounds_as_leader > 0 || must_append_at_once {
+            schedule.send_request(view);
+        }
+        progress.campaigns_in_a_row = 0;
+        progress.rounds_as_leader += 1;
+        // Protocols name their timers freely, so the shortest one is taken to be the heartbeat.
+        if let Some(heartbeat) = card.timers.iter().min_by_key(|timer| timer.due.since(timer.started)) {
+            schedule.take(Step::Timeout(self.node, heartbeat.name));
+        }
+        Some(())
+    }
+
+    /// Whether a message of the current round is delivered. All others are dropped.
+    fn may_arrive(&self, message: MessageId, progress: &Progress) -> bool {
+        let involves_chosen_node = message.from == self.node.into() || message.to == self.node.into();
+        if !involves_chosen_node {
+            return false;
+        }
+        let is_campaigning = progress.campaigns_in_a_row > 0;
+        if !is_campaigning {
+            return true;
+        }
+
+        let avoids_holders = self.opening == Opening::Unaware;
+        let avoids_former_leaders = progress.campaigns_in_a_row <= CAMPAIGNS_WITHOUT_FORMER_LEADERS;
+        let is_left_out = |process: Process| {
+            let is_former_leader = process.node().is_some_and(|id| id != self.node && self.at_start(id).is_leader());
+            (avoids_holders && self.could_reveal_entry(process)) || (avoids_former_leaders && is_former_leader)
+        };
+        !is_left_out(message.from) && !is_left_out(message.to)
+    }
+}
+
+/// What the opening has left.
+///
+/// A log that has been compacted no longer shows which entry it had in a slot. But after the opening only the chosen
+/// node leads, so if the slot is still open, any later snapshot includes whatever that node has there.
+struct Baseline {
+    /// Whether the chosen node has the entry.
+    keeps_entry: bool,
+    /// Whether the slot was still uncommitted when the chosen node became the only one that can lead.
+    is_slot_open: bool,
+    /// The nodes that have lost the entry, because they crashed before it was on disk.
+    lost_in_crash: NodeSet,
+}
+
+impl Baseline {
+    /// `opened` is the copy of the cluster right after the opening.
+    fn new(attempt: &Attempt<'_>, opened: &View) -> Baseline {
+        let search = attempt.search;
+        let slot = search.entry.index;
+        let before = attempt.at_start(attempt.node);
+        let after = &opened.nodes[attempt.node.index()];
+        // A node that has led throughout may have committed and compacted the slot during the opening itself. Then
+        // only the state before the opening shows what it had there.
+        let has_led_throughout = before.is_leader() && after.is_leader() && before.node.epoch == after.node.epoch;
+        let was_open_before = has_led_throughout && search.view.committed < slot;
+        let has_lost_entry =
+            |id: &NodeId| attempt.at_start(*id).unflushed > 0 && !search.has_entry(&opened.nodes[id.index()]);
+        Baseline {
+            keeps_entry: search.has_entry(if has_led_throughout { before } else { after }),
+            is_slot_open: opened.committed < slot || was_open_before,
+            lost_in_crash: attempt.holders.iter().filter(has_lost_entry).collect(),
         }
     }
 }

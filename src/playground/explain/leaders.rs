@@ -1,48 +1,60 @@
 //! Explains why a node leads, or why none does.
 
 use super::answer::Explainer;
-use super::record::Event;
+use super::event::Event;
 use super::source::TOTAL_LOSS;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::{Landmark, RoleMark};
 use crate::protocol::{Topic, claim};
-use crate::types::{NodeId, Process};
+use crate::types::{NodeId, NodeSet, Process, Time};
 
 impl Explainer<'_> {
+    /// The answer to the question `leader`.
     pub(super) fn explain_leader(&mut self) {
         let leaders = self.leaders();
-        let Some((first, stale)) = leaders.split_first() else {
+        let Some((leader, stale_leaders)) = leaders.split_first() else {
             self.add_no_leader();
             return self.add_recent_changes();
         };
-        let node = first.id;
-        let epoch = first.epoch_text();
-        self.add_leads(first);
-        let won = |event: &Event| event.marks(Landmark::Leader).is_some_and(|line| line.line.who == Some(node.into()));
-        let election = self.last_event_of(node.into(), won);
+        self.add_leads(leader);
+        let process = Process::Node(leader.id);
+        let election = self.last_event_of(process, |event| elected_in(event) == Some(process));
         match election {
-            Some(event) => self.add_event_of(event, node.into()),
+            Some(event) => self.add_event_of(event, process),
             None => self.add_unrecorded(),
         }
-        self.add_latest_epoch(first);
-        self.add_topic(Topic::Quorum(node));
-        self.add_stuck_commit(first);
-        self.add_cut_links(first);
-        for other in stale {
-            let word = self.words.epoch;
-            let own = other.epoch_text();
-            self.say(claim!(
-                "other-leader"(node = other.id, epoch = own, leader = node, latest = epoch),
-                "{node} also believes that it leads{}.",
-                match own.is_empty() {
-                    true => String::new(),
-                    false => format!(", in {word} {own}, while {} leads {word} {epoch}", first.name),
-                }
-            ));
-            self.add_cut_links(other);
+
+        // What threatens its leadership, or keeps it from working.
+        self.add_latest_epoch(leader);
+        self.add_topic(Topic::Quorum(leader.id));
+        self.add_stuck_commit(leader);
+        self.add_cut_links(leader);
+        for stale in stale_leaders {
+            self.add_stale_leader(stale, leader);
         }
         self.add_recent_changes();
-        election.iter().for_each(|event| self.add_rules(*event));
+
+        // General rules come last, so that they do not push facts out of the answer's main sentences.
+        if let Some(event) = election {
+            self.add_rules(event);
+        }
+    }
+
+    /// Says that a second node believes that it leads, and which of its links are cut.
+    fn add_stale_leader(&mut self, stale: &NodeCard, leader: &NodeCard) {
+        let word = self.words.epoch;
+        let epoch = stale.epoch_text();
+        let latest = leader.epoch_text();
+        let comparison = match epoch.is_empty() {
+            true => String::new(),
+            false => format!(", in {word} {epoch}, while {} leads {word} {latest}", leader.name),
+        };
+        self.say(claim!(
+            "other-leader"(node = stale.id, epoch, leader = leader.id, latest),
+            "{node} also believes that it leads{}.",
+            comparison
+        ));
+        self.add_cut_links(stale);
     }
 
     pub(super) fn add_leads(&mut self, leader: &NodeCard) {
@@ -62,6 +74,7 @@ impl Explainer<'_> {
         }
     }
 
+    /// Says that a node does not follow a leader, because it is in a later epoch.
     pub(super) fn add_later_epoch(&mut self, card: &NodeCard, leader: &NodeCard) {
         if leader.node.epoch.is_none() {
             return;
@@ -86,10 +99,10 @@ impl Explainer<'_> {
 
     /// Says if the leader does not count a node among its members.
     pub(super) fn add_if_no_member(&mut self, node: NodeId) {
-        let Some(leader) = self.leaders().into_iter().next().filter(|leader| leader.id != node) else { return };
-        let quorums = &leader.node.quorums;
-        let learners = leader.node.learners;
-        if self.words.can_add_nodes && !learners.contains(node) && quorums.iter().all(|voters| !voters.contains(node)) {
+        let Some(leader) = self.latest_leader().filter(|leader| leader.id != node) else { return };
+        let is_voter = leader.node.quorums.iter().any(|voters| voters.contains(node));
+        let is_member = is_voter || leader.node.learners.contains(node);
+        if self.words.can_add_nodes && !is_member {
             self.say(claim!(
                 "not-member"(node, leader = leader.id),
                 "In the log of {leader}, the leader, {node} is not a member."
@@ -101,51 +114,72 @@ impl Explainer<'_> {
     pub(super) fn add_no_leader(&mut self) {
         let mut claims = self.run.claims(Topic::NoLeader);
         if self.highest_loss() == TOTAL_LOSS {
-            self.add_lossy_links(&|_, _| true);
-            // It blames cuts, crashes and pauses.
+            // The protocol's claim blames cuts, crashes and pauses, which is wrong for a link that loses everything.
+            self.add_all_lossy_links();
             claims.list.retain(|(_, claim)| claim.kind() != "no-majority-reachable");
         }
         if !self.assumptions_hold() {
+            // The protocol infers this from its guarantees, which do not apply to this run.
             claims.list.retain(|(_, claim)| claim.kind() != "change-not-committed");
         }
         self.add_bad_timing(None);
-        let candidates = self.view.nodes.iter().filter(|card| !card.paused && claims.electable.contains(card.id));
-        let timers = candidates.flat_map(|card| card.timers.iter().map(|timer| (timer.due, card.id, timer.name)));
-        let first = timers.filter(|(.., name)| Some(*name) == self.words.main_timer).min();
-        // Other protocols than Raft and Multi-Paxos do not say which nodes they miss.
+
+        let electable = claims.electable;
+        // Protocols other than Raft and Multi-Paxos have only plain notes, which do not say which nodes they miss.
         let is_vague = claims.list.iter().all(|(_, claim)| claim.kind() == "note");
         self.add_claims(claims);
         if is_vague {
-            self.view.nodes.iter().for_each(|card| self.add_stopped(card));
+            for card in &self.view.nodes {
+                self.add_stopped(card);
+            }
         }
-        self.add_lossy_links(&|_, _| true);
-        if let Some((due, node, timer)) = first {
-            self.say(claim!(
-                "next-timeout"(node, timer, due),
-                "The {timer} timer of {node} is the next one due, at {due}."
-            ));
+        self.add_all_lossy_links();
+        self.add_next_timeout(electable);
+        self.add_last_leader();
+
+        // The causal past also shows how each current candidate became one.
+        for card in &self.view.nodes {
+            if card.up && card.node.mark == RoleMark::Seeking {
+                self.events.extend(self.last_election_event(card.id.into()));
+            }
         }
-        if let Some(election) = self.last_event(|event| event.marks(Landmark::Leader).is_some())
-            && let Some(node) = self.record.events[election].marks(Landmark::Leader).and_then(|line| line.line.who)
-            && let Some(end) = self.record.events[election + 1..].iter().position(|event| changes_election(event, node))
-        {
-            let what =
-                if self.has_votes() { "be elected".into() } else { format!("become the {}", self.leader_role()) };
-            self.say(claim!("last-elected"(node), "The last node to {} was {node}.", what));
-            self.add_event(election + 1 + end);
-        }
-        for card in self.view.nodes.iter().filter(|card| card.up && card.node.mark == RoleMark::Seeking) {
-            self.events.extend(self.last_election_event(card.id.into()));
-        }
+    }
+
+    /// Says which of these nodes is the next to start an election. A paused node starts none.
+    fn add_next_timeout(&mut self, electable: NodeSet) {
+        let Some(timer) = self.words.main_timer else { return };
+        let timeout_of = |card: &NodeCard| -> Option<(Time, NodeId)> {
+            let running = card.timers.iter().find(|running| running.name == timer)?;
+            Some((running.due, card.id))
+        };
+        let candidates = self.view.nodes.iter().filter(|card| !card.paused && electable.contains(card.id));
+        let Some((due, node)) = candidates.filter_map(timeout_of).min() else { return };
+        self.say(claim!(
+            "next-timeout"(node, timer, due),
+            "The {timer} timer of {node} is the next one due, at {due}."
+        ));
+    }
+
+    /// Names the node that was elected last, and quotes the event that ended its leadership, if both are recorded.
+    fn add_last_leader(&mut self) {
+        let events = &self.record.events;
+        let Some(election) = self.last_event(|event| event.marks(Landmark::Leader).is_some()) else { return };
+        let Some(node) = elected_in(&events[election]) else { return };
+        let Some(end) = (election + 1..events.len()).find(|index| events[*index].changes_election_of(node)) else {
+            return;
+        };
+        let what = if self.has_votes() { "be elected".into() } else { format!("become the {}", self.leader_role()) };
+        self.say(claim!("last-elected"(node), "The last node to {} was {node}.", what));
+        self.add_event(end);
     }
 
     /// The last event that changed the role, epoch, vote or leader of a process.
     pub(super) fn last_election_event(&self, process: Process) -> Option<usize> {
-        self.last_event_of(process, |event| changes_election(event, process))
+        self.last_event_of(process, |event| event.changes_election_of(process))
     }
 }
 
-/// Whether an event changed the role, epoch, vote or leader of a process.
-fn changes_election(event: &Event, process: Process) -> bool {
-    event.changed.iter().any(|(of, changed)| *of == process && changed.election)
+/// The node that became leader in an event, if any.
+fn elected_in(event: &Event) -> Option<Process> {
+    event.marks(Landmark::Leader)?.line.who
 }

@@ -1,7 +1,7 @@
 //! Says which links are cut or lose messages. A link has a direction.
 
 use super::answer::Explainer;
-use super::record::LinkFault;
+use super::event::{FaultyLink, LinkFault};
 use super::source::TOTAL_LOSS;
 use crate::playground::view::NodeCard;
 use crate::protocol::{Listed, claim};
@@ -20,10 +20,13 @@ impl Explainer<'_> {
 
     /// The share of messages that a link loses at random. None are left to lose if it is cut.
     fn loss(&self, from: Process, to: Process) -> Ratio {
-        match self.view.links.iter().find(|link| link.from == from && link.to == to) {
-            Some(link) if link.cut => Ratio::NEVER,
-            link => link.map_or(&self.view.network, |link| &link.words).loss.parse().unwrap_or_default(),
-        }
+        let rules = match self.view.links.iter().find(|link| link.from == from && link.to == to) {
+            Some(link) if link.cut => return Ratio::NEVER,
+            Some(link) => &link.words,
+            // The view lists only the links that differ from the rest of the network.
+            None => &self.view.network,
+        };
+        rules.loss.parse().unwrap_or_default()
     }
 
     /// Whether no message gets from one node to another.
@@ -42,8 +45,10 @@ impl Explainer<'_> {
         self.node_links().into_iter().map(|(from, to)| self.loss(from.into(), to.into())).max().unwrap_or_default()
     }
 
+    /// Adds the event that gave a link this fault to those that the answer is about.
     fn add_link_event(&mut self, from: impl Into<Process>, to: impl Into<Process>, fault: LinkFault) {
-        self.events.extend(self.record.last_link_fault((from.into(), to.into(), fault), usize::MAX));
+        let link = FaultyLink { from: from.into(), to: to.into(), fault };
+        self.events.extend(self.record.last_link_fault(link, usize::MAX));
     }
 
     /// Says if one link is cut or loses messages.
@@ -62,8 +67,13 @@ impl Explainer<'_> {
         }
     }
 
+    /// Says which links between nodes lose messages.
+    pub(super) fn add_all_lossy_links(&mut self) {
+        self.add_lossy_links(&|_, _| true);
+    }
+
     /// Says which of the links between nodes that match lose messages.
-    pub(super) fn add_lossy_links(&mut self, matches: &dyn Fn(NodeId, NodeId) -> bool) {
+    fn add_lossy_links(&mut self, matches: &dyn Fn(NodeId, NodeId) -> bool) {
         let links = self.node_links();
         let highest = self.highest_loss();
         let is_uniform = links.iter().all(|&(from, to)| self.loss(from.into(), to.into()) == highest);
@@ -72,8 +82,9 @@ impl Explainer<'_> {
             if loss == Ratio::NEVER {
                 continue;
             }
+            // Links from one node with the same loss all produce the same claim, which the answer keeps only once.
             let is_alike = |card: &NodeCard| matches(node, card.id) && self.loss(node.into(), card.id.into()) == loss;
-            let nodes = self.those(NodeSet::first(MAX_NODES).without(node), &is_alike);
+            let nodes = self.nodes_where(NodeSet::first(MAX_NODES).without(node), &is_alike);
             let share = share(loss);
             let loss = loss.to_string();
             self.say(match is_uniform {
@@ -92,15 +103,18 @@ impl Explainer<'_> {
 
     /// Says in which direction the links between a node and some running nodes are cut, and which lose messages.
     pub(super) fn add_links_between(&mut self, node: NodeId, others: NodeSet) {
-        let others = self.those(others, &|card| card.up).0;
-        let cut_from = self.those(others, &|card| self.is_cut(card.id.into(), node.into())).0;
-        let cut_to = self.those(others, &|card| self.is_cut(node.into(), card.id.into())).0;
-        let is_silent = |card: &NodeCard| self.is_blocked(node, card.id) && self.is_blocked(card.id, node);
-        let nodes = self.those(cut_from.or(cut_to), &is_silent);
-        let unheard = Listed(cut_from.minus(nodes.0));
-        let unreached = Listed(cut_to.minus(nodes.0));
-        if !nodes.0.is_empty() {
-            self.say(claim!("cut-off"(nodes, node), "{nodes} {} cut off from {node}.", nodes.verb("is", "are")));
+        let others = self.nodes_where(others, &|card| card.up).0;
+        let cut_inbound = self.nodes_where(others, &|card| self.is_cut(card.id.into(), node.into())).0;
+        let cut_outbound = self.nodes_where(others, &|card| self.is_cut(node.into(), card.id.into())).0;
+
+        // A node also counts as cut off if one direction is cut and the other loses every message.
+        let is_blocked_both_ways = |card: &NodeCard| self.is_blocked(node, card.id) && self.is_blocked(card.id, node);
+        let cut_off = self.nodes_where(cut_inbound.or(cut_outbound), &is_blocked_both_ways);
+        let unheard = Listed(cut_inbound.minus(cut_off.0));
+        let unreached = Listed(cut_outbound.minus(cut_off.0));
+        if !cut_off.0.is_empty() {
+            let verb = cut_off.verb("is", "are");
+            self.say(claim!("cut-off"(nodes = cut_off, node), "{nodes} {} cut off from {node}.", verb));
         }
         if !unheard.0.is_empty() {
             self.say(claim!(
@@ -118,16 +132,25 @@ impl Explainer<'_> {
                 unreached.verb("link in that direction is", "links to them are")
             ));
         }
-        cut_from.iter().for_each(|other| self.add_link_event(other, node, LinkFault::Cut));
-        cut_to.iter().for_each(|other| self.add_link_event(node, other, LinkFault::Cut));
-        self.add_lossy_links(&|from, to| from == node && others.contains(to) || to == node && others.contains(from));
+
+        for other in cut_inbound.iter() {
+            self.add_link_event(other, node, LinkFault::Cut);
+        }
+        for other in cut_outbound.iter() {
+            self.add_link_event(node, other, LinkFault::Cut);
+        }
+        self.add_lossy_links(&|from, to| {
+            let is_outbound = from == node && others.contains(to);
+            let is_inbound = to == node && others.contains(from);
+            is_outbound || is_inbound
+        });
     }
 
     /// Says which links from and to a node are cut or lose messages, and if it has stopped.
     pub(super) fn add_cut_links(&mut self, card: &NodeCard) {
         let node = card.id;
         let all = NodeSet::first(MAX_NODES);
-        let nodes = self.those(all, &|other| self.is_cut(node.into(), other.id.into()));
+        let nodes = self.nodes_where(all, &|other| self.is_cut(node.into(), other.id.into()));
         if !nodes.0.is_empty() {
             self.say(claim!(
                 "links-cut"(node, nodes),
@@ -135,9 +158,11 @@ impl Explainer<'_> {
                 nodes.verb("link", "links"),
                 nodes.verb("is", "are")
             ));
-            nodes.0.iter().for_each(|other| self.add_link_event(node, other, LinkFault::Cut));
+            for other in nodes.0.iter() {
+                self.add_link_event(node, other, LinkFault::Cut);
+            }
         }
-        let nodes = self.those(all, &|other| self.is_cut(other.id.into(), node.into()));
+        let nodes = self.nodes_where(all, &|other| self.is_cut(other.id.into(), node.into()));
         if !nodes.0.is_empty() {
             self.say(claim!(
                 "incoming-links-cut"(node, nodes),
@@ -145,7 +170,9 @@ impl Explainer<'_> {
                 nodes.verb("link", "links"),
                 nodes.verb("is", "are")
             ));
-            nodes.0.iter().for_each(|other| self.add_link_event(other, node, LinkFault::Cut));
+            for other in nodes.0.iter() {
+                self.add_link_event(other, node, LinkFault::Cut);
+            }
         }
         self.add_stopped(card);
         self.add_lossy_links(&|from, to| from == node || to == node);

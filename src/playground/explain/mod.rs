@@ -36,8 +36,10 @@ mod changes;
 mod claim;
 mod elections;
 mod entries;
+mod event;
 mod experiments;
 mod futures;
+mod last_attempt;
 mod leaders;
 mod links;
 mod nodes;
@@ -45,13 +47,15 @@ mod obstacles;
 mod question;
 mod record;
 mod requests;
+mod schedule;
 mod source;
+mod summary;
 mod waiting;
 
 pub(crate) use breach::Breach;
 pub use causes::ChainLink;
 pub use claim::{Claim, Experiment};
-pub(crate) use experiments::{Specimen, Subject};
+pub(crate) use experiments::{ExperimentCluster as Specimen, Subject};
 pub(crate) use question::Asked;
 pub use question::Question;
 #[doc(hidden)]
@@ -63,10 +67,11 @@ pub use {
 
 use serde::Serialize;
 
-use crate::playground::view::View;
+use crate::playground::view::{NodeCard, View};
 use crate::protocol::Reason;
 use crate::types::NodeId;
 use answer::Explainer;
+use elections::{Mood, Prospect};
 
 /// The answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -110,25 +115,24 @@ pub struct Candidacy {
     pub reasons: Vec<Reason>,
 }
 
-fn explainer<'a>(run: &'a dyn ExplainSource, record: &'a Record, view: &'a View) -> Explainer<'a> {
-    Explainer { run, record, breaches: None, view, words: run.words(), claims: Vec::new(), events: Vec::new() }
-}
-
 /// Says for each node whether it would win an election at this moment, and why.
 #[doc(hidden)]
 pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
     let view = run.view(None);
-    let candidacy = |node: NodeId| {
-        let (wins, claims) = candidacy(run, record, &view, node);
-        Candidacy { node, wins, reasons: claims.iter().map(Claim::reason).collect() }
+    let candidacy_of = |card: &NodeCard| {
+        let mut explainer = Explainer::new(run, record, &view);
+        let prospect = explainer.add_candidacy(card, Mood::Conditional);
+        let reasons = explainer.claims.iter().map(Claim::reason).collect();
+        Candidacy { node: card.id, wins: prospect != Prospect::Loses, reasons }
     };
-    view.nodes.iter().map(|card| candidacy(card.id)).collect()
+    view.nodes.iter().map(candidacy_of).collect()
 }
 
-/// Whether a node of the view would win an election, and why.
+/// Whether a node of the view would win an election, and why, worded for a question that supposes this election.
 pub(crate) fn candidacy(run: &dyn ExplainSource, record: &Record, view: &View, node: NodeId) -> (bool, Vec<Claim>) {
-    let mut explainer = explainer(run, record, view);
-    (explainer.add_candidacy(&view.nodes[node.index()]).unwrap_or(true), explainer.claims)
+    let mut explainer = Explainer::new(run, record, view);
+    let prospect = explainer.add_candidacy(&view.nodes[node.index()], Mood::Indicative);
+    (prospect != Prospect::Loses, explainer.claims)
 }
 
 /// Answers a question about the moment at which `record` ends. Without the steps of the run, it states no guarantee.
@@ -141,46 +145,64 @@ pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> 
     Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
 }
 
-/// Runs experiments if it gets their `subject`.
+/// Answers a question about the moment at which `record` ends.
+///
+/// `breaches` is `None` if the steps of the run are unknown; the answer then states no guarantee. Experiments run only
+/// if there is a `subject`.
 pub(crate) fn explain(
     (run, record): (&dyn ExplainSource, &Record),
     breaches: Option<&[Breach]>,
     subject: Option<&Subject<'_>>,
     asked: Asked,
 ) -> Result<Explained, String> {
-    let view = run.view(if let Asked::About(Question::Entry { slot, .. }) = asked { Some(slot) } else { None });
-    let mut it = Explainer { breaches, ..explainer(run, record, &view) };
+    // A view shows only a window of each log, which must include the slot in question.
+    let from_slot = match asked {
+        Asked::About(Question::Entry { slot, .. }) => Some(slot),
+        _ => None,
+    };
+    let view = run.view(from_slot);
+    let mut explainer = Explainer { breaches, ..Explainer::new(run, record, &view) };
     match asked {
-        Asked::Changes => it.explain_changes(),
-        Asked::About(Question::Leader) => it.explain_leader(),
-        Asked::About(Question::Entry { of, slot }) => it.explain_entry(of.map(|node| it.card(node)).transpose()?, slot),
-        Asked::About(Question::Refusal(node)) => it.explain_refusal(it.card(node)?),
-        Asked::About(Question::Request { client, seq }) => it.explain_request(client, seq)?,
-        Asked::About(Question::Node(node)) => it.explain_node(it.card(node)?),
-        Asked::About(Question::Message(id)) => it.explain_message(id)?,
-        Asked::About(Question::Violation) => it.explain_violation(),
-        Asked::About(Question::Elections) => it.explain_elections(),
+        Asked::Changes => explainer.explain_changes(),
+        Asked::About(Question::Leader) => explainer.explain_leader(),
+        Asked::About(Question::Entry { of, slot }) => {
+            let card = of.map(|node| explainer.card(node)).transpose()?;
+            explainer.explain_entry(card, slot);
+        }
+        Asked::About(Question::Refusal(node)) => explainer.explain_refusal(explainer.card(node)?),
+        Asked::About(Question::Request { client, seq }) => explainer.explain_request(client, seq)?,
+        Asked::About(Question::Node(node)) => explainer.explain_node(explainer.card(node)?),
+        Asked::About(Question::Message(id)) => explainer.explain_message(id)?,
+        Asked::About(Question::Violation) => explainer.explain_violation(),
+        Asked::About(Question::Elections) => explainer.explain_elections(),
     }
-    subject.iter().for_each(|subject| it.add_experiments(asked, subject));
-    it.events.sort_unstable();
-    it.events.dedup();
+    if let Some(subject) = subject {
+        explainer.add_experiments(asked, subject);
+    }
+
+    // Several claims can be about the same event.
+    explainer.events.sort_unstable();
+    explainer.events.dedup();
     let answer = Answer {
         question: asked.to_string(),
         moment: format!("{}#{}", view.now, view.steps),
-        reasons: it.claims.iter().map(Claim::reason).collect(),
-        past: record.causal_past(&it.events, &|process| it.name(process)),
+        reasons: explainer.claims.iter().map(Claim::reason).collect(),
+        past: record.causal_past(&explainer.events, &|process| explainer.name(process)),
     };
-    Ok(Explained { details_from: details_from(&it.claims), claims: it.claims, answer })
+    Ok(Explained { details_from: details_from(&explainer.claims), claims: explainer.claims, answer })
 }
 
-/// So many sentences come before the details of an answer.
+/// At most this many sentences come before the details of an answer.
 const MAIN_SENTENCES: usize = 5;
 
+/// The index of the first claim that no longer fits into the main part of an answer. The first claim always fits.
 fn details_from(claims: &[Claim]) -> usize {
     let mut sentences = 0;
-    let is_main = |claim: &&Claim| {
-        sentences += 1 + claim.text.matches(". ").count();
-        sentences <= MAIN_SENTENCES
-    };
-    claims.iter().take_while(is_main).count().max(claims.len().min(1))
+    for (index, claim) in claims.iter().enumerate() {
+        sentences += claim.length_in_sentences();
+        if sentences > MAIN_SENTENCES {
+            return index.max(1);
+        }
+    }
+    claims.len()
 }

@@ -1,34 +1,40 @@
 //! Explains a node, its last refusal, a message and a violation.
 
-use super::answer::Explainer;
-use super::record::Event;
+use super::answer::{Explainer, QuotedLine};
+use super::event::Event;
 use crate::playground::view::NodeCard;
 use crate::protocol::view::{Landmark, RoleMark};
 use crate::protocol::{Listed, claim};
 use crate::types::{MessageId, Process};
 
 impl Explainer<'_> {
+    /// The answer to the question `refusal n3`.
     pub(super) fn explain_refusal(&mut self, card: &NodeCard) {
-        let refuses = |event: &Event| event.refusals.iter().any(|(node, ..)| *node == card.id);
+        let refuses = |event: &Event| event.refusals.iter().any(|refusal| refusal.node == card.id);
         let Some(index) = self.last_event_of(card.id.into(), refuses) else {
             self.say(claim!("no-refusal"(node = card.id), "{node} has refused nothing."));
             self.add_unrecorded();
             return self.add_lost_data(card.id);
         };
-        for (node, refusal, rule) in self.record.events[index].refusals.iter().filter(|(node, ..)| *node == card.id) {
-            let (kind, values, text) = refusal.write(&|id| self.name(id.into()));
-            self.add_line(index, Some((*node).into()), (kind, &values, &text));
-            rule.iter().for_each(|rule| self.add_rule(text.section, rule));
+        for refusal in self.record.events[index].refusals.iter().filter(|refusal| refusal.node == card.id) {
+            let (kind, values, text) = refusal.description.write(&|id| self.name(id.into()));
+            self.add_line(index, QuotedLine { who: Some(card.id.into()), kind, values: &values, text: &text });
+            if let Some(rule) = refusal.rule {
+                self.add_rule(text.section, rule);
+            }
         }
         self.events.push(index);
         self.add_lost_data(card.id);
     }
 
+    /// The answer to the question `node n3`.
     pub(super) fn explain_node(&mut self, card: &NodeCard) {
         let node = card.id;
         let process = Process::Node(card.id);
         self.add_role(card);
-        if let Some(tally) = card.node.tally.as_ref().filter(|_| card.up) {
+        if card.up
+            && let Some(tally) = &card.node.tally
+        {
             let granted = Listed(tally.granted.and(tally.voters));
             let refused = Listed(tally.refused.and(tally.voters));
             self.say(claim!(
@@ -50,7 +56,9 @@ impl Explainer<'_> {
         }
         self.add_cut_links(card);
         self.add_lost_data(node);
-        change.iter().for_each(|event| self.add_rules(*event));
+        if let Some(event) = change {
+            self.add_rules(event);
+        }
     }
 
     /// `n2 is a follower in term 2. Its leader is n3.`
@@ -61,12 +69,14 @@ impl Explainer<'_> {
         if !card.up {
             return self.add_stopped(card);
         }
+        // `n1 is leader`, `n1 is recovering`, `n1 is an acceptor`, `n1 is a follower`.
         let article = match role {
             _ if card.node.mark == RoleMark::Crown || role.ends_with("ing") => "",
             _ if role.starts_with(['a', 'e', 'i', 'o', 'u']) => "an ",
             _ => "a ",
         };
         self.say(match &epoch[..] {
+            // Avoids `Acceptor 2 is an acceptor.`
             _ if card.name.starts_with(role) && epoch.is_empty() => {
                 claim!("role"(node, role, epoch), "{node} is running.")
             }
@@ -78,31 +88,14 @@ impl Explainer<'_> {
         }
     }
 
+    /// The answer to the question `message n1->n3#17`: why it was sent, what it contains, and what became of it.
     pub(super) fn explain_message(&mut self, id: MessageId) -> Result<(), String> {
         let in_flight = self.in_flight(|message| message == id);
-        let end =
-            self.last_event(|event| event.arrived.contains(&id) || event.lost.iter().any(|(lost, _)| *lost == id));
+        let arrival_or_loss = self.last_event(|event| event.arrived.contains(&id) || event.has_lost(id));
         match self.record.sent_in(id, usize::MAX) {
-            Some(index) => {
-                let event = &self.record.events[index];
-                let message = event.sent.iter().find(|(sent, _)| *sent == id).map(|(_, kind)| *kind);
-                self.add_event_of(index, id.from);
-                self.add_rules(index);
-                let from = id.from;
-                let to = id.to;
-                let at = event.at;
-                self.say(match message {
-                    Some(message) => {
-                        claim!("message-sent"(id, from, to, at, message), "At {at}, {from} sent {message} to {to}.")
-                    }
-                    None => claim!(
-                        "message-sent"(id, from, to, at),
-                        "At {at}, a message from {from} to {to} was duplicated."
-                    ),
-                });
-            }
+            Some(index) => self.add_sending(id, index),
             // A node can send a message as it starts, before the first step.
-            None if in_flight.is_some() || end.is_some() => self.add_unrecorded(),
+            None if in_flight.is_some() || arrival_or_loss.is_some() => self.add_unrecorded(),
             None => {
                 return Err(format!(
                     "there is no recent message {id}: expected one that is on its way or just arrived"
@@ -116,20 +109,34 @@ impl Explainer<'_> {
                 id.from
             ));
         }
-        match in_flight {
-            Some(message) => self.add_in_flight(message),
-            None => {
-                let Some(index) = end else { return Ok(()) };
-                let event = &self.record.events[index];
-                if event.arrived.contains(&id) {
-                    self.say(claim!("message-arrived"(id, at = event.at), "It arrived at {at}."));
-                }
-                self.add_event(index);
+        if let Some(message) = in_flight {
+            self.add_in_flight(message);
+        } else if let Some(index) = arrival_or_loss {
+            let event = &self.record.events[index];
+            if event.arrived.contains(&id) {
+                self.say(claim!("message-arrived"(id, at = event.at), "It arrived at {at}."));
             }
+            self.add_event(index);
         }
         Ok(())
     }
 
+    /// Says what made a process send a message in the event `index`, or that the network duplicated it there.
+    fn add_sending(&mut self, id: MessageId, index: usize) {
+        self.add_event_of(index, id.from);
+        self.add_rules(index);
+        let MessageId { from, to, .. } = id;
+        let event = &self.record.events[index];
+        let at = event.at;
+        self.say(match event.sent.iter().find(|(sent, _)| *sent == id) {
+            Some(&(_, message)) => {
+                claim!("message-sent"(id, from, to, at, message), "At {at}, {from} sent {message} to {to}.")
+            }
+            None => claim!("message-sent"(id, from, to, at), "At {at}, a message from {from} to {to} was duplicated."),
+        });
+    }
+
+    /// The answer to the question `violation`.
     pub(super) fn explain_violation(&mut self) {
         let Some(broken) = &self.view.violation else {
             self.say(claim!("no-violation"(), "No guarantee is broken at this moment."));

@@ -1,7 +1,7 @@
 //! Explains what keeps nodes from hearing each other: crashes, pauses, cut links, disks and messages in flight.
 
 use super::answer::Explainer;
-use super::causes::stops;
+use super::event::Event;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::protocol::{Listed, claim};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
@@ -17,18 +17,19 @@ impl<'a> Explainer<'a> {
     /// If a node is down or paused, the event that stopped it.
     pub(super) fn stop_event(&self, id: NodeId) -> Option<usize> {
         let card = self.view.nodes.get(id.index()).filter(|card| !card.up || card.paused)?;
-        self.last_event_of(card.id.into(), |event| stops(&event.step))
+        self.last_event_of(card.id.into(), Event::stops_a_node)
     }
 
     /// Says why a node has not heard from the nodes that it waits for.
     pub(super) fn add_obstacles(&mut self, waiting: NodeId, waiting_for: NodeSet) {
-        let reachable = waiting_for.minus(self.add_unreachable(waiting, waiting_for)).without(waiting);
+        let unreachable = self.add_unreachable(waiting, waiting_for);
+        let reachable = waiting_for.minus(unreachable).without(waiting);
         for other in reachable.iter() {
             self.add_lost_data(other);
-            let ends: [(Process, Process); 2] = [(waiting.into(), other.into()), (other.into(), waiting.into())];
-            self.in_flight(|id| ends.contains(&(id.from, id.to)))
-                .iter()
-                .for_each(|message| self.add_in_flight(message));
+            let directions: [(Process, Process); 2] = [(waiting.into(), other.into()), (other.into(), waiting.into())];
+            if let Some(message) = self.in_flight(|id| directions.contains(&(id.from, id.to))) {
+                self.add_in_flight(message);
+            }
         }
         self.add_writing(reachable.with(waiting));
         self.add_stopped_nodes(NodeSet::EMPTY.with(waiting));
@@ -42,28 +43,25 @@ impl<'a> Explainer<'a> {
         others.iter().filter(|other| self.is_unreachable(node, *other)).collect()
     }
 
-    pub(super) fn those(&self, nodes: NodeSet, matches: &dyn Fn(&NodeCard) -> bool) -> Listed {
-        Listed(
-            self.view
-                .nodes
-                .iter()
-                .filter(|card| nodes.contains(card.id) && matches(card))
-                .map(|card| card.id)
-                .collect(),
-        )
+    /// The nodes of `among` that exist and match.
+    pub(super) fn nodes_where(&self, among: NodeSet, matches: &dyn Fn(&NodeCard) -> bool) -> Listed {
+        let cards = self.view.nodes.iter().filter(|card| among.contains(card.id) && matches(card));
+        Listed(cards.map(|card| card.id).collect())
     }
 
     /// Says which of these nodes are down or paused.
     fn add_stopped_nodes(&mut self, nodes: NodeSet) {
-        let down = self.those(nodes, &|card| !card.up);
-        let paused = self.those(nodes, &|card| card.paused);
+        let down = self.nodes_where(nodes, &|card| !card.up);
+        let paused = self.nodes_where(nodes, &|card| card.paused);
         if !down.0.is_empty() {
             self.say(claim!("down"(nodes = down), "{nodes} {} down.", down.verb("is", "are")));
         }
         if !paused.0.is_empty() {
             self.say(claim!("paused"(nodes = paused), "{nodes} {} paused.", paused.verb("is", "are")));
         }
-        down.0.or(paused.0).iter().for_each(|id| self.events.extend(self.stop_event(id)));
+        for id in down.0.or(paused.0).iter() {
+            self.events.extend(self.stop_event(id));
+        }
     }
 
     /// Says if a node is down or paused.
@@ -73,7 +71,7 @@ impl<'a> Explainer<'a> {
 
     /// Says which of these nodes wait for their disks.
     pub(super) fn add_writing(&mut self, nodes: NodeSet) {
-        let nodes = self.those(nodes, &|card| card.unflushed > 0);
+        let nodes = self.nodes_where(nodes, &|card| card.unflushed > 0);
         if !nodes.0.is_empty() {
             self.say(claim!("writing"(nodes), "{nodes} {} still writing to disk.", nodes.verb("is", "are")));
         }

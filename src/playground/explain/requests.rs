@@ -6,25 +6,37 @@ use crate::protocol::view::AppliedRequest;
 use crate::protocol::{Topic, claim};
 use crate::types::{ClientId, NodeId};
 
+/// A node's execution of a request, from its log or directly from its store.
+struct Execution<'a> {
+    /// An index into the record.
+    event: usize,
+    node: NodeId,
+    applied: &'a AppliedRequest,
+}
+
 impl<'a> Explainer<'a> {
+    /// The answer to the question `request c1#4`. Without `seq`, it is about the client's latest request.
     pub(super) fn explain_request(&mut self, client: ClientId, seq: Option<u64>) -> Result<(), String> {
         let count = self.view.clients.len();
         let card = self.view.clients.get(client.index());
         let card = card.ok_or_else(|| format!("there is no {client}: expected c1 to c{count}"))?;
-        let latest = card.running.as_ref().map(|running| running.seq).or(card.last.as_ref().map(|last| last.seq));
-        match (seq.or(latest), &card.running) {
-            (None, _) => self.say(claim!("no-request"(client), "{client} has not sent a request yet.")),
-            (Some(seq), _) if Some(seq) > latest => return Err(format!("{client} has not sent request {seq} yet")),
-            (Some(seq), Some(running)) if running.seq == seq => self.explain_waiting(card, running),
-            (Some(seq), _) => {
-                match self.last_event_of(client.into(), |event| event.answered.contains(&(client, seq))) {
-                    Some(event) => self.add_answer(client, seq, event),
-                    None => {
-                        self.say(claim!("answered"(client, seq), "Request {seq} of {client} has its answer."));
-                        self.add_unrecorded();
-                    }
-                }
-            }
+        let running = card.running.as_ref();
+        let latest = running.map(|running| running.seq).or(card.last.as_ref().map(|last| last.seq));
+        let Some(seq) = seq.or(latest) else {
+            self.say(claim!("no-request"(client), "{client} has not sent a request yet."));
+            return Ok(());
+        };
+        if latest.is_none_or(|latest| seq > latest) {
+            return Err(format!("{client} has not sent request {seq} yet"));
+        }
+
+        if let Some(running) = running.filter(|running| running.seq == seq) {
+            self.explain_waiting(card, running);
+        } else if let Some(event) = self.last_event_of(client.into(), |event| event.answered.contains(&(client, seq))) {
+            self.add_answer(client, seq, event);
+        } else {
+            self.say(claim!("answered"(client, seq), "Request {seq} of {client} has its answer."));
+            self.add_unrecorded();
         }
         Ok(())
     }
@@ -39,7 +51,9 @@ impl<'a> Explainer<'a> {
             ));
             self.add_entry_of(client, seq);
         }
-        let Some((applied_in, node, applied)) = self.origin_of_answer((client, seq), index) else { return };
+        let Some(Execution { event: applied_in, node, applied }) = self.execution_behind((client, seq), index) else {
+            return;
+        };
         let slot = applied.slot;
         let at = self.record.events[applied_in].at;
         let noun = self.noun();
@@ -108,24 +122,28 @@ impl<'a> Explainer<'a> {
         ));
         self.events.push(*index);
         let answer = self.record.events[*index].sent.iter().map(|(id, _)| *id).find(|id| id.to == client.into());
-        answer.iter().for_each(|answer| self.add_loss(*answer));
+        if let Some(answer) = answer {
+            self.add_loss(answer);
+        }
         self.add_topic(Topic::Repeated);
     }
 
-    /// The event in which the answering node got the outcome that reached the client in the event `arrival`. A request
-    /// that was sent again can have had other outcomes, too.
-    fn origin_of_answer(&self, origin: (ClientId, u64), arrival: usize) -> Option<(usize, NodeId, &'a AppliedRequest)> {
-        let event = &self.record.events[arrival];
-        let outcome = event.lines.iter().find_map(|line| line.values.get("outcome"))?.to_string();
-        let answer = event.arrived.first()?;
-        let is_it = |(node, applied): &&(NodeId, AppliedRequest)| {
-            answer.from == (*node).into()
-                && applied.request.origin == Some(origin)
-                && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome)
-        };
-        let mut before = self.record.events[..=self.record.sent_in(*answer, arrival)?].iter().enumerate().rev();
-        before
-            .find_map(|(index, event)| event.applied.iter().find(is_it).map(|(node, applied)| (index, *node, applied)))
+    /// The execution whose outcome reached the client in the event `arrival`. A request that was sent again can have
+    /// been executed several times, with different outcomes.
+    fn execution_behind(&self, origin: (ClientId, u64), arrival: usize) -> Option<Execution<'a>> {
+        let events = &self.record.events;
+        let outcome = events[arrival].lines.iter().find_map(|line| line.values.get("outcome"))?.to_string();
+        let response = *events[arrival].arrived.first()?;
+        let sent = self.record.sent_in(response, arrival)?;
+        for event in (0..=sent).rev() {
+            for (node, applied) in &events[event].applied {
+                let is_same_request = response.from == (*node).into() && applied.request.origin == Some(origin);
+                if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == outcome) {
+                    return Some(Execution { event, node: *node, applied });
+                }
+            }
+        }
+        None
     }
 
     /// Names the earlier command that explains the outcome.
@@ -142,9 +160,11 @@ impl<'a> Explainer<'a> {
                 && matches!(earlier.outcome, Some(Ok(_)))
                 && !matches!(earlier.request.command, Command::Get { .. })
         };
-        let before = applied.slot + u64::from(!applied.in_log);
-        let known = self.record.committed_before;
-        let mut earlier = self.record.first_applied.iter().rev().filter(|(slot, _)| (known + 1..before).contains(slot));
+        // A read from the store has no slot of its own: its `slot` is the last one that the store included.
+        let before = if applied.in_log { applied.slot } else { applied.slot + 1 };
+        // Older slots are in the record only if a node applied them again, so they may have gaps.
+        let recorded_slots = self.record.committed_before + 1..before;
+        let mut earlier = self.record.first_applied.iter().rev().filter(|(slot, _)| recorded_slots.contains(slot));
         let key = key.to_string();
         match earlier.find(|(_, (_, earlier))| changes_key(earlier)) {
             Some((slot, (index, earlier))) => {
@@ -158,7 +178,7 @@ impl<'a> Explainer<'a> {
                 ));
                 self.events.push(*index);
             }
-            None if known == 0 => {
+            None if self.record.committed_before == 0 => {
                 self.say(claim!("no-change"(key, before), "No earlier command changed `{key}`. {}", rule));
             }
             None => self.add_unrecorded(),

@@ -81,13 +81,27 @@ pub struct TriedElection {
     /// A node that became leader in the meantime, in an election that had begun before.
     pub(super) rival: Option<NodeId>,
     /// What each other node answered last to refuse its support, and its state then.
-    pub(super) refusals: Vec<(NodeId, Description, NodeView)>,
+    pub(super) refusals: Vec<RefusedSupport>,
 }
+
+/// A node's refusal to support the candidate in a tried election.
+pub(super) struct RefusedSupport {
+    pub node: NodeId,
+    pub description: Description,
+    /// The state of that node in the copy, right after it refused.
+    pub state: NodeView,
+}
+
+/// The kinds of events in which a node refuses to support a candidate: those of Raft and Multi-Paxos, and the one kind
+/// that all events of other protocols have.
+const REFUSALS_OF_SUPPORT: [&str; 3] = ["vote-refused", "ballot-rejected", "note"];
 
 /// The highest number of steps without a timeout. It only matters for a protocol that never stops sending.
 pub(super) const MAX_STEPS: u32 = 2_000;
 
 impl TriedElection {
+    /// Fires the candidate's election timer in a copy of the run, and delivers all messages until it has won or none
+    /// are left. Returns `None` if it has no such timer running.
     #[inline(never)]
     fn of(run: &dyn ExplainSource, candidate: NodeId) -> Option<TriedElection> {
         let mut trial = run.fork()?;
@@ -95,41 +109,62 @@ impl TriedElection {
         let mut election = TriedElection::default();
         election.observe(&*trial, candidate, None);
         for _ in 0..MAX_STEPS {
-            let Some(step) = trial.next_step().filter(|_| !election.wins) else { break };
+            if election.wins {
+                break;
+            }
+            let Some(step) = trial.next_step() else { break };
             trial.apply(&step).ok()?;
             election.observe(&*trial, candidate, Some(&step));
         }
-        let before = run.view(None);
-        let after = trial.view(None);
-        let mut nodes = before.nodes.iter().zip(&after.nodes);
-        election.rival =
-            nodes.find(|(before, after)| after.is_leader() && !before.is_leader()).map(|(card, _)| card.id);
+
+        let before = run.view(None).nodes;
+        let after = trial.view(None).nodes;
+        let new_leader = before.iter().zip(&after).find(|(before, after)| after.is_leader() && !before.is_leader());
+        election.rival = new_leader.map(|(card, _)| card.id);
         Some(election)
     }
 
-    /// Counts the votes after a step, until the candidate wins.
+    /// Updates the votes and refusals after `trial` has taken `step`. Does nothing once the candidate has won.
     pub(super) fn observe(&mut self, trial: &dyn Trial, candidate: NodeId, step: Option<&Step>) {
-        let (from, to) = match step {
-            _ if self.wins => return,
-            Some(Step::Deliver(id)) => (id.from.node(), id.to.node()),
-            _ => (None, Some(candidate)),
-        };
-        if from == Some(candidate) {
-            // Requests and entries that were still on their way can be refused, too.
-            let is_about_it = |kind| ["vote-refused", "ballot-rejected", "note"].contains(&kind);
-            for (node, refusal) in trial.refusals().into_iter().filter(|(_, it)| is_about_it(it.sentence.kind())) {
-                self.refusals.retain(|(other, ..)| *other != node);
-                self.refusals.extend(trial.node(node).map(|state| (node, refusal, state)));
-            }
+        if self.wins {
+            return;
         }
-        let Some(node) = to.filter(|to| *to == candidate).and_then(|id| trial.node(id)) else { return };
-        self.wins = node.mark == RoleMark::Crown;
-        if let Some(tally) = node.tally {
+        let delivered = match step {
+            Some(Step::Deliver(id)) => Some(*id),
+            _ => None,
+        };
+        let sender = delivered.and_then(|id| id.from.node());
+        if sender == Some(candidate) {
+            self.record_refusals(trial);
+        }
+
+        // A message to another process cannot change the candidate, but any other step might.
+        let went_elsewhere = delivered.is_some_and(|id| id.to.node() != Some(candidate));
+        if went_elsewhere {
+            return;
+        }
+        let Some(state) = trial.node(candidate) else { return };
+        self.wins = state.mark == RoleMark::Crown;
+        if let Some(tally) = state.tally {
             self.supporters = tally.granted.and(tally.voters);
             self.silent = tally.voters.minus(tally.granted).minus(tally.refused);
         } else if self.wins && trial.words().has_elections() {
             // After the deciding vote, which can be its own, the candidate has no tally.
-            self.supporters.insert(from.unwrap_or(candidate));
+            self.supporters.insert(sender.unwrap_or(candidate));
+        }
+    }
+
+    /// Keeps the refusals of the last step, each in place of the same node's earlier one.
+    fn record_refusals(&mut self, trial: &dyn Trial) {
+        for (node, description) in trial.refusals() {
+            // Requests and entries that were still on their way can be refused, too.
+            if !REFUSALS_OF_SUPPORT.contains(&description.sentence.kind()) {
+                continue;
+            }
+            self.refusals.retain(|earlier| earlier.node != node);
+            if let Some(state) = trial.node(node) {
+                self.refusals.push(RefusedSupport { node, description, state });
+            }
         }
     }
 }
@@ -149,6 +184,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
             let node = node.as_ref()?;
             Some((node.is_leader(), node.epoch(), node.slot_of(origin)?, id))
         });
+        // Prefers a leader, then the latest epoch.
         slots.max().map(|(_, _, slot, id)| (id, slot))
     }
 
@@ -184,8 +220,11 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
             |id: NodeId| cluster.states().get(id.index()).is_some_and(Option::is_some) && !cluster.host(id).paused;
         let links = &cluster.network().links;
         let open = |from: NodeId, to: NodeId| {
+            if from == to {
+                return true;
+            }
             let link = links.get(from.into(), to.into());
-            from == to || !link.cut && link.rules.unwrap_or(links.ordinary).loss != TOTAL_LOSS
+            !link.cut && link.rules.unwrap_or(links.ordinary).loss != TOTAL_LOSS
         };
         let state = ClusterState {
             config: match topic {

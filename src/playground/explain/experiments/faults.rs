@@ -1,7 +1,7 @@
 //! The faults and unusual settings of a run, each with the change that undoes it, and what else may help.
 
-use super::bench::Change;
-use super::specimen::Specimen;
+use super::cluster::ExperimentCluster;
+use super::runner::Change;
 use crate::playground::explain::claim::Claim;
 use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
@@ -92,7 +92,7 @@ impl Normal<'_> {
     }
 
     /// The faults that are in force in a cluster.
-    pub(super) fn in_force(&self, cluster: &dyn Specimen) -> Vec<Fault> {
+    pub(super) fn in_force(&self, cluster: &dyn ExperimentCluster) -> Vec<Fault> {
         let states = [machine_states(cluster), link_states(cluster), self.option_states(cluster)];
         let fault = |(step, undo): (Step, Step)| {
             Some(Fault { suspicion: self.suspicion(&step)?, step, when: None, undo: Change::taking(None, undo) })
@@ -109,14 +109,18 @@ impl Normal<'_> {
             };
             let undo = Change { from: Some(index), steps: Vec::new(), edits: vec![(index, instead)] };
             // Many scripts begin with a timeout, only to choose their first leader.
-            let suspicion = self.suspicion(step).filter(|_| *before > 0 || !matches!(step, Step::Timeout(..)))?;
+            let is_opening_timeout = *before == 0 && matches!(step, Step::Timeout(..));
+            if is_opening_timeout {
+                return None;
+            }
+            let suspicion = self.suspicion(step)?;
             Some(Fault { step: step.clone(), when: Some((when.at, before + 1)), undo, suspicion })
         };
         plan.iter().enumerate().rev().filter_map(fault).collect()
     }
 
     /// Each option as the step that gives it its value, with the step that gives it the normal one.
-    fn option_states(&self, cluster: &dyn Specimen) -> Vec<(Step, Step)> {
+    fn option_states(&self, cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
         let mut states = Vec::from_iter(cluster.bug().map(|bug| (set(BUG, &bug), set(BUG, NO_BUG))));
         // A preset only stands for other options.
         for (option, normal) in cluster.options().iter().zip(self.options).filter(|(it, _)| it.name != "preset") {
@@ -190,7 +194,7 @@ impl Normal<'_> {
 
     /// The options that may help, each with its values to try: switches that are off, and longer timeouts. A switch
     /// that someone has turned off is a fault already.
-    pub(super) fn remedies(&self, cluster: &dyn Specimen) -> Vec<(&OptionCard, Vec<String>)> {
+    pub(super) fn remedies(&self, cluster: &dyn ExperimentCluster) -> Vec<(&OptionCard, Vec<String>)> {
         let longer = |text: &str, factor: u64| {
             let Spread { min, max } = text.parse().ok()?;
             Some(Spread { min: Span(min.0 * factor), max: Span(max.0 * factor) }.to_string())
@@ -214,7 +218,7 @@ impl Normal<'_> {
 }
 
 /// The state of each machine as steps, each with the step that makes it normal.
-fn machine_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
+fn machine_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
     let mut states = Vec::new();
     let at_once = Spread::exactly(Span::ZERO);
     let machines = || NodeId::all(cluster.count()).map(|id| (id, cluster.machine(id)));
@@ -232,7 +236,7 @@ fn machine_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
 }
 
 /// The same for links. Both directions count as one link if they are alike.
-fn link_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
+fn link_states(cluster: &dyn ExperimentCluster) -> Vec<(Step, Step)> {
     let table = cluster.links();
     let normal = rules(LinkRules::default());
     let rule_states = |links: Links, own: LinkRules| {
@@ -252,7 +256,11 @@ fn link_states(cluster: &dyn Specimen) -> Vec<(Step, Step)> {
                 true => (from < to).then_some(Links::Both(from, to)),
                 false => Some(Links::One(from, to)),
             };
-            states.extend(links(back.cut).filter(|_| link.cut).map(|links| (Step::Cut(links), Step::Heal(links))));
+            if link.cut
+                && let Some(links) = links(back.cut)
+            {
+                states.push((Step::Cut(links), Step::Heal(links)));
+            }
             if let Some((links, own)) = links(back.rules == link.rules).zip(link.rules) {
                 let differs = rules(own).into_iter().zip(rules(table.ordinary)).map(|(own, ordinary)| own != ordinary);
                 states.extend(rule_states(links, own).zip(differs).filter(|(_, differs)| *differs).map(|(it, _)| it));

@@ -1,6 +1,6 @@
 //! What counts as a good outcome of an experiment, and how a copy is watched until that is decided.
 
-use super::specimen::Specimen;
+use super::cluster::ExperimentCluster;
 use crate::protocol::{Sentence, reason};
 use crate::sim::LastAnswer;
 use crate::types::{ClientId, NodeId, Span, Time};
@@ -64,7 +64,7 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    pub(super) fn new(goal: Goal, deadline: Time, start: &dyn Specimen) -> Watch {
+    pub(super) fn new(goal: Goal, deadline: Time, start: &dyn ExperimentCluster) -> Watch {
         let limit = if matches!(goal, Goal::Steady { .. }) { deadline + CALM } else { deadline };
         let mut watch = Watch { goal, limit, deadline, leader: None, is_new: false, target: None, outcome: None };
         watch.observe(start);
@@ -72,7 +72,7 @@ impl Watch {
     }
 
     /// Call it after every step.
-    pub(super) fn observe(&mut self, copy: &dyn Specimen) {
+    pub(super) fn observe(&mut self, copy: &dyn ExperimentCluster) {
         let now = copy.now();
         match self.goal {
             Goal::Settles | Goal::Leads | Goal::Steady { .. } => self.follow_leader(copy),
@@ -84,7 +84,7 @@ impl Watch {
         }
     }
 
-    fn follow_lag(&mut self, copy: &dyn Specimen, node: NodeId, least: u64) {
+    fn follow_lag(&mut self, copy: &dyn ExperimentCluster, node: NodeId, least: u64) {
         let now = copy.now();
         if self.target.is_none_or(|(_, until)| until <= now) {
             let committed = NodeId::all(copy.count()).map(|id| copy.machine(id).committed).fold(least, u64::max);
@@ -95,7 +95,7 @@ impl Watch {
         }
     }
 
-    fn follow_request(&mut self, copy: &dyn Specimen, (client, seq): (ClientId, u64), must_succeed: bool) {
+    fn follow_request(&mut self, copy: &dyn ExperimentCluster, (client, seq): (ClientId, u64), must_succeed: bool) {
         match &copy.clients()[client.index()].last {
             Some((last, _, answer, at)) if *last == seq => {
                 self.decide(if must_succeed { answer.is_ok() } else { matches!(answer, LastAnswer::Done(_)) }, *at);
@@ -106,10 +106,13 @@ impl Watch {
         }
     }
 
-    fn follow_leader(&mut self, copy: &dyn Specimen) {
+    fn follow_leader(&mut self, copy: &dyn ExperimentCluster) {
         let leads = |id: NodeId| {
             let machine = copy.machine(id);
-            machine.leads.filter(|_| !machine.paused).map(|epoch| (epoch, id))
+            if machine.paused {
+                return None;
+            }
+            machine.leads.map(|epoch| (epoch, id))
         };
         let now = copy.now();
         let leader = NodeId::all(copy.count()).filter_map(leads).max();
@@ -127,7 +130,7 @@ impl Watch {
     }
 
     /// Call it when the copy has come to [`Watch::limit`].
-    pub(super) fn reach_limit(&mut self, copy: &dyn Specimen) {
+    pub(super) fn reach_limit(&mut self, copy: &dyn ExperimentCluster) {
         let timeout = NodeId::all(copy.count()).map(|id| copy.machine(id).timeout.0).max().unwrap_or(0);
         let calm_since = match self.goal {
             Goal::Settles => self.leader.map(|(_, since)| since),

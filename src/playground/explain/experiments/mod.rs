@@ -7,15 +7,15 @@
 //! One schedule can be luck. So each experiment has several, each with and without the change, and the answer says how
 //! many agreed. Nothing here knows a protocol, and budgets count steps, so an answer is the same on every machine.
 
-mod bench;
+mod cluster;
 mod faults;
 mod goal;
 mod outcome;
 mod report;
+mod runner;
 mod search;
-mod specimen;
 
-pub(crate) use specimen::Specimen;
+pub(crate) use cluster::ExperimentCluster;
 
 use std::cell::Cell;
 
@@ -26,11 +26,11 @@ use crate::playground::view::OptionCard;
 use crate::protocol::{AdminCommand, claim};
 use crate::sim::Step;
 use crate::types::{NodeId, Span};
-use bench::{Bench, Change, OutOfSteps, SCHEDULES};
 use faults::{Fault, Normal};
 use goal::Goal;
-use outcome::{Outcome, Replay};
+use outcome::{Replay, SuspectedOutcome};
 use report::Report;
+use runner::{Change, ExperimentRunner, OutOfSteps, SCHEDULES};
 use search::find_causes;
 
 /// How many steps the experiments of one answer may take in all.
@@ -46,9 +46,9 @@ const CHANGE_OF_MEMBERS: Span = Span::secs(1);
 
 /// The run that the experiments are about.
 pub(crate) struct Subject<'a> {
-    pub present: &'a dyn Specimen,
+    pub present: &'a dyn ExperimentCluster,
     /// A copy of the run after so many steps.
-    pub after_steps: &'a dyn Fn(u64) -> Option<Box<dyn Specimen>>,
+    pub after_steps: &'a dyn Fn(u64) -> Option<Box<dyn ExperimentCluster>>,
     /// The steps that it got from outside.
     pub script: &'a [RecordedStep],
     pub seed: u64,
@@ -84,7 +84,7 @@ impl Explainer<'_> {
         let leads = has_cause || claims.iter().any(|claim| claim.kind == "persists");
         let place = if leads { 0 } else { self.claims.len().min(1) };
         // A cause means little to a reader who does not know yet which guarantee is broken.
-        let broken = self.broken_guarantee().filter(|_| has_cause);
+        let broken = if has_cause { self.broken_guarantee() } else { None };
         let broken = broken.map(|index| self.claims.remove(index));
         self.claims.splice(place..place, claims);
         broken.into_iter().for_each(|broken| self.claims.insert(1, broken));
@@ -103,20 +103,21 @@ struct Inquiry<'a> {
 
 impl Inquiry<'_> {
     /// Reports nothing if the outcome turns out to be good.
-    fn examine(&self, outcome: &Outcome, report: &mut Report<'_>) -> Result<(), OutOfSteps> {
+    fn examine(&self, outcome: &SuspectedOutcome, report: &mut Report<'_>) -> Result<(), OutOfSteps> {
         let Subject { present, seed, .. } = *self.subject;
         let Some(goal) = outcome.ahead else {
             let tried = self.replay(outcome.past, true, report)?;
             report.add_no_cause(tried);
             return Ok(());
         };
-        let mut bench = Bench::new((present, &[]), (goal, present.now() + self.patience), seed, self.budget);
-        outcome.probe.iter().for_each(|request| bench.begin_with(request));
-        let failing = bench.failing()?;
+        let mut runner =
+            ExperimentRunner::new((present, &[]), (goal, present.now() + self.patience), seed, self.budget);
+        outcome.probe.iter().for_each(|request| runner.begin_with(request));
+        let failing = runner.failing()?;
         if 2 * failing < SCHEDULES {
             // It passes by itself, so what has led to it is in the past.
             let Some(tried) = self.replay(outcome.past, true, report)? else { return Ok(()) };
-            if let Some(trial) = bench.good_control()? {
+            if let Some(trial) = runner.good_control()? {
                 report.add_passing((goal, present), &trial, SCHEDULES - failing);
             }
             report.add_no_cause(Some(tried).filter(|tried| *tried > 0));
@@ -124,11 +125,11 @@ impl Inquiry<'_> {
         }
         let faults = most_suspect(self.normal.in_force(present));
         let mut tried = faults.len();
-        self.search(&mut bench, &faults, (goal, Some(present)), report)?;
+        self.search(&mut runner, &faults, (goal, Some(present)), report)?;
         if !report.has_cause {
             tried = tried.max(self.replay(outcome.lasting, false, report)?.unwrap_or(0));
         }
-        self.advise(&mut bench, None, (goal, Some(present)), report)?;
+        self.advise(&mut runner, None, (goal, Some(present)), report)?;
         // Not every protocol has leaders, and not every node learns of commits.
         if outcome.is_expected || report.has_cause {
             report.add_lasting(goal, self.patience, failing);
@@ -148,18 +149,18 @@ impl Inquiry<'_> {
         let Some(Replay { goal, deadline, decided }) = past else { return Ok(None) };
         let Some(start) = after_steps(decided.saturating_sub(REPLAYED_STEPS)) else { return Ok(None) };
         let plan = &script[script.partition_point(|recorded| recorded.before < start.steps())..];
-        let mut bench = Bench::new((&*start, plan), (goal, deadline), seed, self.budget);
-        if bench.ends_well()? {
+        let mut runner = ExperimentRunner::new((&*start, plan), (goal, deadline), seed, self.budget);
+        if runner.ends_well()? {
             return Ok(None);
         }
         let mut faults = self.normal.planned(&plan[..plan.partition_point(|recorded| recorded.before < decided)]);
-        faults.retain(|fault| fault.undo.from.is_none_or(|index| !bench.cut_drops.contains(&index)));
+        faults.retain(|fault| fault.undo.from.is_none_or(|index| !runner.cut_drops.contains(&index)));
         faults.append(&mut self.normal.in_force(&*start));
         let faults = most_suspect(faults);
-        let from = self.search(&mut bench, &faults, (goal, None), report)?;
+        let from = self.search(&mut runner, &faults, (goal, None), report)?;
         // No option makes up for a broken guarantee.
         if advises && !matches!(goal, Goal::Safe) {
-            self.advise(&mut bench, from, (goal, None), report)?;
+            self.advise(&mut runner, from, (goal, None), report)?;
         }
         Ok(Some(faults.len()))
     }
@@ -167,13 +168,13 @@ impl Inquiry<'_> {
     /// Reports the causes among some faults. Returns where the first one begins; see [`Change::from`].
     fn search(
         &self,
-        bench: &mut Bench<'_>,
+        runner: &mut ExperimentRunner<'_>,
         faults: &[Fault],
         aim: report::Aim<'_>,
         report: &mut Report<'_>,
     ) -> Result<Option<usize>, OutOfSteps> {
         let mut causes = Vec::new();
-        let end = find_causes(bench, faults, &mut causes);
+        let end = find_causes(runner, faults, &mut causes);
         causes.iter().for_each(|(faults, finding)| report.add_cause(faults, finding, aim));
         end.map(|()| causes.first().and_then(|(faults, _)| search::undoing(faults).from))
     }
@@ -181,14 +182,16 @@ impl Inquiry<'_> {
     /// Reports the options and repairs that help.
     fn advise(
         &self,
-        bench: &mut Bench<'_>,
+        runner: &mut ExperimentRunner<'_>,
         from: Option<usize>,
         aim: report::Aim<'_>,
         report: &mut Report<'_>,
     ) -> Result<(), OutOfSteps> {
         // Any option changes the schedule, so it would pass for a cure of what happens only now and then.
-        let mut test = |change: &Change| Ok(bench.test(change)?.filter(|finding| 2 * finding.failing > SCHEDULES));
-        if let (Goal::CatchesUp { node, .. }, Some(_), Some(leader)) = (aim.0, aim.1, self.leader) {
+        let mut test = |change: &Change| Ok(runner.test(change)?.filter(|finding| 2 * finding.failing > SCHEDULES));
+        if let (Goal::CatchesUp { node, .. }, Some(_present)) = aim
+            && let Some(leader) = self.leader
+        {
             let tell = |command| Step::AdminCommand(leader, command);
             let steps = vec![
                 (Span::ZERO, tell(AdminCommand::Remove(node))),

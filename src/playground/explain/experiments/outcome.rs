@@ -1,7 +1,7 @@
 //! Which bad outcome a question may be about. The control of the experiments then shows whether it is bad.
 
+use super::cluster::ExperimentCluster;
 use super::goal::{Goal, MOST_LAG};
-use super::specimen::Specimen;
 use crate::kv::Command;
 use crate::playground::explain::answer::Explainer;
 use crate::playground::explain::claim::Claim;
@@ -17,7 +17,7 @@ const AFTER_VIOLATION: Span = Span::secs(1);
 const NEXT_HEARTBEAT: Span = Span::millis(200);
 
 /// Something that may have gone wrong.
-pub(super) struct Outcome {
+pub(super) struct SuspectedOutcome {
     /// The goal of copies that run on from the present. None if it is all over.
     pub ahead: Option<Goal>,
     /// A request that these copies get first.
@@ -38,15 +38,15 @@ pub(super) struct Replay {
     pub decided: u64,
 }
 
-impl Outcome {
-    fn over(replay: Replay) -> Outcome {
-        Outcome { ahead: None, probe: None, past: Some(replay), lasting: None, is_expected: true }
+impl SuspectedOutcome {
+    fn over(replay: Replay) -> SuspectedOutcome {
+        SuspectedOutcome { ahead: None, probe: None, past: Some(replay), lasting: None, is_expected: true }
     }
 }
 
 impl Explainer<'_> {
     /// What to examine. The first outcome that is bad counts.
-    pub(super) fn outcomes(&self, asked: Asked, present: &dyn Specimen) -> Vec<Outcome> {
+    pub(super) fn outcomes(&self, asked: Asked, present: &dyn ExperimentCluster) -> Vec<SuspectedOutcome> {
         let has_leader = !self.leaders().is_empty();
         let outcomes = match asked {
             _ if self.broken_guarantee().is_some() => [self.violation(), None],
@@ -85,26 +85,27 @@ impl Explainer<'_> {
     }
 
     /// A goal that has not been reached yet.
-    fn open(&self, goal: Goal) -> Outcome {
+    fn open(&self, goal: Goal) -> SuspectedOutcome {
         let lasting = Some(self.replay(goal, self.view.now + self.patience()));
-        Outcome { ahead: Some(goal), probe: None, past: None, lasting, is_expected: true }
+        SuspectedOutcome { ahead: Some(goal), probe: None, past: None, lasting, is_expected: true }
     }
 
-    fn violation(&self) -> Option<Outcome> {
+    fn violation(&self) -> Option<SuspectedOutcome> {
         let broken = self.view.violation.as_ref()?;
         let deadline = Time((broken.at + AFTER_VIOLATION).0.next_multiple_of(AFTER_VIOLATION.0));
-        Some(Outcome::over(Replay { goal: Goal::Safe, deadline, decided: broken.steps }))
+        Some(SuspectedOutcome::over(Replay { goal: Goal::Safe, deadline, decided: broken.steps }))
     }
 
     /// There is no leader, or, if the question is about the latest `changes`, none that stays.
-    fn leadership(&self, changes: bool) -> Option<Outcome> {
+    fn leadership(&self, changes: bool) -> Option<SuspectedOutcome> {
         let now = self.view.now;
         let stretch = self.last_stretch();
         // A leader ends a timeout before the next one is sought.
-        let start = stretch.first().filter(|_| changes).map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
+        let first_election = if changes { stretch.first() } else { None };
+        let start = first_election.map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
         let past = start.map(|since| Goal::Steady { since }).or(self.leaders().is_empty().then_some(Goal::Leads))?;
         let knows_leaders = self.view.nodes.iter().any(|card| card.node.epoch.is_some() || card.node.leader.is_some());
-        Some(Outcome {
+        Some(SuspectedOutcome {
             past: Some(self.replay(past, now)),
             lasting: Some(self.replay(Goal::Steady { since: now }, now)),
             is_expected: self.words.has_elections() || knows_leaders,
@@ -113,28 +114,31 @@ impl Explainer<'_> {
     }
 
     /// A node leads, but gets nothing done. Only a request can show that.
-    fn service(&self, present: &dyn Specimen) -> Option<Outcome> {
+    fn service(&self, present: &dyn ExperimentCluster) -> Option<SuspectedOutcome> {
+        if self.leaders().is_empty() {
+            return None;
+        }
         let links = present.links();
         let is_connected = |client: &&Client| {
             let me = client.id.into();
             NodeId::all(present.count()).all(|id| !links.get(me, id.into()).cut && !links.get(id.into(), me).cut)
         };
         let clients = present.clients().iter().filter(is_connected);
-        let client = clients.min_by_key(|client| client.pending.is_some()).filter(|_| !self.leaders().is_empty())?;
+        let client = clients.min_by_key(|client| client.pending.is_some())?;
         // A read can do without the other nodes.
         let command = Command::Put { key: "why".into(), value: "1".into() };
         let goal = Goal::Serves { client: client.id, seq: client.latest + client.queue.len() as u64 + 1 };
         let probe = Step::Request { client: client.id, command, to: None, read: None };
-        Some(Outcome { probe: Some(probe), lasting: None, ..self.open(goal) })
+        Some(SuspectedOutcome { probe: Some(probe), lasting: None, ..self.open(goal) })
     }
 
-    fn lag(&self, present: &dyn Specimen, node: NodeId, slot: u64) -> Option<Outcome> {
+    fn lag(&self, present: &dyn ExperimentCluster, node: NodeId, slot: u64) -> Option<SuspectedOutcome> {
         let machine = present.machine(node);
         let now = self.view.now;
         let goal = |slot| Goal::CatchesUp { node, slot, since: self.view.now };
         let missed = self.commit_event(machine.committed + 1).map(|index| self.record.events[index].at);
         // A replay can commit fewer entries than the run did.
-        let outcome = Outcome {
+        let outcome = SuspectedOutcome {
             past: missed.is_none_or(|at| at + MOST_LAG < now).then(|| self.replay(goal(1), now + NEXT_HEARTBEAT)),
             lasting: Some(self.replay(goal(1), now + self.patience())),
             is_expected: machine.takes_requests,
@@ -143,7 +147,7 @@ impl Explainer<'_> {
         (machine.committed < slot).then_some(outcome)
     }
 
-    fn request(&self, present: &dyn Specimen, client: ClientId, seq: Option<u64>) -> Option<Outcome> {
+    fn request(&self, present: &dyn ExperimentCluster, client: ClientId, seq: Option<u64>) -> Option<SuspectedOutcome> {
         let state = &present.clients()[client.index()];
         let seq = seq.or(Some(state.latest).filter(|latest| *latest > 0))?;
         // An error of the store is a result like any other, unless the request has caused it by running twice.
@@ -154,14 +158,14 @@ impl Explainer<'_> {
         if let Some(pending) = state.pending.as_ref().filter(|pending| pending.seq == seq) {
             // The first attempt of any request takes some time.
             let past = (pending.attempts > 1).then(|| self.replay(goal, self.view.now));
-            return Some(Outcome { past, ..self.open(goal) });
+            return Some(SuspectedOutcome { past, ..self.open(goal) });
         }
         let answer = &self.record.events[self.last_event(|event| event.answered.contains(&(client, seq)))?];
-        Some(Outcome::over(Replay { goal, deadline: answer.at + self.patience(), decided: answer.steps }))
+        Some(SuspectedOutcome::over(Replay { goal, deadline: answer.at + self.patience(), decided: answer.steps }))
     }
 }
 
 /// An election that is under way is no reason to experiment, unless the question is why nobody leads.
-fn only_if_lasting(outcome: Outcome) -> Outcome {
-    Outcome { past: None, ..outcome }
+fn only_if_lasting(outcome: SuspectedOutcome) -> SuspectedOutcome {
+    SuspectedOutcome { past: None, ..outcome }
 }

@@ -1,9 +1,9 @@
 //! Words what the experiments have shown.
 
-use super::bench::{Finding, SCHEDULES, Trial};
+use super::cluster::ExperimentCluster;
 use super::faults::{Fault, Normal};
 use super::goal::Goal;
-use super::specimen::Specimen;
+use super::runner::{ExperimentRun, Finding, SCHEDULES};
 use crate::playground::explain::claim::{Claim, Experiment};
 use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
@@ -11,7 +11,7 @@ use crate::protocol::{NodeName, Sentence, claim, listed};
 use crate::types::{NodeId, Span};
 
 /// The goal of some copies, and the present of the run if they run on from there. Otherwise they are replays.
-pub(super) type Aim<'a> = (Goal, Option<&'a dyn Specimen>);
+pub(super) type Aim<'a> = (Goal, Option<&'a dyn ExperimentCluster>);
 
 pub(super) struct Report<'a> {
     script: &'a [RecordedStep],
@@ -43,9 +43,12 @@ fn clauses(faults: &[Claim]) -> String {
         let mut text = fault.text.trim_end_matches('.').to_string();
         text.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
         let time = fault.values.get("at");
-        match time.filter(|_| std::mem::replace(&mut last_time, time) != time) {
-            Some(at) => format!("at {at} {text}"),
-            None => text,
+        match time {
+            Some(at) if time != last_time => {
+                last_time = time;
+                format!("at {at} {text}")
+            }
+            _ => text,
         }
     }))
 }
@@ -60,7 +63,13 @@ impl<'a> Report<'a> {
     }
 
     /// Adds a claim whose `{why}` is how a trial has reached its goal.
-    fn add(&mut self, section: &'static str, sentence: Sentence, (trial, aim): (&Trial, Aim<'_>), faults: Vec<Claim>) {
+    fn add(
+        &mut self,
+        section: &'static str,
+        sentence: Sentence,
+        (trial, aim): (&ExperimentRun, Aim<'_>),
+        faults: Vec<Claim>,
+    ) {
         let Some(success) = trial.success() else { return };
         let result = match aim {
             (goal, Some(present)) => goal.tell_ahead(success, present.now()),
@@ -83,7 +92,8 @@ impl<'a> Report<'a> {
         faults.sort_by_key(|fault| fault.when);
         let mut told: Vec<Claim> = faults.iter().map(|fault| self.normal.tell(fault, self.name)).collect();
         told.dedup();
-        let (Finding { agreed, failing, .. }, schedules) = (finding, SCHEDULES);
+        let Finding { agreed, failing, .. } = finding;
+        let schedules = SCHEDULES;
         let causes = clauses(&told);
         let agreement = agreement(finding);
         let sentence = if aim.1.is_some() {
@@ -112,7 +122,9 @@ impl<'a> Report<'a> {
     }
 
     pub(super) fn add_option(&mut self, option: &OptionCard, value: &str, finding: &Finding, aim: Aim<'_>) {
-        let (Finding { agreed, failing, .. }, schedules, replayed) = (finding, SCHEDULES, aim.1.is_none());
+        let Finding { agreed, failing, .. } = finding;
+        let schedules = SCHEDULES;
+        let replayed = aim.1.is_none();
         let sentence = claim!(
             "option-helps"(option = option.name, value = value.to_string(), replayed, agreed, failing, schedules),
             "The option `{option}` helps: {} `set {option} {value}`, {why} ({}).",
@@ -124,7 +136,8 @@ impl<'a> Report<'a> {
     }
 
     pub(super) fn add_repair(&mut self, (node, leader): (NodeId, NodeId), finding: &Finding, aim: Aim<'_>) {
-        let (Finding { agreed, failing, .. }, schedules) = (finding, SCHEDULES);
+        let Finding { agreed, failing, .. } = finding;
+        let schedules = SCHEDULES;
         let sentence = claim!(
             "repair"(node, leader, agreed, failing, schedules),
             "A repair helps: after `tell {leader} remove {node}` and, a second later, `tell {leader} add {node}`, {why} ({}).",
@@ -135,7 +148,12 @@ impl<'a> Report<'a> {
     }
 
     /// The outcome passes by itself.
-    pub(super) fn add_passing(&mut self, (goal, present): (Goal, &dyn Specimen), trial: &Trial, agreed: u64) {
+    pub(super) fn add_passing(
+        &mut self,
+        (goal, present): (Goal, &dyn ExperimentCluster),
+        trial: &ExperimentRun,
+        agreed: u64,
+    ) {
         let sentence = claim!(
             "passes"(agreed, schedules = SCHEDULES),
             "In a copy that runs on unchanged, {why} ({agreed} of {schedules} schedules end well)."
@@ -154,7 +172,10 @@ impl<'a> Report<'a> {
 
     /// Says if none of so many faults is a cause. None stands for an outcome that was not bad.
     pub(super) fn add_no_cause(&mut self, tried: Option<usize>) {
-        let Some(tried) = tried.filter(|_| !self.has_fault).map(|tried| tried as u64) else { return };
+        if self.has_fault {
+            return;
+        }
+        let Some(tried) = tried.map(|tried| tried as u64) else { return };
         self.say(&match tried {
             0 => claim!("no-cause"(tried), "No cause was found: there is no fault or unusual setting to undo."),
             1 => {

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::ops::Range;
 
+use super::cluster::ExperimentCluster;
 use super::goal::{Goal, Success, Watch};
-use super::specimen::Specimen;
 use crate::playground::timeline::{Moment, RecordedStep};
 use crate::sim::{SEED, Step};
 use crate::types::{MessageId, Span, Time};
@@ -41,8 +41,8 @@ impl Change {
 }
 
 /// A copy on its way.
-pub(super) struct Trial {
-    copy: Box<dyn Specimen>,
+pub(super) struct ExperimentRun {
+    copy: Box<dyn ExperimentCluster>,
     watch: Watch,
     /// How many steps the run had had where it starts, and where its change begins.
     pub start: u64,
@@ -57,9 +57,9 @@ pub(super) struct Trial {
     pub skipped: Vec<usize>,
 }
 
-impl Trial {
-    fn fork(&self) -> Trial {
-        Trial {
+impl ExperimentRun {
+    fn fork(&self) -> ExperimentRun {
+        ExperimentRun {
             copy: self.copy.fork(),
             script: self.script.clone(),
             cut_drops: self.cut_drops.clone(),
@@ -121,19 +121,19 @@ pub(super) struct Finding {
     /// In how many of those it is good with the change.
     pub agreed: u64,
     /// One of the latter.
-    pub example: Trial,
+    pub example: ExperimentRun,
 }
 
 /// Experiments from one start: the present of a run, or an earlier moment with a plan of the steps that the run got
 /// since.
-pub(super) struct Bench<'a> {
+pub(super) struct ExperimentRunner<'a> {
     plan: &'a [RecordedStep],
     /// The run's own seed, which no other schedule may have.
     seed: u64,
     budget: &'a Cell<u64>,
     /// The unchanged copy at the start, and at each place where a change has begun; in order.
     places: Vec<Place>,
-    /// See [`Trial::cut_drops`], for the run itself. A script that moves messages by hand drops these only because of
+    /// See [`ExperimentRun::cut_drops`], for the run itself. A script that moves messages by hand drops these only because of
     /// the cut, so a replay without the cut delivers them.
     pub cut_drops: Vec<usize>,
 }
@@ -141,14 +141,14 @@ pub(super) struct Bench<'a> {
 struct Place {
     /// As [`Change::from`].
     from: Option<usize>,
-    trial: Trial,
+    trial: ExperimentRun,
     /// For each schedule that has been run from here without a change, whether it ended well.
     controls: Vec<bool>,
 }
 
-impl<'a> Bench<'a> {
+impl<'a> ExperimentRunner<'a> {
     pub(super) fn new(
-        (start, plan): (&dyn Specimen, &'a [RecordedStep]),
+        (start, plan): (&dyn ExperimentCluster, &'a [RecordedStep]),
         (goal, deadline): (Goal, Time),
         seed: u64,
         budget: &'a Cell<u64>,
@@ -156,7 +156,7 @@ impl<'a> Bench<'a> {
         let watch = Watch::new(goal, deadline, start);
         let copy = start.fork();
         let start = start.steps();
-        let trial = Trial {
+        let trial = ExperimentRun {
             copy,
             watch,
             start,
@@ -166,7 +166,7 @@ impl<'a> Bench<'a> {
             cut_drops: Vec::new(),
             skipped: Vec::new(),
         };
-        Bench {
+        ExperimentRunner {
             plan,
             seed,
             budget,
@@ -182,7 +182,7 @@ impl<'a> Bench<'a> {
 
     /// Runs to the moment of a step of the plan. In an unchanged copy, that is exactly the moment that it had in the
     /// run.
-    fn wait_for(&self, trial: &mut Trial, index: usize) -> Result<(), OutOfSteps> {
+    fn wait_for(&self, trial: &mut ExperimentRun, index: usize) -> Result<(), OutOfSteps> {
         let RecordedStep { when, before, .. } = &self.plan[index];
         let previous = index.checked_sub(1).map_or(trial.start, |at| self.plan[at].before + 1);
         trial.run_to(
@@ -193,7 +193,7 @@ impl<'a> Bench<'a> {
     }
 
     /// Plays these steps of the plan, each at its time.
-    fn play(&self, trial: &mut Trial, steps: Range<usize>, change: &Change) -> Result<(), OutOfSteps> {
+    fn play(&self, trial: &mut ExperimentRun, steps: Range<usize>, change: &Change) -> Result<(), OutOfSteps> {
         for index in steps {
             self.wait_for(trial, index)?;
             trial.scheduled = 0;
@@ -219,7 +219,10 @@ impl<'a> Bench<'a> {
     /// The index of the place where a change begins.
     fn place_of(&mut self, from: Option<usize>) -> Result<usize, OutOfSteps> {
         let earlier = self.places.partition_point(|place| place.from <= from) - 1;
-        let Some(index) = from.filter(|_| self.places[earlier].from != from) else { return Ok(earlier) };
+        if self.places[earlier].from == from {
+            return Ok(earlier);
+        }
+        let Some(index) = from else { return Ok(earlier) };
         let mut trial = self.places[earlier].trial.fork();
         self.play(&mut trial, self.places[earlier].from.unwrap_or(0)..index, &Change::default())?;
         self.wait_for(&mut trial, index)?;
@@ -228,7 +231,7 @@ impl<'a> Bench<'a> {
         Ok(earlier + 1)
     }
 
-    fn run(&self, place: usize, schedule: u64, change: &Change) -> Result<Trial, OutOfSteps> {
+    fn run(&self, place: usize, schedule: u64, change: &Change) -> Result<ExperimentRun, OutOfSteps> {
         let Place { from, trial, .. } = &self.places[place];
         let mut trial = trial.fork();
         if schedule > 0 {
@@ -270,7 +273,7 @@ impl<'a> Bench<'a> {
     }
 
     /// The first schedule that ends well without a change.
-    pub(super) fn good_control(&self) -> Result<Option<Trial>, OutOfSteps> {
+    pub(super) fn good_control(&self) -> Result<Option<ExperimentRun>, OutOfSteps> {
         let schedule = self.places[0].controls.iter().position(|is_good| *is_good);
         schedule.map(|schedule| self.run(0, schedule as u64, &Change::default())).transpose()
     }
@@ -297,7 +300,10 @@ impl<'a> Bench<'a> {
             }
         }
         // One bad schedule is bad luck only if nearly all are bad without the change.
-        let finding = example.map(|example| Finding { failing, agreed, example });
-        Ok(finding.filter(|_| bad == 0 || failing + 1 >= SCHEDULES))
+        let is_clear = bad == 0 || failing + 1 >= SCHEDULES;
+        if !is_clear {
+            return Ok(None);
+        }
+        Ok(example.map(|example| Finding { failing, agreed, example }))
     }
 }

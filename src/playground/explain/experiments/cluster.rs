@@ -9,8 +9,8 @@ use crate::sim::{Client, Drift, LinkTable, Step};
 use crate::types::{NodeId, Span, Spread, Time};
 
 /// A checked cluster without an event log, which makes it several times faster than a run of the timeline.
-pub(crate) trait Specimen {
-    fn fork(&self) -> Box<dyn Specimen>;
+pub(crate) trait ExperimentCluster {
+    fn fork(&self) -> Box<dyn ExperimentCluster>;
     fn now(&self) -> Time;
     fn steps(&self) -> u64;
     /// Takes the next step of the schedule. Returns false if none is due by `until`.
@@ -45,15 +45,15 @@ pub(crate) struct Machine {
 }
 
 impl<P: Protocol> ObservedRun<P> {
-    pub(crate) fn specimen(&self) -> Box<dyn Specimen> {
+    pub(crate) fn specimen(&self) -> Box<dyn ExperimentCluster> {
         let (mut cluster, checker) = self.fork_cluster();
         cluster.skip_unchecked_events();
         Box::new(CheckedCluster::resume(cluster, checker))
     }
 }
 
-impl<P: Protocol> Specimen for CheckedCluster<P> {
-    fn fork(&self) -> Box<dyn Specimen> {
+impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
+    fn fork(&self) -> Box<dyn ExperimentCluster> {
         Box::new(CheckedCluster::fork(self))
     }
 

@@ -1,0 +1,217 @@
+//! One step of a run as a record keeps it: who took part, which messages moved, and what changed.
+
+use super::summary::NodeSummary;
+use crate::playground::timeline::LoggedEvent;
+use crate::protocol::Answer;
+use crate::protocol::view::{AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, Weight};
+use crate::sim::{LossReason, SimEvent};
+use crate::types::{ClientId, MessageId, NodeId, Process, Time};
+
+/// One step with its effects.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Event {
+    /// The number of the step in the run.
+    pub steps: u64,
+    pub at: Time,
+    /// The step as a text.
+    pub step: String,
+    /// What the event log says about it.
+    pub lines: Vec<LoggedEvent>,
+    /// The nodes and clients that took part.
+    pub who: Vec<Process>,
+    /// Those of them with a change that can matter later.
+    pub changed: Vec<(Process, Changed)>,
+    /// Messages that arrived.
+    pub arrived: Vec<MessageId>,
+    /// Messages that were lost.
+    pub lost: Vec<(MessageId, LossReason)>,
+    /// Messages that were sent, each with its kind.
+    pub sent: Vec<(MessageId, &'static str)>,
+    /// Duplicates that the network made, each with its original.
+    pub copied: Vec<(MessageId, MessageId)>,
+    /// Whether the network, the disks or the clocks were changed.
+    pub environment_changed: bool,
+    /// The links that got worse.
+    pub link_faults: Vec<FaultyLink>,
+    /// The node whose timer fired.
+    pub timer_fired: Option<NodeId>,
+    /// Whether a person made that timer fire early.
+    pub is_forced: bool,
+    /// The elections that nodes started or won.
+    pub attempts: Vec<(NodeId, LeadAttempt)>,
+    pub refusals: Vec<NodeRefusal>,
+    /// The rules that nodes followed.
+    pub rules: Vec<Rule>,
+    /// Requests that nodes applied or answered.
+    pub applied: Vec<(NodeId, AppliedRequest)>,
+    /// Requests that got their final answer.
+    pub answered: Vec<(ClientId, u64)>,
+}
+
+/// Something that a node refused to do, such as to vote.
+#[derive(Clone, Debug)]
+pub(super) struct NodeRefusal {
+    pub node: NodeId,
+    pub description: Description,
+    /// The rule behind it, if the protocol states one.
+    pub rule: Option<&'static str>,
+}
+
+/// One direction of a link, and a way in which it got worse.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct FaultyLink {
+    pub from: Process,
+    pub to: Process,
+    pub fault: LinkFault,
+}
+
+/// How a link got worse.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum LinkFault {
+    Cut,
+    Loss,
+    Latency,
+}
+
+/// A rule that a node followed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Rule {
+    pub text: &'static str,
+    pub section: &'static str,
+    /// The weight of the event that it explains.
+    pub weight: Weight,
+}
+
+/// What changed in a process.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(super) struct Changed {
+    /// Whether it is up, its role, epoch, vote or leader, or the votes that it got.
+    pub election: bool,
+    /// Its log, or what it knows about the logs of others.
+    pub slots: bool,
+    /// Its commit index.
+    pub committed: bool,
+    /// Something else that the event log mentions.
+    pub logged: bool,
+}
+
+impl Event {
+    /// Whether the event list has a line of this kind for the step.
+    pub(super) fn has(&self, kind: &str) -> bool {
+        self.lines.iter().any(|line| line.kind == kind)
+    }
+
+    /// The line that marks the timeline in this way.
+    pub(super) fn marks(&self, landmark: Landmark) -> Option<&LoggedEvent> {
+        self.lines.iter().find(|line| line.line.event.landmark == Some(landmark))
+    }
+
+    /// The first message that this process sent in the step.
+    pub(super) fn first_sent_by(&self, process: Process) -> Option<MessageId> {
+        self.sent.iter().map(|(id, _)| *id).find(|id| id.from == process)
+    }
+
+    pub(super) fn has_lost(&self, message: MessageId) -> bool {
+        self.lost.iter().any(|(lost, _)| *lost == message)
+    }
+
+    /// Whether the step changed the role, epoch, vote or leader of a process, or crashed or restarted it.
+    pub(super) fn changes_election_of(&self, process: Process) -> bool {
+        self.changed.iter().any(|(of, changed)| *of == process && changed.election)
+    }
+
+    /// Whether the step crashes or pauses a node. Its text is a line of a script, which begins with a command.
+    pub(super) fn stops_a_node(&self) -> bool {
+        matches!(self.step.split(' ').next(), Some("crash" | "tear" | "pause"))
+    }
+
+    /// For a step that starts an election: whether a person or a leadership transfer asked for it.
+    pub(super) fn is_election_requested(&self) -> bool {
+        let mut reasons = self.lines.iter().filter_map(|line| line.values.get("why"));
+        self.is_forced || reasons.any(|why| matches!(why.to_string().as_str(), "transfer" | "operator"))
+    }
+
+    /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and
+    /// wins if it becomes the leader other than by a restart.
+    pub(super) fn infer_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
+        let is_reported = self.attempts.iter().any(|(node, _)| *node == id);
+        if is_reported || !before.election.is_up {
+            return;
+        }
+        let is_later = after.election.epoch > before.election.epoch;
+        if is_later && self.timer_fired == Some(id) {
+            self.attempts.push((id, LeadAttempt::Started));
+        }
+        if after.leads && (is_later || !before.leads) {
+            self.attempts.push((id, LeadAttempt::Won));
+        }
+    }
+
+    pub(super) fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {
+        let rule = note.rule();
+        if let Some(text) = rule {
+            let Description { weight, section, .. } = note.describe_with_kind();
+            self.rules.push(Rule { text, section, weight });
+        }
+        self.applied.extend(note.applied_request().map(|applied| (node, applied)));
+        self.attempts.extend(note.lead_attempt().map(|step| (node, step)));
+        if note.is_refusal() {
+            self.refusals.push(NodeRefusal { node, description: note.describe_with_kind(), rule });
+        }
+    }
+
+    pub(super) fn add_sim_event(&mut self, sim_event: &SimEvent) {
+        match sim_event {
+            SimEvent::Duplicated { copy, .. } => self.copied.push((*copy, MessageId { copy: 0, ..*copy })),
+            SimEvent::TimerFired { node, forced, .. } => {
+                self.timer_fired = Some(*node);
+                self.is_forced = *forced;
+            }
+            SimEvent::EnvironmentChanged(_) => self.environment_changed = true,
+            SimEvent::RequestSent { client, .. } | SimEvent::RequestTimedOut(client, _) => {
+                self.add_process((*client).into());
+            }
+            SimEvent::RequestAnswered(client, request, _, answer) => {
+                self.add_process((*client).into());
+                if matches!(answer, Answer::Done(_) | Answer::Failed | Answer::Expired) {
+                    self.answered.extend(request.origin.map(|(_, seq)| (*client, seq)));
+                }
+            }
+            SimEvent::Crashed(node, _)
+            | SimEvent::Panicked(node, ..)
+            | SimEvent::Restarted(node)
+            | SimEvent::Started(node)
+            | SimEvent::Torn(node, _)
+            | SimEvent::Paused(node)
+            | SimEvent::Resumed(node)
+            | SimEvent::Flushed(node)
+            | SimEvent::DiskChanged(node, ..)
+            | SimEvent::AdminCommand(node, _) => self.add_process((*node).into()),
+            SimEvent::Held(_) | SimEvent::Delayed(..) | SimEvent::Sent(_) => {}
+        }
+    }
+
+    fn add_process(&mut self, process: Process) {
+        if !self.who.contains(&process) {
+            self.who.push(process);
+        }
+    }
+
+    /// Adds the processes whose state was not compared: clients, and nodes whose machine changed.
+    pub(super) fn add_other_changes(&mut self) {
+        for &process in &self.who {
+            let is_listed = self.changed.iter().any(|(listed, _)| *listed == process);
+            let matters = matches!(process, Process::Client(_)) || self.is_logged_for(process);
+            if matters && !is_listed {
+                self.changed.push((process, Changed { logged: true, ..Changed::default() }));
+            }
+        }
+    }
+
+    /// Whether the event log mentions the process, not only in a detail.
+    pub(super) fn is_logged_for(&self, process: Process) -> bool {
+        self.lines
+            .iter()
+            .any(|LoggedEvent { line, .. }| line.who == Some(process) && line.event.weight > Weight::Detail)
+    }
+}
