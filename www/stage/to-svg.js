@@ -7,13 +7,15 @@ import { LAYERS } from './picture.js';
 
 /** @type {Record<string, string>} */
 const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+
+/** Makes a value safe as text or inside double quotes. Control characters, which XML forbids, become visible. */
 export const escapeXml = (/** @type {unknown} */ value) =>
   showControls(String(value)).replace(/[&<>"]/g, (character) => ENTITIES[character]);
 
 /**
  * @param {string} tag
  * @param {Record<string, unknown>} attributes empty ones are left out
- * @param {string} content
+ * @param {string} content as markup, which is not escaped
  */
 export function element(tag, attributes, content) {
   const set = Object.entries(attributes).filter(([, value]) => value !== '' && value !== undefined);
@@ -22,36 +24,32 @@ export function element(tag, attributes, content) {
 }
 
 /**
- * The content of an SVG element.
+ * More attributes for a mark or for a shape in it, by the tags and classes that lead to it.
  *
- * @param {Picture} picture
- * @param {(...path: string[]) => Record<string, string>} [paint] more attributes for a mark or a shape in it, by their
- *   tags and classes
+ * @typedef {(...path: string[]) => Record<string, string>} Paint
  */
-export const drawMarks = ({ marks }, paint = () => ({})) =>
-  LAYERS.flatMap((layer) => marks.filter((mark) => mark.layer === layer))
-    .map((mark) => {
-      const group = `g ${mark.classes}`;
-      const shapes = mark
-        .draw()
-        .map(([tag, attributes, text]) =>
-          element(tag, { ...attributes, ...paint(group, `${tag} ${attributes.class ?? ''}`) }, escapeXml(text ?? '')),
-        );
-      const opacity = mark.opacity === 1 ? undefined : mark.opacity;
-      return element(
-        'g',
-        { class: mark.classes, transform: mark.transform, opacity, ...paint(group) },
-        shapes.join(''),
-      );
-    })
-    .join('');
 
 /**
- * @param {Picture} picture
- * @param {{ width: number, height: number }} size
- * @param {string} className
+ * @param {import('./picture.js').Mark} mark
+ * @param {Paint} paint
  */
-export function toSvg(picture, { width, height }, className) {
-  const attributes = { class: className, viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: 'xMidYMax' };
-  return element('svg', attributes, drawMarks(picture));
+function drawMark({ classes, transform, opacity, draw }, paint) {
+  const group = `g ${classes}`;
+  const shapes = draw().map(([tag, attributes, text]) => {
+    const styles = paint(group, `${tag} ${attributes.class ?? ''}`);
+    return element(tag, { ...attributes, ...styles }, escapeXml(text ?? ''));
+  });
+  const attributes = { class: classes, transform, opacity: opacity === 1 ? undefined : opacity, ...paint(group) };
+  return element('g', attributes, shapes.join(''));
+}
+
+/**
+ * The marks of a picture from back to front, as the content of an SVG element.
+ *
+ * @param {Picture} picture
+ * @param {Paint} [paint]
+ */
+export function drawMarks({ marks }, paint = () => ({})) {
+  const backToFront = LAYERS.flatMap((layer) => marks.filter((mark) => mark.layer === layer));
+  return backToFront.map((mark) => drawMark(mark, paint)).join('');
 }
