@@ -5,13 +5,31 @@
 // the picture of any time can be computed: forwards, backwards or as a still.
 
 import { findPartitions } from '../model/partitions.js';
+import { findShownHeartbeats } from './heartbeats.js';
+import { initialLog, recordLogChange } from './log-changes.js';
 import { trackTimer } from './timers.js';
+import {
+  APPEND_MS,
+  CANYON_OPENING_MS,
+  FLIGHT_MS,
+  FULL_COUNT_MS,
+  HEARTBEAT_MS,
+  LANDING_GAP_MS,
+  LANDING_MS,
+  LEAD_IN_MS,
+  PAUSE_MS,
+  RISE_MS,
+  ROLE_CHANGE_MS,
+  SLIDE_MS,
+  STEADY_HEARTBEAT_MS,
+  TIMEOUT_MS,
+} from './timing.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').FrameClient} FrameClient */
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
-/** @typedef {import('./frame.js').Entry} Entry */
+/** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */
 /** @typedef {import('./frame.js').Count} Count */
 
 /**
@@ -22,30 +40,18 @@ import { trackTimer } from './timers.js';
  */
 
 /**
- * An entry in the log of a node, from when it appears until it is overwritten.
+ * A message that the scene shows.
  *
- * @typedef {object} StoredEntry
- * @property {string} node
- * @property {Entry} entry
- * @property {number} from
- * @property {number} until Infinity if it stays
- * @property {number} committedAt Infinity if it is not committed in this scene
- * @property {number} refusedAt when the store refuses its command
- * @property {number} fusedAt when a snapshot replaces it
- * @property {boolean} isSnapshot
- */
-
-/**
  * @typedef {object} Flight
  * @property {FrameMessage} message
  * @property {number} from when it appears
- * @property {number} start
- * @property {number} end
+ * @property {number} start when it starts to move
+ * @property {number} end when it stops moving
  * @property {boolean} isLost whether it disappears on its way
  * @property {boolean} isWaiting whether it is still on its way when the scene ends
  * @property {boolean} isResumed whether it was already on its way when the scene began
  * @property {boolean} isCounted whether it is a yes that the receiver counts
- * @property {number} place among the answers that the receiver counts, from 0
+ * @property {number} place its position among the answers that the receiver counts, from 0
  */
 
 /**
@@ -54,17 +60,17 @@ import { trackTimer } from './timers.js';
 
 /**
  * @typedef {object} Animation
- * @property {number} duration
+ * @property {number} duration in real milliseconds
  * @property {number} pace above 1 if a long scene plays faster: all other times here are `pace` times the real ones
  * @property {Track<Frame>} frames when each step shows, in the order of the steps
  * @property {Map<string, Track<FrameNode>>} nodes
  * @property {Map<string, import('./timers.js').TimerTrack>} timers
  * @property {Map<string, Track<FrameClient>>} clients those that are in sight
  * @property {Track<Network>} network
- * @property {Track<number>} committed
+ * @property {Track<number>} committed the highest committed index
  * @property {StoredEntry[]} entries
  * @property {Flight[]} flights
- * @property {boolean} isCrowded whether one of its frames is
+ * @property {boolean} isCrowded whether any of its frames is crowded
  */
 
 /**
@@ -87,31 +93,12 @@ import { trackTimer } from './timers.js';
 
 /** The longest scene, in milliseconds. Longer ones play faster. */
 export const MAX_DURATION = 5000;
-/** The sentence changes this long before anything moves. */
-const LEAD_IN = 300;
-const FLIGHT = 700;
-export const LANDING = 250;
-/** Messages arrive at a node at least this far apart: else the count seems to jump. */
-const LANDING_GAP = 260;
-/** Between two changes that have nothing to do with each other. */
-const PAUSE = 250;
-export const RISE = 700;
-export const DROP = 430;
-export const STRIKE = 750;
-export const SLIDE = 900;
-const CANYON = 800;
-const ROLE_CHANGE = 350;
-export const FUSE = 700;
-/** An election timer takes this long to run out. */
-const TIMEOUT = 1000;
-/** A count that has reached its majority stays this long before the next one begins. */
-const FULL_COUNT = 600;
-/** From one round of heartbeats to the next: in a steady cluster, and in a story. */
-const STEADY_BEAT = 2000;
-const BEAT = 1400;
+
+/** A message that rested in the air between two scenes has about half of its way left. */
+const HALF_FLIGHT_MS = FLIGHT_MS / 2;
 
 /**
- * The last change of a track up to a time.
+ * The last change of a track up to a time, with the value before that change.
  *
  * @template T
  * @param {Track<T>} track
@@ -129,15 +116,25 @@ export function changeAt(track, time) {
  * @returns {Animation}
  */
 export function animate(frames, look = {}) {
-  const director = new Director(frames, look);
-  for (let i = 1; i < frames.length; i++) director.add(frames[i - 1], frames[i]);
-  return director.finish();
+  const scheduler = new Scheduler(frames, look);
+  for (let i = 1; i < frames.length; i++) scheduler.addStep(frames[i - 1], frames[i]);
+  return scheduler.finish();
 }
 
+/** A flight counts as waiting until a later step delivers or loses its message. */
 const NEW_FLIGHT = { isLost: false, isWaiting: true, isResumed: false, isCounted: false, place: 0 };
 
+/**
+ * A track whose value is there before the scene begins.
+ *
+ * @template T
+ * @param {T} value
+ * @returns {Track<T>}
+ */
+const startTrack = (value) => [{ at: -Infinity, value }];
+
 /** Assigns times to the steps of a scene. */
-class Director {
+class Scheduler {
   #look;
   /** @type {import('./timers.js').TimedStep[]} */
   #steps;
@@ -145,25 +142,23 @@ class Director {
   #nodes;
   /** @type {Map<string, Track<FrameClient>>} */
   #clients;
-  /** @type {Track<Network>} */
   #network;
-  /** @type {Track<number>} */
   #committed;
-  /** @type {StoredEntry[]} */
-  #entries = [];
-  /** @type {Map<string, Flight>} */
+  #entries;
+  /** The messages that are shown, by ID. @type {Map<string, Flight>} */
   #flights = new Map();
-  /** Messages that are not shown. They take no time. @type {Set<string>} */
+  /** The IDs of the messages that are not shown. They take no time. @type {Set<string>} */
   #hidden = new Set();
-  /** When the last message arrived at each process. @type {Map<string, number>} */
-  #landed = new Map();
-  #shownPings;
-  #nextBeat = 0;
+  /** When the last message arrived at each node or client. @type {Map<string, number>} */
+  #lastArrivals = new Map();
+  #shownHeartbeats;
+  /** The earliest time for the next round of heartbeats. */
+  #nextHeartbeatAt = 0;
   /** When everything so far is over. */
   #restsAt;
   /** When the messages of the scene before fly on, all together. @type {number | undefined} */
   #resumesAt;
-  /** What each node has counted. It stays visible after the node has won or committed. @type {Map<string, Count[]>} */
+  /** The counts that each node shows; see `#withShownCounts`. @type {Map<string, Count[]>} */
   #counts;
 
   /**
@@ -172,101 +167,124 @@ class Director {
    */
   constructor(frames, look) {
     const [first] = frames;
-    const start = -Infinity;
     this.#look = look;
-    this.#restsAt = look.isSteady ? 0 : LEAD_IN;
-    this.#steps = [{ at: start, frame: first }];
-    this.#nodes = new Map(first.nodes.map((node) => [node.id, [{ at: start, value: node }]]));
-    this.#clients = new Map(first.clients.map((client) => [client.id, [{ at: start, value: client }]]));
+    this.#restsAt = look.isSteady ? 0 : LEAD_IN_MS;
+    this.#steps = [{ at: -Infinity, frame: first }];
+    this.#nodes = new Map(first.nodes.map((node) => [node.id, startTrack(node)]));
+    this.#clients = new Map(first.clients.map((client) => [client.id, startTrack(client)]));
     this.#counts = new Map(first.nodes.map((node) => [node.id, node.counts]));
-    this.#network = [{ at: start, value: networkOf(first) }];
-    this.#committed = [{ at: start, value: first.committed }];
-    for (const { id, snapshot, entries } of first.nodes) {
-      if (snapshot) this.#store(id, snapshot, start, { isSnapshot: true });
-      for (const entry of entries) this.#store(id, entry, start);
+    this.#network = startTrack(networkOf(first));
+    this.#committed = startTrack(first.committed);
+    this.#entries = first.nodes.flatMap(initialLog);
+    this.#shownHeartbeats = findShownHeartbeats(frames, look);
+    for (const message of first.messages) {
+      if (!message.isLost) this.#resume(message);
     }
-    this.#shownPings = findShownPings(frames, look);
-    for (const message of first.messages) if (!message.isLost) this.#resume(message);
   }
 
   /**
-   * @param {string} node
-   * @param {Entry} entry
-   * @param {number} from
-   */
-  #store(node, entry, from, { isSnapshot = false } = {}) {
-    const [committedAt, refusedAt] = [entry.isCommitted, entry.isRefused].map((is) => (is ? from : Infinity));
-    this.#entries.push({ node, entry, from, until: Infinity, fusedAt: Infinity, committedAt, refusedAt, isSnapshot });
-  }
-
-  /**
+   * Schedules one step of the simulation: first its cause, then what it changes, then the messages that it sends.
+   *
    * @param {Frame} before
    * @param {Frame} after
    */
-  add(before, after) {
-    const remaining = new Map(after.messages.map((message) => [message.id, message]));
-    const known = new Set(before.messages.map(({ id }) => id));
-    const arrived = before.messages.filter(({ id, isLost }) => !isLost && !remaining.has(id));
-    const lost = after.messages.filter(
-      (message) => message.isLost && !before.messages.find(({ id, isLost }) => id === message.id && isLost),
-    );
-    const sent = after.messages.filter(({ id }) => !known.has(id));
-    const expired = arrived[0] ? undefined : findExpired(before, after);
-    let at = arrived[0] ? this.#land(arrived[0]) : this.#restsAt;
-    // A timer that ends while messages fly follows them closely, as in a split vote.
-    if (expired && !before.messages.some(({ id }) => this.#flights.get(id)?.isWaiting)) at += TIMEOUT;
-    else if (!arrived[0] && hasVisibleChange(before, after)) at += PAUSE;
-    else if (!arrived[0] && sent.some(({ id }) => this.#shownPings.has(id))) {
-      at = Math.max(at, this.#nextBeat);
-      this.#nextBeat = at + (this.#look.isSteady ? STEADY_BEAT : BEAT);
-    }
-    if (!arrived[0] && at > this.#restsAt) this.#resumesAt = undefined;
-    this.#steps.push({ at, frame: after, expired });
-    if (arrived[0]) at += this.#showFullCount(arrived[0], before, after, at);
-    const nodes = after.nodes.map((node) => this.#withCounts(node, arrived[0]));
-    const settled = this.#change(before, { ...after, nodes }, at);
-    for (const message of sent) this.#send(message, settled, arrived[0]);
-    for (const { id } of lost) {
-      const flight = this.#flights.get(id);
-      if (!flight) continue;
-      flight.isLost = true;
-      flight.isWaiting = false;
-      if (flight.isResumed) flight.start = this.#restsAt;
-      flight.end = flight.start + FLIGHT;
-      this.#restsAt = Math.max(this.#restsAt, flight.end + LANDING);
-    }
-    this.#restsAt = Math.max(this.#restsAt, settled);
+  addStep(before, after) {
+    const { arrived, sent, lost } = compareMessages(before, after);
+    const expired = arrived ? undefined : findExpiredTimer(before, after);
+    const startsAt = arrived ? this.#land(arrived) : this.#startWithoutMessage(before, after, sent, expired);
+    this.#steps.push({ at: startsAt, frame: after, expired });
+
+    const delay = arrived ? this.#showFullCount(arrived, before, after, startsAt) : 0;
+    const nodes = after.nodes.map((node) => this.#withShownCounts(node, arrived));
+    const endsAt = this.#recordChanges(before, { ...after, nodes }, startsAt + delay);
+
+    for (const message of sent) this.#send(message, endsAt, arrived);
+    for (const message of lost) this.#lose(message);
+    this.#restsAt = Math.max(this.#restsAt, endsAt);
   }
 
   /**
-   * Lets a message arrive.
+   * Finds the time for a step that no message causes, such as a timeout, a crash or a round of heartbeats.
+   *
+   * @param {Frame} before
+   * @param {Frame} after
+   * @param {FrameMessage[]} sent in this step
+   * @param {string | undefined} expired the node whose election timer runs out in this step
+   * @returns {number} when the step shows
+   */
+  #startWithoutMessage(before, after, sent, expired) {
+    let at = this.#restsAt;
+    const hasMessageInAir = before.messages.some(({ id }) => this.#flights.get(id)?.isWaiting);
+    // A timer that runs out while messages fly gets no time of its own. It follows them closely, as in a split vote.
+    if (expired && !hasMessageInAir) {
+      at += TIMEOUT_MS;
+    } else if (hasVisibleChange(before, after)) {
+      at += PAUSE_MS;
+    } else if (sent.some(({ id }) => this.#shownHeartbeats.has(id))) {
+      at = Math.max(at, this.#nextHeartbeatAt);
+      this.#nextHeartbeatAt = at + (this.#look.isSteady ? STEADY_HEARTBEAT_MS : HEARTBEAT_MS);
+    }
+    // Messages of the scene before that arrive after this step must not fly on before it.
+    if (at > this.#restsAt) this.#resumesAt = undefined;
+    return at;
+  }
+
+  /**
+   * Ends the flight of a message at its receiver.
    *
    * @param {FrameMessage} message
-   * @returns {number} when its receiver reacts
+   * @returns {number} when the receiver reacts
    */
   #land(message) {
     const flight = this.#flights.get(message.id);
-    const last = this.#landed.get(message.to) ?? -Infinity;
-    if (!flight) return Math.max(this.#hidden.has(message.id) ? this.#restsAt - FLIGHT : 0, last, LEAD_IN);
-    const earliest = flight.isResumed ? (this.#resumesAt ??= this.#restsAt) + FLIGHT / 2 : flight.start + FLIGHT;
-    flight.end = Math.max(earliest, last + LANDING_GAP);
-    if (flight.isResumed) flight.start = flight.end - FLIGHT / 2;
+    const lastArrival = this.#lastArrivals.get(message.to) ?? -Infinity;
+    if (!flight) {
+      // Nobody sees this message, so its effect need not wait for the motions that are still going on.
+      const earliest = this.#hidden.has(message.id) ? this.#restsAt - FLIGHT_MS : 0;
+      return Math.max(earliest, lastArrival, LEAD_IN_MS);
+    }
+
+    const receiverIsFreeAt = lastArrival + LANDING_GAP_MS;
+    if (flight.isResumed) {
+      this.#resumesAt ??= this.#restsAt;
+      flight.end = Math.max(this.#resumesAt + HALF_FLIGHT_MS, receiverIsFreeAt);
+      flight.start = flight.end - HALF_FLIGHT_MS;
+    } else {
+      flight.end = Math.max(flight.start + FLIGHT_MS, receiverIsFreeAt);
+    }
     flight.isWaiting = false;
-    this.#landed.set(message.to, flight.end);
-    const count = this.#counts.get(message.to)?.find((each) => withYes(each, message) !== each);
+    this.#lastArrivals.set(message.to, flight.end);
+
+    const count = this.#counts.get(message.to)?.find((each) => isNewYes(each, message));
     flight.isCounted = count !== undefined;
     flight.place = count?.granted.length ?? 0;
-    return flight.end + LANDING;
+    return flight.end + LANDING_MS;
   }
 
   /**
-   * The yes that completes a count may start the next one in the same step. Then the full count shows first.
+   * Ends the flight of a message on its way.
    *
    * @param {FrameMessage} message
+   */
+  #lose({ id }) {
+    const flight = this.#flights.get(id);
+    if (!flight) return;
+    flight.isLost = true;
+    flight.isWaiting = false;
+    if (flight.isResumed) flight.start = this.#restsAt;
+    flight.end = flight.start + FLIGHT_MS;
+    this.#restsAt = Math.max(this.#restsAt, flight.end + LANDING_MS);
+  }
+
+  /**
+   * The yes that completes a count may start the next count in the same step, so that no frame has the full one. This
+   * inserts it, to show why the node has won or committed.
+   *
+   * @param {FrameMessage} message that arrives in this step
    * @param {Frame} before
    * @param {Frame} after
-   * @param {number} at
-   * @returns {number} for how long
+   * @param {number} at when its receiver reacts
+   * @returns {number} how long the rest of the step has to wait
    */
   #showFullCount(message, before, after, at) {
     const track = this.#nodes.get(message.to);
@@ -275,249 +293,256 @@ class Director {
     const old = track[track.length - 1];
     const counts = old.value.counts.map((count) => withYes(count, message));
     const isFull = counts.every(({ granted, needed }) => granted.length >= needed);
-    const isDecided = after.committed > before.committed || node.mark !== old.value.mark;
-    if (!isFull || !isDecided) return 0;
+    const hasWonOrCommitted = after.committed > before.committed || node.mark !== old.value.mark;
+    if (!isFull || !hasWonOrCommitted) return 0;
     track.push({ at: Math.max(at, old.at), value: { ...old.value, counts } });
-    return FULL_COUNT;
+    return FULL_COUNT_MS;
   }
 
   /**
-   * The node with its count. When a node has won or committed, it stops counting: the count stays, and counts later
-   * answers. The two majorities that end a change of members stay until another node stores the next entry.
+   * The node with the counts that the picture shows below it. A leader that has won or committed stops counting, but
+   * its last count stays on screen, and goes on to collect late answers.
    *
    * @param {FrameNode} node
-   * @param {FrameMessage | undefined} message what the node has just received, perhaps
+   * @param {FrameMessage | undefined} arrived in this step, at this node or at another one
    */
-  #withCounts(node, message) {
-    let counts = node.counts;
-    const old = this.#counts.get(node.id) ?? [];
-    const isHeld = old.length > 1 && counts.length === 1 && counts[0].granted.every((id) => id === node.id);
-    if ((counts.length === 0 || isHeld) && node.isUp && node.mark === 'crown') {
-      const isCounted = message?.to === node.id && (isHeld || this.#flights.has(message.id));
-      counts = old.map((count) => (isCounted ? withYes(count, message) : count));
+  #withShownCounts(node, arrived) {
+    let { counts } = node;
+    const oldCounts = this.#counts.get(node.id) ?? [];
+    const isLeader = node.isUp && node.mark === 'crown';
+    // The two majorities that end a membership change stay until a second node stores the next entry.
+    const hasLeftJointConsensus = oldCounts.length > 1 && counts.length === 1;
+    const keepsBothMajorities = hasLeftJointConsensus && counts[0].granted.every((id) => id === node.id);
+    if (isLeader && (counts.length === 0 || keepsBothMajorities)) {
+      const isLateAnswer = arrived?.to === node.id && (keepsBothMajorities || this.#flights.has(arrived.id));
+      counts = oldCounts.map((count) => (isLateAnswer ? withYes(count, arrived) : count));
     }
     this.#counts.set(node.id, counts);
     return counts === node.counts ? node : { ...node, counts };
   }
 
   /**
-   * Writes down what a step changed.
+   * Adds what a step changed to the tracks. All these changes begin together.
    *
    * @param {Frame} before
    * @param {Frame} after
    * @param {number} at
-   * @returns {number} when the changes are over
+   * @returns {number} when the longest of them is over
    */
-  #change(before, after, at) {
-    let end = at;
-    const lasts = (/** @type {number} */ duration) => (end = Math.max(end, at + duration));
-    for (const node of after.nodes) {
-      const track = this.#nodes.get(node.id);
-      if (!track) {
-        this.#nodes.set(node.id, [{ at, value: node }]);
-        continue;
-      }
-      const old = track[track.length - 1].value;
-      if (sameNode(old, node)) continue;
-      track.push({ at, value: node });
-      // No message overtakes this change.
-      this.#landed.set(node.id, Math.max(this.#landed.get(node.id) ?? -Infinity, at - LANDING));
-      if (old.mark !== node.mark || old.isUp !== node.isUp || old.epoch?.text !== node.epoch?.text) lasts(ROLE_CHANGE);
-      lasts(this.#changeLog(old, node, at));
-    }
+  #recordChanges(before, after, at) {
+    const durations = after.nodes.map((node) => this.#recordNode(node, at));
     for (const client of after.clients) {
       const track = this.#clients.get(client.id) ?? [];
       if (track.length > 0 && sameClient(track[track.length - 1].value, client)) continue;
       track.push({ at, value: client });
       this.#clients.set(client.id, track);
     }
-    if (before.cuts.join() !== after.cuts.join()) {
+    const changesCuts = before.cuts.join() !== after.cuts.join();
+    if (changesCuts || before.nodes.length !== after.nodes.length) {
       this.#network.push({ at, value: networkOf(after) });
-      lasts(SLIDE + CANYON);
-    } else if (before.nodes.length !== after.nodes.length) {
-      this.#network.push({ at, value: networkOf(after) });
-      lasts(SLIDE);
+      durations.push(changesCuts ? SLIDE_MS + CANYON_OPENING_MS : SLIDE_MS);
     }
     if (after.committed > before.committed) {
       this.#committed.push({ at, value: after.committed });
-      lasts(RISE);
+      durations.push(RISE_MS);
     }
-    return end;
+    return at + Math.max(0, ...durations);
   }
 
   /**
-   * @param {FrameNode} old
+   * Adds the state of a node to its track, if it has changed.
+   *
    * @param {FrameNode} node
    * @param {number} at
-   * @returns {number} how long it takes
+   * @returns {number} how long the change takes on screen
    */
-  #changeLog(old, node, at) {
-    let duration = 0;
-    const entries = new Map(node.entries.map((entry) => [entry.index, entry]));
-    const stored = this.#entries.filter(
-      (each) => each.node === node.id && each.until === Infinity && each.fusedAt === Infinity,
-    );
-    const isNewSnapshot = node.snapshot && node.snapshot.digest !== old.snapshot?.digest;
-    const isOverwritten = (/** @type {StoredEntry} */ { entry: { index, digest, epoch } }) => {
-      const now = entries.get(index);
-      // In Paxos, an acceptor can accept the same command again in a higher ballot.
-      const isOther = now !== undefined && (now.digest !== digest || now.epoch.text !== epoch.text);
-      return index >= node.first && (index > node.last || isOther);
-    };
-    for (const each of stored) {
-      if (isOverwritten(each)) {
-        each.until = at;
-        duration = STRIKE;
-      } else if (isNewSnapshot && each.entry.index < node.first) each.fusedAt = at;
-      const { isCommitted, isRefused } = (each.until === Infinity && entries.get(each.entry.index)) || {};
-      if (isCommitted) each.committedAt = Math.min(each.committedAt, at);
-      if (isRefused) each.refusedAt = Math.min(each.refusedAt, at);
+  #recordNode(node, at) {
+    const track = this.#nodes.get(node.id);
+    if (!track) {
+      this.#nodes.set(node.id, [{ at, value: node }]);
+      return 0;
     }
-    if (node.snapshot && isNewSnapshot) this.#store(node.id, node.snapshot, at, { isSnapshot: true });
-    const kept = new Set(stored.filter((each) => each.until === Infinity).map(({ entry }) => entry.index));
-    const added = node.entries.filter(({ index }) => !kept.has(index));
-    for (const entry of added) {
-      // What was out of the window before is not new.
-      const isNew = entry.index > old.last || duration > 0;
-      this.#store(node.id, entry, isNew ? at + duration : -Infinity);
-    }
-    const hasGrown = added.some(({ index }) => index > old.last) || duration > 0;
-    return Math.max(hasGrown ? duration + DROP : 0, isNewSnapshot ? FUSE : 0);
+    const old = track[track.length - 1].value;
+    if (sameNode(old, node)) return 0;
+    track.push({ at, value: node });
+    // Counts as an arrival, so that the node reacts to no later message before it has shown this change.
+    const lastArrival = this.#lastArrivals.get(node.id) ?? -Infinity;
+    this.#lastArrivals.set(node.id, Math.max(lastArrival, at - LANDING_MS));
+    const changesHead = old.mark !== node.mark || old.isUp !== node.isUp || old.epoch?.text !== node.epoch?.text;
+    const logTime = recordLogChange(this.#entries, old, node, at);
+    return Math.max(changesHead ? ROLE_CHANGE_MS : 0, logTime);
   }
 
   /**
+   * Starts the flight of a message, unless the scene leaves it out.
+   *
    * @param {FrameMessage} message
    * @param {number} start
-   * @param {FrameMessage | undefined} cause the message that it answers
+   * @param {FrameMessage | undefined} cause the message whose arrival made the sender send it
    */
   #send(message, start, cause) {
-    const isQuiet = message.kind === 'yes' && cause !== undefined && this.#isQuiet(cause) && !this.#look.showsAll;
-    if (isQuiet || (message.kind === 'ping' && !this.#shownPings.has(message.id))) {
+    const hasQuietCause = cause !== undefined && (cause.kind === 'ping' || this.#hidden.has(cause.id));
+    const isHiddenReply = message.kind === 'yes' && hasQuietCause && !this.#look.showsAll;
+    if (isHiddenReply || this.#isHiddenHeartbeat(message)) {
       this.#hidden.add(message.id);
       return;
     }
-    const end = start + FLIGHT;
-    this.#flights.set(message.id, { message, from: start, start, end, ...NEW_FLIGHT });
-    this.#restsAt = Math.max(this.#restsAt, start + FLIGHT / 2);
+    this.#flights.set(message.id, { message, from: start, start, end: start + FLIGHT_MS, ...NEW_FLIGHT });
+    this.#restsAt = Math.max(this.#restsAt, start + HALF_FLIGHT_MS);
   }
 
   /**
-   * A message of an earlier scene rests in the air until something happens to it.
+   * Takes over a message from an earlier scene. It rests in the air until something happens to it.
    *
    * @param {FrameMessage} message
    */
   #resume(message) {
     const { id, kind, to } = message;
     // A yes that nobody counts probably answers a heartbeat, and the scene before has left it out.
-    const isStray = kind === 'yes' && !this.#counts.get(to)?.length && !this.#look.showsAll;
-    if (kind === 'ping' ? !this.#shownPings.has(id) : isStray && this.#look.isSteady) this.#hidden.add(id);
-    else {
-      const from = isStray ? Infinity : 0;
-      this.#flights.set(id, { message, from, start: 0, end: FLIGHT, ...NEW_FLIGHT, isResumed: true });
+    const wasHidden = kind === 'yes' && !this.#counts.get(to)?.length && !this.#look.showsAll;
+    if (this.#isHiddenHeartbeat(message) || (wasHidden && this.#look.isSteady)) {
+      this.#hidden.add(id);
+      return;
     }
+    // `finish` lowers Infinity to the time at which the message starts to move.
+    const from = wasHidden ? Infinity : 0;
+    this.#flights.set(id, { message, from, start: 0, end: FLIGHT_MS, ...NEW_FLIGHT, isResumed: true });
   }
 
   /** @param {FrameMessage} message */
-  #isQuiet(message) {
-    return message.kind === 'ping' || this.#hidden.has(message.id);
+  #isHiddenHeartbeat({ id, kind }) {
+    return kind === 'ping' && !this.#shownHeartbeats.has(id);
   }
 
   /**
-   * When an entry was committed. Another node may store it only after that.
+   * When an entry turns solid in one log: not before the cluster as a whole is shown to commit its index.
    *
    * @param {StoredEntry} stored
    */
   #committedAt({ entry, committedAt }) {
-    const change = this.#committed.find(({ value }) => value >= entry.index);
-    return Math.max(committedAt, change?.at ?? committedAt);
+    const clusterCommit = this.#committed.find(({ value }) => value >= entry.index);
+    return Math.max(committedAt, clusterCommit?.at ?? committedAt);
   }
 
-  /** @returns {Animation} */
+  /**
+   * When the last motion of the scene is over.
+   *
+   * @param {StoredEntry[]} entries
+   * @param {Flight[]} flights
+   */
+  #endTime(entries, flights) {
+    const ends = [this.#restsAt + PAUSE_MS];
+    for (const { from, committedAt } of entries) ends.push(Math.max(committedAt, from + APPEND_MS) + RISE_MS);
+    for (const { end, isResumed, isWaiting } of flights) {
+      if (!isResumed) ends.push(end);
+      // The message needs this long to move to the place where it rests.
+      if (isWaiting) ends.push(FLIGHT_MS);
+    }
+    // A steady scene follows the last one without a pause, so it has to last until the next heartbeat is due.
+    if (this.#look.isSteady) ends.push(this.#nextHeartbeatAt);
+    // Entries that are not committed during the scene have infinite times.
+    return Math.max(...ends.filter(Number.isFinite));
+  }
+
+  /** The clients with a request in this scene, and the first client if the look asks for it. */
+  #clientsInSight() {
+    const showsFirst = this.#look.isSteady || this.#look.showsClient;
+    const inSight = [...this.#clients].filter(([, track], i) => {
+      const hasRequest = track.some(({ value }) => value.request);
+      return hasRequest || (i === 0 && showsFirst);
+    });
+    return new Map(inSight);
+  }
+
+  /** @returns {Track<Frame>} */
+  #frameTrack() {
+    // A step at one node can show before an earlier step at another node, but the times of a track must not decrease.
+    let latest = -Infinity;
+    return this.#steps.map(({ at, frame }) => {
+      latest = Math.max(latest, at);
+      return { at: latest, value: frame };
+    });
+  }
+
+  /**
+   * Call this after the last step. A scene that is too long keeps its times, and gets a higher `pace`.
+   *
+   * @returns {Animation}
+   */
   finish() {
-    const { isSteady, showsClient, maxDuration } = this.#look;
-    const entries = this.#entries.map((each) => ({ ...each, committedAt: this.#committedAt(each) }));
+    const { isSteady, maxDuration } = this.#look;
+    const entries = this.#entries.map((stored) => ({ ...stored, committedAt: this.#committedAt(stored) }));
+    // Each message is visible at the latest when it starts to move.
     const flights = [...this.#flights.values()].map((each) => ({ ...each, from: Math.min(each.from, each.start) }));
-    const ends = [
-      ...entries.map(({ from, committedAt }) => Math.max(committedAt, from + DROP) + RISE),
-      ...flights.map(({ end, isResumed }) => (isResumed ? 0 : end)),
-    ];
-    const rest = Math.max(this.#restsAt + PAUSE, ...ends.filter(Number.isFinite), isSteady ? this.#nextBeat : 0);
-    const total = flights.some(({ isWaiting }) => isWaiting) ? Math.max(rest, FLIGHT) : rest;
-    const duration = isSteady ? total : Math.min(MAX_DURATION, maxDuration || Infinity, total);
-    const isInSight = (/** @type {[string, Track<FrameClient>]} */ [, track], /** @type {number} */ i) =>
-      track.some(({ value }) => value.request) || (i === 0 && (isSteady || showsClient));
-    let shown = -Infinity;
+    const end = this.#endTime(entries, flights);
+    const duration = isSteady ? end : Math.min(MAX_DURATION, maxDuration || Infinity, end);
+    const nodeIds = [...this.#nodes.keys()];
     return {
       duration,
-      pace: total / duration,
-      frames: this.#steps.map(({ at, frame }) => ({ at: (shown = Math.max(shown, at)), value: frame })),
+      pace: end / duration,
+      frames: this.#frameTrack(),
       nodes: this.#nodes,
-      timers: new Map([...this.#nodes.keys()].map((id) => [id, trackTimer(id, this.#steps, total)])),
-      clients: new Map([...this.#clients].filter(isInSight)),
-      ...{ network: this.#network, committed: this.#committed, entries, flights },
+      timers: new Map(nodeIds.map((id) => [id, trackTimer(id, this.#steps, end)])),
+      clients: this.#clientsInSight(),
+      network: this.#network,
+      committed: this.#committed,
+      entries,
+      flights,
       isCrowded: this.#steps.some(({ frame }) => frame.isCrowded),
     };
   }
 }
 
 /**
- * A count after a message.
- *
- * @param {Count} count
- * @param {FrameMessage} message
- */
-const withYes = (count, { kind, from }) =>
-  kind === 'yes' && count.voters.includes(from) && !count.granted.includes(from)
-    ? { ...count, granted: [...count.granted, from] }
-    : count;
-
-/**
- * The node that starts an election in a step without a message.
+ * What a step did to the messages. A lost message stays in the frames for a while, so one that vanishes without being
+ * marked as lost has arrived. If there are several of those, the first counts as the cause of the step.
  *
  * @param {Frame} before
  * @param {Frame} after
  */
-const findExpired = (before, after) =>
-  after.nodes.find(
-    ({ id, isUp, mark }) =>
-      isUp &&
-      ['seeking', 'crown'].includes(mark) &&
-      before.timers[id] &&
-      `${before.timers[id]}` !== `${after.timers[id]}`,
-  )?.id;
-
-/**
- * Heartbeats would bury a story. So a scene shows those that change a role or are refused, and its last rounds only if
- * no other message flies.
- *
- * @param {Frame[]} frames
- * @param {Look} look
- */
-function findShownPings(frames, { isSteady, showsAll }) {
-  const rolesOf = (/** @type {Frame} */ { nodes }) => nodes.map(({ mark, epoch }) => mark + epoch?.text).join();
-  const seen = new Set(frames[0].messages.filter(({ isLost }) => isLost).map(({ id }) => id));
-  /** @type {FrameMessage[][]} */
-  const rounds = [];
-  /** @type {FrameMessage[]} */
-  const causes = [];
-  let isTold = false;
-  frames.forEach((frame, i) => {
-    const sent = frame.messages.filter(({ id }) => !seen.has(id) && seen.add(id));
-    isTold ||= sent.some(isTelling);
-    if (sent.some(({ kind }) => kind === 'ping')) rounds.push(sent);
-    if (i === 0 || (rolesOf(frame) === rolesOf(frames[i - 1]) && !sent.some(({ kind }) => kind === 'no'))) return;
-    causes.push(...frames[i - 1].messages.filter(({ id }) => !frame.messages.some((other) => other.id === id)));
-  });
-  const shown = isSteady || showsAll ? rounds : isTold ? [] : rounds.slice(-3);
-  return new Set([...shown.flat(), ...causes].filter(({ kind }) => kind === 'ping').map(({ id }) => id));
+function compareMessages(before, after) {
+  const earlier = new Map(before.messages.map((message) => [message.id, message]));
+  const remaining = new Set(after.messages.map(({ id }) => id));
+  return {
+    arrived: before.messages.find(({ id, isLost }) => !isLost && !remaining.has(id)),
+    sent: after.messages.filter(({ id }) => !earlier.has(id)),
+    lost: after.messages.filter(({ id, isLost }) => isLost && !earlier.get(id)?.isLost),
+  };
 }
 
 /**
- * Whether a message is part of the story.
+ * Whether a message is a yes from a voter that the count does not have yet.
  *
+ * @param {Count} count
  * @param {FrameMessage} message
  */
-const isTelling = ({ kind }) => kind !== 'ping' && kind !== 'yes';
+const isNewYes = ({ voters, granted }, { kind, from }) =>
+  kind === 'yes' && voters.includes(from) && !granted.includes(from);
+
+/**
+ * A count after a message has arrived.
+ *
+ * @param {Count} count
+ * @param {FrameMessage} message
+ */
+const withYes = (count, message) =>
+  isNewYes(count, message) ? { ...count, granted: [...count.granted, message.from] } : count;
+
+/**
+ * The ID of the node whose election timer runs out, in a step without a message.
+ *
+ * @param {Frame} before
+ * @param {Frame} after
+ */
+function findExpiredTimer(before, after) {
+  const node = after.nodes.find(({ id, isUp, mark }) => {
+    // A node that needs no other vote leads at once.
+    const hasStartedElection = isUp && (mark === 'seeking' || mark === 'crown');
+    const oldTimer = before.timers[id];
+    return hasStartedElection && oldTimer && String(oldTimer) !== String(after.timers[id]);
+  });
+  return node?.id;
+}
 
 /**
  * @param {Frame} frame
@@ -525,10 +550,10 @@ const isTelling = ({ kind }) => kind !== 'ping' && kind !== 'yes';
  */
 function networkOf({ nodes, cuts }) {
   const ids = nodes.map(({ id }) => id);
-  const position = (/** @type {string[]} */ group) =>
+  const meanPosition = (/** @type {string[]} */ group) =>
     group.reduce((sum, id) => sum + ids.indexOf(id), 0) / group.length;
-  // In this order the columns have the shortest ways.
-  const groups = findPartitions(ids, new Set(cuts)).sort((a, b) => position(a) - position(b));
+  // In this order, the columns have the shortest way to slide.
+  const groups = findPartitions(ids, new Set(cuts)).sort((a, b) => meanPosition(a) - meanPosition(b));
   return { groups: groups.length > 0 ? groups : [ids], cuts };
 }
 

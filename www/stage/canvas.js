@@ -1,24 +1,54 @@
 // What all parts of a picture share at one time: where the nodes stand, and the marks so far.
 
-import { SLIDE, changeAt } from './animation.js';
+import { changeAt } from './animation.js';
 import { clamp, ease, mix } from './curves.js';
 import { columnCenters, scrollRows } from './layout.js';
 import { round } from './text.js';
+import { CANYON_CLOSING_MS, SLIDE_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('./picture.js').Mark} Mark */
 
+/** A column that slides farther than this many column widths passes another column. */
+const PASSING_DISTANCE = 1.2;
+/** How far its head ducks while it passes, in units: a little more than the diameter of a head. */
+const DUCK_DEPTH = 15.4;
+
+/**
+ * The centers of the heads, which slide to new places after the network has changed.
+ *
+ * @param {Layout} layout
+ * @param {Canvas['network']} network
+ */
+function placeHeads(layout, { since, now, before }) {
+  const isHealing = now.groups.length < before.groups.length;
+  const delay = isHealing ? CANYON_CLOSING_MS : 0;
+  const share = ease(clamp((since - delay) / SLIDE_MS));
+  // 0 at both ends of the slide, and close to 1 for most of the way.
+  const duckShare = 1 - (2 * share - 1) ** 4;
+  const oldCenters = columnCenters(layout, before.groups);
+  /** @type {Map<string, import('./curves.js').Point>} */
+  const heads = new Map();
+  for (const [id, endX] of columnCenters(layout, now.groups)) {
+    // A new node comes in from the right.
+    const startX = oldCenters.get(id) ?? layout.width + layout.columnWidth / 2;
+    // A column that passes others ducks under their heads, so that the eye does not lose it.
+    const passesOthers = oldCenters.has(id) && Math.abs(endX - startX) > layout.columnWidth * PASSING_DISTANCE;
+    const y = layout.headY + (passesOthers ? DUCK_DEPTH * layout.u * duckShare : 0);
+    heads.set(id, { x: mix(startX, endX, share), y });
+  }
+  return heads;
+}
+
 export class Canvas {
   /** @type {Mark[]} */
   marks = [];
-  /** The centers of the heads. @type {Map<string, import('./curves.js').Point>} */
-  heads = new Map();
   /** The nodes as they are now. @type {Map<string, import('./frame.js').FrameNode>} */
   nodes = new Map();
-  /** The room that the clients and their requests take. @type {import('./routes.js').Box[]} */
+  /** The room that the clients and their requests take. @type {import('./boxes.js').Box[]} */
   clientBoxes = [];
-  /** The messages that no other may cover. @type {[box: import('./routes.js').Box, label: string][]} */
+  /** The messages that no other may cover. @type {{ box: import('./boxes.js').Box, label: string }[]} */
   messages = [];
 
   /**
@@ -30,26 +60,22 @@ export class Canvas {
   constructor(animation, time, layout, options) {
     this.animation = animation;
     this.time = time;
+    /** The same at every time of the scene, while `layout` has the rows as they are scrolled now. */
     this.sceneLayout = layout;
     this.layout = scrollRows(layout, animation, time);
     this.options = options;
     /** @type {import('./text.js').Pen} */
     this.pen = { epochWord: options.epochWord, translate: options.translate, min: layout.minText };
     const { at, value: now, before } = changeAt(animation.network, time);
+    /** The last change of the network, and the milliseconds since then. */
     this.network = { since: time - at, now, before };
-    const heals = now.groups.length < before.groups.length;
-    const share = ease(clamp((time - at - (heals ? 700 : 0)) / SLIDE));
-    const from = columnCenters(layout, before.groups);
-    const to = columnCenters(layout, now.groups);
-    for (const [id, x] of to) {
-      // A new node comes in from the right.
-      const start = from.get(id) ?? layout.width + layout.columnWidth / 2;
-      // A column that passes others ducks under their heads, so that the eye does not lose it.
-      const ducks = from.has(id) && Math.abs(x - start) > layout.columnWidth * 1.2;
-      const y = layout.headY + (ducks ? 15.4 * layout.u * (1 - (2 * share - 1) ** 4) : 0);
-      this.heads.set(id, { x: mix(start, x, share), y });
+    /** The centers of the heads, by the ID of the node. */
+    this.heads = placeHeads(layout, this.network);
+    for (const [id, track] of animation.nodes) {
+      // A node that joins later in the scene has no head yet.
+      if (this.heads.has(id)) this.nodes.set(id, changeAt(track, time).value);
     }
-    for (const [id, track] of animation.nodes) if (to.has(id)) this.nodes.set(id, changeAt(track, time).value);
+    /** Begins the `content` of every mark, so that all are drawn again when the text size or the language changes. */
     this.style = `${layout.minText} ${options.epochWord} `;
   }
 
@@ -70,7 +96,11 @@ export class Canvas {
     return `translate(${round(x)} ${round(y)}) scale(${round(scale * this.layout.u)})`;
   }
 
-  /** @param {number} pixels */
+  /**
+   * Converts a length to units.
+   *
+   * @param {number} pixels
+   */
   units(pixels) {
     return round(pixels / this.layout.u);
   }
@@ -78,6 +108,9 @@ export class Canvas {
   /** The node whose two majorities are drawn as bands. Bands cross the other columns, so no other node may count. */
   get bandOwner() {
     const counting = [...this.nodes.values()].filter(({ counts }) => counts.length > 0);
-    return counting.length === 1 && counting[0].counts.length > 1 && this.nodes.size > 2 ? counting[0] : undefined;
+    // The two texts of a band need two gaps between columns.
+    if (counting.length !== 1 || this.nodes.size < 3) return undefined;
+    const [node] = counting;
+    return node.counts.length > 1 ? node : undefined;
   }
 }

@@ -3,22 +3,31 @@
 /** @typedef {{ x: number, y: number }} Point */
 /** @typedef {[Point, Point, Point, Point]} Curve a cubic Bézier curve */
 
-/** @param {number} value */
-export const clamp = (value) => Math.max(0, Math.min(1, value));
 /**
- * Starts and ends slowly.
+ * Limits a value to the range from 0 to 1.
+ *
+ * @param {number} value
+ */
+export const clamp = (value) => Math.max(0, Math.min(1, value));
+
+/**
+ * Starts and ends slowly (the smoothstep function).
  *
  * @param {number} share from 0 to 1
  */
 export const ease = (share) => share * share * (3 - 2 * share);
+
 /**
+ * Interpolates linearly from `a` to `b`.
+ *
  * @param {number} a
  * @param {number} b
  * @param {number} share
  */
 export const mix = (a, b, share) => a + (b - a) * share;
+
 /**
- * How far a change has come, from 0 to 1.
+ * How far a change has come, from 0 to 1, with easing. One that starts at -Infinity is from before the scene.
  *
  * @param {number} time
  * @param {number} start
@@ -35,7 +44,7 @@ export const progress = (time, start, duration) => (start === -Infinity ? 1 : ea
 export const between = (a, b, share) => ({ x: mix(a.x, b.x, share), y: mix(a.y, b.y, share) });
 
 /**
- * Cuts a curve in two: the part behind a message, and the part ahead.
+ * Cuts a curve in two: the part behind a message, and the part ahead (de Casteljau's algorithm).
  *
  * @param {Curve} curve
  * @param {number} share
@@ -59,30 +68,37 @@ export function split([a, b, c, d], share) {
  * @param {number} share of the way
  * @returns {Point}
  */
-export const pointAt = (curve, share) => split(curve, share)[1][0];
+export function pointAt(curve, share) {
+  const [, ahead] = split(curve, share);
+  return ahead[0];
+}
 
 /** @param {Point} point */
-const pair = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
+const coordinates = ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** @param {Curve} curve */
-export const curvePath = ([a, b, c, d]) => `M${pair(a)}C${pair(b)} ${pair(c)} ${pair(d)}`;
+export const curvePath = ([a, b, c, d]) => `M${coordinates(a)}C${coordinates(b)} ${coordinates(c)} ${coordinates(d)}`;
 
 /**
- * A path through points, with round corners.
+ * A closed path through points. All corners but the first and the last are rounded.
  *
  * @param {Point[]} points
  * @param {number} radius
  */
 export function roundedPath(points, radius) {
   const parts = points.map((point, i) => {
-    if (i === 0) return `M${pair(point)}`;
-    if (i === points.length - 1) return `L${pair(point)}`;
+    if (i === 0) return `M${coordinates(point)}`;
+    if (i === points.length - 1) return `L${coordinates(point)}`;
     const before = points[i - 1];
     const after = points[i + 1];
+    // `|| 1` avoids a division by zero where two points coincide.
     const toBefore = Math.hypot(before.x - point.x, before.y - point.y) || 1;
     const toAfter = Math.hypot(after.x - point.x, after.y - point.y) || 1;
+    // A corner may take only half of an edge, since the next corner needs the other half.
     const r = Math.min(radius, toBefore / 2, toAfter / 2);
-    return `L${pair(between(point, before, r / toBefore))}Q${pair(point)} ${pair(between(point, after, r / toAfter))}`;
+    const cornerStart = between(point, before, r / toBefore);
+    const cornerEnd = between(point, after, r / toAfter);
+    return `L${coordinates(cornerStart)}Q${coordinates(point)} ${coordinates(cornerEnd)}`;
   });
   return `${parts.join('')}Z`;
 }

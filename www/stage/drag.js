@@ -4,8 +4,12 @@ import { columnCenters } from './layout.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 
-/** A shorter way is a click, in pixels. */
+/** A pointer that moves fewer pixels than this clicks, and does not drag. */
 const CLICK_TOLERANCE = 8;
+/** A node that is dropped this many units above or below the heads joins no group. */
+const ROW_TOLERANCE = 14;
+/** A node that is dropped within this share of a column's width from its old place stays there. */
+const COLUMN_TOLERANCE = 0.4;
 
 /**
  * The partitions after a node was dropped.
@@ -19,24 +23,37 @@ const CLICK_TOLERANCE = 8;
 export function groupsAfterDrop(groups, id, { x, y }, layout) {
   const { columnWidth, headY, u } = layout;
   const centers = columnCenters(layout, groups);
-  const isBeside = Math.abs(y - headY) < 14 * u;
-  if (isBeside && Math.abs(x - (centers.get(id) ?? x)) < columnWidth * 0.4) return groups;
-  const others = groups.map((group) => group.filter((other) => other !== id)).filter((group) => group.length > 0);
-  const isOver = (/** @type {string[]} */ group) => {
-    const places = group.map((other) => centers.get(other) ?? 0);
-    return x > Math.min(...places) - columnWidth / 2 && x < Math.max(...places) + columnWidth / 2;
+  const isAmongHeads = Math.abs(y - headY) < ROW_TOLERANCE * u;
+  const isInOwnColumn = Math.abs(x - (centers.get(id) ?? x)) < columnWidth * COLUMN_TOLERANCE;
+  if (isAmongHeads && isInOwnColumn) return groups;
+
+  const isUnderPointer = (/** @type {string[]} */ group) => {
+    const xs = group.map((other) => centers.get(other) ?? 0);
+    return x > Math.min(...xs) - columnWidth / 2 && x < Math.max(...xs) + columnWidth / 2;
   };
-  const target = isBeside ? others.find(isOver) : undefined;
-  const after = target
-    ? others.map((group) => (group === target ? [...group, id].sort(byNumber) : group))
-    : [...others, [id]];
-  after.sort(([a], [b]) => byNumber(a, b));
-  return after.join(' ') === [...groups].sort(([a], [b]) => byNumber(a, b)).join(' ') ? groups : after;
+  const withoutNode = groups.map((group) => group.filter((other) => other !== id));
+  const after = withoutNode.filter((group) => group.length > 0);
+  const target = isAmongHeads ? after.find(isUnderPointer) : undefined;
+  if (target) {
+    target.push(id);
+    target.sort(byNumber);
+  } else {
+    after.push([id]);
+  }
+
+  // The groups come in the order of the screen, so both lists need the same order before they can be compared.
+  const before = [...groups].sort(byFirstNode);
+  after.sort(byFirstNode);
+  return after.join(' ') === before.join(' ') ? groups : after;
 }
 
+/** Puts `n2` before `n10`. */
 const byNumber = (/** @type {string} */ a, /** @type {string} */ b) => Number(a.slice(1)) - Number(b.slice(1));
+const byFirstNode = (/** @type {string[]} */ a, /** @type {string[]} */ b) => byNumber(a[0], b[0]);
 
 /**
+ * Lets a head follow the pointer, and reports where it is dropped.
+ *
  * @param {SVGSVGElement} svg
  * @param {(target: EventTarget | null) => SVGElement | undefined} headAt the head of a node, if it can be dragged
  * @param {(head: SVGElement, place: { x: number, y: number }) => void} onDrop in pixels from the corner of the figure

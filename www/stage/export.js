@@ -6,15 +6,39 @@ import { sentenceShapes } from './sentence.js';
 
 /** The properties that style sheets give to the figure. */
 const PROPERTIES = [
-  ...['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
-  ...['opacity', 'visibility', 'font-family', 'font-size', 'font-weight', 'text-anchor'],
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'opacity',
+  'visibility',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'text-anchor',
+];
+
+/** Attributes that mean something only in the page, with its styles, scripts and focus. */
+const PAGE_ATTRIBUTES = [
+  'class',
+  'data-key',
+  'role',
+  'tabindex',
+  'aria-haspopup',
+  'aria-label',
+  'aria-owns',
+  'aria-hidden',
+  'style',
 ];
 
 /**
  * Turns the styles of a picture into attributes of its copy.
  *
- * @param {Element} from
- * @param {Element} to
+ * @param {Element} from in the page
+ * @param {Element} to a deep clone of it
  */
 export function copyStyles(from, to) {
   const style = getComputedStyle(from);
@@ -22,18 +46,7 @@ export function copyStyles(from, to) {
     const value = style.getPropertyValue(name);
     if (value) to.setAttribute(name, value);
   }
-  for (const name of [
-    'class',
-    'data-key',
-    'role',
-    'tabindex',
-    'aria-haspopup',
-    'aria-label',
-    'aria-owns',
-    'aria-hidden',
-    'style',
-  ])
-    to.removeAttribute(name);
+  for (const name of PAGE_ATTRIBUTES) to.removeAttribute(name);
   [...from.children].forEach((child, i) => copyStyles(child, to.children[i]));
 }
 
@@ -49,6 +62,8 @@ export function exportSvg(root) {
   const { clientWidth: width, clientHeight: height } = stage;
   const copy = /** @type {SVGSVGElement} */ (figure.cloneNode(true));
   copyStyles(figure, copy);
+
+  // In the page, the sentence is HTML that lies over the upper padding of the stage.
   const sentence = /** @type {HTMLElement} */ (root.querySelector('.sentence'));
   const { fontFamily, color } = getComputedStyle(sentence);
   const text = createSvg('g', { 'text-anchor': 'middle', 'font-family': fontFamily, 'font-weight': 700, fill: color });
@@ -58,6 +73,7 @@ export function exportSvg(root) {
     element.textContent = line;
     text.append(element);
   }
+
   const background = createSvg('rect', { width, height, fill: getComputedStyle(stage).backgroundColor });
   copy.prepend(background);
   copy.append(text);

@@ -1,7 +1,7 @@
 // What moves in a series of pictures, with as few keyframes as possible.
 //
-// Each piece is one element that is there for some time. Its tracks say how each attribute changes. Between two
-// keyframes a program that shows the file interpolates, so moments that it would compute anyway are left out.
+// A piece is one SVG element that is visible for some time, and its tracks say how each attribute changes. A viewer
+// interpolates between two keyframes, so the moments that it would compute anyway are left out.
 
 import { mix } from './curves.js';
 
@@ -23,13 +23,11 @@ import { mix } from './curves.js';
 const NUMBER = /-?\d*\.?\d+/g;
 const numbersOf = (/** @type {string} */ text) => (text.match(NUMBER) ?? []).map(Number);
 
-/**
- * How much a value may differ from the real one. A picture is about 800 wide, and lengths in a mark are larger on
- * screen.
- */
+/** How far an interpolated value may be from the real one. A picture is about 800 pixels wide. */
 const TOLERANCES = { translate: 0.4, rotate: 0.5, scale: 0.04, opacity: 0.03 };
-const IN_PICTURE = 0.8;
-const IN_MARK = 0.08;
+/** The same for the attributes of a shape. In a mark with a transform they are in units of several pixels. */
+const PIXEL_TOLERANCE = 0.8;
+const UNIT_TOLERANCE = 0.08;
 
 /**
  * The moments at which a movement changes its direction: all others lie between them on a line, or nearly so (the
@@ -44,15 +42,21 @@ const IN_MARK = 0.08;
  */
 export function corners(moments, values, tolerance, first = 0, last = moments.length - 1) {
   let farthest = first;
-  let distance = tolerance;
+  let largestError = tolerance;
   for (let i = first + 1; i < last; i++) {
     const share = (moments[i].time - moments[first].time) / (moments[last].time - moments[first].time);
-    const away = values[i].map((value, k) => Math.abs(value - mix(values[first][k], values[last][k], share)));
-    if (Math.max(...away) > distance) [farthest, distance] = [i, Math.max(...away)];
+    const errors = values[i].map((value, k) => Math.abs(value - mix(values[first][k], values[last][k], share)));
+    const error = Math.max(...errors);
+    if (error > largestError) {
+      farthest = i;
+      largestError = error;
+    }
   }
   if (farthest === first) return first === last ? [first] : [first, last];
   const before = corners(moments, values, tolerance, first, farthest);
-  return [...before, ...corners(moments, values, tolerance, farthest, last).slice(1)];
+  const after = corners(moments, values, tolerance, farthest, last);
+  // Both halves include `farthest`.
+  return [...before, ...after.slice(1)];
 }
 
 /**
@@ -77,78 +81,105 @@ function valuesOf({ transform, opacity }, shapes) {
 }
 
 /**
- * Equal for shapes that differ only in numbers.
+ * A key that two drawings of a mark share if they differ only in numbers, so that one can be animated into the other.
  *
  * @param {Mark} mark
  * @param {Shape[]} shapes
  */
 const formOf = ({ key, classes }, shapes) =>
   JSON.stringify([
-    ...[key, classes],
+    key,
+    classes,
     shapes.map(([tag, attributes, text]) => [
-      ...[tag, text, attributes.class, attributes.transform],
+      tag,
+      text,
+      attributes.class,
+      attributes.transform,
       ...Object.entries(attributes).map(([name, value]) => `${name} ${String(value).replace(NUMBER, '0')}`),
     ]),
   ]);
 
 /**
- * Adds a keyframe. A value that stays needs only two.
+ * Adds a keyframe. A value that stays the same needs only two: its first and its last moment.
  *
  * @param {Keyframe[]} track
  * @param {number} time
  * @param {string} text
  */
-function add(track, time, text) {
+function addKeyframe(track, time, text) {
   const [before, last] = track.slice(-2);
   if (last && before.text === text && last.text === text) last.time = time;
   else track.push({ time, text });
 }
 
 /**
+ * Removes the keyframes that a viewer can interpolate. A track that does not move keeps a single one.
+ *
+ * @param {Piece} piece
+ */
+function simplifyTracks({ mark, tracks }) {
+  const shapeTolerance = mark.transform ? UNIT_TOLERANCE : PIXEL_TOLERANCE;
+  for (const [name, track] of tracks) {
+    const numbers = track.map(({ text }) => numbersOf(text));
+    const tolerance = TOLERANCES[/** @type {keyof typeof TOLERANCES} */ (name)] ?? shapeTolerance;
+    const keyframes = corners(track, numbers, tolerance).map((i) => track[i]);
+    const isStill = keyframes.every(({ text }) => text === track[0].text);
+    tracks.set(name, isStill ? [track[0]] : keyframes);
+  }
+}
+
+/**
+ * Records that a piece is visible from one sample to the next.
+ *
+ * @param {Piece} piece
+ * @param {Record<string, string>} values of its attributes in this sample
+ * @param {{ from: number, until: number }} span
+ * @param {{ wasVisible: boolean }} how whether it was in the previous sample too
+ */
+function extendPiece({ spans, tracks }, values, span, { wasVisible }) {
+  if (wasVisible) spans[spans.length - 1].until = span.until;
+  else spans.push(span);
+  for (const [name, text] of Object.entries(values)) {
+    const track = tracks.get(name) ?? [];
+    tracks.set(name, track);
+    // A piece that returns keeps its old value until just before that, and then jumps.
+    if (!wasVisible && track.length > 0) addKeyframe(track, span.from - 1, track[track.length - 1].text);
+    addKeyframe(track, span.from, text);
+  }
+}
+
+/**
+ * Turns a series of pictures into pieces. A mark starts another piece whenever more than its numbers change.
+ *
  * @param {Sample[]} samples in the order of their time
  * @returns {Piece[]} from back to front in each layer
  */
 export function findPieces(samples) {
-  /** @type {Map<string, Piece & { last: number }>} */
+  /** By `formOf`. @type {Map<string, Piece>} */
   const pieces = new Map();
-  /** What was drawn last for each mark. @type {Map<string, { mark: Mark, shapes: Shape[], form: string }>} */
-  const drawn = new Map();
-  samples.forEach(({ time, picture }, at) => {
-    const until = samples[at + 1]?.time ?? Infinity;
+  /** The index of the last sample that had each piece. @type {Map<Piece, number>} */
+  const lastSamples = new Map();
+  /** The latest drawing of each mark, by key. @type {Map<string, { mark: Mark, shapes: Shape[], form: string }>} */
+  const drawings = new Map();
+  for (const [i, { time, picture }] of samples.entries()) {
+    const until = samples[i + 1]?.time ?? Infinity;
     for (const mark of picture.marks) {
-      let known = drawn.get(mark.key);
-      if (known?.mark.content !== mark.content || known.mark.classes !== mark.classes) {
+      let drawing = drawings.get(mark.key);
+      if (drawing?.mark.content !== mark.content || drawing.mark.classes !== mark.classes) {
         const shapes = mark.draw();
-        known = { mark, shapes, form: formOf(mark, shapes) };
-        drawn.set(mark.key, known);
+        drawing = { mark, shapes, form: formOf(mark, shapes) };
+        drawings.set(mark.key, drawing);
       }
-      const { shapes, form } = known;
-      /** @type {Piece & { last: number }} */
-      const piece = pieces.get(form) ?? { mark, shapes, spans: [], tracks: new Map(), last: -1 };
+      const { shapes, form } = drawing;
+      const piece = pieces.get(form) ?? { mark, shapes, spans: [], tracks: new Map() };
       pieces.set(form, piece);
-      const isNew = piece.last !== at - 1 || piece.spans.length === 0;
-      if (isNew) piece.spans.push({ from: time, until });
-      else piece.spans[piece.spans.length - 1].until = until;
-      piece.last = at;
-      for (const [name, text] of Object.entries(valuesOf(mark, shapes))) {
-        const track = piece.tracks.get(name) ?? [];
-        piece.tracks.set(name, track);
-        // While it was away, it went nowhere.
-        if (isNew && track.length > 0) add(track, time - 1, track[track.length - 1].text);
-        add(track, time, text);
-      }
-    }
-  });
-  for (const { mark, tracks } of pieces.values()) {
-    const inShape = mark.transform ? IN_MARK : IN_PICTURE;
-    for (const [name, track] of tracks) {
-      const numbers = track.map(({ text }) => numbersOf(text));
-      const tolerance = TOLERANCES[/** @type {keyof typeof TOLERANCES} */ (name)] ?? inShape;
-      const keyframes = corners(track, numbers, tolerance).map((i) => track[i]);
-      const isStill = keyframes.every(({ text }) => text === track[0].text);
-      tracks.set(name, isStill ? [track[0]] : keyframes);
+      const wasVisible = lastSamples.get(piece) === i - 1;
+      extendPiece(piece, valuesOf(mark, shapes), { from: time, until }, { wasVisible });
+      lastSamples.set(piece, i);
     }
   }
-  // What belongs to the same mark has the same place between the others.
-  return [...drawn.keys()].flatMap((key) => [...pieces.values()].filter(({ mark }) => mark.key === key));
+  const allPieces = [...pieces.values()];
+  for (const piece of allPieces) simplifyTracks(piece);
+  // The pieces of one mark stay together, so that the mark keeps its place in the order from back to front.
+  return [...drawings.keys()].flatMap((key) => allPieces.filter(({ mark }) => mark.key === key));
 }

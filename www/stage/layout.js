@@ -5,20 +5,22 @@
 // jumps; only the rows of long logs scroll.
 
 import { progress } from './curves.js';
-import { NO_OP, twoLines } from './log-shapes.js';
-import { smallSize, textWidth } from './text.js';
+import { NO_OP, twoLineHeight } from './log-shapes.js';
+import { SMALL_TEXT, smallSize, textWidth } from './text.js';
 
 /**
+ * Lengths are in pixels, except for `minText`.
+ *
  * @typedef {object} Layout
  * @property {number} width
  * @property {number} height
  * @property {boolean} isTall whether it is higher than wide, as on a phone
- * @property {number} u
+ * @property {number} u the length of a unit
  * @property {number} columnWidth
  * @property {number} blockWidth of an entry
  * @property {number} shaftWidth of the pale area behind a log
  * @property {number} radius of a head
- * @property {number} headY
+ * @property {number} headY the center of the heads
  * @property {number} rowHeight
  * @property {number} floor the lower edge of the first row
  * @property {number} top where the sky begins, below the sentence
@@ -33,28 +35,74 @@ import { smallSize, textWidth } from './text.js';
  * @property {{ size: number, x: number, isBelow: boolean }} word where the ground says what it means: beside the logs
  *   or below them
  * @property {number} minText the size of the smallest text, in units
- * @property {number} minRow the lowest row with a text that can be read
+ * @property {number} minRow the smallest height of a row whose text can be read
  */
 
-/** From so many entries on, rows have one line of text. */
+// Numbers of rows.
+/** There is room for this many rows even while the logs are shorter. */
+const INITIAL_ROWS = 3;
+/** Even the flattest stage shows this many rows. */
+const MIN_ROWS = 2;
+/** Up to this many rows can have the height `HIGH_ROW`. */
 const MAX_HIGH_ROWS = 4;
-/** So many rows are shown at most: the newest. */
+/** Of a longer log, only the newest entries are shown. */
 const MAX_ROWS = 12;
+/** A tall stage shows more rows than this only if they all have room for two lines. */
 const MAX_TALL_ROWS = 6;
+/** The heads make room for at most this many overwritten entries. */
+const MAX_OVERWRITTEN_ROWS = 3;
+
 /** No text is smaller, in pixels. The tenth is lost in rounding. */
-const MIN_TEXT = 11.1;
-/** The height of the sky in units: as it should be, and as it may be if the log needs the room. */
-const SKY = 25;
+const MIN_TEXT_PIXELS = 11.1;
+/** No text is smaller in units either, even where a unit is large. */
+const MIN_TEXT_UNITS = 2.2;
+
+// Heights in units.
+/** The room between the sentence and the buttons: usually, in a small figure, and on a tall stage. */
+const STAGE_HEIGHT = 80;
+const SMALL_STAGE_HEIGHT = 66;
+const TALL_STAGE_HEIGHT = 84;
+/** The sky above the heads: as it should be, as it may be if the logs need the room, and at the very least. */
+const FULL_SKY = 25;
 const LOW_SKY = 19;
-/** The height in units of all that stands above the logs, and of a row in a long log of epochs. */
+const MIN_SKY = 12;
+/** All that stands above the logs. */
 const ABOVE_LOGS = 48;
-const BARE_ROW = 5.5;
-/** A log that cannot be seen whole anyway has rows of at least so many units, which the back of a hall can read. */
+/** A row, if there is room: in a short log, and in a longer one. */
+const HIGH_ROW = 10.6;
+const NORMAL_ROW = 7.6;
+/** Before rows get lower than this, they take room from the sky. A long log of epochs is scaled to such rows. */
+const LOW_ROW = 5.5;
+/** A log that cannot be seen whole anyway has at least such rows, which the back of a hall can read. */
 const LONG_LOG_ROW = 4.4;
-/** With narrower columns, in units, the word on the ground leaves its room beside the logs to them. */
-const MIN_COLUMN = 24;
-/** Milliseconds in which the logs sink by one row. The new entry takes longer to fall into it. */
-const SCROLL = 250;
+
+// Widths in units.
+/** Where columns would be narrower than this, the unit shrinks instead. */
+const MIN_COLUMN = 16.4;
+/** Where columns would be narrower than this, the word on the ground moves below the logs and leaves them its room. */
+const MIN_COLUMN_BESIDE_WORD = 24;
+const MAX_COLUMN = 40;
+export const HEAD_RADIUS = 7.4;
+/** From a head to the edge of its column. The ring of its timer lies in between. */
+const HEAD_MARGIN = 1.85;
+const SINGLE_CANYON = 16;
+const ONE_OF_SEVERAL_CANYONS = 10.7;
+const ROW_NUMBERS = 9;
+/** An entry takes `BLOCK_SHARE` of its column, within these limits. */
+const MIN_BLOCK = 18;
+const MAX_BLOCK = 27.5;
+/** Between the entries of two neighbors, and between their shafts, at least. */
+const BLOCK_GAP = 1.8;
+const SHAFT_GAP = 0.7;
+
+const BLOCK_SHARE = 0.84;
+// Shares of the width of the stage.
+const MAX_CANYONS_SHARE = 0.11;
+const TALL_ROW_NUMBERS_SHARE = 0.055;
+const MAX_TALL_UNIT_SHARE = 0.012;
+
+/** The logs sink by one row in this time. The new entry takes longer to fall into that row. */
+const SCROLL_MS = 250;
 
 /**
  * The size of the stage, with the room for the sentence above and for the buttons below.
@@ -73,69 +121,151 @@ const SCROLL = 250;
  */
 
 /**
- * The unit that the height allows, and the place of the word on the ground.
+ * The input of the layout, with the defaults filled in. Here `isBare` means the same as in `Layout`.
  *
- * @param {Room & Content} size
- * @param {boolean} isBare
- * @param {boolean} isTall
+ * @typedef {Room & Required<Content> & { isTall: boolean }} Input
  */
-function scaleOf({ width, height, top, bottom, nodes, lastEntry }, isBare, isTall) {
+
+/**
+ * The length of a unit in pixels, before narrow columns reduce it.
+ *
+ * @param {Input} input
+ */
+function preferredUnit({ width, height, top, bottom, lastEntry, isBare, isTall }) {
   const space = height - bottom - top;
+  if (isTall) return Math.min(width * MAX_TALL_UNIT_SHARE, space / TALL_STAGE_HEIGHT);
   // Logs of epochs are there to be compared, so the heads shrink until all rows fit.
-  const units = isBare ? ABOVE_LOGS + BARE_ROW * Math.min(lastEntry, MAX_ROWS) : 80;
+  const heightInUnits = isBare ? ABOVE_LOGS + LOW_ROW * Math.min(lastEntry, MAX_ROWS) : STAGE_HEIGHT;
   // A small figure gives up sky before it gives up the size of its words.
-  const unit = isTall
-    ? Math.min(width * 0.012, space / 84)
-    : Math.max(space / units, Math.min(MIN_TEXT / 3, space / 66));
-  const size = Math.max(MIN_TEXT, (isTall ? 3 : 2.5) * unit);
-  const room = textWidth('committed', size) + 3 * unit;
-  const isBelow = isTall || (width - 2 * room) / nodes < MIN_COLUMN * unit;
-  return { unit, word: { size, isBelow, x: isBelow ? width / 2 : width - room / 2 }, wordMargin: isBelow ? 0 : room };
+  const legibleUnit = Math.min(MIN_TEXT_PIXELS / SMALL_TEXT, space / SMALL_STAGE_HEIGHT);
+  return Math.max(space / heightInUnits, legibleUnit);
 }
 
 /**
+ * Places the word "committed" on the ground: right of the logs if there is room, and otherwise below them.
+ *
+ * @param {Input} input
+ * @param {number} unit
+ * @returns {{ word: Layout['word'], sideMargin: number, bottomMargin: number }} with the room that the logs leave to it
+ */
+function placeGroundWord({ width, nodes, isTall }, unit) {
+  const size = Math.max(MIN_TEXT_PIXELS, (isTall ? 3 : 2.5) * unit);
+  const sideMargin = textWidth('committed', size) + 3 * unit;
+  // The columns are centered, so a margin on the right costs as much on the left.
+  const columnWidth = (width - 2 * sideMargin) / nodes;
+  const isBelow = isTall || columnWidth < MIN_COLUMN_BESIDE_WORD * unit;
+  if (isBelow) return { word: { size, isBelow, x: width / 2 }, sideMargin: 0, bottomMargin: 1.7 * size };
+  return { word: { size, isBelow, x: width - sideMargin / 2 }, sideMargin, bottomMargin: 0 };
+}
+
+/**
+ * Divides the width among the margins, the canyons and the columns. This also decides the final unit.
+ *
+ * @param {Input} input
+ * @param {number} unit the preferred one
+ * @param {number} wordMargin what the word on the ground needs on each side
+ */
+function layoutColumns({ width, nodes, partitions, lastEntry, isTall }, unit, wordMargin) {
+  const canyons = Math.max(0, partitions - 1);
+  const preferredCanyon = (canyons > 1 ? ONE_OF_SEVERAL_CANYONS : SINGLE_CANYON) * unit;
+  const canyonWidth = canyons === 0 ? 0 : Math.min(preferredCanyon, (width * MAX_CANYONS_SHARE) / canyons);
+
+  // A digit is about two thirds as wide as its font size.
+  const longestNumber = (0.66 * String(lastEntry).length + 0.3) * MIN_TEXT_PIXELS;
+  const numbersWidth = Math.max(isTall ? width * TALL_ROW_NUMBERS_SHARE : ROW_NUMBERS * unit, longestNumber);
+  const margin = Math.max(numbersWidth, wordMargin);
+
+  const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, MAX_COLUMN * unit);
+  const u = Math.min(unit, columnWidth / MIN_COLUMN);
+  const preferredBlock = Math.max(columnWidth * BLOCK_SHARE, MIN_BLOCK * u);
+  const blockWidth = Math.min(preferredBlock, columnWidth - BLOCK_GAP * u, MAX_BLOCK * u);
+  return {
+    u,
+    columnWidth,
+    canyonWidth,
+    blockWidth,
+    shaftWidth: Math.min(blockWidth + 2 * u, columnWidth - SHAFT_GAP * u),
+    radius: Math.min(HEAD_RADIUS * u, columnWidth / 2 - HEAD_MARGIN * u),
+    numbersX: margin - numbersWidth / 2,
+  };
+}
+
+/**
+ * Decides how many rows the logs show, and how high they are.
+ *
+ * @param {Input} input
+ * @param {number} space the height that the rows share with the sky, in pixels
+ * @param {number} u
+ * @param {{ min: number }} pen
+ */
+function layoutRows({ lastEntry, isTall, isBare }, space, u, pen) {
+  const oneLine = 1.15 * pen.min + 0.9;
+  const minRow = Math.max(oneLine, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
+  const roomWithFullSky = space - FULL_SKY * u;
+  const roomWithLowSky = space - LOW_SKY * u;
+
+  let maxRows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor(roomWithLowSky / minRow)));
+  let twoLineRow = 0;
+  // Narrow columns need two lines for an entry, but a long log of epochs is better seen whole.
+  if (isTall && !isBare) {
+    // The tenth keeps rounding from making the row too low for its second line.
+    twoLineRow = (twoLineHeight(pen) + 0.1) * u;
+    maxRows = Math.min(maxRows, Math.max(MAX_TALL_ROWS, Math.floor(roomWithFullSky / twoLineRow)));
+  }
+  const rows = Math.min(Math.max(lastEntry, INITIAL_ROWS), maxRows);
+
+  const preferredRow = Math.max(twoLineRow, (rows <= MAX_HIGH_ROWS ? HIGH_ROW : NORMAL_ROW) * u);
+  const rowWithLowSky = Math.min(LOW_ROW * u, roomWithLowSky / rows);
+  const affordableRow = Math.max(roomWithFullSky / rows, rowWithLowSky);
+  return { rows, minRow, rowHeight: Math.max(minRow, Math.min(preferredRow, affordableRow)) };
+}
+
+/**
+ * The y of the centers of the heads.
+ *
+ * @param {Input} input
+ * @param {Omit<Layout, 'headY'>} layout
+ */
+function headLevel({ top, overwritten }, { floor, rows, rowHeight, statusHeight, radius, u }) {
+  const justAboveLogs = floor - rows * rowHeight - statusHeight - radius;
+  const belowFullSky = top + FULL_SKY * u + radius;
+  const belowMinSky = top + MIN_SKY * u + radius;
+  // Overwritten entries float between a log and its head. The heads rise for all but the first, if the sky has room.
+  const lift = Math.max(0, Math.min(overwritten, MAX_OVERWRITTEN_ROWS) - 1) * rowHeight;
+  const highestAllowed = Math.min(justAboveLogs, belowFullSky);
+  const y = Math.max(justAboveLogs - lift, highestAllowed, belowMinSky);
+  // Heads that are more than 40 units below the top rise by a tenth of the excess.
+  return Math.min(y, top + (y - top) * 0.9 + 4 * u);
+}
+
+/**
+ * The layout for a stage of this size with this much content. Widths come first, since narrow columns shrink the unit
+ * in which the heights are measured.
+ *
  * @param {Room & Content} size
  * @returns {Layout}
  */
 export function layoutStage(size) {
-  const { width, height, top, bottom, nodes, lastEntry, overwritten = 0, partitions = 1, isJoint = false } = size;
+  const { width, height, top, bottom, lastEntry, overwritten = 0, partitions = 1, isJoint = false } = size;
   const isTall = height > width;
   const isBare = Boolean(size.isBare) && lastEntry > MAX_TALL_ROWS;
-  const { unit, word, wordMargin } = scaleOf(size, isBare, isTall);
-  const floor = height - bottom - (word.isBelow ? 1.7 * word.size : 0);
-  const space = floor - top;
-  const canyons = Math.max(0, partitions - 1);
-  const canyonWidth = canyons === 0 ? 0 : Math.min((canyons > 1 ? 10.7 : 16) * unit, (width * 0.11) / canyons);
-  const numbersWidth = Math.max(isTall ? width * 0.055 : 9 * unit, (0.66 * String(lastEntry).length + 0.3) * MIN_TEXT);
-  const margin = Math.max(numbersWidth, wordMargin);
-  const columnWidth = Math.min((width - 2 * margin - canyons * canyonWidth) / nodes, 40 * unit);
-  const u = Math.min(unit, columnWidth / 16.4);
-  const radius = Math.min(7.4 * u, columnWidth / 2 - 1.85 * u);
-  const pen = { min: Math.max(2.2, MIN_TEXT / u) };
-  const minRow = Math.max(1.15 * pen.min + 0.9, lastEntry > MAX_ROWS ? LONG_LOG_ROW : 0) * u;
+  const input = { ...size, overwritten, partitions, isJoint, isTall, isBare };
+
+  const unit = preferredUnit(input);
+  const { word, sideMargin, bottomMargin } = placeGroundWord(input, unit);
+  const columns = layoutColumns(input, unit, sideMargin);
+
+  const { u, radius } = columns;
+  const pen = { min: Math.max(MIN_TEXT_UNITS, MIN_TEXT_PIXELS / u) };
+  const floor = height - bottom - bottomMargin;
+  // Below a head stands its role, and then either two bands or a row of discs with "needs 3".
   const statusHeight = (isJoint ? 9.6 + 3 * smallSize(pen) : 8 + 2 * smallSize(pen)) * u;
-  const room = space - 2 * radius - statusHeight;
-  const easy = room - SKY * u;
-  const most = room - LOW_SKY * u;
-  // Narrow columns need two lines for an entry, but a long log of epochs is better seen whole.
-  const hasTwoLines = isTall && !isBare;
-  const narrowRow = hasTwoLines ? (twoLines(pen) + 0.1) * u : 0;
-  const maxRows = hasTwoLines ? Math.max(MAX_TALL_ROWS, Math.floor(easy / narrowRow)) : MAX_ROWS;
-  const rows = Math.min(Math.max(lastEntry, 3), maxRows, MAX_ROWS, Math.max(2, Math.floor(most / minRow)));
-  const best = Math.max(narrowRow, (rows <= MAX_HIGH_ROWS ? 10.6 : 7.6) * u);
-  const rowHeight = Math.max(minRow, Math.min(best, Math.max(easy / rows, Math.min(5.5 * u, most / rows))));
-  const lowest = floor - rows * rowHeight - statusHeight - radius;
-  const ghosts = Math.max(0, Math.min(overwritten, 3) - 1) * rowHeight;
-  const headY = Math.max(Math.min(lowest, top + SKY * u + radius), lowest - ghosts, top + 12 * u + radius);
-  const blockWidth = Math.min(columnWidth - 1.8 * u, Math.max(columnWidth * 0.84, 18 * u), 27.5 * u);
-  return {
-    ...{ width, height, isTall, u, columnWidth, radius, rowHeight, floor, top, canyonWidth, blockWidth },
-    ...{ rows, statusHeight, minRow, isBare, word, minText: pen.min },
-    shaftWidth: Math.min(blockWidth + 2 * u, columnWidth - 0.7 * u),
-    numbersX: margin - numbersWidth / 2,
-    headY: Math.min(headY, top + (headY - top) * 0.9 + 4 * u),
-    firstRow: Math.max(1, lastEntry - rows + 1),
-  };
+  const rowLayout = layoutRows(input, floor - top - 2 * radius - statusHeight, u, pen);
+
+  const firstRow = Math.max(1, lastEntry - rowLayout.rows + 1);
+  const outline = { width, height, top, floor, isTall, isBare, word };
+  const layout = { ...outline, ...columns, ...rowLayout, statusHeight, firstRow, minText: pen.min };
+  return { ...layout, headY: headLevel(input, layout) };
 }
 
 /**
@@ -148,14 +278,18 @@ export function layoutStage(size) {
 export function layoutScene(frames, { entries, network }, room) {
   /** How many entries each log loses. @type {Record<string, number>} */
   const overwritten = {};
-  for (const { node, until } of entries) if (until < Infinity) overwritten[node] = (overwritten[node] ?? 0) + 1;
+  for (const { node, until } of entries) {
+    if (until < Infinity) overwritten[node] = (overwritten[node] ?? 0) + 1;
+  }
+  const allNodes = frames.flatMap(({ nodes }) => nodes);
+  const noOps = entries.filter(({ entry }) => entry.text === NO_OP);
   return layoutStage({
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
-    lastEntry: Math.max(...frames.flatMap(({ nodes }) => nodes.map(({ last }) => last))),
+    lastEntry: Math.max(...allNodes.map(({ last }) => last)),
     overwritten: Math.max(0, ...Object.values(overwritten)),
-    isBare: 2 * entries.filter(({ entry }) => entry.text === NO_OP).length > entries.length,
-    isJoint: frames.some(({ nodes }) => nodes.some(({ counts }) => counts.length > 1)),
+    isBare: noOps.length > entries.length / 2,
+    isJoint: allNodes.some(({ counts }) => counts.length > 1),
     partitions: Math.max(...network.map(({ value }) => value.groups.length)),
   });
 }
@@ -169,8 +303,10 @@ export function layoutScene(frames, { entries, network }, room) {
  * @returns {Layout & { topRow: number }} with the highest index so far, which is a fraction while that entry arrives
  */
 export function scrollRows(layout, { entries }, time) {
-  const tops = entries.map(({ entry, from }) => (from <= time ? entry.index - 1 + progress(time, from, SCROLL) : 0));
-  const topRow = Math.max(0, ...tops);
+  let topRow = 0;
+  for (const { entry, from } of entries) {
+    if (from <= time) topRow = Math.max(topRow, entry.index - 1 + progress(time, from, SCROLL_MS));
+  }
   return { ...layout, topRow, firstRow: Math.max(1, topRow - layout.rows + 1) };
 }
 

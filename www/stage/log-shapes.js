@@ -1,12 +1,25 @@
 // The marks of a log: entries and snapshots. Their origin is the middle of their upper edge; see shapes.js.
 
-import { epochTexts, label, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, SMALL_TEXT, epochTexts, label, round, say, smallSize, textAt, textWidth } from './text.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./text.js').Shape} Shape */
 /** @typedef {import('./text.js').Pen} Pen */
 
+// Lengths in units.
+/** Between the box of an entry and the upper or lower edge of its row. */
 const GAP = 0.45;
+export const ENTRY_CORNER = 0.9;
+/** What a text leaves free of the width of its box, on both sides together. */
+const PADDING = 1.2;
+/** Between a command and its epoch on one line. */
+const WORD_GAP = 0.6;
+/** The colored strip on top of a snapshot. */
+const CAP_HEIGHT = 1.1;
+
+/** The size of a single line of text, as a share of the height of its row, at most. */
+const ONE_LINE_SHARE = 0.62;
+
 /** The text of an entry without a command. */
 export const NO_OP = 'no-op';
 
@@ -15,16 +28,19 @@ export const NO_OP = 'no-op';
  * @param {number} height
  */
 const boxOf = (width, height) => ({
-  ...{ x: round(-width / 2), y: GAP, rx: 0.9 },
-  ...{ width: round(width), height: round(height - 2 * GAP) },
+  x: round(-width / 2),
+  y: GAP,
+  rx: ENTRY_CORNER,
+  width: round(width),
+  height: round(height - 2 * GAP),
 });
 
 /**
- * The height of an entry with two lines.
+ * The smallest height of an entry with two lines of text, in units.
  *
  * @param {Pick<Pen, 'min'>} pen
  */
-export const twoLines = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
+export const twoLineHeight = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
 
 /**
  * What an entry says if an earlier one has the same request.
@@ -35,58 +51,115 @@ export const twoLines = ({ min = 0 }) => Math.max(7.4, 2.3 * min + 1.2);
 const retryTexts = ({ isSkipped }, pen) =>
   [isSkipped ? 'retry, no effect' : 'retry, runs again', 'retry'].map((text) => say(pen, text));
 
+/** @typedef {Pick<Entry, 'text' | 'labels' | 'isRefused' | 'retry'> & { epoch?: Entry['epoch'] }} ShownEntry */
+
 /**
- * An entry of a log. It is solid once it is committed.
+ * The wordings of what an entry says besides its command: its epoch, or that it is a retry. A retry can do without its
+ * epoch, which the color tells as well.
  *
- * @param {Pick<Entry, 'text' | 'labels' | 'isRefused' | 'retry'> & { epoch?: Entry['epoch'] }} entry
- * @param {number} width
- * @param {number} height
+ * @param {ShownEntry} entry
  * @param {Pen} pen
- * @returns {Shape[]}
  */
-export function drawEntry({ text, labels = [text], epoch, isRefused, retry }, width, height, pen) {
+const detailsOf = ({ epoch, isRefused, retry }, pen) =>
+  retry && !isRefused ? retryTexts(retry, pen) : epochTexts(epoch, pen);
+
+/**
+ * The command, and below it the detail.
+ *
+ * @param {ShownEntry} entry
+ * @param {string[]} details
+ * @param {number} width available for text
+ * @param {number} height of the row
+ * @param {Pen} pen
+ */
+function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, width, height, pen) {
   const { min = 0 } = pen;
-  const box = boxOf(width, height);
-  /** @type {Shape[]} */
-  const shapes = [
-    ['rect', { class: 'entry-back', ...box }],
-    ['rect', { class: 'entry-box', ...box }],
-  ];
-  // The color tells the epoch of a retry, too.
-  const terms = retry && !isRefused ? retryTexts(retry, pen) : epochTexts(epoch, pen);
+  const commandSize = Math.max(min, Math.min(4.2, height * 0.46));
+  const detailSize = Math.max(min, Math.min(SMALL_TEXT, height * 0.34));
+  // Each line moves away from the middle by a little more than half the size of the other, which centers the pair.
+  const upper = { y: height / 2 - 0.56 * detailSize, size: commandSize, width };
+  const lower = { y: height / 2 + 0.54 * commandSize, size: detailSize, width };
+  const command = label('entry-text', labels, upper, pen);
+  if (!isRefused) return [...command, ...label('entry-epoch', [...details, ''], lower, pen)];
+
   const refused = say(pen, 'refused');
-  const room = width - 1.2;
-  if (height >= twoLines(pen) && terms.length > 0) {
-    const [size, small] = [Math.min(4.2, height * 0.46), Math.min(3, height * 0.34)].map((each) => Math.max(min, each));
-    const details = isRefused ? [`${refused}, ${retry ? say(pen, 'retry') : terms[1]}`, refused, '✗'] : [...terms, ''];
-    return [
-      ...shapes,
-      ...label('entry-text', labels, 0, height / 2 - 0.56 * small, size, room, pen),
-      ...label(isRefused ? 'entry-text' : 'entry-epoch', details, 0, height / 2 + 0.54 * size, small, room, pen),
-    ];
-  }
-  const texts = isRefused ? [`${labels[0]} ${refused}`, ...labels.map((each) => `✗ ${each}`)] : labels;
-  const full = Math.max(min, Math.min(4, height * 0.62));
-  // The epoch stands beside one of the two best wordings, if there is room.
-  for (const wording of texts.slice(0, isRefused ? 1 : 2)) {
-    for (const term of terms) {
-      for (const size of [full, Math.max(min, Math.min(full, 3))]) {
-        const small = Math.max(min, 0.75 * size);
-        const half = (textWidth(wording, size) + textWidth(term, small) + 0.6) / 2;
-        if (2 * half > room) continue;
-        const y = height / 2 + 0.36 * size;
+  const [, shortEpoch] = details;
+  const refusals = [`${refused}, ${retry ? say(pen, 'retry') : shortEpoch}`, refused, '✗'];
+  return [...command, ...label('entry-text', refusals, lower, pen)];
+}
+
+/**
+ * The command on the left and the detail on the right, in the first combination that fits.
+ *
+ * @param {string[]} commands
+ * @param {string[]} details
+ * @param {{ y: number, size: number, width: number }} line its middle, its largest text, and the room for text
+ * @param {Pen} pen
+ * @returns {Shape[] | undefined} undefined if none fits
+ */
+function textSideBySide(commands, details, line, { min = 0 }) {
+  const smallerSize = Math.max(min, Math.min(line.size, SMALL_TEXT));
+  for (const command of commands) {
+    for (const detail of details) {
+      for (const size of [line.size, smallerSize]) {
+        const detailSize = Math.max(min, 0.75 * size);
+        const width = textWidth(command, size) + textWidth(detail, detailSize) + WORD_GAP;
+        if (width > line.width) continue;
+        const baseline = line.y + BASELINE * size;
         return [
-          ...shapes,
-          textAt('entry-text start', wording, -half, y, size),
-          textAt('entry-epoch end', term, half, y, small),
+          textAt('entry-text start', command, -width / 2, baseline, size),
+          textAt('entry-epoch end', detail, width / 2, baseline, detailSize),
         ];
       }
     }
   }
-  const marked = retry && !isRefused ? labels.map((each) => `↻${each}`) : texts;
+  return undefined;
+}
+
+/**
+ * The command with its detail beside it if there is room, and otherwise only the more important of the two.
+ *
+ * @param {ShownEntry} entry
+ * @param {string[]} details
+ * @param {number} width available for text
+ * @param {number} height of the row
+ * @param {Pen} pen
+ */
+function textOnOneLine({ text, labels = [text], isRefused, retry }, details, width, height, pen) {
+  const size = Math.max(pen.min ?? 0, Math.min(4, height * ONE_LINE_SHARE));
+  const line = { y: height / 2, size, width };
+  const commands = isRefused ? [`${labels[0]} ${say(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)] : labels;
+  // The detail is not worth a poor wording of the command, nor the loss of the word "refused".
+  const bestCommands = commands.slice(0, isRefused ? 1 : 2);
+  const both = textSideBySide(bestCommands, details, line, pen);
+  if (both) return both;
+
+  let texts = commands;
   // Of an entry without a command, only the epoch matters.
-  const alone = text === NO_OP && terms.length > 0 ? terms : marked;
-  return [...shapes, ...label('entry-text', alone, 0, height / 2, full, room, pen)];
+  if (text === NO_OP && details.length > 0) texts = details;
+  else if (retry && !isRefused) texts = labels.map((each) => `↻${each}`);
+  return label('entry-text', texts, line, pen);
+}
+
+/**
+ * An entry of a log: its box, and as much text as fits. The classes of its mark make it solid once it is committed.
+ *
+ * @param {ShownEntry} entry
+ * @param {number} width
+ * @param {number} height of its row
+ * @param {Pen} pen
+ * @returns {Shape[]}
+ */
+export function drawEntry(entry, width, height, pen) {
+  const box = boxOf(width, height);
+  const details = detailsOf(entry, pen);
+  const hasTwoLines = details.length > 0 && height >= twoLineHeight(pen);
+  const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
+  return [
+    ['rect', { class: 'entry-back', ...box }],
+    ['rect', { class: 'entry-box', ...box }],
+    ...drawText(entry, details, width - PADDING, height, pen),
+  ];
 }
 
 /**
@@ -100,20 +173,23 @@ export function drawEntry({ text, labels = [text], epoch, isRefused, retry }, wi
  */
 export function drawSnapshot(details, width, height, pen) {
   const box = boxOf(width, height);
-  const word = say(pen, 'snapshot');
-  const step = 1.25 * smallSize(pen);
-  const cap = height > step + 2 ? 1.1 : 0;
-  const lines = [[word, `${word.slice(0, 4)}.`, word.charAt(0)], ...details].slice(
-    0,
-    Math.max(1, (box.height - cap) / step),
-  );
-  const top = cap + (height - cap - (lines.length - 1) * step) / 2;
-  const size = Math.min(3.3, height * 0.62);
+  const lineHeight = 1.25 * smallSize(pen);
+  const hasCap = height > lineHeight + 2;
+  const capHeight = hasCap ? CAP_HEIGHT : 0;
   /** @type {Shape[]} */
   const shapes = [['rect', { class: 'stone', ...box }]];
-  if (cap) shapes.push(['rect', { class: 'stone-cap', ...box, height: cap, rx: 0.5 }]);
-  lines.forEach((texts, i) =>
-    shapes.push(...label(i ? 'stone-detail' : 'stone-text', texts, 0, top + i * step, i ? 3 : size, width - 1.2, pen)),
-  );
+  if (hasCap) shapes.push(['rect', { class: 'stone-cap', ...box, height: capHeight, rx: 0.5 }]);
+
+  const linesThatFit = Math.floor((box.height - capHeight) / lineHeight);
+  const shownDetails = details.slice(0, Math.max(0, linesThatFit - 1));
+  // The lines are centered in the room below the cap.
+  const nameY = capHeight + (height - capHeight - shownDetails.length * lineHeight) / 2;
+  const word = say(pen, 'snapshot');
+  const names = [word, `${word.slice(0, 4)}.`, word.charAt(0)];
+  const nameSize = Math.min(3.3, height * ONE_LINE_SHARE);
+  shapes.push(...label('stone-text', names, { y: nameY, size: nameSize, width: width - PADDING }, pen));
+  for (const [i, texts] of shownDetails.entries()) {
+    shapes.push(...label('stone-detail', texts, { y: nameY + (i + 1) * lineHeight, width: width - PADDING }, pen));
+  }
   return shapes;
 }

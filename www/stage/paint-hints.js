@@ -1,12 +1,34 @@
 // What helps on a first visit: grey words that name the marks, and an invitation above a node.
 
-import { LANDING } from './animation.js';
 import { clamp, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
 import { routeOf } from './routes.js';
-import { fit, round, say, smallSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, round, say, smallSize, textAt, textWidth } from './text.js';
+import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
+
+/** The label of a heartbeat fades in and out in this time. */
+const LABEL_FADE_MS = 200;
+/** It stands beside this share of the heartbeat's route. */
+const LABEL_SHARE = 0.75;
+
+// The bubble of the invitation, in units.
+const BUBBLE_TEXT = 3.6;
+const BUBBLE_PADDING_X = 1.5;
+const BUBBLE_PADDING_Y = 1.7;
+/** From the rim of a head to the tip of the bubble's tail. A leader needs room for its crown. */
+const TIP_GAP = 2.5;
+const TIP_GAP_OF_LEADER = 7;
+/** The length of the tail: at least, and if there is room, so that heartbeats pass below the bubble. */
+const MIN_TAIL = 1.5;
+const TAIL = 4.5;
+const TAIL_ON_TALL_STAGE = 9.5;
+/** The middle of the tail stays this far from the ends of the bubble, which keeps it off the round corners. */
+const TAIL_INSET = 3.6;
+
+/** Rounding must not make two boxes overlap that only touch, in pixels. */
+const EPSILON = 0.01;
 
 /**
  * The `paintMore` of a look with `hasLabels` or a `callout`. Stories do without this file.
@@ -15,62 +37,107 @@ import { fit, round, say, smallSize, textAt, textWidth } from './text.js';
  */
 export function paintHints(canvas) {
   const { hasLabels, callout } = canvas.options;
-  if (hasLabels) paintLabels(canvas);
+  if (hasLabels) {
+    labelLog(canvas);
+    labelTimer(canvas);
+    labelHeartbeat(canvas);
+  }
   if (callout) paintCallout(canvas, callout);
 }
 
-/** @param {Canvas} canvas */
-function paintLabels(canvas) {
-  const { animation, time, layout, pen } = canvas;
-  const { u, width, radius, numbersX } = layout;
-  const size = smallSize(pen);
-  /** @type {(word: string, x: number, y: number, opacity?: number) => void} */
-  const add = (word, x, y, opacity = 1) => {
-    // A narrow picture has room only for the last word.
-    const text = say(pen, word).replace(layout.isTall ? /.*[ -]/ : '', '');
-    const half = (textWidth(text, size) / 2) * u;
-    const transform = canvas.at(Math.max(half, Math.min(x, width - half)), y);
-    const draw = () => [textAt('label-word', text, 0, 0, size)];
-    canvas.add({ key: `hint ${word}`, layer: 'hints', opacity, transform, content: text, draw });
-  };
-  const { nodes, timers } = animation.frames[0].value;
-  const top = Math.ceil(layout.topRow);
-  if (top >= layout.firstRow) add('log', numbersX, rowY(layout, top) - 1.6 * u);
-  const timed = canvas.heads.get(nodes.filter(({ id }) => timers[id]).at(-1)?.id ?? '');
-  if (timed) add('election timer', timed.x + radius + (layout.isTall ? -2 : 1) * u, timed.y - radius - 3.4 * u);
-  // The heartbeat that flies farthest to the left has the label.
-  const xOf = (/** @type {import('./animation.js').Flight} */ { message }) => canvas.heads.get(message.to)?.x ?? 0;
-  const flying = animation.flights
-    .filter(({ message, start, end }) => message.kind === 'ping' && start <= time && time < end + LANDING)
-    .sort((a, b) => xOf(a) - xOf(b));
-  const curve = flying[0] && routeOf(canvas, flying[0].message);
-  if (!curve) return;
-  const { start, end } = flying[0];
-  const { x, y } = pointAt(curve, 0.75);
-  const opacity = round(ease(clamp(Math.min(time - start, end + LANDING - time) / 200)));
-  add('heartbeat', x - 3.4 * size * u, y - 1.2 * u, opacity);
-}
-
 /**
- * The middle of a box that moves sideways until it is in the picture and clear of the clients. Undefined if there is no
- * room.
+ * A grey word, which moves sideways as far as it must to be inside the picture.
  *
  * @param {Canvas} canvas
- * @param {import('./routes.js').Box} box
+ * @param {string} word in English
+ * @param {{ x: number, y: number, opacity?: number }} place of the middle of its baseline
  */
-function findRoom({ clientBoxes, layout: { width } }, [x, y, dx, dy]) {
-  const beside = clientBoxes.filter((box) => Math.abs(box[1] - y) < box[3] + dy);
-  const places = [x, ...beside.map((box) => box[0] + box[2] + dx)].map((each) =>
-    Math.max(dx, Math.min(each, width - dx)),
-  );
-  return places.find((place) => beside.every((box) => Math.abs(box[0] - place) + 0.01 >= box[2] + dx));
+function paintLabel(canvas, word, { x, y, opacity }) {
+  const { layout, pen } = canvas;
+  const size = smallSize(pen);
+  const fullText = say(pen, word);
+  // A narrow picture has room only for the last word.
+  const text = layout.isTall ? fullText.replace(/.*[ -]/, '') : fullText;
+  const halfWidth = (textWidth(text, size) / 2) * layout.u;
+  canvas.add({
+    key: `hint ${word}`,
+    layer: 'hints',
+    opacity,
+    transform: canvas.at(Math.max(halfWidth, Math.min(x, layout.width - halfWidth)), y),
+    content: text,
+    draw: () => [textAt('label-word', text, 0, 0, size)],
+  });
 }
 
 /**
- * A bubble that points at a node, by default at the leader.
+ * Names the logs above the numbers of the rows, once there is an entry.
  *
  * @param {Canvas} canvas
- * @param {string} callout
+ */
+function labelLog(canvas) {
+  const { layout } = canvas;
+  const topRow = Math.ceil(layout.topRow);
+  if (topRow < layout.firstRow) return;
+  paintLabel(canvas, 'log', { x: layout.numbersX, y: rowY(layout, topRow) - 1.6 * layout.u });
+}
+
+/**
+ * Names the timer of the last node that has one when the scene begins, at the upper right of its head.
+ *
+ * @param {Canvas} canvas
+ */
+function labelTimer(canvas) {
+  const { u, radius, isTall } = canvas.layout;
+  const { nodes, timers } = canvas.animation.frames[0].value;
+  const node = nodes.filter(({ id }) => timers[id]).at(-1);
+  const head = node && canvas.heads.get(node.id);
+  if (!head) return;
+  paintLabel(canvas, 'election timer', { x: head.x + radius + (isTall ? -2 : 1) * u, y: head.y - radius - 3.4 * u });
+}
+
+/**
+ * Names the heartbeat that flies farthest to the left, for as long as it flies.
+ *
+ * @param {Canvas} canvas
+ */
+function labelHeartbeat(canvas) {
+  const { animation, time, layout, pen } = canvas;
+  const targetX = (/** @type {import('./animation.js').Flight} */ { message }) => canvas.heads.get(message.to)?.x ?? 0;
+  const [leftmost] = animation.flights
+    .filter(({ message, start, end }) => message.kind === 'ping' && start <= time && time < end + LANDING_MS)
+    .sort((a, b) => targetX(a) - targetX(b));
+  const route = leftmost && routeOf(canvas, leftmost.message);
+  if (!route) return;
+  const sinceStart = time - leftmost.start;
+  const untilGone = leftmost.end + LANDING_MS - time;
+  const opacity = round(ease(clamp(Math.min(sinceStart, untilGone) / LABEL_FADE_MS)));
+  // The word is centered, so it moves left by about half its width to be clear of the route.
+  const { x, y } = pointAt(route, LABEL_SHARE);
+  paintLabel(canvas, 'heartbeat', { x: x - 3.4 * smallSize(pen) * layout.u, y: y - 1.2 * layout.u, opacity });
+}
+
+/**
+ * Moves a box sideways until it is inside the picture and clear of the clients. It tries its own place first, and then
+ * the place right of each client and note.
+ *
+ * @param {Canvas} canvas
+ * @param {import('./boxes.js').Box} box
+ * @returns {number | undefined} the x of its middle, or undefined if there is no room
+ */
+function findFreeX({ clientBoxes, layout: { width } }, { x, y, halfWidth, halfHeight }) {
+  const obstacles = clientBoxes.filter((other) => Math.abs(other.y - y) < other.halfHeight + halfHeight);
+  const keepInside = (/** @type {number} */ middle) => Math.max(halfWidth, Math.min(middle, width - halfWidth));
+  const isFree = (/** @type {number} */ middle) =>
+    obstacles.every((other) => Math.abs(other.x - middle) + EPSILON >= other.halfWidth + halfWidth);
+  const candidates = [x, ...obstacles.map((other) => other.x + other.halfWidth + halfWidth)];
+  return candidates.map(keepInside).find(isFree);
+}
+
+/**
+ * A bubble that points at a node, by default at the leader. It is left out if the clients leave no room for it.
+ *
+ * @param {Canvas} canvas
+ * @param {string} callout its text
  */
 function paintCallout(canvas, callout) {
   const { u, width, radius, top, isTall } = canvas.layout;
@@ -78,27 +145,37 @@ function paintCallout(canvas, callout) {
   const id = canvas.options.calloutNode ?? leader?.id ?? '';
   const head = canvas.heads.get(id);
   if (!head) return;
-  const { text, size } = fit([callout], 3.6, width / u - 6, canvas.pen);
-  const half = round(textWidth(text, size) / 2 + 1.5);
-  const height = round(size + 3.4);
-  const tip = head.y - radius - (id === leader?.id ? 7 : 2.5) * u;
-  // Heartbeats pass below it.
-  const lift = round(Math.max(1.5, Math.min(isTall ? 9.5 : 4.5, (tip - top) / u - height)));
-  const middle = findRoom(canvas, [head.x, tip - (lift + height / 2) * u, (half + 1) * u, (height / 2) * u]);
-  if (middle === undefined) return;
-  const x = round((middle - head.x) / u);
-  const base = round(Math.max(x - half + 3.6, Math.min(0, x + half - 3.6)));
+
+  // The mark has its origin at the tip of the tail. `tipY` and `freeX` are in pixels, and all else is in units.
+  const { text, size } = fit([callout], BUBBLE_TEXT, width / u - 4 * BUBBLE_PADDING_X, canvas.pen);
+  const halfWidth = round(textWidth(text, size) / 2 + BUBBLE_PADDING_X);
+  const height = round(size + 2 * BUBBLE_PADDING_Y);
+  const tipY = head.y - radius - (id === leader?.id ? TIP_GAP_OF_LEADER : TIP_GAP) * u;
+  const roomForTail = (tipY - top) / u - height;
+  const tail = round(Math.max(MIN_TAIL, Math.min(isTall ? TAIL_ON_TALL_STAGE : TAIL, roomForTail)));
+  const freeX = findFreeX(canvas, {
+    x: head.x,
+    y: tipY - (tail + height / 2) * u,
+    halfWidth: (halfWidth + 1) * u,
+    halfHeight: (height / 2) * u,
+  });
+  if (freeX === undefined) return;
+
+  const x = round((freeX - head.x) / u);
+  // The tail is upright if the bubble is above the head, and leans otherwise.
+  const tailX = round(Math.max(x - halfWidth + TAIL_INSET, Math.min(0, x + halfWidth - TAIL_INSET)));
+  const box = { x: round(x - halfWidth), y: round(-tail - height), width: 2 * halfWidth, height, rx: 1.6 };
   canvas.add({
     key: 'callout',
     layer: 'hints',
     classes: 'callout',
     standsFor: `node ${id}`,
-    content: `${text} ${size} ${x} ${lift}`,
-    transform: canvas.at(head.x, tip),
+    content: `${text} ${size} ${x} ${tail}`,
+    transform: canvas.at(head.x, tipY),
     draw: () => [
-      ['rect', { class: 'bubble', x: round(x - half), y: round(-lift - height), width: 2 * half, height, rx: 1.6 }],
-      ['path', { class: 'bubble', d: `M${round(base - 2)} ${round(-lift - 0.2)}h4L0 0z` }],
-      textAt('bubble-text', text, x, -lift - height / 2 + 0.36 * size, size),
+      ['rect', { class: 'bubble', ...box }],
+      ['path', { class: 'bubble', d: `M${round(tailX - 2)} ${round(-tail - 0.2)}h4L0 0z` }],
+      textAt('bubble-text', text, x, -tail - height / 2 + BASELINE * size, size),
     ],
   });
 }

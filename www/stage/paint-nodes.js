@@ -3,86 +3,140 @@
 import { epochClass } from '../model/epoch-colors.js';
 import { changeAt } from './animation.js';
 import { clamp } from './curves.js';
-import { GROUPS, countY, drawBand, drawCounts, drawHead, drawRole, drawTick, drawTimer } from './shapes.js';
+import {
+  STATUS_SHARE,
+  VOTER_GROUPS,
+  countY,
+  drawBand,
+  drawCounts,
+  drawHead,
+  drawRole,
+  drawTick,
+  drawTimer,
+  headClass,
+} from './shapes.js';
 import { timerAt } from './timers.js';
+import { ROLE_CHANGE_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
+/** @typedef {import('./curves.js').Point} Point */
+
+/** A head swells by this share of its size when its node takes a new role. */
+const SWELLING = 0.12;
+/** The box of a question is this share of the radius right of and above the center of a head. */
+const TICK_OFFSET = 0.8;
 
 /** @param {Canvas} canvas */
 export function paintNodes(canvas) {
-  const { animation, time, layout, pen, bandOwner } = canvas;
-  const { u, radius, headY } = layout;
+  const { animation, time, bandOwner } = canvas;
   for (const [id, track] of animation.nodes) {
     const head = canvas.heads.get(id);
     if (!head) continue;
     const change = changeAt(track, time);
-    paintHead(canvas, head, change);
     const node = change.value;
-    const counts = node === bandOwner ? [] : node.counts;
-    const width = canvas.units(layout.columnWidth * 0.96);
-    canvas.add({
-      key: `status ${id}`,
-      layer: 'paths',
-      classes: 'status',
-      transform: canvas.at(head.x, head.y + radius),
-      content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, width]),
-      draw: () => [...drawRole(node, width, pen), ...drawCounts(counts, width, pen)],
-    });
+    paintHead(canvas, head, change);
+    paintTick(canvas, head, id);
+    paintStatus(canvas, head, node, node === bandOwner ? [] : node.counts);
   }
-  bandOwner?.counts.forEach((count, row) => {
-    const columns = [...canvas.heads].map(([id, { x }]) => /** @type {[string, number]} */ ([id, canvas.units(x)]));
-    columns.sort((a, b) => a[1] - b[1]);
-    canvas.add({
-      key: `band ${row}`,
-      layer: 'paths',
-      transform: canvas.at(0, headY + radius + countY(row, 2, pen) * u),
-      content: JSON.stringify([count, columns]),
-      draw: () => drawBand(count, GROUPS[row], columns, pen),
-    });
-  });
+  if (bandOwner) paintBands(canvas, bandOwner.counts);
 }
 
 /**
+ * The head of a node, with the ring of its election timer if that runs.
+ *
  * @param {Canvas} canvas
- * @param {import('./curves.js').Point} head
- * @param {{ at: number, value: FrameNode, before: FrameNode }} change
+ * @param {Point} head its center
+ * @param {{ at: number, value: FrameNode, before: FrameNode }} change the last one of the node
  */
 function paintHead(canvas, { x, y }, { at, value: node, before }) {
   const { time, layout } = canvas;
   const { id, name, isUp, isPaused, mark, epoch, isDeposed, isBroken } = node;
   const r = canvas.units(layout.radius);
   const isNewRole = mark !== before.mark || isUp !== before.isUp;
-  const pop = isNewRole ? 1 + 0.12 * Math.sin(Math.PI * clamp((time - at) / 350)) : 1;
-  const transform = canvas.at(x, y, pop);
-  const left = timerAt(canvas.animation.timers.get(id) ?? [], time);
-  if (left !== undefined) {
+  const scale = isNewRole ? 1 + SWELLING * Math.sin(Math.PI * clamp((time - at) / ROLE_CHANGE_MS)) : 1;
+  const transform = canvas.at(x, y, scale);
+  const timeLeft = timerAt(canvas.animation.timers.get(id) ?? [], time);
+  if (timeLeft !== undefined) {
     canvas.add({
       key: `timer ${id}`,
       layer: 'paths',
       standsFor: `node ${id}`,
       transform,
-      content: `${r} ${left.toFixed(3)}`,
-      draw: () => drawTimer(r, left),
+      content: `${r} ${timeLeft.toFixed(3)}`,
+      draw: () => drawTimer(r, timeLeft),
     });
   }
   canvas.add({
     key: `node ${id}`,
     layer: 'heads',
     thing: { kind: 'node', id },
-    classes: `head ${!isUp ? 'crashed' : isDeposed ? 'deposed' : mark} ${epochClass(epoch)}${isPaused ? ' paused' : ''}`,
+    classes: `head ${headClass(node)} ${epochClass(epoch)}${isPaused ? ' paused' : ''}`,
     transform,
     content: [name, isUp, isPaused, mark, epoch?.text, isDeposed, isBroken, r].join(),
     draw: () => drawHead(node, r, canvas.pen),
   });
+}
+
+/**
+ * The box on a node that a question offers as a choice.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {string} id of the node
+ */
+function paintTick(canvas, { x, y }, id) {
   const tick = canvas.options.ticks?.get(id);
   if (!tick) return;
+  const offset = TICK_OFFSET * canvas.layout.radius;
   canvas.add({
     key: `tick ${id}`,
     layer: 'clients',
     classes: `tick ${tick}`,
-    transform: canvas.at(x + 0.8 * layout.radius, y - 0.8 * layout.radius),
+    transform: canvas.at(x + offset, y - offset),
     content: tick,
     draw: () => drawTick(tick),
   });
+}
+
+/**
+ * The role of a node below its head, and the discs of what it counts.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} head
+ * @param {FrameNode} node
+ * @param {FrameNode['counts']} counts none if they are drawn as bands
+ */
+function paintStatus(canvas, head, node, counts) {
+  const { layout, pen } = canvas;
+  const width = canvas.units(layout.columnWidth * STATUS_SHARE);
+  canvas.add({
+    key: `status ${node.id}`,
+    layer: 'paths',
+    classes: 'status',
+    transform: canvas.at(head.x, head.y + layout.radius),
+    content: JSON.stringify([node.role, node.isUp, node.isPaused, counts, node.isDeposed, node.mark, width]),
+    draw: () => [...drawRole(node, width, pen), ...drawCounts(counts, width, pen)],
+  });
+}
+
+/**
+ * The two majorities of a membership change, each as a band across the columns of its voters.
+ *
+ * @param {Canvas} canvas
+ * @param {FrameNode['counts']} counts of the old voters and of the new ones
+ */
+function paintBands(canvas, counts) {
+  const { layout, pen } = canvas;
+  const columns = [...canvas.heads].map(([id, { x }]) => ({ id, x: canvas.units(x) }));
+  columns.sort((a, b) => a.x - b.x);
+  for (const [row, count] of counts.entries()) {
+    canvas.add({
+      key: `band ${row}`,
+      layer: 'paths',
+      transform: canvas.at(0, layout.headY + layout.radius + countY(row, counts.length, pen) * layout.u),
+      content: JSON.stringify([count, columns]),
+      draw: () => drawBand(count, VOTER_GROUPS[row], columns, pen),
+    });
+  }
 }

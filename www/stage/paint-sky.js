@@ -1,241 +1,211 @@
-// The upper part of the picture: clients, messages with their paths, and links that are cut.
+// The upper part of the picture: the messages in flight, in front of the clients and the links that are cut.
 
 import { epochClass } from '../model/epoch-colors.js';
-import { LANDING, changeAt } from './animation.js';
-import { between, clamp, curvePath, ease, mix, pointAt, split } from './curves.js';
-import { drawMessage, drawPill } from './message-shapes.js';
-import { REST_SHARES, clientPlace, halfSize, overlap, restsOf, routeOf } from './routes.js';
-import { countY, discX, drawClient } from './shapes.js';
-import { round, say, smallSize } from './text.js';
+import { boxAround, overlap } from './boxes.js';
+import { between, clamp, ease, mix, pointAt } from './curves.js';
+import { drawMessage } from './message-shapes.js';
+import { paintClients } from './paint-clients.js';
+import { paintCuts, paintPath } from './paint-paths.js';
+import { DEFAULT_REST, restingPlaces } from './resting-places.js';
+import { routeOf } from './routes.js';
+import { STATUS_SHARE, countY, discX } from './shapes.js';
+import { round } from './text.js';
+import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
-/** @typedef {import('./routes.js').Box} Box */
+/** @typedef {import('./curves.js').Point} Point */
+/** @typedef {{ place: Point, scale: number }} Pose */
 
-/** The path of a lost message stays in sight a little longer, in milliseconds. */
-const LOST_PATH_FADES = 700;
-/** With more messages at a time than this, they are small and have no words. */
+/** The path of a lost message stays in sight longer than the message. */
+const LOST_PATH_FADE_MS = 700;
+/** With more messages at a time than this, they are small, and have neither words nor paths. */
 const MAX_LARGE_MESSAGES = 16;
+
 /** The scale of a message without words. */
-const SMALL = 0.6;
-/** More cut links than this would fill the sky. */
-const MAX_CUTS = 8;
+const WORDLESS_SCALE = 0.6;
+/** A new message starts at this scale, and grows by `GROWTH` per flight until it has its full size. */
+const START_SCALE = 0.25;
+const GROWTH = 4;
+/** At this scale, a yes is as large as a disc of a count. */
+const DISC_SCALE = 0.52;
+/** A message that is not counted shrinks to nothing after this share of the way to the center of its receiver. */
+const SINK_SHARE = 0.6;
+
+/** A lost message that does not fall into a canyon ends after this share of its route. */
+const LOST_SHARE = 0.6;
+/** A lost message turns by this many degrees over a whole route, and loses this share of its size while it fades. */
+const LOST_TURN = 40;
+const LOST_SHRINK = 0.4;
 
 /** @param {Canvas} canvas */
 export function paintSky(canvas) {
   const { animation, time, options } = canvas;
   paintCuts(canvas);
   canvas.clientBoxes = paintClients(canvas);
-  const active = animation.flights.filter(
-    ({ from, end, isWaiting, isLost }) => from <= time && (isWaiting || isLost || time < end + LANDING),
-  );
-  const flying = active.filter(({ isLost, end }) => !isLost || time < end + LANDING);
-  const isBusy = animation.isCrowded || flying.length > MAX_LARGE_MESSAGES;
-  for (const flight of options.isStill ? animation.flights : active) {
-    const curve = routeOf(canvas, flight.message, flight.isLost);
-    if (!curve) continue;
-    if (options.isStill && !flight.isWaiting) paintPath(canvas, flight.message.id, curve, 0, 1);
-    else paintFlight(canvas, flight, curve, isBusy);
+  const isInAir = (/** @type {Flight} */ { isWaiting, end }) => isWaiting || time < end + LANDING_MS;
+  const appeared = animation.flights.filter(({ from }) => from <= time);
+  const isBusy = animation.isCrowded || appeared.filter(isInAir).length > MAX_LARGE_MESSAGES;
+  // A still shows the paths of the whole scene. Otherwise only a lost message leaves its path behind, for a while.
+  const flights = options.isStill ? animation.flights : appeared.filter((flight) => isInAir(flight) || flight.isLost);
+  for (const flight of flights) {
+    const route = routeOf(canvas, flight.message, { isLost: flight.isLost });
+    if (!route) continue;
+    if (options.isStill && !flight.isWaiting) paintPath(canvas, flight.message.id, route);
+    else paintFlight(canvas, flight, route, { isBusy });
   }
 }
 
 /**
- * A link that is cut inside a partition is a path that breaks off.
+ * The part of its route that a message travels in this scene, as shares of the route.
  *
- * @param {Canvas} canvas
- */
-function paintCuts(canvas) {
-  const { groups, cuts } = canvas.network.now;
-  const links = cuts.map((cut) => cut.split('->'));
-  const inside = links.filter((ends) => groups.some((ids) => ends.every((id) => ids.includes(id))));
-  for (const [from, to] of inside.length > MAX_CUTS ? [] : inside) {
-    const curve = routeOf(canvas, { from, to });
-    if (!curve) continue;
-    const [part] = split(curve, 0.5);
-    const { x, y } = part[3];
-    const arm = round(1.1 * canvas.layout.u);
-    const d = `${curvePath(part)}M${round(x - arm)} ${round(y - arm)}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
-    canvas.add({
-      key: `cut ${from} ${to}`,
-      layer: 'paths',
-      content: d,
-      draw: () => [['path', { class: 'path', d, 'stroke-width': round(arm * 0.4) }]],
-    });
-  }
-}
-
-/**
- * What a client waits for, or the answer that it got in this scene.
- *
- * @param {Canvas} canvas
- * @param {string} id
- * @param {number} width
- */
-function drawNote({ animation, time, pen }, id, width) {
-  const { at, value } = changeAt(animation.clients.get(id) ?? [], time);
-  const { request, answer, failure } = value;
-  if (request === undefined || (answer !== undefined && at < 0)) return [];
-  let texts = [`${request} …`, '…'];
-  if (answer !== undefined && failure) {
-    const text = answer.replace(failure, say(pen, failure));
-    texts = [...(failure === 'refused' ? [`${text}: ${say(pen, 'key exists')}`] : []), text, say(pen, failure), '✗'];
-  } else if (answer !== undefined) texts = [`${answer} ✓`, '✓'];
-  return drawPill('client-box', 'client-name', [...texts, ''], width, pen);
-}
-
-/**
- * @param {Canvas} canvas
- * @returns {Box[]} the room that they take
- */
-function paintClients(canvas) {
-  const { animation, time, layout, pen, options } = canvas;
-  const { u } = layout;
-  const word = say(pen, 'client');
-  return [...animation.clients].flatMap(([id, track]) => {
-    const place = clientPlace(canvas, id);
-    const { to, request, answer } = changeAt(track, time).value;
-    const isWaiting = request !== undefined && answer === undefined;
-    // Of several clients, those that have no part in the scene only keep their place.
-    const hasPart =
-      track.length > 1 || isWaiting || animation.flights.some(({ message }) => [message.from, message.to].includes(id));
-    if (!place || (animation.clients.size > 1 && !hasPart)) return [];
-    const names = options.clientName ? [options.clientName] : [`${word} ${id.slice(1)}`, id.slice(1)];
-    const key = `client ${id}`;
-    canvas.add({
-      key,
-      layer: 'clients',
-      classes: 'client',
-      thing: { kind: 'client', id },
-      transform: canvas.at(place.x, place.y),
-      content: `${names} ${place.name}`,
-      draw: () => drawClient(names, place.name, pen),
-    });
-    /** @type {Box} */
-    const figure = [place.x, place.y + (smallSize(pen) / 2) * u, (place.name / 2) * u, (4 + smallSize(pen) / 2) * u];
-    const curve = isWaiting && to && routeOf(canvas, { from: id, to });
-    if (curve) paintPath(canvas, id, curve, 0, 0.6);
-    const note = drawNote(canvas, id, place.note);
-    if (note.length === 0) return [figure];
-    const [dx, dy] = [note[0][1].x, note[0][1].y].map((edge) => -Number(edge) * u);
-    const x = place.x + 4 * u + dx;
-    const y = place.y + 3 * u - dy;
-    canvas.add({
-      key: `note ${id}`,
-      layer: 'clients',
-      classes: isWaiting ? 'waiting' : '',
-      standsFor: key,
-      transform: canvas.at(x, y),
-      content: `${note[1][2]} ${dx}`,
-      draw: () => note,
-    });
-    return [figure, /** @type {Box} */ ([x, y, dx, dy])];
-  });
-}
-
-/**
- * @param {Canvas} canvas
- * @param {string} id
- * @param {Curve} curve
- * @param {number} share how much of it is behind the message
- * @param {number} opacity
- */
-function paintPath(canvas, id, curve, share, opacity) {
-  if (opacity === 0) return;
-  const [behind, ahead] = split(curve, share).map(curvePath);
-  const { u } = canvas.layout;
-  const line = { class: 'path', 'stroke-width': round(0.55 * u) };
-  canvas.add({
-    key: `path ${id}`,
-    layer: 'paths',
-    opacity: round(opacity),
-    content: behind + ahead,
-    draw: () => [
-      ['path', { ...line, d: behind }],
-      ['path', { ...line, d: ahead, 'stroke-dasharray': `0 ${round(1.6 * u)}` }],
-    ],
-  });
-}
-
-/**
  * @param {Canvas} canvas
  * @param {Flight} flight
  * @param {Curve} route
- * @param {boolean} isBusy
+ * @param {number} flown how much of its flight time has passed, from 0 to 1
+ * @returns {{ from: number, to: number, lacksRoom: boolean }} `lacksRoom` if it rests now, or is on its way to a rest,
+ *   and no place for that is free
  */
-function paintFlight(canvas, flight, route, isBusy) {
-  const { time } = canvas;
-  const { message, start, end, isLost, isWaiting, isResumed, isCounted } = flight;
-  const rests = isResumed || isWaiting ? restsOf(canvas, paintClients) : undefined;
-  const first = rests?.[0].get(flight);
-  const last = rests?.[1].get(flight);
+function stretchOf(canvas, flight, route, flown) {
+  let from = 0;
+  let to = 1;
+  let lacksRoom = false;
+  if (flight.isResumed) {
+    const rest = restingPlaces(canvas).atStart.get(flight);
+    from = rest ?? DEFAULT_REST;
+    lacksRoom = flown === 0 && rest === undefined;
+  }
+  if (flight.isWaiting) {
+    const rest = restingPlaces(canvas).atEnd.get(flight);
+    to = rest ?? DEFAULT_REST;
+    lacksRoom ||= flown > 0 && rest === undefined;
+  } else if (flight.isLost) {
+    // Only a route into a canyon ends below the heads. A lost message follows that one to its end.
+    const [, , , end] = route;
+    if (end.y < canvas.layout.headY) to = LOST_SHARE;
+  }
+  return { from, to, lacksRoom };
+}
+
+/**
+ * The route that a message is on now. One that rested on its usual route, and is lost in this scene, must not jump to
+ * the route into a canyon: the one bends into the other while it flies.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Curve} finalRoute
+ * @param {number} flown how much of its flight time has passed, from 0 to 1
+ */
+function currentRoute(canvas, { message, isResumed, isLost }, finalRoute, flown) {
+  const usualRoute = isResumed && isLost ? routeOf(canvas, message) : undefined;
+  if (!usualRoute) return finalRoute;
+  return /** @type {Curve} */ (usualRoute.map((point, i) => between(point, finalRoute[i], ease(flown))));
+}
+
+/**
+ * How a message ends: a lost one shrinks where it is, a counted one becomes a disc of the count, and any other sinks
+ * into its receiver.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Pose} pose on its route
+ * @param {number} landed how much of its landing has passed, from 0 to 1
+ * @returns {Pose}
+ */
+function landingPose(canvas, flight, { place, scale }, landed) {
+  if (landed === 0) return { place, scale };
+  if (flight.isLost) return { place, scale: scale * (1 - LOST_SHRINK * landed) };
+  if (flight.isCounted) {
+    const disc = discOf(canvas, flight) ?? place;
+    return { place: between(place, disc, landed), scale: mix(scale, DISC_SCALE, landed) };
+  }
+  // A client has no head, so an answer shrinks where it is.
+  const head = canvas.heads.get(flight.message.to) ?? place;
+  return { place: between(place, head, landed * SINK_SHARE), scale: scale * (1 - landed) };
+}
+
+/**
+ * Paints a message and its path as they are now.
+ *
+ * @param {Canvas} canvas
+ * @param {Flight} flight
+ * @param {Curve} finalRoute
+ * @param {{ isBusy: boolean }} sky whether it has too many messages for words and paths
+ */
+function paintFlight(canvas, flight, finalRoute, { isBusy }) {
+  const { time, pen } = canvas;
+  const { message, start, end, isLost, isWaiting, isResumed } = flight;
+  // Both go from 0 to 1: the first between `start` and `end`, and the second in the landing after that.
   const flown = clamp((time - start) / Math.max(end - start, 1));
-  // Until it is lost, a message that rests is on its usual way.
-  const usual = isResumed && isLost && routeOf(canvas, message);
-  const curve = usual ? /** @type {Curve} */ (usual.map((point, i) => between(point, route[i], ease(flown)))) : route;
-  // A lost message falls into a canyon, or else ends on its way.
-  const arrives = isLost && route[3].y < canvas.layout.headY ? 0.6 : 1;
-  const from = isResumed ? (first ?? REST_SHARES[0]) : 0;
-  const share = mix(from, isWaiting ? (last ?? REST_SHARES[0]) : arrives, ease(flown));
-  const landed = isWaiting ? 0 : clamp((time - end) / LANDING);
-  if (!isBusy)
-    paintPath(canvas, message.id, curve, share, 1 - (isLost ? clamp((time - end) / LOST_PATH_FADES) : landed));
-  let place = pointAt(curve, share);
-  let scale = isResumed ? 1 : Math.min(1, 0.25 + flown * 4);
-  let hasNoPlace = (isResumed && flown === 0 && !first) || (isWaiting && flown > 0 && !last);
-  if (isBusy || hasNoPlace) scale *= SMALL;
-  if (isLost) scale *= 1 - 0.4 * landed;
-  else if (landed > 0) {
-    const target = isCounted ? discOf(canvas, flight) : canvas.heads.get(message.to);
-    if (target) place = between(place, target, isCounted ? landed : landed * 0.6);
-    scale = isCounted ? mix(scale, 0.52, landed) : scale * (1 - landed);
+  const landed = isWaiting ? 0 : clamp((time - end) / LANDING_MS);
+  const route = currentRoute(canvas, flight, finalRoute, flown);
+  const stretch = stretchOf(canvas, flight, finalRoute, flown);
+  const share = mix(stretch.from, stretch.to, ease(flown));
+
+  if (!isBusy) {
+    const faded = isLost ? clamp((time - end) / LOST_PATH_FADE_MS) : landed;
+    paintPath(canvas, message.id, route, { share, opacity: 1 - faded });
   }
   if (landed === 1) return;
-  if (!claimRoom(canvas, drawMessage(message, canvas.pen, isBusy || hasNoPlace), place, scale)) {
+
+  // A message without room loses its words and goes behind the others.
+  let isBehind = stretch.lacksRoom;
+  let isWordless = isBusy || isBehind;
+  const growth = isResumed ? 1 : Math.min(1, START_SCALE + flown * GROWTH);
+  const onRoute = { place: pointAt(route, share), scale: isWordless ? growth * WORDLESS_SCALE : growth };
+  const pose = landingPose(canvas, flight, onRoute, landed);
+  const hasClaimedRoom = claimRoom(canvas, drawMessage(message, pen, { isWordless }), pose);
+  if (!hasClaimedRoom) {
+    // In a crowd, even the small ones would pile up.
     if (canvas.animation.isCrowded) return;
-    hasNoPlace = true;
-    scale *= SMALL;
+    isBehind = true;
+    isWordless = true;
+    pose.scale *= WORDLESS_SCALE;
   }
-  const isSmall = isBusy || hasNoPlace;
-  const angle = isLost ? round(40 * (share - from) ** 2) : 0;
+
+  const angle = isLost ? round(LOST_TURN * (share - stretch.from) ** 2) : 0;
   canvas.add({
-    key: `message ${message.id}${hasNoPlace ? ' behind' : ''}`,
-    layer: hasNoPlace ? 'paths' : 'messages',
+    // The renderer never moves an element to another layer, so each layer needs its own key.
+    key: `message ${message.id}${isBehind ? ' behind' : ''}`,
+    layer: isBehind ? 'paths' : 'messages',
     thing: { kind: 'message', id: message.id },
     classes: `message ${message.kind} ${epochClass(message.epoch)}`,
     opacity: isLost ? round(1 - landed) : 1,
-    transform: `${canvas.at(place.x, place.y, scale)}${angle ? ` rotate(${angle})` : ''}`,
-    content: `${message.kind} ${message.text} ${message.epoch?.text} ${isSmall}`,
-    draw: () => drawMessage(message, canvas.pen, isSmall),
+    transform: canvas.at(pose.place.x, pose.place.y, pose.scale) + (angle ? ` rotate(${angle})` : ''),
+    content: `${message.kind} ${message.text} ${message.epoch?.text} ${isWordless}`,
+    draw: () => drawMessage(message, pen, { isWordless }),
   });
 }
 
 /**
- * Older messages come first. A label must not cover another one, and in a crowd no message may cover any other.
+ * Reserves the room of a message in this picture, unless an older message has it. A label must not cover another one,
+ * and in a crowd no message may cover any other.
  *
  * @param {Canvas} canvas
  * @param {import('./text.js').Shape[]} shapes
- * @param {import('./curves.js').Point} place
- * @param {number} scale
+ * @param {Pose} pose
  * @returns {boolean} whether the room was free
  */
-function claimRoom({ animation, layout, messages }, shapes, { x, y }, scale) {
-  const [dx, dy] = halfSize(shapes, scale * layout.u);
-  /** @type {Box} */
-  const box = [x, y, dx, dy];
+function claimRoom({ animation, layout, messages }, shapes, { place, scale }) {
   const label = shapes.map(([, , text]) => text).join('');
   if (!label && !animation.isCrowded) return true;
-  // The copies of one message leave a node together, and then part.
-  if (messages.some(([other, text]) => (!label || text !== label) && overlap(other, box))) return false;
-  messages.push([box, label]);
-  return true;
+  const box = boxAround(shapes, place, scale * layout.u);
+  const isTaken = messages.some((other) => {
+    // The copies of one message leave a node together, and then part.
+    const isCopy = label !== '' && other.label === label;
+    return !isCopy && overlap(other.box, box);
+  });
+  if (!isTaken) messages.push({ box, label });
+  return !isTaken;
 }
 
 /**
- * Where a counted yes lands: on the next free disc, or in a band in the column of the voter.
+ * Where a counted yes lands: on the next free disc below its receiver, or on a band in the column of its sender.
  *
  * @param {Canvas} canvas
  * @param {Flight} flight
+ * @returns {Point | undefined}
  */
 function discOf(canvas, { message: { from, to }, place }) {
   const { u, radius, columnWidth, headY } = canvas.layout;
@@ -243,6 +213,6 @@ function discOf(canvas, { message: { from, to }, place }) {
   const row = counts.findIndex(({ voters }) => voters.includes(from));
   const head = canvas.heads.get(canvas.bandOwner ? from : to);
   if (!head || row < 0) return head;
-  const dx = counts.length > 1 ? 0 : discX(counts[0], place, (columnWidth * 0.96) / u);
+  const dx = counts.length > 1 ? 0 : discX(counts[0], place, (columnWidth * STATUS_SHARE) / u);
   return { x: head.x + dx * u, y: headY + radius + countY(row, counts.length, canvas.pen) * u };
 }

@@ -16,9 +16,16 @@ import { drawMarks, element, escapeXml } from './to-svg.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./picture.js').Picture} Picture */
+/** @typedef {{ sentence: string, frames: Frame[], look?: import('./animation.js').Look }} Scene */
+/** @typedef {{ epoch: string, scenes: Scene[] }} Story `epoch` is the word for it, such as `term` */
+
 /**
- * @typedef {{ epoch: string, scenes: { sentence: string, frames: Frame[], look?: import('./animation.js').Look }[] }}
- *   Story `epoch` is the word for it, such as `term`
+ * A scene that is ready to be drawn at any time.
+ *
+ * @typedef {object} Clip
+ * @property {number} duration
+ * @property {(time: number, how?: { isStill?: boolean }) => Picture} draw
+ * @property {boolean} [isSteady] whether the next scene follows without a rest
  */
 
 /**
@@ -31,11 +38,11 @@ import { drawMarks, element, escapeXml } from './to-svg.js';
 const WIDTH = 800;
 const HEIGHT = 450;
 const ROOM = { width: WIDTH, height: HEIGHT, top: 0.12 * HEIGHT, bottom: 0.05 * HEIGHT };
-/** Milliseconds between two pictures that are compared. */
-const STEP = 20;
-/** How long the end of a scene stays, in milliseconds: before the next one, and before everything repeats. */
-const REST = 2000;
-const LAST_REST = 3000;
+/** The motion is sampled at this interval. */
+const SAMPLE_MS = 20;
+/** How long the end of a scene stays: before the next one, and before everything repeats. */
+const REST_MS = 2000;
+const LAST_REST_MS = 3000;
 
 /**
  * @param {Story} story
@@ -45,23 +52,16 @@ const LAST_REST = 3000;
  */
 export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false, theme }) {
   const shown = number === undefined ? scenes : [scenes[number - 1]];
-  const shots = shown.map(({ sentence, frames, look }) => {
-    const animation = animate(frames, look);
-    const layout = layoutScene(frames, animation, ROOM);
-    const draw = (/** @type {number} */ time, { isStill = false } = {}) => {
-      const { marks, ground } = drawPicture(animation, time, layout, { ...look, epochWord: epoch, isStill });
-      return { marks: [...marks, sentenceMark(sentence)], ground };
-    };
-    return { duration: animation.duration, draw, isSteady: look?.isSteady };
-  });
-  const last = shots[shots.length - 1];
+  const clips = shown.map((scene) => clipOf(scene, epoch));
+  const last = clips[clips.length - 1];
   const classes = theme ? `playground ${theme}` : 'playground';
   const stylesOf = plainStyles(css);
+  /** The styles of an element inside the stage as attributes, by the tags and classes that lead to it. */
   const paint = (/** @type {string[]} */ ...path) => stylesOf([`svg ${classes}`, 'g stage', ...path]);
   const sky = element('rect', { class: 'sky', width: '100%', height: '100%', ...paint('rect sky') }, '');
   const still = drawMarks(last.draw(last.duration, { isStill: true }), paint);
   const content = isAnimated
-    ? `<g class="still">${still}</g><g class="moving" display="none">${drawMotion(shots)}</g>`
+    ? `<g class="still">${still}</g><g class="moving" display="none">${drawMotion(clips)}</g>`
     : still;
   const title = oneLine(shown.map(({ sentence }) => sentence).join(' '));
   const size = { width: WIDTH, height: HEIGHT, viewBox: `0 0 ${WIDTH} ${HEIGHT}` };
@@ -74,41 +74,65 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
 }
 
 /**
+ * @param {Scene} scene
+ * @param {string} epochWord `term` in Raft
+ * @returns {Clip}
+ */
+function clipOf({ sentence, frames, look }, epochWord) {
+  const animation = animate(frames, look);
+  const layout = layoutScene(frames, animation, ROOM);
+  return {
+    duration: animation.duration,
+    isSteady: look?.isSteady,
+    draw(time, { isStill = false } = {}) {
+      const { marks, ground } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
+      return { marks: [...marks, sentenceMark(sentence)], ground };
+    },
+  };
+}
+
+/**
  * @param {string} sentence
  * @returns {import('./picture.js').Mark}
  */
 const sentenceMark = (sentence) => ({
-  ...{ key: 'sentence', layer: 'hints', classes: 'sentence', transform: '', opacity: 1, content: sentence },
+  key: 'sentence',
+  layer: 'hints',
+  classes: 'sentence',
+  transform: '',
+  opacity: 1,
+  content: sentence,
   draw: () => sentenceShapes(sentence, ROOM),
 });
 
 /**
  * Scenes one after the other, again and again, as the content of an SVG element.
  *
- * @param {{ duration: number, draw: (time: number) => Picture, isSteady?: boolean }[]} shots a steady one has no rest
- *   after it
+ * @param {Clip[]} clips
  * @param {string} [id] of the ground, if a page has several pictures
  */
-export function drawMotion(shots, id = 'ground') {
+export function drawMotion(clips, id = 'ground') {
   /** @type {import('./keyframes.js').Sample[]} */
   const samples = [];
   let start = 0;
-  shots.forEach(({ duration, draw, isSteady }, i) => {
-    for (let time = 0; time < duration; time += STEP) samples.push({ time: start + time, picture: draw(time) });
+  clips.forEach(({ duration, draw, isSteady }, i) => {
+    for (let time = 0; time < duration; time += SAMPLE_MS) samples.push({ time: start + time, picture: draw(time) });
     start += duration;
     if (isSteady) return;
     const picture = draw(duration);
     samples.push({ time: start, picture });
-    start += i === shots.length - 1 ? LAST_REST : REST;
-    // Nothing moves before the next scene.
-    samples.push({ time: start - STEP, picture });
+    start += i === clips.length - 1 ? LAST_REST_MS : REST_MS;
+    // Without this sample, the picture would drift toward the next scene during the whole rest.
+    samples.push({ time: start - SAMPLE_MS, picture });
   });
+  const total = start;
   const pieces = findPieces(samples);
   const layers = LAYERS.map((layer) => {
     const content = pieces
       .filter(({ mark }) => mark.layer === layer)
-      .map((piece) => drawPiece(piece, start, `in-${id}`));
+      .map((piece) => drawPiece(piece, total, `in-${id}`));
     return element('g', { id: layer === 'ground' ? id : undefined }, content.join(''));
   });
+  // The ground layer doubles as the mask of entries that it rises around.
   return `<mask id="in-${id}" mask-type="alpha" maskUnits="userSpaceOnUse"><use href="#${id}"/></mask>${layers.join('')}`;
 }

@@ -2,8 +2,9 @@
 // programs that draw SVG, such as librsvg, know no variables and would paint everything black.
 
 /** @typedef {{ tag: string, classes: string[] }} Step a part of a selector, or an element */
-/** @typedef {{ steps: Step[], declarations: string[][] }} Rule */
+/** @typedef {{ steps: Step[], declarations: Record<string, string> }} Rule */
 
+/** A block such as `@media (…) { … }`. A file's attributes can have only the unconditional styles. */
 const AT_RULE = /@[^{}]*\{(?:[^{}]*\{[^{}]*\})*\s*\}/g;
 /** A variable, with a fallback in which there is no other one. */
 const VARIABLE = /var\((--[\w-]+)(?:,([^()]*))?\)/;
@@ -17,7 +18,11 @@ function parseStep(text) {
   return { tag, classes };
 }
 
-/** @param {Rule} rule */
+/**
+ * As in CSS, one class outweighs any number of tags.
+ *
+ * @param {Rule} rule
+ */
 const specificity = ({ steps }) =>
   steps.reduce((sum, { tag, classes }) => sum + 100 * classes.length + (tag ? 1 : 0), 0);
 
@@ -26,30 +31,48 @@ const specificity = ({ steps }) =>
  * @returns {Rule[]} those that win come last
  */
 function parseRules(css) {
+  // A file has no `.stage-marks`, and `matches` does not know `:is`.
   const plain = css.replace(AT_RULE, '').replace(/:is\(\.stage, ?\.stage-marks\)/g, '.stage');
-  const rules = [...plain.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) => {
-    const declarations = [...body.matchAll(/([\w-]+):([^;]*)/g)].map(([, name, value]) => [name, value.trim()]);
-    return selectors.split(',').map((selector) => ({ steps: selector.trim().split(' ').map(parseStep), declarations }));
-  });
+  /** @type {Rule[]} */
+  const rules = [];
+  for (const [, selectors, body] of plain.matchAll(/([^{}]+)\{([^{}]*)\}/g)) {
+    /** @type {Record<string, string>} */
+    const declarations = {};
+    for (const [, name, value] of body.matchAll(/([\w-]+):([^;]*)/g)) declarations[name] = value.trim();
+    for (const selector of selectors.split(',')) {
+      rules.push({ steps: selector.trim().split(' ').map(parseStep), declarations });
+    }
+  }
+  // The sort is stable, so the later of two equally specific rules wins.
   return rules.sort((a, b) => specificity(a) - specificity(b));
 }
 
 /**
+ * @param {Step} step of a selector
+ * @param {Step} element
+ */
+const matchesElement = ({ tag, classes }, element) =>
+  (!tag || tag === element.tag) && classes.every((name) => element.classes.includes(name));
+
+/**
+ * Whether a selector with descendant combinators selects the last element of a path.
+ *
  * @param {Step[]} steps of a selector
  * @param {Step[]} path from the root to an element
  */
 function matches(steps, path) {
-  let at = steps.length - 1;
-  for (const [distance, { tag, classes }] of [...path].reverse().entries()) {
-    const step = steps[at];
-    if ((!step.tag || step.tag === tag) && step.classes.every((name) => classes.includes(name))) at -= 1;
-    else if (distance === 0) return false;
-    if (at < 0) return true;
+  // The last step must match the element itself, and the others any of its ancestors, in order.
+  if (!matchesElement(steps[steps.length - 1], path[path.length - 1])) return false;
+  let next = steps.length - 2;
+  for (let i = path.length - 2; i >= 0 && next >= 0; i--) {
+    if (matchesElement(steps[next], path[i])) next -= 1;
   }
-  return false;
+  return next < 0;
 }
 
 /**
+ * Replaces each `var(…)` in a value, from the innermost outward. As in CSS, the value `initial` unsets a variable.
+ *
  * @param {string} value
  * @param {Record<string, string>} variables
  * @returns {string}
@@ -74,12 +97,17 @@ export function plainStyles(css) {
     const variables = {};
     /** @type {Record<string, string>} */
     let attributes = {};
+    // Variables are inherited from all ancestors. Of the other properties only the element's own are kept, since SVG
+    // inherits attributes by itself.
     for (let depth = 1; depth <= elements.length; depth += 1) {
       const matching = rules.filter(({ steps }) => matches(steps, elements.slice(0, depth)));
-      const declared = Object.entries(Object.fromEntries(matching.flatMap(({ declarations }) => declarations)));
+      /** @type {Record<string, string>} */
+      const declared = Object.assign({}, ...matching.map(({ declarations }) => declarations));
       attributes = {};
-      for (const [name, value] of declared)
-        (name.startsWith('--') ? variables : attributes)[name] = resolve(value, variables);
+      for (const [name, value] of Object.entries(declared)) {
+        if (name.startsWith('--')) variables[name] = resolve(value, variables);
+        else attributes[name] = resolve(value, variables);
+      }
     }
     return attributes;
   };

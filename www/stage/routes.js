@@ -1,165 +1,196 @@
-// Places in the sky: where clients stand, which way a message takes, and where it rests between two scenes.
+// Places in the sky: where clients stand, and which way a message takes.
 
-import { Canvas } from './canvas.js';
-import { pointAt } from './curves.js';
-import { drawMessage } from './message-shapes.js';
 import { smallSize } from './text.js';
 
-/** @typedef {import('./animation.js').Flight} Flight */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./curves.js').Curve} Curve */
-/**
- * The middle of a box, and half of its width and height.
- *
- * @typedef {[x: number, y: number, dx: number, dy: number]} Box
- */
+/** @typedef {import('./curves.js').Point} Point */
 
-/** Where a message may rest, as shares of its way, the best first. */
-export const REST_SHARES = [0.55, 0.45, 0.65, 0.35, 0.75, 0.27, 0.83, 0.2];
+// Lengths in units.
+/** Between the row of clients and each side of the picture. */
+const CLIENT_MARGIN = 1;
+/** A client stands this far below the top of the sky, or lower if it would be too far above the heads. */
+const CLIENT_DEPTH = 4.2;
+const MAX_CLIENT_ALTITUDE = 42;
+/** From the rim of a head to the end of a route: for most messages, for wide ones that arrive, and for a client's. */
+const HEAD_GAP = 2;
+const WIDE_HEAD_GAP = 4;
+const CLIENT_HEAD_GAP = 2.4;
+/** The height of an arc between two heads begins with one of these. A wide question must clear the crown. */
+const BASE_ARC = 6;
+const BASE_ARC_OF_QUESTION = 11;
+/** With the distance between the heads, the arc grows by up to this much. */
+const ARC_GROWTH = 12;
+/** Between the top of the sky and the highest arc. */
+const CEILING_GAP = 5;
+/** How far a message rises before it falls into a canyon, and how far above the floor it ends. */
+const TOSS_HEIGHT = 14;
+const CANYON_END = 4;
+
+// Widths as multiples of the size of secondary text.
+const MAX_NAME_WIDTH = 4.4;
+const MAX_NOTE_WIDTH = 15;
+
+/** The height of the lower lane, as a share of the upper one. */
+const LOWER_LANE = 0.72;
+/** Arcs are this much higher on a tall stage. */
+const TALL_ARC = 1.4;
+/** A cubic Bézier curve rises only this share of the way to its two control points. */
+const BEZIER_RISE = 0.75;
 
 /**
- * @param {Box} a
- * @param {Box} b
- */
-export const overlap = (a, b) => Math.abs(a[0] - b[0]) < a[2] + b[2] && Math.abs(a[1] - b[1]) < a[3] + b[3];
-
-/**
- * Half of the width and of the height of a message.
- *
- * @param {import('./text.js').Shape[]} shapes
- * @param {number} scale pixels for each unit
- */
-export const halfSize = ([[, { r, width, height }]], scale) =>
-  [width, height].map((length) => Number(r ?? Number(length) / 2) * scale);
-
-/**
- * Clients stand side by side at the top. `name` is the room for the name below a client, and `note` that for its
- * request on its right, both in units.
+ * Where a client stands. The clients are side by side at the top, each in an equal slot.
  *
  * @param {Canvas} canvas
  * @param {string} id
+ * @returns {Point & { nameWidth: number, noteWidth: number } | undefined} the room for its name below it and for its
+ *   request on its right, both in units; undefined if the client is not in sight
  */
 export function clientPlace({ animation: { clients }, layout: { u, top, width, headY }, pen }, id) {
-  const order = [...clients.keys()].indexOf(id);
-  if (order < 0) return undefined;
+  const index = [...clients.keys()].indexOf(id);
+  if (index < 0) return undefined;
   const small = smallSize(pen);
-  const slot = (width / u - 2) / clients.size;
-  const name = Math.min(slot - 0.5, 4.4 * small);
-  const x = 1 + order * slot + name / 2 + Math.min(4, Math.max(0, slot - 20 * small));
+  const slotWidth = (width / u - 2 * CLIENT_MARGIN) / clients.size;
+  const slotLeft = CLIENT_MARGIN + index * slotWidth;
+  const slotRight = CLIENT_MARGIN + (index + 1) * slotWidth;
+  const nameWidth = Math.min(slotWidth - 0.5, MAX_NAME_WIDTH * small);
+  // A slot with room to spare, after the longest name and note, indents its client a little.
+  const indent = Math.min(4, Math.max(0, slotWidth - 20 * small));
+  const x = slotLeft + nameWidth / 2 + indent;
   return {
     x: x * u,
-    y: Math.max(top + 4.2 * u, headY - 42 * u),
-    name,
-    note: Math.min(15 * small, 1 + (order + 1) * slot - x - 4.5),
+    y: Math.max(top + CLIENT_DEPTH * u, headY - MAX_CLIENT_ALTITUDE * u),
+    nameWidth,
+    // The note starts 4 units right of the client, and leaves half a unit to the next slot.
+    noteWidth: Math.min(MAX_NOTE_WIDTH * small, slotRight - x - 4.5),
   };
 }
+
+/**
+ * How much of the top of the sky is closed to messages, in pixels. A crowd of messages stays below the clients, whose
+ * names it would hide for the whole scene.
+ *
+ * @param {Canvas} canvas
+ */
+const clientClearance = ({ animation, layout, pen }) => (animation.isCrowded ? (7 + smallSize(pen)) * layout.u : 0);
 
 /**
  * The way of a message: from head to head through the sky, to or from a client, or into a canyon.
  *
  * @param {Canvas} canvas
  * @param {{ from: string, to: string, kind?: string }} message
- * @param {boolean} [isLost]
- * @returns {Curve | undefined}
+ * @param {{ isLost?: boolean }} [how] a message that is lost between two partitions falls into the canyon
+ * @returns {Curve | undefined} undefined if one of its ends is not in sight
  */
-export function routeOf(canvas, { from, to, kind }, isLost = false) {
-  const { u, radius, headY, top, columnWidth, canyonWidth, isTall, floor } = canvas.layout;
-  // A crowd stays below the clients, whose names it would hide for the whole scene.
-  const clients = canvas.animation.isCrowded ? (7 + smallSize(canvas.pen)) * u : 0;
-  const a = canvas.heads.get(from);
-  const b = canvas.heads.get(to);
-  if (!a || !b) {
-    const head = a ?? b;
-    const place = clientPlace(canvas, a ? to : from);
-    if (!head || !place) return undefined;
-    const start = clients
-      ? { x: place.x, y: place.y + clients }
-      : { x: place.x + (place.name / 2 + 0.5) * u, y: place.y + 5 * u };
-    const side = head.x > start.x ? -1 : 1;
-    const end = { x: head.x + side * 0.74 * (radius + 2.4 * u), y: head.y - 0.67 * (radius + 2.4 * u) };
-    const bend = { x: end.x + side * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
-    /** @type {Curve} */
-    const curve = [start, { x: (start.x + end.x) / 2, y: start.y }, bend, end];
-    return a ? /** @type {Curve} */ (curve.reverse()) : curve;
-  }
-  const side = Math.sign(b.x - a.x) || 1;
-  const distance = Math.abs(b.x - a.x) / columnWidth;
-  const angle = isTall ? 0.6 : 0.62 + 0.23 / Math.max(1, Math.round(distance));
-  const dx = side * Math.sin(angle);
-  const dy = Math.cos(angle);
-  const start = { x: a.x + dx * (radius + 2 * u), y: a.y - dy * (radius + 2 * u) };
-  const own = isLost && canvas.network.now.groups.find((ids) => ids.includes(from));
-  if (own && !own.includes(to)) {
-    const edge = side * Math.max(...own.map((id) => side * (canvas.heads.get(id)?.x ?? 0)));
-    const x = edge + (side * (columnWidth + canyonWidth)) / 2;
-    const y = start.y - 14 * u;
-    return [start, { x: start.x + side * 5 * u, y }, { x: x - side * 3 * u, y }, { x, y: floor - 4 * u }];
-  }
-  const highest = Math.max(u, headY - radius - top - 5 * u - clients);
-  const lane = side > 0 && kind !== 'ping' ? 1 : 0.72;
-  // A wide question to a neighbor must clear the crown.
-  const least = kind === 'ask' ? 11 : 6;
-  const height =
-    (lane * Math.min((least + 12 * (1 - Math.exp(-distance / 2))) * u * (isTall ? 1.4 : 1), highest)) / 0.75;
-  const gap = radius + (kind === 'entry' || kind === 'ask' || kind === 'snapshot' ? 4 : 2) * u;
-  const end = { x: b.x - dx * gap, y: b.y - dy * gap };
-  return [
-    start,
-    { x: start.x + side * 2 * u, y: start.y - height },
-    { x: end.x - side * 2 * u, y: end.y - height },
-    end,
-  ];
+export function routeOf(canvas, { from, to, kind }, { isLost = false } = {}) {
+  const sender = canvas.heads.get(from);
+  const receiver = canvas.heads.get(to);
+  if (!sender) return receiver && routeFromClient(canvas, from, receiver);
+  if (!receiver) return /** @type {Curve | undefined} */ (routeFromClient(canvas, to, sender)?.reverse());
+
+  const arc = arcBetween(canvas, sender, receiver, kind);
+  const partition = isLost ? canvas.network.now.groups.find((ids) => ids.includes(from)) : undefined;
+  if (!partition || partition.includes(to)) return arc;
+  return routeIntoCanyon(canvas, arc[0], partition, directionOf(sender, receiver));
 }
 
-/** @type {WeakMap<object, { animation: object, epochWord: string, rests: Map<Flight, number>[] }>} */
-const known = new WeakMap();
+/**
+ * 1 for a way to the right, and -1 for one to the left.
+ *
+ * @param {Point} from
+ * @param {Point} to
+ */
+const directionOf = (from, to) => (to.x < from.x ? -1 : 1);
 
 /**
- * Where messages rest at the start and at the end of the scene, as shares of their ways. One for which there is no free
- * place is missing.
+ * Leaves a client horizontally, and comes down on the near shoulder of a head.
  *
  * @param {Canvas} canvas
- * @param {(canvas: Canvas) => Box[]} findTaken what else is in the sky
+ * @param {string} client
+ * @param {Point} head
+ * @returns {Curve | undefined}
  */
-export function restsOf({ animation, sceneLayout: layout, options }, findTaken) {
-  const { epochWord } = options;
-  let found = known.get(layout);
-  if (found?.animation !== animation || found.epochWord !== epochWord) {
-    const rests = [0, animation.duration * animation.pace].map((time) => {
-      const canvas = new Canvas(animation, time, layout, options);
-      const resting = animation.flights.filter((flight) => (time > 0 ? flight.isWaiting : flight.isResumed));
-      return findRests(canvas, resting, findTaken(canvas));
-    });
-    known.set(layout, (found = { animation, epochWord, rests }));
-  }
-  return found.rests;
+function routeFromClient(canvas, client, head) {
+  const { u, radius } = canvas.layout;
+  const place = clientPlace(canvas, client);
+  if (!place) return undefined;
+  const besideName = { x: place.x + (place.nameWidth / 2 + 0.5) * u, y: place.y + 5 * u };
+  const belowName = { x: place.x, y: place.y + clientClearance(canvas) };
+  const start = canvas.animation.isCrowded ? belowName : besideName;
+  const towardClient = head.x > start.x ? -1 : 1;
+  const reach = radius + CLIENT_HEAD_GAP * u;
+  // The sine and the cosine of 48°, measured from the top of the head.
+  const end = { x: head.x + towardClient * 0.74 * reach, y: head.y - 0.67 * reach };
+  const halfway = { x: (start.x + end.x) / 2, y: start.y };
+  const aboveEnd = { x: end.x + towardClient * 2 * u, y: start.y + 0.2 * (end.y - start.y) };
+  return [start, halfway, aboveEnd, end];
 }
 
 /**
+ * The height of an arc above its ends, in pixels. Longer arcs are higher, so that they pass over shorter ones.
+ *
  * @param {Canvas} canvas
- * @param {Flight[]} flights
- * @param {Box[]} taken
+ * @param {number} columns the distance between its ends, in column widths
+ * @param {number} direction see `directionOf`
+ * @param {string | undefined} kind of the message
  */
-function findRests(canvas, flights, taken) {
-  const { u, radius, width, top } = canvas.layout;
-  for (const [id, { x, y }] of canvas.heads) {
-    taken.push([x, y, 0.8 * radius, 0.85 * radius]);
-    const { isUp, mark = '' } = canvas.nodes.get(id) ?? {};
-    if (isUp && ['crown', 'seeking'].includes(mark)) taken.push([x, y - radius, 5 * u, (mark === 'crown' ? 6 : 8) * u]);
-  }
-  /** @type {Map<Flight, number>} */
-  const rests = new Map();
-  for (const flight of flights) {
-    const curve = routeOf(canvas, flight.message);
-    if (!curve) continue;
-    const [dx, dy] = halfSize(drawMessage(flight.message, canvas.pen), u);
-    for (const share of REST_SHARES) {
-      const { x, y } = pointAt(curve, share);
-      const isTaken = taken.some((box) => overlap(box, [x, y, dx, dy]));
-      if (isTaken || x < dx || x + dx > width || y - dy < top) continue;
-      taken.push([x, y, dx + u / 2, dy + u / 2]);
-      rests.set(flight, share);
-      break;
-    }
-  }
-  return rests;
+function arcHeight(canvas, columns, direction, kind) {
+  const { u, radius, headY, top, isTall } = canvas.layout;
+  const base = kind === 'ask' ? BASE_ARC_OF_QUESTION : BASE_ARC;
+  const preferred = (base + ARC_GROWTH * (1 - Math.exp(-columns / 2))) * u * (isTall ? TALL_ARC : 1);
+  const available = Math.max(u, headY - radius - top - CEILING_GAP * u - clientClearance(canvas));
+  // The two directions of a link have different lanes. Heartbeats always take the lower one.
+  const takesUpperLane = direction > 0 && kind !== 'ping';
+  return (takesUpperLane ? 1 : LOWER_LANE) * Math.min(preferred, available);
+}
+
+/**
+ * An arc through the sky from one head to another.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} sender
+ * @param {Point} receiver
+ * @param {string | undefined} kind of the message
+ * @returns {Curve}
+ */
+function arcBetween(canvas, sender, receiver, kind) {
+  const { u, radius, columnWidth, isTall } = canvas.layout;
+  const direction = directionOf(sender, receiver);
+  const columns = Math.abs(receiver.x - sender.x) / columnWidth;
+  // Where the arc meets the heads, in radians from the top. Longer arcs start nearer to the top, outside shorter ones.
+  const angle = isTall ? 0.6 : 0.62 + 0.23 / Math.max(1, Math.round(columns));
+  const dx = direction * Math.sin(angle);
+  const dy = Math.cos(angle);
+  const isWide = kind === 'entry' || kind === 'ask' || kind === 'snapshot';
+  const startReach = radius + HEAD_GAP * u;
+  const endReach = radius + (isWide ? WIDE_HEAD_GAP : HEAD_GAP) * u;
+  const start = { x: sender.x + dx * startReach, y: sender.y - dy * startReach };
+  const end = { x: receiver.x - dx * endReach, y: receiver.y - dy * endReach };
+
+  // The control points are almost straight above the ends.
+  const rise = arcHeight(canvas, columns, direction, kind) / BEZIER_RISE;
+  const lean = direction * 2 * u;
+  return [start, { x: start.x + lean, y: start.y - rise }, { x: end.x - lean, y: end.y - rise }, end];
+}
+
+/**
+ * Rises from the sender, and falls into the middle of the canyon beside its partition.
+ *
+ * @param {Canvas} canvas
+ * @param {Point} start
+ * @param {string[]} partition that of the sender
+ * @param {number} direction toward the receiver; see `directionOf`
+ * @returns {Curve}
+ */
+function routeIntoCanyon({ heads, layout: { u, columnWidth, canyonWidth, floor } }, start, partition, direction) {
+  const xs = partition.map((id) => heads.get(id)?.x ?? 0);
+  const outermostX = direction > 0 ? Math.max(...xs) : Math.min(...xs);
+  const canyonX = outermostX + (direction * (columnWidth + canyonWidth)) / 2;
+  const peakY = start.y - TOSS_HEIGHT * u;
+  return [
+    start,
+    { x: start.x + direction * 5 * u, y: peakY },
+    { x: canyonX - direction * 3 * u, y: peakY },
+    { x: canyonX, y: floor - CANYON_END * u },
+  ];
 }

@@ -9,14 +9,14 @@ import { Stage } from './stage.js';
 /** @typedef {import('./animation.js').Look} Look */
 /** @typedef {import('./stage.js').StageHandlers} StageHandlers */
 
-/** While scenes play, each rests this long after its motion, in milliseconds. */
-const REST = 1100;
-/** A cue comes this long before its frame. */
-const CUE_LEAD = 200;
-/** Scenes without rests hurry, so that their cue takes no longer. */
-const MAX_CUE = 3200;
-/** The longest time between two frames that counts. */
-const MAX_FRAME = 50;
+/** While scenes play, each rests this long after its motion. */
+const REST_MS = 1100;
+/** A cue runs this long before its frame shows. */
+const CUE_LEAD_MS = 200;
+/** A scene that plays without rests speeds up, so that it reaches its cue within this time. */
+const MAX_CUE_MS = 3200;
+/** One animation frame advances the scene by at most this much, so that it does not jump after the page has stalled. */
+const MAX_TICK_MS = 50;
 
 export class ScenePlayer {
   #host;
@@ -26,15 +26,18 @@ export class ScenePlayer {
   #onChange;
   #onRest;
   #onFrame;
-  /** @type {Frame | undefined} */
+  /** The frame that `onFrame` got last. @type {Frame | undefined} */
   #shown;
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  /** Milliseconds since the start of the scene. Negative while a cue holds the start, and beyond the end in a rest. */
   #time = 0;
   #isMoving = false;
   #isPlaying = false;
   #isVisible = true;
-  #frame = 0;
-  #lastFrame = 0;
+  /** The ID of the animation frame that is requested, or 0. */
+  #tickRequest = 0;
+  /** The timestamp of the last animation frame, or 0 if the clock has stood still since then. */
+  #lastTickAt = 0;
   /** @type {Frame[]} */
   #frames = [];
   /** @type {{ index: number, run: () => void } | undefined} */
@@ -51,7 +54,8 @@ export class ScenePlayer {
    * @param {object} options
    * @param {import('../texts/languages.js').Language} options.language
    * @param {() => void} options.onChange when a motion has ended
-   * @param {() => void} options.onRest when the next scene can come, while scenes play
+   * @param {() => void} options.onRest when the next scene can come, while scenes play. It is called in every animation
+   *   frame until one does.
    * @param {(frame: Frame) => void} [options.onFrame] when another step is on screen
    */
   constructor(host, handlers, signal, { language, onChange, onRest, onFrame }) {
@@ -65,23 +69,25 @@ export class ScenePlayer {
     this.#onFrame = onFrame;
   }
 
+  /** Whether the motion of the current scene is still going on. */
   get isMoving() {
     return this.#isMoving;
   }
 
+  /** Whether scenes follow each other by themselves; see `onRest`. */
   get isPlaying() {
     return this.#isPlaying;
   }
 
   set isPlaying(isPlaying) {
     this.#isPlaying = isPlaying;
-    this.#requestFrame();
+    this.#startClock();
   }
 
   /** Nothing runs while the stage is not visible. */
   set isVisible(/** @type {boolean} */ isVisible) {
     this.#isVisible = isVisible;
-    this.#requestFrame();
+    this.#startClock();
   }
 
   /**
@@ -96,14 +102,16 @@ export class ScenePlayer {
     this.#cue = undefined;
     this.#stage.look = look;
     this.#stage.show(frames, epochWord);
-    this.#time = Math.min(
-      isFinished || this.#reducedMotion.matches ? Infinity : (look.startsAt ?? 0),
-      this.#stage.duration,
-    );
+    const { duration } = this.#stage;
+    const skipsMotion = isFinished || this.#reducedMotion.matches;
+    this.#time = skipsMotion ? duration : Math.min(look.startsAt ?? 0, duration);
     this.draw();
-    // Imports of one file can resolve in any order. Without the table, the sentence still says what happens.
     import('./scene-table.js').then(withTexts).then(
-      ({ showSceneTable }) => frames === this.#frames && showSceneTable(this.#host, frames, epochWord, this.#language),
+      ({ showSceneTable }) => {
+        // Imports of one file can resolve in any order, and the table of an earlier scene must not replace this one.
+        if (frames === this.#frames) showSceneTable(this.#host, frames, epochWord, this.#language);
+      },
+      // Without the table, the sentence still says what happens.
       () => {},
     );
   }
@@ -118,15 +126,15 @@ export class ScenePlayer {
   cue(index, wait, run) {
     this.#cue = { index, run };
     if (this.#isMoving) this.#time = Math.min(0, this.#timeOfCue(index) - wait);
-    this.#runCue();
+    this.#runCueIfDue();
   }
 
   /** @param {number} index */
   #timeOfCue(index) {
-    return Math.max(0, this.#stage.timeOf(index) - CUE_LEAD);
+    return Math.max(0, this.#stage.timeOf(index) - CUE_LEAD_MS);
   }
 
-  #runCue() {
+  #runCueIfDue() {
     const cue = this.#cue;
     if (!cue || this.#time < this.#timeOfCue(cue.index)) return;
     this.#cue = undefined;
@@ -168,7 +176,7 @@ export class ScenePlayer {
   draw() {
     this.#isMoving = this.#time < this.#stage.duration;
     this.#drawAt(this.#time, { isStill: this.#reducedMotion.matches });
-    this.#requestFrame();
+    this.#startClock();
   }
 
   /**
@@ -177,34 +185,58 @@ export class ScenePlayer {
    */
   #drawAt(time, how) {
     this.#stage.draw(Math.max(0, time), how);
-    this.#runCue();
+    this.#runCueIfDue();
     const { frame } = this.#stage;
     if (!frame || frame === this.#shown) return;
     this.#shown = frame;
     this.#onFrame?.(frame);
   }
 
-  #requestFrame() {
-    if (this.#frame !== 0 || !this.#isVisible || (!this.#isMoving && !this.#isPlaying)) return;
-    this.#lastFrame = 0;
-    this.#frame = requestAnimationFrame((wall) => this.#tick(wall));
+  /** Starts the animation frames, unless they run already or nothing needs them. */
+  #startClock() {
+    const needsClock = this.#isVisible && (this.#isMoving || this.#isPlaying);
+    if (!needsClock || this.#tickRequest !== 0) return;
+    this.#lastTickAt = 0;
+    this.#tickRequest = requestAnimationFrame((now) => this.#tick(now));
   }
 
-  /** @param {number} wall */
-  #tick(wall) {
-    this.#frame = 0;
+  /** How much faster than usual the scene plays, so that it reaches its cue within `MAX_CUE_MS`. */
+  #cueSpeedup() {
+    if (!this.#cue || this.rests) return 1;
+    return Math.max(1, this.#timeOfCue(this.#cue.index) / MAX_CUE_MS);
+  }
+
+  /** How long the end of the scene stays before the next one can come, in milliseconds. */
+  #restTime() {
+    if (this.#reducedMotion.matches) return REST_MS;
+    return this.rests && !this.#stage.look.isSteady ? REST_MS : 0;
+  }
+
+  /**
+   * Advances the scene by one animation frame. The callbacks that this calls may show another scene or stop playing, so
+   * each step reads the state anew.
+   *
+   * @param {number} now the timestamp of the animation frame
+   */
+  #tick(now) {
+    this.#tickRequest = 0;
     if (!this.#isVisible || this.#signal.aborted) return;
-    const elapsed = this.#lastFrame === 0 ? 0 : this.speed * Math.min(MAX_FRAME, wall - this.#lastFrame);
-    this.#lastFrame = wall;
-    this.#time += elapsed * (this.#cue && !this.rests ? Math.max(1, this.#timeOfCue(this.#cue.index) / MAX_CUE) : 1);
+    const isFirstTick = this.#lastTickAt === 0;
+    const elapsed = isFirstTick ? 0 : Math.min(MAX_TICK_MS, now - this.#lastTickAt);
+    this.#lastTickAt = now;
+    this.#time += this.speed * elapsed * this.#cueSpeedup();
+
     const { duration } = this.#stage;
     if (this.#isMoving) this.#drawAt(Math.min(this.#time, duration));
     if (this.#isMoving && this.#time >= duration) {
       this.#isMoving = false;
       this.#onChange();
     }
-    const rest = (this.#stage.look.isSteady || !this.rests) && !this.#reducedMotion.matches ? 0 : REST;
-    if (this.#isPlaying && !this.#isMoving && this.#time >= duration + rest) this.#onRest();
-    if (this.#isMoving || this.#isPlaying) this.#frame ||= requestAnimationFrame((next) => this.#tick(next));
+    const hasRested = !this.#isMoving && this.#time >= duration + this.#restTime();
+    if (this.#isPlaying && hasRested) this.#onRest();
+
+    // A callback that showed another scene has requested the next animation frame already.
+    const needsTick = (this.#isMoving || this.#isPlaying) && this.#tickRequest === 0;
+    if (needsTick) this.#tickRequest = requestAnimationFrame((next) => this.#tick(next));
   }
 }

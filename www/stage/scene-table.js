@@ -5,13 +5,14 @@
 import { html, render } from 'lit-html';
 import { findPartitions } from '../model/partitions.js';
 import { tableTexts } from './texts.js';
-import { leftOf } from './timers.js';
+import { shareLeft } from './timers.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('../texts/languages.js').Language} Language */
 
+/** Words the parts of a frame in the reader's language. */
 class Describer {
   #epochWord;
   #translate;
@@ -35,15 +36,14 @@ class Describer {
   stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside }) {
     const { words } = this;
     const role = this.#translate(name);
-    const state = !isUp ? words.crashed : isPaused ? `${role}, ${words.paused}` : role;
-    const votes = mark === 'seeking' ? counts.map(({ granted, needed }) => words.votes(granted.length, needed)) : [];
-    const outside = isOutside && mark !== 'absent' ? [words.outside] : [];
-    return [
-      state,
-      ...outside,
-      ...(epoch ? [`${this.#epochWord} ${epoch.text}`] : []),
-      ...(counts.length > 1 ? [] : votes),
-    ].join(', ');
+    const parts = [isUp ? role : words.crashed];
+    if (isUp && isPaused) parts.push(words.paused);
+    // The role of an absent node says already that it is no member.
+    if (isOutside && mark !== 'absent') parts.push(words.outside);
+    if (epoch) parts.push(`${this.#epochWord} ${epoch.text}`);
+    // Two counts get sentences of their own; see `#describeJointCounts`.
+    if (mark === 'seeking' && counts.length === 1) parts.push(words.votes(counts[0].granted.length, counts[0].needed));
+    return parts.join(', ');
   }
 
   /**
@@ -52,87 +52,148 @@ class Describer {
    * @param {Entry} entry
    */
   entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
-    const { committed, notCommitted, refused, skipped, repeated } = this.words;
-    const state = isRefused ? refused : isCommitted ? committed : notCommitted;
-    const again = retry ? `, ${(retry.isSkipped ? skipped : repeated)(retry.first)}` : '';
-    return `${index}: ${text}, ${this.#epochWord} ${epoch.text}, ${state}${again}`;
+    const { words } = this;
+    const parts = [`${index}: ${text}`, `${this.#epochWord} ${epoch.text}`];
+    if (isRefused) parts.push(words.refused);
+    else parts.push(isCommitted ? words.committed : words.notCommitted);
+    if (retry) parts.push(retry.isSkipped ? words.skipped(retry.first) : words.repeated(retry.first));
+    return parts.join(', ');
   }
 
-  /** @param {FrameNode} node */
+  /**
+   * All that a node stores, from the oldest to the newest.
+   *
+   * @param {FrameNode} node
+   */
   logOf({ snapshot, incoming, entries, first, last }) {
     const { words } = this;
+    const parts = [];
+    if (snapshot) parts.push(`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`);
     // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
-    const lastUnknown = entries[0] ? entries[0].index - 1 : last;
-    const parts = [
-      ...(snapshot ? [`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`] : []),
-      ...(lastUnknown >= first ? [words.earlier(lastUnknown)] : []),
-      ...entries.map((entry) => this.entryText(entry)),
-      ...(incoming ? [words.incoming(incoming.percent)] : []),
-    ];
+    const lastOmitted = entries.length > 0 ? entries[0].index - 1 : last;
+    if (lastOmitted >= first) parts.push(words.earlier(lastOmitted));
+    for (const entry of entries) parts.push(this.entryText(entry));
+    if (incoming) parts.push(words.incoming(incoming.percent));
     return parts.join('; ') || words.empty;
   }
 
   /**
-   * What is not about one node alone.
+   * The sentences below the table: all that is not about one node alone.
    *
    * @param {Frame} start
    * @param {Frame} end
    */
   sentencesOf(start, end) {
-    const { words } = this;
-    const ids = end.nodes.map(({ id }) => id);
-    const groups = findPartitions(ids, new Set(end.cuts));
-    const cuts = end.cuts.map((cut) => cut.split('->'));
-    const isInside = (/** @type {string[]} */ ends) =>
-      (groups.length > 1 ? groups : [ids]).some((group) => ends.every((id) => group.includes(id)));
-    const timers = Object.entries(end.timers).map(([id, timer]) => ({
-      id,
-      left: Math.round(100 * (leftOf(timer, end) ?? 0)),
-    }));
-    const timerList = timers.map(({ id, left }) => `${id} ${left}%`).join(', ');
     return [
-      ...(groups.length > 1 ? [words.split(groups)] : []),
-      ...cuts.filter(isInside).map(([from, to]) => words.cut(from, to)),
-      ...end.nodes.flatMap(({ name, counts }) =>
-        counts.length > 1 ? counts.map((count, i) => words.group(name, i === 0, count)) : [],
-      ),
-      ...end.clients.flatMap(({ id, request, wanted, answer, failure = '' }, i) => {
-        if (request === undefined || (answer !== undefined && answer === start.clients[i]?.answer)) return [];
-        const number = id.slice(1);
-        if (wanted !== undefined) return words.reads(number, wanted);
-        return answer === undefined
-          ? words.waits(number, request)
-          : words.answered(number, failure ? answer.replace(failure, this.#translate(failure)) : answer);
-      }),
-      ...(timers.some(({ left }) => left !== 100) ? [words.timers(timerList)] : []),
+      ...this.#describeNetwork(end),
+      ...this.#describeJointCounts(end),
+      ...this.#describeClients(start, end),
+      ...this.#describeTimers(end),
     ];
   }
 
   /**
-   * What is new in a node.
+   * The partitions, and the cut links that they do not explain.
    *
-   * @param {FrameNode | undefined} before
+   * @param {Frame} frame
+   */
+  #describeNetwork({ nodes, cuts }) {
+    const ids = nodes.map(({ id }) => id);
+    const partitions = findPartitions(ids, new Set(cuts));
+    const isSplit = partitions.length > 1;
+    const groups = isSplit ? partitions : [ids];
+    const sentences = isSplit ? [this.words.split(partitions)] : [];
+    for (const cut of cuts) {
+      const [from, to] = cut.split('->');
+      const isInsideGroup = groups.some((group) => group.includes(from) && group.includes(to));
+      if (isInsideGroup) sentences.push(this.words.cut(from, to));
+    }
+    return sentences;
+  }
+
+  /**
+   * What a node has counted among the old and among the new voters, during a membership change.
+   *
+   * @param {Frame} frame
+   */
+  #describeJointCounts({ nodes }) {
+    const sentences = [];
+    for (const { name, counts } of nodes) {
+      if (counts.length < 2) continue;
+      for (const [i, count] of counts.entries()) {
+        const isOld = i === 0;
+        sentences.push(this.words.group(name, isOld, count));
+      }
+    }
+    return sentences;
+  }
+
+  /**
+   * What each client waits for, or the answer that it got in this scene.
+   *
+   * @param {Frame} start
+   * @param {Frame} end
+   */
+  #describeClients(start, end) {
+    const { words } = this;
+    const sentences = [];
+    for (const [i, { id, request, wanted, answer, failure }] of end.clients.entries()) {
+      const isAnsweredBeforeScene = answer !== undefined && answer === start.clients[i]?.answer;
+      if (request === undefined || isAnsweredBeforeScene) continue;
+      const number = id.slice(1);
+      if (wanted !== undefined) {
+        sentences.push(words.reads(number, wanted));
+      } else if (answer === undefined) {
+        sentences.push(words.waits(number, request));
+      } else {
+        const translated = failure ? answer.replace(failure, this.#translate(failure)) : answer;
+        sentences.push(words.answered(number, translated));
+      }
+    }
+    return sentences;
+  }
+
+  /**
+   * How much is left of each election timer, unless they are all full.
+   *
+   * @param {Frame} frame
+   */
+  #describeTimers(frame) {
+    const timers = Object.entries(frame.timers).map(([id, timer]) => {
+      const percent = Math.round(100 * (shareLeft(timer, frame) ?? 0));
+      return { id, percent };
+    });
+    if (timers.every(({ percent }) => percent === 100)) return [];
+    return [this.words.timers(timers.map(({ id, percent }) => `${id} ${percent}%`).join(', '))];
+  }
+
+  /**
+   * What has changed in a node.
+   *
+   * @param {FrameNode | undefined} before undefined if the node was added in this scene
    * @param {FrameNode} after
    */
   changesOf(before, after) {
     const { words } = this;
     if (!before) return words.newNode;
+    const changes = [];
+    const oldState = this.stateOf(before);
+    if (oldState !== this.stateOf(after)) changes.push(words.was(oldState));
+    const { snapshot } = after;
+    if (snapshot && snapshot.text !== before.snapshot?.text) changes.push(words.snapshot(snapshot.text));
+
     const keyOf = (/** @type {Entry} */ { index, digest }) => `${index} ${digest}`;
-    const old = new Map(before.entries.map((entry) => [keyOf(entry), entry]));
-    const kept = new Set(after.entries.map(keyOf));
-    const state = this.stateOf(before);
-    const removed = before.entries.filter((entry) => entry.index >= after.first && !kept.has(keyOf(entry)));
-    const changes = [
-      ...(state === this.stateOf(after) ? [] : [words.was(state)]),
-      ...(after.snapshot && after.snapshot.text !== before.snapshot?.text ? [words.snapshot(after.snapshot.text)] : []),
-      ...removed.map(({ index, text }) => words.removed(index, text)),
-      ...after.entries.flatMap((entry) => {
-        const { index, text, isCommitted } = entry;
-        const known = old.get(keyOf(entry));
-        if (!known) return [words.added(index, text)];
-        return isCommitted && !known.isCommitted ? [words.nowCommitted(index, text)] : [];
-      }),
-    ];
+    const oldEntries = new Map(before.entries.map((entry) => [keyOf(entry), entry]));
+    const newKeys = new Set(after.entries.map(keyOf));
+    for (const entry of before.entries) {
+      const isInSnapshot = entry.index < after.first;
+      if (!isInSnapshot && !newKeys.has(keyOf(entry))) changes.push(words.removed(entry.index, entry.text));
+    }
+    for (const entry of after.entries) {
+      const old = oldEntries.get(keyOf(entry));
+      if (!old) changes.push(words.added(entry.index, entry.text));
+      else if (entry.isCommitted && !old.isCommitted) changes.push(words.nowCommitted(entry.index, entry.text));
+    }
     return changes.join('; ') || words.nothing;
   }
 }

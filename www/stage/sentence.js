@@ -5,15 +5,21 @@ import { fitSize, round, textWidth } from './text.js';
 
 /** @typedef {import('./text.js').Shape} Shape */
 
-/** The size of the letters, as in styles/stage.css, in shares of the height. */
-const SIZE = 0.056;
-/** Shares of the width that text may take. */
-const FULL = 0.96;
-/** Smaller letters are harder to read than two lines. */
-const SMALLEST = 0.8;
+/** The font size as a share of the height of the picture, as in styles/stage.css. */
+const FONT_SHARE = 0.056;
+/** The share of the width that a line may take. */
+const WIDTH_SHARE = 0.96;
+/** Letters that shrink below this share of their size are harder to read than two lines. */
+const MIN_SHRINK = 0.8;
+
+// Multiples of the font size.
+const ROOM_PER_LINE = 1.2;
+const LINE_SPACING = 1.16;
+/** From the middle of a line down to its baseline. */
+const BASELINE = 0.35;
 
 /**
- * Breaks a text near its middle.
+ * Breaks a text at the space that is nearest to its middle. A text without a space stays one line.
  *
  * @param {string} text
  */
@@ -33,12 +39,14 @@ function halve(text) {
  */
 export function sentenceShapes(text, { width, height, top }) {
   const sentence = oneLine(text);
-  const isShort = textWidth(sentence, SMALLEST * SIZE * height) <= FULL * width;
-  const lines = isShort ? [sentence] : halve(sentence);
-  const largest = Math.min(SIZE * height, top / (1.2 * lines.length));
-  const size = Math.min(...lines.map((line) => fitSize(line, largest, FULL * width)));
+  const maxWidth = WIDTH_SHARE * width;
+  const fitsOneLine = textWidth(sentence, MIN_SHRINK * FONT_SHARE * height) <= maxWidth;
+  const lines = fitsOneLine ? [sentence] : halve(sentence);
+  const largest = Math.min(FONT_SHARE * height, top / (ROOM_PER_LINE * lines.length));
+  const size = Math.min(...lines.map((line) => fitSize(line, largest, maxWidth)));
   return lines.map((line, i) => {
-    const y = round(top / 2 + (i - (lines.length - 1) / 2) * 1.16 * size + 0.35 * size);
+    const linesBelowMiddle = i - (lines.length - 1) / 2;
+    const y = round(top / 2 + linesBelowMiddle * LINE_SPACING * size + BASELINE * size);
     return ['text', { x: width / 2, y, 'font-size': round(size) }, line];
   });
 }

@@ -3,28 +3,51 @@
 // One rule holds for every mark: solid is settled by a majority, dashed or hollow is only claimed so far. Lengths are
 // in units (see layout.js); the group of a mark scales them to pixels.
 
-import { epochTexts, label, round, say, smallSize } from './text.js';
+import { BASELINE, epochTexts, label, round, say, smallSize } from './text.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Count} Count */
 /** @typedef {import('./text.js').Shape} Shape */
 /** @typedef {import('./text.js').Pen} Pen */
 
+/** The outline of a crown, which `CROWN_SCALE` converts to units. Its origin is the middle of its base. */
 const CROWN = 'M-18 0L-21 -22L-9.5 -12L0 -27L9.5 -12L21 -22L18 0Z';
+const CROWN_SCALE = 0.23;
+/** A crown sinks this far into the disc that it stands on. */
+const CROWN_OVERLAP = 0.3;
 /** From the rim of a head to the middle of its timer. */
 const TIMER_GAP = 1.1;
+const NAME_SIZE = 5;
+/** The discs of a count: their radius and the distance between their centers, unless the column is too narrow. */
+const DISC_RADIUS = 1.55;
+const DISC_SPACING = 3.9;
+/** A row with the name of a group of voters and its discs is no wider than this. */
+const MAX_GROUP_WIDTH = 26;
+
+/** The share of a column's width that the role and the counts below a head may take. */
+export const STATUS_SHARE = 0.96;
 
 /**
- * A crown that stands on a head of this radius.
+ * A crown that stands on a circle of this radius.
  *
- * @param {string} kind `leader`, `seeking` or `deposed`
+ * @param {'leader' | 'seeking' | 'deposed'} kind
  * @param {number} radius
  * @returns {Shape}
  */
-export const crown = (kind, radius) => [
-  'path',
-  { class: `crown ${kind}`, d: CROWN, transform: `translate(0 ${round(0.3 - radius)}) scale(0.23)` },
-];
+function drawCrown(kind, radius) {
+  const transform = `translate(0 ${round(CROWN_OVERLAP - radius)}) scale(${CROWN_SCALE})`;
+  return ['path', { class: `crown ${kind}`, d: CROWN, transform }];
+}
+
+/**
+ * The class that styles the head of a node.
+ *
+ * @param {Pick<FrameNode, 'isUp' | 'isDeposed' | 'mark'>} node
+ */
+export function headClass({ isUp, isDeposed, mark }) {
+  if (!isUp) return 'crashed';
+  return isDeposed ? 'deposed' : mark;
+}
 
 /**
  * The head of a node: a disc in the color of its epoch, with its name.
@@ -37,26 +60,19 @@ export const crown = (kind, radius) => [
 export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroken }, r, pen) {
   /** @type {Shape[]} */
   const shapes = [];
-  if (isUp && mark === 'crown') shapes.push(crown(isDeposed ? 'deposed' : 'leader', r));
-  if (isUp && mark === 'seeking') shapes.push(crown('seeking', r + 2.2));
+  if (isUp && mark === 'crown') shapes.push(drawCrown(isDeposed ? 'deposed' : 'leader', r));
+  // A candidate has a timer, and its crown floats above that.
+  if (isUp && mark === 'seeking') shapes.push(drawCrown('seeking', r + 2 * TIMER_GAP));
   shapes.push(['circle', { class: 'disc', r: isUp ? r : round(r * 0.95) }]);
-  const small = smallSize(pen);
-  const y = 0.9 + 0.58 * small;
-  // Letters that are not bold are narrower than estimated.
-  const chord = 2.12 * Math.sqrt(Math.max(0, r ** 2 - (y + 0.3 * small) ** 2));
-  const below = label('epoch', [...epochTexts(epoch, pen), ''], 0, y, 3, chord, pen);
-  // `acceptor 2` becomes `A2`.
-  const short = name.replace(/^(.)\S* (?=\d)/, (_, letter) => letter.toUpperCase());
-  shapes.push(
-    ...label('name', [name, short], 0, below.length > 0 ? -0.3 - 0.36 * small : 0, 5, 1.7 * r, pen),
-    ...below,
-  );
+  shapes.push(...drawNameAndEpoch(name, epoch, r, pen));
   if (isPaused && isUp) {
+    // A pause sign on a small disc, at the upper left.
     const at = round(-0.8 * r);
     shapes.push(['circle', { class: 'answer-disc', cx: at, cy: at, r: 2.3 }]);
     shapes.push(['path', { class: 'answer-mark', d: `M${round(at - 0.7)} ${round(at - 0.9)}v1.8m1.4 0v-1.8` }]);
   }
   if (isBroken) {
+    // A ring around the head, and a bolt that strikes it.
     shapes.push(['circle', { class: 'broken', r: r + 1.2 }]);
     shapes.push(['path', { class: 'broken', d: `M${-r - 4} ${-r - 1}l3 2l-1 2.4l3.4 1.6` }]);
   }
@@ -64,15 +80,39 @@ export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroke
 }
 
 /**
+ * The text on a head. If the epoch has no room, the name stands in the middle.
+ *
+ * @param {string} name
+ * @param {FrameNode['epoch']} epoch
+ * @param {number} r of the head
+ * @param {Pen} pen
+ */
+function drawNameAndEpoch(name, epoch, r, pen) {
+  const small = smallSize(pen);
+  const epochY = 0.9 + 0.58 * small;
+  // The disc is narrowest at the foot of the letters. The chord there is twice `halfChord`, but the epoch may take a
+  // little more, because its letters are not bold and so narrower than estimated.
+  const footY = epochY + 0.3 * small;
+  const halfChord = Math.sqrt(Math.max(0, r ** 2 - footY ** 2));
+  const epochShapes = label('epoch', [...epochTexts(epoch, pen), ''], { y: epochY, width: 2.12 * halfChord }, pen);
+  // `acceptor 2` becomes `A2`.
+  const shortName = name.replace(/^(.)\S* (?=\d)/, (_, letter) => letter.toUpperCase());
+  const nameY = epochShapes.length > 0 ? -0.3 - BASELINE * small : 0;
+  return [...label('name', [name, shortName], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen), ...epochShapes];
+}
+
+/**
  * The election timer around a head.
  *
  * @param {number} radius of the head
- * @param {number} left from 1 to 0
+ * @param {number} left the share of its time that is left, from 1 to 0
  * @returns {Shape[]}
  */
 export function drawTimer(radius, left) {
   const r = round(radius + TIMER_GAP);
-  const dashes = `${round(2 * Math.PI * r * left)} ${Math.ceil(2 * Math.PI * r)}`;
+  const circumference = 2 * Math.PI * r;
+  // One dash for what is left, and a gap that is too long for a second dash. The rotation makes it start at the top.
+  const dashes = `${round(circumference * left)} ${Math.ceil(circumference)}`;
   return [
     ['circle', { class: 'timer-back', r }],
     ['circle', { class: 'timer-left', r, transform: 'rotate(-90)', 'stroke-dasharray': dashes }],
@@ -94,7 +134,7 @@ export function drawClient(names, width, pen) {
     ['rect', { class: 'sky', x: round(-width / 2), y: 3.4, width: round(width), height: round(small + 1) }],
     ['circle', { class: 'person', cy: -1.7, r: 1.55 }],
     ['path', { class: 'person', d: 'M-2.8 3.2a2.8 2.9 0 0 1 5.6 0z' }],
-    ...label('client-name', names, 0, 3.9 + small / 2, 3, width, pen),
+    ...label('client-name', names, { y: 3.9 + small / 2, width }, pen),
   ];
 }
 
@@ -112,11 +152,12 @@ export function drawClient(names, width, pen) {
  * @returns {Shape[]}
  */
 export function drawTick(tick) {
-  const sign = tick === 'wrong' ? 'M-1.1 -1.1L1.1 1.1M1.1 -1.1L-1.1 1.1' : 'M-1.3 0L-0.3 1.1L1.4 -1.1';
-  const d = tick === 'open' ? '' : sign;
+  const cross = 'M-1.1 -1.1L1.1 1.1M1.1 -1.1L-1.1 1.1';
+  const checkMark = 'M-1.3 0L-0.3 1.1L1.4 -1.1';
+  const sign = tick === 'wrong' ? cross : checkMark;
   return [
     ['rect', { class: 'box', x: -2.2, y: -2.2, width: 4.4, height: 4.4, rx: 0.9 }],
-    ['path', { class: 'sign', d }],
+    ['path', { class: 'sign', d: tick === 'open' ? '' : sign }],
   ];
 }
 
@@ -128,13 +169,24 @@ export function drawTick(tick) {
  * @param {Pen} pen
  */
 export function drawRole({ isUp, isPaused, role, mark, isDeposed }, width, pen) {
-  const word = say(pen, !isUp ? 'crashed' : isPaused ? 'paused' : role);
-  const isStrong = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
+  let state = role;
+  if (!isUp) state = 'crashed';
+  else if (isPaused) state = 'paused';
+  const word = say(pen, state);
+  // The usual role, such as follower, is left out where it does not fit. Any other state is worth an abbreviation.
   const isUsual = isUp && !isPaused && mark === 'plain';
-  const lengths = isUsual ? [] : [8, 4].filter((length) => length + 1 < word.length);
-  const shorter = lengths.map((length) => `${word.slice(0, length).trim()}.`);
-  return label(isStrong ? 'role strong' : 'role', [word, ...shorter, ''], 0, 2 + smallSize(pen) / 2, 3, width, pen);
+  const texts = [word, ...(isUsual ? [] : abbreviations(word)), ''];
+  const leadsOrCampaigns = isUp && (mark === 'crown' || mark === 'seeking') && !isDeposed;
+  return label(leadsOrCampaigns ? 'role strong' : 'role', texts, { y: 2 + smallSize(pen) / 2, width }, pen);
 }
+
+/**
+ * A word cut to eight letters and to four. A cut must save at least two letters, since the period takes room too.
+ *
+ * @param {string} word
+ */
+const abbreviations = (word) =>
+  [8, 4].filter((length) => length + 1 < word.length).map((length) => `${word.slice(0, length).trim()}.`);
 
 /**
  * The middle of a row of discs or of a band, below the rim of a head.
@@ -145,21 +197,26 @@ export function drawRole({ isUp, isPaused, role, mark, isDeposed }, width, pen) 
  */
 export function countY(row, rows, pen) {
   const small = smallSize(pen);
-  return round(rows > 1 ? 4.3 + 1.5 * small + row * (small + 3.2) : 4.3 + small);
+  if (rows <= 1) return round(4.3 + small);
+  // Each of several rows has a text in it, and so needs more room than discs alone.
+  const rowHeight = small + 3.2;
+  return round(4.3 + 1.5 * small + row * rowHeight);
 }
 
 /**
- * Where a disc of a count is.
+ * The x of a disc of a count, from the middle of the row.
  *
  * @param {Pick<Count, 'voters'>} count
  * @param {number} place from 0
- * @param {number} width
+ * @param {number} width available for the row
  */
-export const discX = ({ voters }, place, width) =>
-  round((place - (voters.length - 1) / 2) * Math.min(3.9, (width * 0.92) / voters.length));
+export function discX({ voters }, place, width) {
+  const spacing = Math.min(DISC_SPACING, (width * 0.92) / voters.length);
+  return round((place - (voters.length - 1) / 2) * spacing);
+}
 
 /**
- * One disc for each voter: `●●○○○`.
+ * One disc for each voter: `●●○○○`. Yeses fill the row from the left, and noes from the right.
  *
  * @param {Count} count
  * @param {number} y
@@ -169,18 +226,21 @@ export const discX = ({ voters }, place, width) =>
  */
 export function drawCount(count, y, width, x = 0) {
   const { voters, granted, refused } = count;
-  const r = round(Math.min(1.55, (width * 0.37) / voters.length));
-  return voters.map((_, i) => {
-    const kind = i < granted.length ? 'yes' : i >= voters.length - refused.length ? 'no' : 'open';
-    return ['circle', { class: kind, cx: round(x + discX(count, i, width)), cy: y, r }];
+  const r = round(Math.min(DISC_RADIUS, (width * 0.37) / voters.length));
+  return voters.map((_, place) => {
+    let className = 'open';
+    if (place < granted.length) className = 'yes';
+    else if (place >= voters.length - refused.length) className = 'no';
+    return ['circle', { class: className, cx: round(x + discX(count, place, width)), cy: y, r }];
   });
 }
 
-/** The two groups of voters during a change of members. */
-export const GROUPS = ['old', 'new'];
+/** The names of the two groups of voters during a membership change, in the order of a node's counts. */
+export const VOTER_GROUPS = ['old', 'new'];
 
 /**
- * What a node counts, below its role.
+ * What a node counts, below its role: a row of discs with the number that it needs, or a named row for each group of
+ * voters.
  *
  * @param {Count[]} counts
  * @param {number} width of the column
@@ -189,20 +249,39 @@ export const GROUPS = ['old', 'new'];
  */
 export function drawCounts(counts, width, pen) {
   const small = smallSize(pen);
-  return counts.flatMap((count, row) => {
-    const y = countY(row, counts.length, pen);
-    if (counts.length > 1) {
-      const all = Math.min(width, 26);
-      const name = say(pen, GROUPS[row]);
-      const left = Math.min(2.4 * small, all / 2);
-      const shapes = label('needs', [name, name.charAt(0)], (left - all) / 2, y, 3, left, pen);
-      return [...shapes, ...drawCount(count, y, all - left, left / 2)];
-    }
+  if (counts.length === 1) {
+    const [count] = counts;
     const { granted, needed } = count;
+    const y = countY(0, 1, pen);
     const text = say(pen, `needs ${needed}`);
     const texts = granted.length >= needed ? [`${text} ✓`, `≥${needed} ✓`, '✓'] : [text, `≥${needed}`];
-    return [...drawCount(count, y, width), ...label('needs', texts, 0, y + 2.3 + small / 2, 3, width, pen)];
+    return [...drawCount(count, y, width), ...label('needs', texts, { y: y + 2.3 + small / 2, width }, pen)];
+  }
+
+  const rowWidth = Math.min(width, MAX_GROUP_WIDTH);
+  const nameWidth = Math.min(2.4 * small, rowWidth / 2);
+  return counts.flatMap((count, row) => {
+    const y = countY(row, counts.length, pen);
+    const name = say(pen, VOTER_GROUPS[row]);
+    return [
+      ...label('needs', [name, name.charAt(0)], { x: (nameWidth - rowWidth) / 2, y, width: nameWidth }, pen),
+      ...drawCount(count, y, rowWidth - nameWidth, nameWidth / 2),
+    ];
   });
+}
+
+/**
+ * The centers of the columns that a band crosses: from its first voter to its last one, but at least three, because its
+ * two texts need two gaps between columns.
+ *
+ * @param {string[]} voters
+ * @param {{ id: string, x: number }[]} columns of all nodes, from left to right
+ */
+function bandSpan(voters, columns) {
+  const voterIndexes = [...columns.keys()].filter((i) => voters.includes(columns[i].id));
+  const first = Math.max(0, Math.min(voterIndexes[0], columns.length - 3));
+  const last = Math.max(...voterIndexes, first + 2);
+  return columns.slice(first, last + 1).map(({ x }) => x);
 }
 
 /**
@@ -210,33 +289,44 @@ export function drawCounts(counts, width, pen) {
  *
  * @param {Count} count
  * @param {string} name of the group
- * @param {[id: string, x: number][]} columns of all nodes, from left to right
+ * @param {{ id: string, x: number }[]} columns of all nodes, from left to right
  * @param {Pen} pen
  * @returns {Shape[]}
  */
 export function drawBand({ voters, granted, refused, needed }, name, columns, pen) {
-  const places = columns.flatMap(([id], at) => (voters.includes(id) ? [at] : []));
-  // Its two texts need two gaps between columns.
-  const first = Math.max(0, Math.min(places[0], columns.length - 3));
-  const xs = columns.slice(first, Math.max(Math.max(...places), first + 2) + 1).map(([, x]) => x);
-  const half = smallSize(pen) / 2 + 1.2;
-  const r = round(half - 0.75);
-  const box = { x: round(xs[0] - half), y: -half, width: round(Math.max(...xs) - xs[0] + 2 * half), height: 2 * half };
+  const xs = bandSpan(voters, columns);
+  const halfHeight = smallSize(pen) / 2 + 1.2;
+  const box = {
+    x: round(xs[0] - halfHeight),
+    y: -halfHeight,
+    width: round(Math.max(...xs) - xs[0] + 2 * halfHeight),
+    height: 2 * halfHeight,
+    rx: halfHeight,
+  };
   /** @type {Shape[]} */
-  const shapes = [['rect', { class: granted.length >= needed ? 'band settled' : 'band', ...box, rx: half }]];
-  for (const [id, x] of places.map((at) => columns[at])) {
-    const kind = granted.includes(id) ? 'yes' : refused.includes(id) ? 'no' : 'open';
-    shapes.push(['circle', { class: kind, cx: round(x), r }]);
-    if (kind === 'yes') shapes.push(['path', { class: 'band-mark', d: `M${round(x - 0.95)} .1l.7 .8l1.3 -1.7` }]);
+  const shapes = [['rect', { class: granted.length >= needed ? 'band settled' : 'band', ...box }]];
+
+  // A disc in the column of each voter, with a check mark for a yes.
+  const r = round(halfHeight - 0.75);
+  for (const { id, x } of columns) {
+    if (!voters.includes(id)) continue;
+    if (granted.includes(id)) {
+      shapes.push(['circle', { class: 'yes', cx: round(x), r }]);
+      shapes.push(['path', { class: 'band-mark', d: `M${round(x - 0.95)} .1l.7 .8l1.3 -1.7` }]);
+    } else {
+      shapes.push(['circle', { class: refused.includes(id) ? 'no' : 'open', cx: round(x), r }]);
+    }
   }
+
+  // The name of the group stands in the first gap between two columns, and the tally in the second.
+  const gapAfter = (/** @type {number} */ i) => ({
+    x: (xs[i] + xs[i + 1]) / 2,
+    width: xs[i + 1] - xs[i] - 2 * r - 0.8,
+  });
   const word = say(pen, name);
-  const has = granted.length;
-  const texts = [
-    [say(pen, `${name} voters`), word, word.charAt(0)],
-    [say(pen, `${has} of ${voters.length}`), `${has}/${voters.length}`, ''],
-  ];
-  xs.slice(1, 3).forEach((x, i) =>
-    shapes.push(...label(i ? 'tally' : 'needs', texts[i], (xs[i] + x) / 2, 0, 3, x - xs[i] - 2 * r - 0.8, pen)),
-  );
+  const names = [say(pen, `${name} voters`), word, word.charAt(0)];
+  const tallies = [say(pen, `${granted.length} of ${voters.length}`), `${granted.length}/${voters.length}`, ''];
+  if (xs.length > 1) shapes.push(...label('needs', names, gapAfter(0), pen));
+  if (xs.length > 2) shapes.push(...label('tally', tallies, gapAfter(1), pen));
   return shapes;
 }

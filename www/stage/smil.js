@@ -10,31 +10,34 @@ import { element, escapeXml } from './to-svg.js';
 const TRANSFORMS = ['translate', 'scale', 'rotate'];
 
 /**
+ * An element such as `<animate>` that runs through keyframes, again and again.
+ *
  * @param {string} tag
  * @param {Record<string, string>} attributes
  * @param {Keyframe[]} keyframes the first at time 0
  * @param {number} total milliseconds until everything repeats
  */
-function animation(tag, attributes, keyframes, total) {
+function animationElement(tag, attributes, keyframes, total) {
+  // SMIL wants shares of the duration. Four decimals keep the file small.
   const keyTimes = keyframes.map(({ time }) => Math.round((time / total) * 1e4) / 1e4).join(';');
   const values = keyframes.map(({ text }) => text).join(';');
   return element(tag, { ...attributes, dur: `${total / 1000}s`, repeatCount: 'indefinite', keyTimes, values }, '');
 }
 
 /**
- * Fills the time before the first and after the last keyframe.
+ * Holds the first and the last value, because an interpolated SMIL animation needs keyframes at its start and its end.
  *
  * @param {Keyframe[]} track
  * @param {number} total
  */
-const fill = (track, total) => [
+const padTrack = (track, total) => [
   ...(track[0].time > 0 ? [{ time: 0, text: track[0].text }] : []),
   ...track,
   { time: total, text: track[track.length - 1].text },
 ];
 
 /**
- * When a piece is there.
+ * The keyframes of a piece's `display`. There is only one if it is always visible.
  *
  * @param {Piece} piece
  * @param {number} total
@@ -45,13 +48,16 @@ function visibility({ spans }, total) {
     { time: from, text: 'inline' },
     { time: until, text: 'none' },
   ]);
-  return [...(spans[0].from > 0 ? [{ time: 0, text: 'none' }] : []), ...changes].filter(({ time }) => time < total);
+  if (spans[0].from > 0) changes.unshift({ time: 0, text: 'none' });
+  return changes.filter(({ time }) => time < total);
 }
 
 /**
+ * A piece as a group with the first values of its attributes, and an animation for each attribute that changes.
+ *
  * @param {Piece} piece
  * @param {number} total milliseconds until everything repeats
- * @param {string} mask the ID of that of the ground
+ * @param {string} mask the ID of the mask in the shape of the ground
  * @returns {string}
  */
 export function drawPiece(piece, total, mask) {
@@ -59,29 +65,33 @@ export function drawPiece(piece, total, mask) {
   const trackOf = (/** @type {string} */ name) => tracks.get(name) ?? [];
   const moves = (/** @type {string} */ name) => trackOf(name).length > 1;
   const animate = (/** @type {string} */ name, attributeName = name) =>
-    moves(name) ? animation('animate', { attributeName }, fill(trackOf(name), total), total) : '';
+    moves(name) ? animationElement('animate', { attributeName }, padTrack(trackOf(name), total), total) : '';
 
   const content = shapes.map(([tag, attributes, text = ''], i) => {
     const animations = Object.keys(attributes).map((name) => animate(`${i} ${name}`, name));
     return element(tag, attributes, escapeXml(text) + animations.join(''));
   });
   content.push(animate('opacity'));
-  const transforms = TRANSFORMS.filter((name) => moves(name) || (trackOf(name)[0]?.text ?? '0') !== '0');
+
+  // A part of the transform that is missing or always 0, as most rotations are, is left out.
+  const firstValue = (/** @type {string} */ name) => trackOf(name)[0]?.text ?? '0';
+  const transforms = TRANSFORMS.filter((name) => moves(name) || firstValue(name) !== '0');
   // One animation replaces the whole attribute, so each part needs one.
   if (transforms.some(moves)) {
     transforms.forEach((type, i) => {
       const attributes = { attributeName: 'transform', type, additive: i === 0 ? 'replace' : 'sum' };
-      content.push(animation('animateTransform', attributes, fill(trackOf(type), total), total));
+      content.push(animationElement('animateTransform', attributes, padTrack(trackOf(type), total), total));
     });
   }
-  const seen = visibility(piece, total);
-  if (seen.length > 1) {
-    content.push(animation('animate', { attributeName: 'display', calcMode: 'discrete' }, seen, total));
+
+  const display = visibility(piece, total);
+  if (display.length > 1) {
+    content.push(animationElement('animate', { attributeName: 'display', calcMode: 'discrete' }, display, total));
   }
   const attributes = {
     class: mark.classes,
-    transform: transforms.map((name) => `${name}(${trackOf(name)[0].text})`).join(' '),
-    opacity: trackOf('opacity')[0].text === '1' ? undefined : trackOf('opacity')[0].text,
+    transform: transforms.map((name) => `${name}(${firstValue(name)})`).join(' '),
+    opacity: firstValue('opacity') === '1' ? undefined : firstValue('opacity'),
   };
   const drawn = element('g', attributes, content.join(''));
   // Only the part of a rising entry that is in the ground is visible.

@@ -40,6 +40,10 @@ import { LAYERS, drawPicture } from './picture.js';
  * @property {(groups: string[][]) => void} [onPartition] after a node was dragged to another place
  */
 
+/** The `button` of a mouse event. The menu key also causes `contextmenu`, but has another value and no useful place. */
+const RIGHT_BUTTON = 2;
+
+/** Makes the IDs of the clip paths unique in a page with several stages. */
 let stageCount = 0;
 
 export class Stage {
@@ -49,18 +53,19 @@ export class Stage {
   /** @type {SvgRenderer<Mark>} */
   #renderer;
   #clipId = `stage-ground-${(stageCount += 1)}`;
+  /** The outline of the ground, inside the clip path. */
   #ground = createSvg('path', {});
   #epochWord = '';
   /** @type {Frame[]} */
   #frames = [];
   /** @type {Animation | undefined} */
   #animation;
-  /** @type {Layout | undefined} */
+  /** Undefined after the scene or the size has changed, until the next drawing. @type {Layout | undefined} */
   #layout;
   #size = { width: 0, height: 0 };
   #time = 0;
   #isStill = false;
-  /** @type {string | undefined} */
+  /** The key of the mark that is highlighted. @type {string | undefined} */
   #selected;
   /** @type {Look} */
   look = {};
@@ -146,7 +151,8 @@ export class Stage {
     if (!this.#animation || width === 0 || height === 0) return;
     this.#layout ??= this.#computeLayout();
     // A figure can be almost flat for a moment, while the page around it loads.
-    if (!(this.#layout.u > 0 && this.#layout.floor > this.#layout.headY)) return;
+    const hasRoom = this.#layout.u > 0 && this.#layout.floor > this.#layout.headY;
+    if (!hasRoom) return;
     const picture = drawPicture(this.#animation, time, this.#layout, {
       ...this.look,
       epochWord: this.translate(this.#epochWord),
@@ -159,6 +165,8 @@ export class Stage {
   }
 
   /**
+   * Prepares the element of a new mark.
+   *
    * @param {SVGElement} element
    * @param {Mark} mark
    */
@@ -167,10 +175,15 @@ export class Stage {
       element.setAttribute('role', 'button');
       // The Tab key goes from node to node. The up and down keys reach everything.
       element.setAttribute('tabindex', thing.kind === 'node' ? '0' : '-1');
-    } else element.setAttribute('aria-hidden', 'true');
-    // Only a part of a rising entry is in the ground. The clip path has the coordinates of the whole picture.
-    if (classes.includes('rising'))
-      this.#renderer.layers[layer].append(createSvg('g', { 'clip-path': `url(#${this.#clipId})` }, element));
+    } else {
+      element.setAttribute('aria-hidden', 'true');
+    }
+    // Only a part of a rising entry is in the ground. The clip path has the coordinates of the whole picture, so it
+    // goes on a wrapper that the entry's transform does not move.
+    if (classes.includes('rising')) {
+      const wrapper = createSvg('g', { 'clip-path': `url(#${this.#clipId})` }, element);
+      this.#renderer.layers[layer].append(wrapper);
+    }
   }
 
   /**
@@ -201,31 +214,54 @@ export class Stage {
   #listen() {
     const host = this.#host;
     const endPress = detectLongPress(host, (target, at) => this.#openMenu(target, at));
-    host.addEventListener('click', (event) => {
-      const press = endPress();
-      const mark = this.#markAt(event.target);
-      // A drag ends on the figure, and not on its node. A finger has no other way to the menus of the other things.
-      const opensMenu = press === 'tap' ? mark : press === 'click' && mark?.thing?.kind === 'node';
-      if (opensMenu && this.#handlers.labelOf) this.#openMenu(event.target);
-      else if (press !== 'long press') this.#choose(mark);
-    });
+    host.addEventListener('click', (event) => this.#handleClick(event.target, endPress()));
     host.addEventListener('contextmenu', (event) => {
       if (!this.#markAt(event.target)) return;
       event.preventDefault();
-      this.#openMenu(event.target, event.button === 2 ? { x: event.clientX, y: event.clientY } : undefined);
+      const pointer = event.button === RIGHT_BUTTON ? { x: event.clientX, y: event.clientY } : undefined;
+      this.#openMenu(event.target, pointer);
     });
     host.addEventListener('keydown', (event) => this.#handleKey(event));
-    const headAt = (/** @type {EventTarget | null} */ target) => {
-      const mark = this.#handlers.onPartition ? this.#markAt(target) : undefined;
-      return mark?.thing?.kind === 'node' ? this.#renderer.elementOf(mark.key) : undefined;
-    };
-    listenToDrags(this.#svg, headAt, (head, place) => {
-      const thing = this.#markAt(head)?.thing;
-      if (thing?.kind !== 'node' || !this.#animation || !this.#layout) return;
-      const { groups } = changeAt(this.#animation.network, this.#time * this.#animation.pace).value;
-      const after = groupsAfterDrop(groups, thing.id, place, this.#layout);
-      if (after !== groups) this.#handlers.onPartition?.(after);
-    });
+    listenToDrags(
+      this.#svg,
+      (target) => this.#draggableHeadAt(target),
+      (head, place) => this.#handleDrop(head, place),
+    );
+  }
+
+  /**
+   * A drag ends with a click too, but on the figure and not on its node, so it opens no menu.
+   *
+   * @param {EventTarget | null} target
+   * @param {'click' | 'tap' | 'long press'} press
+   */
+  #handleClick(target, press) {
+    // A long press has opened the menu already.
+    if (press === 'long press') return;
+    const mark = this.#markAt(target);
+    // A mouse has its right button for the menus of things other than nodes, but a finger has no other way to them.
+    const opensMenu = press === 'tap' ? mark !== undefined : mark?.thing?.kind === 'node';
+    if (opensMenu && this.#handlers.labelOf) this.#openMenu(target);
+    else this.#choose(mark);
+  }
+
+  /** @param {EventTarget | null} target */
+  #draggableHeadAt(target) {
+    if (!this.#handlers.onPartition) return undefined;
+    const mark = this.#markAt(target);
+    return mark?.thing?.kind === 'node' ? this.#renderer.elementOf(mark.key) : undefined;
+  }
+
+  /**
+   * @param {SVGElement} head
+   * @param {{ x: number, y: number }} place where it was dropped
+   */
+  #handleDrop(head, place) {
+    const thing = this.#markAt(head)?.thing;
+    if (thing?.kind !== 'node' || !this.#animation || !this.#layout) return;
+    const { groups } = changeAt(this.#animation.network, this.#time * this.#animation.pace).value;
+    const after = groupsAfterDrop(groups, thing.id, place, this.#layout);
+    if (after !== groups) this.#handlers.onPartition?.(after);
   }
 
   /**
@@ -245,8 +281,10 @@ export class Stage {
   }
 
   /**
-   * @param {Mark | undefined} mark
-   * @param {number} step
+   * Selects the next or the previous thing, in a cycle that has the nodes first.
+   *
+   * @param {Mark | undefined} mark the one that has the focus
+   * @param {number} step 1 or -1
    */
   #moveFocus(mark, step) {
     const things = [...this.#renderer.drawn.values()].map((drawn) => drawn.mark).filter(({ thing }) => thing);
@@ -270,7 +308,7 @@ export class Stage {
 
   /**
    * @param {EventTarget | null} target
-   * @param {{ x: number, y: number }} [at]
+   * @param {{ x: number, y: number }} [at] by default, the upper right corner of the mark
    */
   #openMenu(target, at) {
     const mark = this.#markAt(target);
@@ -281,6 +319,8 @@ export class Stage {
   }
 
   /**
+   * The mark that a click on an element selects, if any.
+   *
    * @param {EventTarget | null} target
    * @returns {Mark | undefined}
    */

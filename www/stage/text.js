@@ -1,4 +1,4 @@
-// Text in the picture. SVG cannot measure it before it is drawn, so its width is estimated, and rather too high.
+// Text in the picture. SVG cannot measure it before it is drawn, so its width is estimated, erring on the wide side.
 
 /** @typedef {[tag: string, attributes: Record<string, string | number>, text?: string]} Shape */
 
@@ -11,7 +11,16 @@
  * @property {number} [min] the size of the smallest text that can be read, in units
  */
 
-/** @param {number} value */
+/** The size of secondary text in units, unless that is too small to read. */
+export const SMALL_TEXT = 3;
+/** How far the baseline lies below the middle of a line, as a share of the font size. */
+export const BASELINE = 0.36;
+
+/**
+ * Rounds to two decimals, which is finer than a screen shows and keeps the attributes short.
+ *
+ * @param {number} value
+ */
 export const round = (value) => Math.round(value * 100) / 100;
 
 /**
@@ -28,16 +37,20 @@ export const textAt = (className, text, x, y, size) => [
   text,
 ];
 
-/** Bold letters of DejaVu Sans Condensed, which are wider than those of most system fonts. */
-const estimate = (/** @type {string} */ letter) => {
+/**
+ * The width of a letter as a share of the font size. These are the bold letters of DejaVu Sans Condensed, which are
+ * wider than those of most system fonts.
+ */
+const estimateWidth = (/** @type {string} */ letter) => {
   if (" ijlI.,:;'".includes(letter)) return 0.36;
   if ('frt()-'.includes(letter)) return 0.45;
   if (/[a-ln-vx-z\d_?"–äöüß]/.test(letter)) return 0.65;
   return /[A-LN-VX-Z=+→✓✗]/.test(letter) ? 0.77 : 1;
 };
 
-const ASCII = Array.from({ length: 128 }, (_, code) => estimate(String.fromCharCode(code)));
-const widthOf = (/** @type {string} */ letter) => ASCII[letter.charCodeAt(0)] ?? estimate(letter);
+/** Computed once, because every picture measures many texts. */
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => estimateWidth(String.fromCharCode(code)));
+const widthOf = (/** @type {string} */ letter) => ASCII_WIDTHS[letter.charCodeAt(0)] ?? estimateWidth(letter);
 
 /**
  * How wide a text is at most, in the unit of its size.
@@ -56,43 +69,52 @@ export const textWidth = (text, size) => [...text].reduce((sum, letter) => sum +
  */
 export const fitSize = (text, size, width) => Math.min(size, width / (textWidth(text, 1) || 1));
 
-/** A shorter wording is better than letters that shrink by more than this. */
-const SHRINK = 0.75;
+/** A shorter wording is better than letters that shrink below this share of their size. */
+const MIN_SHRINK = 0.75;
 
 /**
- * The first wording that fits and can be read. If none does, the last one loses its end.
+ * Cuts a text until it fits with an ellipsis. Empty if not even one letter does.
+ *
+ * @param {string} text
+ * @param {number} size
+ * @param {number} width
+ */
+function shorten(text, size, width) {
+  for (const letters = [...text]; letters.length > 0; letters.pop()) {
+    const shorter = `${letters.join('')}…`;
+    if (textWidth(shorter, size) <= width) return shorter;
+  }
+  return '';
+}
+
+/**
+ * Chooses a wording and a font size for a width: the first wording that fits at nearly the wanted size, or else the
+ * first that fits at the smallest legible size, or else the beginning of the last one.
  *
  * @param {string[]} texts from long to short; an empty one at the end makes the text optional
- * @param {number} size
+ * @param {number} size the wanted one
  * @param {number} width
  * @param {Pen} pen
  */
 export function fit(texts, size, width, { min = 0 }) {
-  const wanted = Math.max(size, min);
-  const fits = (/** @type {string} */ text, least = min) => textWidth(text, least) <= width;
-  let text = texts.find((each) => fits(each, Math.max(min, SHRINK * size))) ?? texts.find((each) => fits(each));
-  for (const letters = [...(texts.at(-1) ?? '')]; text === undefined; letters.pop()) {
-    if (letters.length === 0) text = '';
-    else if (fits(`${letters.join('')}…`)) text = `${letters.join('')}…`;
-  }
-  return { text, size: fitSize(text, wanted, width) };
+  const firstThatFits = (/** @type {number} */ fontSize) => texts.find((text) => textWidth(text, fontSize) <= width);
+  const nearlyWanted = Math.max(min, MIN_SHRINK * size);
+  const text = firstThatFits(nearlyWanted) ?? firstThatFits(min) ?? shorten(texts.at(-1) ?? '', min, width);
+  return { text, size: fitSize(text, Math.max(size, min), width) };
 }
 
 /**
- * A text around a point. See `fit`.
+ * The best wording that fits, centered on a point. See `fit`.
  *
  * @param {string} className
- * @param {string[]} texts
- * @param {number} x
- * @param {number} y
- * @param {number} size
- * @param {number} width
+ * @param {string[]} texts from long to short
+ * @param {{ x?: number, y?: number, size?: number, width: number }} place by default, secondary text at the origin
  * @param {Pen} pen
- * @returns {Shape[]}
+ * @returns {Shape[]} one shape, or none if no text fits
  */
-export function label(className, texts, x, y, size, width, pen) {
+export function label(className, texts, { x = 0, y = 0, size = SMALL_TEXT, width }, pen) {
   const found = fit(texts, size, width, pen);
-  return found.text ? [textAt(className, found.text, x, y + 0.36 * found.size, found.size)] : [];
+  return found.text ? [textAt(className, found.text, x, y + BASELINE * found.size, found.size)] : [];
 }
 
 /**
@@ -100,7 +122,7 @@ export function label(className, texts, x, y, size, width, pen) {
  *
  * @param {Pick<Pen, 'min'>} pen
  */
-export const smallSize = ({ min = 0 }) => Math.max(3, min);
+export const smallSize = ({ min = 0 }) => Math.max(SMALL_TEXT, min);
 
 /**
  * A word of the picture in the reader's language.
@@ -111,7 +133,7 @@ export const smallSize = ({ min = 0 }) => Math.max(3, min);
 export const say = ({ translate }, text) => translate?.(text) ?? text;
 
 /**
- * `term 2` and `t2`.
+ * The wordings of an epoch: `term 2` and `t2`. None if there is no epoch.
  *
  * @param {{ text: string } | undefined} epoch
  * @param {Pen} pen

@@ -4,7 +4,7 @@ import { clamp, mix } from './curves.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /**
- * What is left of a timer, from 1 to 0; undefined while it does not run.
+ * Keyframes of what is left of a timer, from 1 to 0; undefined while it does not run.
  *
  * @typedef {{ at: number, left: number | undefined }[]} TimerTrack
  */
@@ -14,48 +14,65 @@ import { clamp, mix } from './curves.js';
  * @typedef {{ at: number, frame: Frame, expired?: string }} TimedStep
  */
 
-/** In milliseconds. */
-const REFILL = 250;
+/** A ring fills up in this time when its timer restarts. */
+const REFILL_MS = 250;
 
 /**
- * @param {[number, number] | undefined} timer
+ * The share of a timer that is left in a frame, from 1 to 0. Undefined if there is no timer.
+ *
+ * @param {[started: number, due: number] | undefined} timer
  * @param {Frame} frame
  */
-export const leftOf = (timer, { time }) => timer && clamp((timer[1] - time) / (timer[1] - timer[0] || 1));
+export function shareLeft(timer, { time }) {
+  if (!timer) return undefined;
+  const [started, due] = timer;
+  return clamp((due - time) / (due - started || 1));
+}
 
 /**
  * @param {string} id of a node
  * @param {TimedStep[]} steps the first is the start of the scene
- * @param {number} end
+ * @param {number} end of the scene
  * @returns {TimerTrack}
  */
 export function trackTimer(id, steps, end) {
   let timer = steps[0].frame.timers[id];
-  const track = [{ at: 0, left: leftOf(timer, steps[0].frame) }];
+  const track = [{ at: 0, left: shareLeft(timer, steps[0].frame) }];
   const lastAt = () => track[track.length - 1].at;
-  const add = (/** @type {number} */ at, /** @type {number | undefined} */ left) =>
+  // The steps need not show in their order, but the times of a track must not decrease.
+  const addKeyframe = (/** @type {number} */ at, /** @type {number | undefined} */ left) =>
     track.push({ at: Math.max(at, lastAt()), left });
+
   for (const { at, frame, expired } of steps) {
-    const next = frame.timers[id];
-    if (String(next) === String(timer)) continue;
-    // Restarts that follow closely, as after heartbeats that are not shown, fill the ring once.
-    if (timer && at < lastAt()) track.pop();
-    else if (timer) add(at, expired === id ? 0 : leftOf(timer, frame));
-    add(timer && next ? at + REFILL : at, leftOf(next, frame));
-    timer = next;
+    const newTimer = frame.timers[id];
+    const isUnchanged = String(newTimer) === String(timer);
+    if (isUnchanged) continue;
+    if (timer) {
+      // Restarts that follow closely, as after heartbeats that are not shown, fill the ring once.
+      const isStillRefilling = at < lastAt();
+      if (isStillRefilling) track.pop();
+      else addKeyframe(at, expired === id ? 0 : shareLeft(timer, frame));
+    }
+    // A timer that starts or stops appears or vanishes at once.
+    const isRestart = timer && newTimer;
+    addKeyframe(isRestart ? at + REFILL_MS : at, shareLeft(newTimer, frame));
+    timer = newTimer;
   }
-  add(end, leftOf(timer, steps[steps.length - 1].frame));
+  addKeyframe(end, shareLeft(timer, steps[steps.length - 1].frame));
   return track;
 }
 
 /**
+ * The share of a timer that is left at a time, interpolated between two keyframes. Undefined while it does not run.
+ *
  * @param {TimerTrack} track
  * @param {number} time
  */
 export function timerAt(track, time) {
   const next = track.findIndex(({ at }) => at > time);
-  const from = track.at(next < 0 ? -1 : next - 1);
+  if (next < 0) return track.at(-1)?.left;
+  const from = track.at(next - 1);
   const to = track[next];
-  if (from?.left === undefined || to?.left === undefined) return from?.left;
+  if (from?.left === undefined || to.left === undefined) return from?.left;
   return mix(from.left, to.left, (time - from.at) / (to.at - from.at));
 }

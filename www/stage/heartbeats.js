@@ -1,0 +1,64 @@
+// Chooses which heartbeats (messages of the kind `ping`) a scene shows. All of them together would bury its story.
+
+/** @typedef {import('./frame.js').Frame} Frame */
+/** @typedef {import('./frame.js').FrameMessage} FrameMessage */
+
+/** A scene in which no other message flies shows this many rounds of heartbeats: its last ones. */
+const IDLE_ROUNDS = 3;
+
+/** @param {FrameMessage} message */
+const isHeartbeat = ({ kind }) => kind === 'ping';
+
+/**
+ * Whether a message is a heartbeat, or could be the reply to one.
+ *
+ * @param {FrameMessage} message
+ */
+const isRoutine = ({ kind }) => kind === 'ping' || kind === 'yes';
+
+/**
+ * A text that changes whenever a node changes its role or its epoch.
+ *
+ * @param {Frame} frame
+ */
+const rolesOf = ({ nodes }) => nodes.map(({ mark, epoch }) => mark + epoch?.text).join();
+
+/**
+ * A scene always shows the heartbeats that change a role or are rejected. It shows whole rounds only if the look asks
+ * for them, or if no other message flies.
+ *
+ * @param {Frame[]} frames
+ * @param {{ isSteady?: boolean, showsAll?: boolean }} look
+ * @returns {Set<string>} the IDs of the heartbeats to show
+ */
+export function findShownHeartbeats(frames, { isSteady, showsAll }) {
+  // What was lost before the scene has no part in it. All other messages of the first frame count as just sent.
+  const seen = new Set(frames[0].messages.filter(({ isLost }) => isLost).map(({ id }) => id));
+  /** The messages of each step that sent a heartbeat. @type {FrameMessage[][]} */
+  const rounds = [];
+  /** The messages whose arrival changed a role or caused a rejection. @type {FrameMessage[]} */
+  const causes = [];
+  let isIdle = true;
+  for (const [i, frame] of frames.entries()) {
+    const sent = frame.messages.filter(({ id }) => !seen.has(id));
+    for (const { id } of sent) seen.add(id);
+    if (!sent.every(isRoutine)) isIdle = false;
+    if (sent.some(isHeartbeat)) rounds.push(sent);
+    if (i === 0) continue;
+
+    const before = frames[i - 1];
+    const changesRole = rolesOf(frame) !== rolesOf(before);
+    const sendsRejection = sent.some(({ kind }) => kind === 'no');
+    if (changesRole || sendsRejection) {
+      const arrived = before.messages.filter(({ id }) => !frame.messages.some((other) => other.id === id));
+      causes.push(...arrived);
+    }
+  }
+
+  /** @type {FrameMessage[][]} */
+  let shownRounds = [];
+  if (isSteady || showsAll) shownRounds = rounds;
+  else if (isIdle) shownRounds = rounds.slice(-IDLE_ROUNDS);
+  const shown = [...shownRounds.flat(), ...causes].filter(isHeartbeat);
+  return new Set(shown.map(({ id }) => id));
+}

@@ -1,0 +1,112 @@
+// Follows the logs through a scene: when each entry appears, is committed, is overwritten or joins a snapshot.
+
+import { APPEND_MS, FUSE_MS, OVERWRITE_MS } from './timing.js';
+
+/** @typedef {import('./frame.js').Entry} Entry */
+/** @typedef {import('./frame.js').FrameNode} FrameNode */
+
+/**
+ * An entry or a snapshot in the log of a node, with the times of its life in milliseconds. -Infinity means before the
+ * scene, and Infinity means not in this scene.
+ *
+ * @typedef {object} StoredEntry
+ * @property {string} node
+ * @property {Entry} entry as it was when it appeared
+ * @property {number} from when it appears
+ * @property {number} until when it is overwritten
+ * @property {number} committedAt
+ * @property {number} refusedAt when the store refuses its command
+ * @property {number} fusedAt when a snapshot replaces it
+ * @property {boolean} isSnapshot
+ */
+
+/**
+ * @param {FrameNode} node
+ * @param {Entry} entry one of its entries, or its snapshot
+ * @param {number} from when it appears
+ * @returns {StoredEntry}
+ */
+const storedEntry = (node, entry, from) => ({
+  node: node.id,
+  entry,
+  from,
+  until: Infinity,
+  fusedAt: Infinity,
+  committedAt: entry.isCommitted ? from : Infinity,
+  refusedAt: entry.isRefused ? from : Infinity,
+  isSnapshot: entry === node.snapshot,
+});
+
+/**
+ * What a node holds when the scene begins.
+ *
+ * @param {FrameNode} node
+ */
+export function initialLog(node) {
+  const entries = node.snapshot ? [node.snapshot, ...node.entries] : node.entries;
+  return entries.map((entry) => storedEntry(node, entry, -Infinity));
+}
+
+/**
+ * Whether a node has removed or replaced an entry that it held.
+ *
+ * @param {Entry} entry
+ * @param {Entry | undefined} current what the frame has at that index now. A frame has only the newest entries, so a
+ *   missing one need not be gone.
+ * @param {FrameNode} node as it is now
+ */
+function isOverwritten({ index, digest, epoch }, current, node) {
+  const isCompacted = index < node.first;
+  const isTruncated = index > node.last;
+  // In Paxos, an acceptor can accept the same command again in a higher ballot, so the digest alone is not enough.
+  const isReplaced = current !== undefined && (current.digest !== digest || current.epoch.text !== epoch.text);
+  return !isCompacted && (isTruncated || isReplaced);
+}
+
+/**
+ * Records what one step did to the log of a node.
+ *
+ * @param {StoredEntry[]} allEntries of all nodes so far. This updates their times, and appends the new ones.
+ * @param {FrameNode} old the node before the step
+ * @param {FrameNode} node the node after it
+ * @param {number} at when the change begins
+ * @returns {number} how long the change takes on screen, in milliseconds
+ */
+export function recordLogChange(allEntries, old, node, at) {
+  const currentEntries = new Map(node.entries.map((entry) => [entry.index, entry]));
+  const newSnapshot = node.snapshot?.digest === old.snapshot?.digest ? undefined : node.snapshot;
+
+  // First, what becomes of the entries that the node held.
+  const keptIndexes = new Set();
+  let hasOverwritten = false;
+  for (const stored of allEntries) {
+    const wasHeld = stored.node === node.id && stored.until === Infinity && stored.fusedAt === Infinity;
+    if (!wasHeld) continue;
+    const { index } = stored.entry;
+    const current = currentEntries.get(index);
+    if (isOverwritten(stored.entry, current, node)) {
+      stored.until = at;
+      hasOverwritten = true;
+      continue;
+    }
+    keptIndexes.add(index);
+    if (newSnapshot && index < node.first) stored.fusedAt = at;
+    if (current?.isCommitted) stored.committedAt = Math.min(stored.committedAt, at);
+    if (current?.isRefused) stored.refusedAt = Math.min(stored.refusedAt, at);
+  }
+
+  // Then, what it has gained. New entries wait until the overwritten ones have been struck out.
+  if (newSnapshot) allEntries.push(storedEntry(node, newSnapshot, at));
+  const delay = hasOverwritten ? OVERWRITE_MS : 0;
+  let hasNewEntries = false;
+  for (const entry of node.entries) {
+    if (keptIndexes.has(entry.index)) continue;
+    // Any other entry was there all along, but was too old for the earlier frames to include it.
+    const isNew = hasOverwritten || entry.index > old.last;
+    allEntries.push(storedEntry(node, entry, isNew ? at + delay : -Infinity));
+    hasNewEntries ||= isNew;
+  }
+
+  const entryTime = hasNewEntries || hasOverwritten ? delay + APPEND_MS : 0;
+  return Math.max(entryTime, newSnapshot ? FUSE_MS : 0);
+}

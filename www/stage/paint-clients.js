@@ -1,0 +1,124 @@
+// The clients at the top of the sky: each is a person with a name, and a note with its request or its answer.
+
+import { changeAt } from './animation.js';
+import { boxAround } from './boxes.js';
+import { drawPill } from './message-shapes.js';
+import { paintPath } from './paint-paths.js';
+import { clientPlace, routeOf } from './routes.js';
+import { drawClient } from './shapes.js';
+import { say, smallSize } from './text.js';
+
+/** @typedef {import('./boxes.js').Box} Box */
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+/** @typedef {import('./frame.js').FrameClient} FrameClient */
+/** @typedef {NonNullable<ReturnType<typeof clientPlace>>} Place */
+
+/** The lower left corner of a note, from the middle of its client, in units. */
+const NOTE_LEFT = 4;
+const NOTE_BOTTOM = 3;
+/** Half the height of a person without the name, in units. */
+const HALF_PERSON = 4;
+/** The path from a client to the node that it waits for is paler than that of a message. */
+const WAITING_PATH_OPACITY = 0.6;
+
+/** @param {FrameClient} client */
+const isWaiting = ({ request, answer }) => request !== undefined && answer === undefined;
+
+/**
+ * @param {Canvas} canvas
+ * @returns {Box[]} the room that the clients and their notes take
+ */
+export function paintClients(canvas) {
+  const { animation, time } = canvas;
+  /** @type {Box[]} */
+  const boxes = [];
+  for (const [id, track] of animation.clients) {
+    const { at: changedAt, value: client } = changeAt(track, time);
+    const changesInScene = track.length > 1;
+    const takesPart =
+      changesInScene ||
+      isWaiting(client) ||
+      animation.flights.some(({ message }) => message.from === id || message.to === id);
+    // Of several clients, those that take no part in the scene only keep their place.
+    if (!takesPart && animation.clients.size > 1) continue;
+    const place = clientPlace(canvas, id);
+    if (!place) continue;
+
+    boxes.push(paintPerson(canvas, id, place));
+    if (isWaiting(client) && client.to) {
+      const route = routeOf(canvas, { from: id, to: client.to });
+      if (route) paintPath(canvas, id, route, { opacity: WAITING_PATH_OPACITY });
+    }
+    const isAnsweredBeforeScene = client.answer !== undefined && changedAt < 0;
+    if (client.request === undefined || isAnsweredBeforeScene) continue;
+    const noteBox = paintNote(canvas, client, place);
+    if (noteBox) boxes.push(noteBox);
+  }
+  return boxes;
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {string} id
+ * @param {Place} place
+ * @returns {Box} the room that the person and the name below it take
+ */
+function paintPerson(canvas, id, { x, y, nameWidth }) {
+  const { layout, pen, options } = canvas;
+  const { u } = layout;
+  const number = id.slice(1);
+  const names = options.clientName ? [options.clientName] : [`${say(pen, 'client')} ${number}`, number];
+  canvas.add({
+    key: `client ${id}`,
+    layer: 'clients',
+    classes: 'client',
+    thing: { kind: 'client', id },
+    transform: canvas.at(x, y),
+    content: `${names} ${nameWidth}`,
+    draw: () => drawClient(names, nameWidth, pen),
+  });
+  const halfLine = smallSize(pen) / 2;
+  return { x, y: y + halfLine * u, halfWidth: (nameWidth / 2) * u, halfHeight: (HALF_PERSON + halfLine) * u };
+}
+
+/**
+ * The wordings of what a client waits for, or of its answer, from long to short.
+ *
+ * @param {FrameClient} client
+ * @param {import('./text.js').Pen} pen
+ */
+function noteTexts({ request, answer, failure }, pen) {
+  if (answer === undefined) return [`${request} …`, '…'];
+  if (!failure) return [`${answer} ✓`, '✓'];
+  const translated = answer.replace(failure, say(pen, failure));
+  const texts = [translated, say(pen, failure), '✗'];
+  if (failure === 'refused') texts.unshift(`${translated}: ${say(pen, 'key exists')}`);
+  return texts;
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {FrameClient} client
+ * @param {Place} place of the client
+ * @returns {Box | undefined} the room that the note takes; undefined if there is no room for it
+ */
+function paintNote(canvas, client, place) {
+  const { u } = canvas.layout;
+  const texts = [...noteTexts(client, canvas.pen), ''];
+  const shapes = drawPill('client-box', 'client-name', texts, place.noteWidth, canvas.pen);
+  if (shapes.length === 0) return undefined;
+  const { halfWidth, halfHeight } = boxAround(shapes, place, u);
+  const x = place.x + NOTE_LEFT * u + halfWidth;
+  const y = place.y + NOTE_BOTTOM * u - halfHeight;
+  const [, , shownText] = shapes[1];
+  canvas.add({
+    key: `note ${client.id}`,
+    layer: 'clients',
+    classes: isWaiting(client) ? 'waiting' : '',
+    standsFor: `client ${client.id}`,
+    transform: canvas.at(x, y),
+    content: `${shownText} ${halfWidth}`,
+    draw: () => shapes,
+  });
+  return { x, y, halfWidth, halfHeight };
+}

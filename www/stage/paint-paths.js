@@ -1,0 +1,69 @@
+// The lines in the sky: the path of a message, and links that are cut.
+
+import { curvePath, split } from './curves.js';
+import { routeOf } from './routes.js';
+import { round } from './text.js';
+
+/** @typedef {import('./canvas.js').Canvas} Canvas */
+
+/** More cut links than this would fill the sky, so then none is drawn. */
+const MAX_CUTS = 8;
+
+// Lengths in units.
+const PATH_WIDTH = 0.55;
+const DOT_SPACING = 1.6;
+/** Half the width of the cross at which a cut link ends. */
+const CROSS_ARM = 1.1;
+
+/**
+ * A route as a line that is solid behind a message and dotted ahead of it.
+ *
+ * @param {Canvas} canvas
+ * @param {string} id of the message, or of a client that waits
+ * @param {import('./curves.js').Curve} route
+ * @param {{ share?: number, opacity?: number }} [how] `share` is how much of the route is behind the message
+ */
+export function paintPath(canvas, id, route, { share = 0, opacity = 1 } = {}) {
+  if (opacity === 0) return;
+  const [behind, ahead] = split(route, share).map(curvePath);
+  const { u } = canvas.layout;
+  const line = { class: 'path', 'stroke-width': round(PATH_WIDTH * u) };
+  canvas.add({
+    key: `path ${id}`,
+    layer: 'paths',
+    opacity: round(opacity),
+    content: behind + ahead,
+    draw: () => [
+      ['path', { ...line, d: behind }],
+      ['path', { ...line, d: ahead, 'stroke-dasharray': `0 ${round(DOT_SPACING * u)}` }],
+    ],
+  });
+}
+
+/**
+ * A link that is cut inside a partition is a path that ends halfway, at a cross. Between partitions, the canyon shows
+ * the cuts.
+ *
+ * @param {Canvas} canvas
+ */
+export function paintCuts(canvas) {
+  const { groups, cuts } = canvas.network.now;
+  const links = cuts.map((cut) => cut.split('->'));
+  const inside = links.filter(([from, to]) => groups.some((ids) => ids.includes(from) && ids.includes(to)));
+  if (inside.length > MAX_CUTS) return;
+  const arm = round(CROSS_ARM * canvas.layout.u);
+  const size = 2 * arm;
+  for (const [from, to] of inside) {
+    const route = routeOf(canvas, { from, to });
+    if (!route) continue;
+    const [firstHalf, [middle]] = split(route, 0.5);
+    const cross = `M${round(middle.x - arm)} ${round(middle.y - arm)}l${size} ${size}m0 ${-size}l${-size} ${size}`;
+    const d = curvePath(firstHalf) + cross;
+    canvas.add({
+      key: `cut ${from} ${to}`,
+      layer: 'paths',
+      content: d,
+      draw: () => [['path', { class: 'path', d, 'stroke-width': round(arm * 0.4) }]],
+    });
+  }
+}

@@ -1,0 +1,43 @@
+// How long each motion on the stage takes, in milliseconds. animation.js reserves these times, and the files that paint
+// fill them with motion, so both need the same numbers.
+
+/** The caption changes this long before anything moves. */
+export const LEAD_IN_MS = 300;
+/** Separates two changes that have nothing to do with each other. */
+export const PAUSE_MS = 250;
+
+/** A message flies this long, whatever its latency in the simulation. */
+export const FLIGHT_MS = 700;
+/** A message that has arrived sinks into its receiver, which reacts after that. */
+export const LANDING_MS = 250;
+/** Messages arrive at one node at least this far apart. Otherwise its count would seem to jump. */
+export const LANDING_GAP_MS = 260;
+/** From one round of heartbeats to the next, in a story. */
+export const HEARTBEAT_MS = 1400;
+/** The same in a cluster that just runs; see `Look.isSteady`. */
+export const STEADY_HEARTBEAT_MS = 2000;
+
+/** The ring of an election timer drains to nothing. */
+export const TIMEOUT_MS = 1000;
+/** A head swells and shrinks back when its node takes a new role. */
+export const ROLE_CHANGE_MS = 350;
+/** A count that has reached its majority stays on screen before the next count begins. */
+export const FULL_COUNT_MS = 600;
+
+/** A new entry falls from the head into its row. */
+export const FALL_MS = 300;
+/** From the start of that fall until anything may follow from it. */
+export const APPEND_MS = 430;
+/** The ground rises around an entry that is committed. */
+export const RISE_MS = 700;
+/** From striking out an overwritten entry until its replacement appears. */
+export const OVERWRITE_MS = 750;
+/** Entries fuse into a snapshot. */
+export const FUSE_MS = 700;
+
+/** Columns slide to their new places, when the partitions change or a node is added. */
+export const SLIDE_MS = 900;
+/** A canyon opens between partitions, after the columns have slid apart. */
+export const CANYON_OPENING_MS = 800;
+/** A canyon closes, before the columns slide together. */
+export const CANYON_CLOSING_MS = 700;
