@@ -1,77 +1,99 @@
 //! Reads the `result` of a request. A failure that is taken for a refusal of the store could hide a wrong answer, or
 //! invent one, so only known causes count.
 
-use std::borrow::Cow;
-
 use super::json::{Json, Object};
-use super::texts::{Texts, Use};
+use super::texts::{Interner, Role};
 use crate::check::linearizability::{Action, Outcome};
 
-/// The answer in a result; none if the outcome is unknown. `request`: the other fields of the request.
+/// Returns the answer in a `result`, or `None` if it says that the outcome is unknown, as after a timeout.
+///
+/// `request` has the request's unknown fields. If the result has no `error`, one is taken from there.
 pub(super) fn read(
     result: Json<'_>,
     op: &Action,
     key: &str,
     request: &mut Object<'_>,
-    texts: &mut Texts,
+    interner: &mut Interner,
 ) -> Result<Option<Outcome>, String> {
     let mut fields = result.object().ok_or_else(|| format!("`result` is {result}: expected {RESULTS}"))?;
-    let has_value = fields.has("value");
+    // `take` does not tell a null from a missing field.
+    let has_value_field = fields.has("value");
     let ok = fields.take("ok")?;
     let value = fields.take("value")?;
-    let error = fields.take("error")?.filter(is_something);
-    let ok = match ok.map(|ok| (ok, ok.word())) {
-        Some((_, Some(word))) if word == "true" || word == "1" => true,
-        Some((_, Some(word))) if word == "false" || word == "0" => false,
-        Some((ok, _)) => return Err(format!("`ok` is {ok}: expected true or false")),
+    let mut error = fields.take("error")?.filter(is_something);
+    let is_ok = match ok {
+        Some(ok) => read_ok(ok)?,
         None if error.is_some() => false,
         None => return Err(format!("`result` has no `ok`: expected {RESULTS}{}", fields.misspelling_of("ok"))),
     };
-    let error = if ok && error.is_none() { request.take("error")?.filter(is_something) } else { error };
-    let denies = |(name, value): &&(Cow<'_, str>, Json<'_>)| {
-        value.0 == "false" && SUCCESS.contains(&&*letters(name).to_lowercase())
-    };
-    if let Some((name, _)) = fields.0.iter().find(denies).filter(|_| ok) {
-        return Err(format!(
-            r#"`ok` is true, but `{name}` is false: expected `"ok":false` for a request that was refused"#
-        ));
+    if error.is_none() {
+        error = request.take("error")?.filter(is_something);
     }
-    let answer = match (ok, error, op) {
-        (true, Some(error), _) => Err(format!("`ok` is true, but `error` is {error}: expected only one of them")),
-        (true, None, Action::Get) if has_value && value.is_none() => return Ok(Some(NULL)),
-        (true, None, Action::Get) => {
-            let value = value.ok_or_else(|| {
+
+    let outcome = if is_ok {
+        refuse_contradicted_success(&fields, error)?;
+        Some(match (op, value) {
+            (Action::Get, Some(value)) => {
+                Outcome::Value(interner.intern_form(value, &value.required_text("value")?, Role::Value))
+            }
+            (Action::Get, None) if has_value_field => NULL,
+            (Action::Get, None) => {
                 let expected = r#"expected `"value":".."`, or `"ok":false` if it found nothing"#;
-                format!("the `result` of a successful get has no value: {expected}{}", fields.misspelling_of("value"))
-            })?;
-            Ok(Some(Outcome::Value(texts.share_typed(value, &value.required_text("value")?, Use::Value))))
-        }
-        (true, None, _) => Ok(Some(Outcome::Done)),
-        (false, Some(error), _) => failure(error, op, key),
-        (false, None, _) => match request.take("error")?.filter(is_something) {
-            Some(error) => failure(error, op, key),
-            None => refuse_hidden_cause(&fields, op, key).and(refuse_hidden_cause(request, op, key)).and(
-                refusal(op)
-                    .map(Some)
-                    .ok_or_else(|| format!("a store refuses no append: expected the `error` {UNKNOWN}")),
-            ),
-        },
-    }?;
+                let advice = fields.misspelling_of("value");
+                return Err(format!("the `result` of a successful get has no value: {expected}{advice}"));
+            }
+            _ => Outcome::Done,
+        })
+    } else if let Some(error) = error {
+        outcome_of_error(error, op, key)?
+    } else {
+        // A bare `"ok":false` means that the store refused, unless another cause hides in an unknown field.
+        refuse_hidden_cause(&fields, op, key)?;
+        refuse_hidden_cause(request, op, key)?;
+        let refusal =
+            refusal(op).ok_or_else(|| format!("a store refuses no append: expected the `error` {UNKNOWN}"))?;
+        Some(refusal)
+    };
     if *op == Action::Get {
-        refuse_other_value(value, answer.as_ref())?;
+        refuse_other_value(value, outcome.as_ref())?;
     }
-    Ok(answer)
+    Ok(outcome)
+}
+
+fn read_ok(ok: Json<'_>) -> Result<bool, String> {
+    match ok.word().as_deref() {
+        Some("true" | "1") => Ok(true),
+        Some("false" | "0") => Ok(false),
+        _ => Err(format!("`ok` is {ok}: expected true or false")),
+    }
+}
+
+/// Refuses a result with `"ok":true` whose `error` or whose `unknown` fields say that the request failed.
+fn refuse_contradicted_success(unknown: &Object<'_>, error: Option<Json<'_>>) -> Result<(), String> {
+    for (name, value) in &unknown.0 {
+        if value.0 == "false" && SUCCESS.contains(&letters(name).to_lowercase().as_str()) {
+            return Err(format!(
+                r#"`ok` is true, but `{name}` is false: expected `"ok":false` for a request that was refused"#
+            ));
+        }
+    }
+    match error {
+        Some(error) => Err(format!("`ok` is true, but `error` is {error}: expected only one of them")),
+        None => Ok(()),
+    }
 }
 
 /// Refuses a `value` of a get that is not its answer, because the check would overlook it.
 pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Outcome>) -> Result<(), String> {
-    let is_answer = |value: &Json<'_>| matches!((value.text(), answer), (Some(text), Some(Outcome::Value(read))) if *text == **read);
-    match value.filter(|value| is_something(value) && !is_answer(value)) {
-        Some(value) => Err(format!(
-            r#"this get has the `value` {value}, which is not its answer: expected what it has read only in `"result":{{"ok":true,"value":".."}}`"#
-        )),
-        None => Ok(()),
+    let Some(value) = value.filter(is_something) else { return Ok(()) };
+    if let Some(Outcome::Value(read)) = answer
+        && value.text().as_deref() == Some(&**read)
+    {
+        return Ok(());
     }
+    Err(format!(
+        r#"this get has the `value` {value}, which is not its answer: expected what it has read only in `"result":{{"ok":true,"value":".."}}`"#
+    ))
 }
 
 /// Whether the result of a write has a value other than the written one. Some stores answer with the old value, but no
@@ -79,16 +101,20 @@ pub(super) fn refuse_other_value(value: Option<Json<'_>>, answer: Option<&Outcom
 pub(super) fn has_unjudged_value(result: Json<'_>, op: &Action) -> bool {
     let written = match op {
         Action::Get => return false,
-        // Most results have only one field, and need not be read again.
-        _ if !result.0.contains(',') => return false,
         Action::Put(value) | Action::Append(value) | Action::CompareAndSet { to: value, .. } => Some(&**value),
         Action::Delete => None,
     };
-    let value = result.object().and_then(|mut fields| fields.take("value").ok()?);
-    value.is_some_and(|value| !value.is_empty() && value.text().as_deref() != written)
+    // Most results have only the field `ok`, and need not be parsed again.
+    if !result.0.contains(',') {
+        return false;
+    }
+    let Some(mut fields) = result.object() else { return false };
+    let Ok(Some(value)) = fields.take("value") else { return false };
+    !value.is_empty() && value.text().as_deref() != written
 }
 
-/// Stands for the answer `"value":null` of a get, which not every model has.
+/// Stands for the answer `"value":null` of a get, which not every model allows. A get never has this outcome otherwise,
+/// so the caller can recognize and replace it.
 pub(super) const NULL: Outcome = Outcome::Done;
 
 /// Under these names, clients of other stores say whether a compare-and-set has taken effect.
@@ -114,14 +140,14 @@ fn refusal(op: &Action) -> Option<Outcome> {
     }
 }
 
-fn failure(error: Json<'_>, op: &Action, key: &str) -> Result<Option<Outcome>, String> {
+/// Returns the store's refusal if `error` names it, and `None` if it names a timeout. Fails for any other error.
+fn outcome_of_error(error: Json<'_>, op: &Action, key: &str) -> Result<Option<Outcome>, String> {
     let text = error.word().unwrap_or_default();
-    // The key itself may be called `timeout`.
-    let without_key = ['\'', '"']
-        .iter()
-        .fold(text.clone(), |text, mark| text.replace(&format!("{mark}{}{mark}", key.to_lowercase()), ""));
+    // The error may quote the key, which may itself be called `timeout`.
+    let lowercase_key = key.to_lowercase();
+    let without_key = text.replace(&format!("'{lowercase_key}'"), "").replace(&format!("\"{lowercase_key}\""), "");
     match refusal_named(&text, op, key) {
-        answer @ Some(_) if answer == refusal(op) => Ok(answer),
+        named @ Some(_) if named == refusal(op) => Ok(named),
         None if names_unknown_outcome(&without_key) => Ok(None),
         _ => {
             let known = match refusal(op) {
@@ -135,33 +161,42 @@ fn failure(error: Json<'_>, op: &Action, key: &str) -> Result<Option<Outcome>, S
     }
 }
 
-/// Reads `key not found: x`, `NOT_FOUND` and `no such key`, but not `leader not found`. `text` is in lower case.
+/// The refusal that an error text in lower case names. It reads `key not found: x`, `not_found` and `no such key`, but
+/// not `leader not found`.
 fn refusal_named(text: &str, op: &Action, key: &str) -> Option<Outcome> {
     let text = text.trim_start_matches("etcdserver: ");
-    let named = |text: &str| match letters(text).replace("key", "").replace("error", "").trim_start_matches("err") {
-        "alreadyexists" | "exists" | "eexist" | "duplicate" => Some(Outcome::Exists),
-        "notfound" | "doesnotexist" | "nosuch" | "enoent" | "missing" => Some(Outcome::NotFound),
-        "mismatch" | "valuemismatch" | "casmismatch" | "casfailed" | "comparefailed" | "preconditionfailed" => {
-            Some(Outcome::Mismatch)
-        }
-        _ => None,
-    };
-    let without_key = || -> String {
-        text.split(' ').filter(|word| word.trim_matches(['\'', '"', '`']) != key.to_lowercase()).collect()
-    };
-    let found = named(text.split(':').next()?).or_else(|| named(&without_key()))?;
+    // The text may mention the key, either after a colon or as one of its words: `key 'x' not found`.
+    let before_colon = text.split(':').next()?;
+    let found = refusal_of_phrase(before_colon).or_else(|| {
+        let key = key.to_lowercase();
+        let without_key: String = text.split(' ').filter(|word| word.trim_matches(['\'', '"', '`']) != key).collect();
+        refusal_of_phrase(&without_key)
+    })?;
     match (op, found) {
+        // Both say that the key did not have the expected value.
         (Action::CompareAndSet { from: Some(_), .. }, Outcome::NotFound)
         | (Action::CompareAndSet { from: None, .. }, Outcome::Exists) => Some(Outcome::Mismatch),
         (_, found) => Some(found),
     }
 }
 
-/// `text` is in lower case.
+/// The whole phrase must be a known one, apart from punctuation and the words "key", "error" and "err".
+fn refusal_of_phrase(phrase: &str) -> Option<Outcome> {
+    match letters(phrase).replace("key", "").replace("error", "").trim_start_matches("err") {
+        "alreadyexists" | "exists" | "eexist" | "duplicate" => Some(Outcome::Exists),
+        "notfound" | "doesnotexist" | "nosuch" | "enoent" | "missing" => Some(Outcome::NotFound),
+        "mismatch" | "valuemismatch" | "casmismatch" | "casfailed" | "comparefailed" | "preconditionfailed" => {
+            Some(Outcome::Mismatch)
+        }
+        _ => None,
+    }
+}
+
+/// Whether a text in lower case says that the request may or may not have taken effect.
 pub(super) fn names_unknown_outcome(text: &str) -> bool {
     let text = letters(text);
-    ["timeout", "timedout", "deadlineexceeded"].iter().any(|word| text.contains(word))
-        || ["unknown", "unknownoutcome", "indeterminate"].contains(&&*text)
+    let mentions_timeout = ["timeout", "timedout", "deadlineexceeded"].iter().any(|word| text.contains(word));
+    mentions_timeout || ["unknown", "unknownoutcome", "indeterminate"].contains(&text.as_str())
 }
 
 pub(super) fn is_one_typo_from(name: &str, known: &str) -> bool {
@@ -170,9 +205,12 @@ pub(super) fn is_one_typo_from(name: &str, known: &str) -> bool {
 
 /// Whether an unknown field may be meant as `key`.
 pub(super) fn is_like_key(name: &str) -> bool {
-    name == "k" || name.len() <= 4 && is_one_typo_from(&name.to_lowercase(), "key")
+    // Most names are too long, and need not be copied into lower case.
+    let is_short = name.len() <= "key".len() + 1;
+    name == "k" || (is_short && is_one_typo_from(&name.to_lowercase(), "key"))
 }
 
+/// The text without spaces and punctuation.
 fn letters(text: &str) -> String {
     text.replace(|letter: char| !letter.is_alphanumeric(), "")
 }
@@ -182,9 +220,10 @@ fn refuse_hidden_cause(unknown: &Object<'_>, op: &Action, key: &str) -> Result<(
     for (name, value) in &unknown.0 {
         let name = name.to_lowercase();
         let text = value.word().unwrap_or_default();
-        let is_misspelt = name == "err" || is_one_typo_from(&name, "error");
-        let is_cause =
-            is_misspelt && is_something(value) || names_unknown_outcome(if text == "true" { &name } else { &text });
+        let is_misspelled_error = name == "err" || is_one_typo_from(&name, "error");
+        // A flag has its meaning in its name: `"timed_out":true`.
+        let meaning = if text == "true" { &name } else { &text };
+        let is_cause = (is_misspelled_error && is_something(value)) || names_unknown_outcome(meaning);
         if is_cause && refusal_named(&text, op, key) != refusal(op) {
             return Err(format!(
                 "`{name}` is {value}, but that field is unknown: expected the cause of a failure in `error`"

@@ -15,6 +15,9 @@ use crate::rng::{Purpose, Rng};
 /// What stands between these two may be anything, so a change there can give another valid file.
 const FREE: [char; 2] = ['«', '»'];
 
+/// A read of this value makes a history not linearizable.
+const NEVER_WRITTEN: usize = 999;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Format {
     Requests,
@@ -56,7 +59,8 @@ fn history(draws: &mut Draws) -> Vec<Request> {
         time += 1;
         if let Some(place) = waiting[client].take() {
             let request = &mut requests[place];
-            (request.read, request.times[1]) = (values[request.key], time);
+            request.read = values[request.key];
+            request.times[1] = time;
             if request.end == "ok" {
                 values[request.key] = request.written.or(request.read);
             }
@@ -69,7 +73,11 @@ fn history(draws: &mut Draws) -> Vec<Request> {
         }
     }
     let last_read = requests.iter_mut().rfind(|request| request.written.is_none() && request.end == "ok");
-    last_read.filter(|_| draws.below(2) == 0).into_iter().for_each(|request| request.read = Some(999));
+    if let Some(request) = last_read
+        && draws.below(2) == 0
+    {
+        request.read = Some(NEVER_WRITTEN);
+    }
     requests
 }
 
@@ -92,10 +100,11 @@ fn event_line(format: Format, request: &Request, is_completion: bool) -> String 
     let kind = if is_completion { request.end } else { "invoke" };
     let index = request.times[usize::from(is_completion)];
     let nil = if format == Format::Json { "null" } else { "nil" };
-    let value = match (written, request.read.filter(|_| kind == "ok")) {
+    let read = if kind == "ok" { request.read } else { None };
+    let value = match written {
         // The other event of a write repeats its value, so a change of one shows.
-        (Some(value), _) => value.to_string(),
-        (None, read) => format!("«{}»", read.map_or(nil.to_string(), |value| value.to_string())),
+        Some(value) => value.to_string(),
+        None => format!("«{}»", read.map_or(nil.to_string(), |value| value.to_string())),
     };
     let (f, porcupine_f) = if written.is_some() { ("write", "put") } else { ("read", "get") };
     match format {
@@ -136,8 +145,11 @@ fn lines(format: Format, requests: &[Request]) -> (Vec<String>, Skipped) {
 fn letters(lines: &[String]) -> Vec<(char, bool)> {
     let mut is_free = false;
     let letter = |letter: char| {
-        is_free = letter == FREE[0] || is_free && letter != FREE[1];
-        (!FREE.contains(&letter)).then_some((letter, is_free))
+        if FREE.contains(&letter) {
+            is_free = letter == FREE[0];
+            return None;
+        }
+        Some((letter, is_free))
     };
     lines.concat().chars().filter_map(letter).collect()
 }
@@ -182,11 +194,12 @@ fn damage(format: Format, lines: &[String], draws: &mut Draws) -> Option<(&'stat
             let last = text.rsplit('\n').next().unwrap_or_default();
             // A history can end after any event. In a log, the next one begins with its type.
             let has_event = last.contains("\t:") && !last.contains("nemesis");
-            if if format == Format::Log {
+            let is_still_valid = if format == Format::Log {
                 !has_event || last.ends_with(']')
             } else {
                 last.is_empty() || last.ends_with('}')
-            } {
+            };
+            if is_still_valid {
                 return None;
             }
             "cut off"
@@ -194,7 +207,8 @@ fn damage(format: Format, lines: &[String], draws: &mut Draws) -> Option<(&'stat
         // Without an index, another order of events is another history.
         _ if matches!(format, Format::Log | Format::Porcupine) => return None,
         _ => {
-            let (mut lines, count) = (lines.to_vec(), lines.len());
+            let count = lines.len();
+            let mut lines = lines.to_vec();
             lines.swap(draws.below(count), draws.below(count));
             letters = self::letters(&lines);
             "another order"
@@ -211,13 +225,14 @@ fn is_linearizable(file: &HistoryFile<'_>) -> bool {
 fn a_damaged_file_has_the_same_verdict_or_a_warning_or_is_refused() {
     let wanted: usize = std::env::var("DAMAGED").map_or(5_000, |text| text.parse().expect("a number"));
     for format in [Format::Requests, Format::Edn, Format::Json, Format::Log, Format::Porcupine] {
-        let (mut endings, mut draws) = (BTreeMap::<_, usize>::new(), Draws(Rng::new(format as u64), 0));
+        let mut endings = BTreeMap::<_, usize>::new();
+        let mut draws = Draws(Rng::new(format as u64), 0);
         while endings.values().sum::<usize>() < wanted {
             let requests = history(&mut draws);
             let (lines, skipped) = lines(format, &requests);
             let clean = text(&letters(&lines));
             let file = HistoryFile::parse("h", &clean, None).unwrap_or_else(|why| panic!("{why}\n{clean}"));
-            let expected = requests.iter().all(|request| request.read != Some(999));
+            let expected = requests.iter().all(|request| request.read != Some(NEVER_WRITTEN));
             assert_eq!((is_linearizable(&file), &file.warnings[..]), (expected, &[][..]), "{clean}");
             assert_eq!((file.operations.len() + file.failed, file.skipped), (requests.len(), skipped), "{clean}");
             for (kind, damaged) in (0..20).filter_map(|_| damage(format, &lines, &mut draws)) {

@@ -21,11 +21,13 @@ pub(super) const MAX_FIELDS: usize = 1_000;
 pub(super) struct Json<'a>(pub(super) &'a str);
 
 impl<'a> Json<'a> {
+    /// Whether this is null, or a text, an array or an object without content.
     pub(super) fn is_empty(self) -> bool {
         matches!(self.0, "null" | "\"\"" | "[]" | "{}")
     }
 
-    /// A text, or the text for a number, true or false. Equal numbers have the same text.
+    /// The content of a text, or the text for a number, true or false. Equal numbers have the same text. `None` for
+    /// null, an array or an object.
     pub(super) fn text(self) -> Option<Cow<'a, str>> {
         match self.0.as_bytes()[0] {
             b'"' if !self.0.contains('\\') => Some(self.0[1..self.0.len() - 1].into()),
@@ -46,7 +48,7 @@ impl<'a> Json<'a> {
     }
 
     pub(super) fn object(self) -> Option<Object<'a>> {
-        self.0.starts_with('{').then(|| serde_json::from_str(self.0).ok()).flatten()
+        if self.0.starts_with('{') { serde_json::from_str(self.0).ok() } else { None }
     }
 }
 
@@ -67,27 +69,32 @@ impl<'a> Object<'a> {
     /// Removes a field, and gives its value unless that is null. Another letter case counts only if no name is exact.
     pub(super) fn take(&mut self, name: &str) -> Result<Option<Json<'a>>, String> {
         let is_alike = |own: &str| own.len() >= name.len() && own.trim().eq_ignore_ascii_case(name);
-        let exact = self.0.iter().position(|(own, _)| own == name);
-        let Some(place) = exact.or_else(|| self.0.iter().position(|(own, _)| is_alike(own))) else { return Ok(None) };
+        let exact = self.names().position(|own| own == name);
+        let Some(place) = exact.or_else(|| self.names().position(is_alike)) else { return Ok(None) };
         let (_, value) = self.0.remove(place);
-        if self.0[place..].iter().any(|(own, _)| if exact.is_some() { own == name } else { is_alike(own) }) {
+        let repeats_name = |own: &str| if exact.is_some() { own == name } else { is_alike(own) };
+        if self.0[place..].iter().any(|(own, _)| repeats_name(own)) {
             return Err(format!("`{name}` is there twice: expected each field once"));
         }
-        Ok(Some(value).filter(|value| value.0 != "null"))
+        Ok(if value.0 == "null" { None } else { Some(value) })
+    }
+
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(|(name, _)| &**name)
     }
 
     /// The end of a sentence about a missing field: which of the unknown fields may stand for it.
     pub(super) fn misspelling_of(&self, missing: &str) -> String {
-        let names = || self.0.iter().map(|(name, _)| name);
-        match names().find(|name| !did_you_mean(name, [missing]).is_empty()) {
+        match self.names().find(|name| !did_you_mean(name, [missing]).is_empty()) {
             Some(name) => format!(". Did you mean `{missing}` for `{}`?", excerpt(name)),
             None if self.0.is_empty() => String::new(),
-            None => format!("; unknown here: {}", excerpt(&listed(names().map(|name| format!("`{name}`"))))),
+            None => format!("; unknown here: {}", excerpt(&listed(self.names().map(|name| format!("`{name}`"))))),
         }
     }
 
+    /// Whether there is such a field, in any letter case, even if it is null.
     pub(super) fn has(&self, name: &str) -> bool {
-        self.0.iter().any(|(own, _)| own.eq_ignore_ascii_case(name))
+        self.names().any(|own| own.eq_ignore_ascii_case(name))
     }
 }
 
@@ -121,18 +128,19 @@ pub(super) struct Objects<'a> {
     rest: &'a str,
     /// The line in which the last object starts, or that of the error.
     pub(super) line: usize,
-    /// The last object.
-    read: &'a str,
+    /// The text of the last object. Its line breaks are not counted in `line` until the next one is read.
+    last_object: &'a str,
     open_arrays: usize,
 }
 
 impl<'a> Objects<'a> {
     pub(super) fn new(text: &'a str) -> Self {
-        Objects { rest: text, line: 1, read: "", open_arrays: 0 }
+        Objects { rest: text, line: 1, last_object: "", open_arrays: 0 }
     }
 
+    /// The next object, or `None` at the end of the text.
     pub(super) fn read(&mut self) -> Result<Option<Object<'a>>, String> {
-        self.line += std::mem::take(&mut self.read).matches('\n').count();
+        self.line += std::mem::take(&mut self.last_object).matches('\n').count();
         while let Some(first) = self.rest.chars().next() {
             let mut length = first.len_utf8();
             match first {
@@ -157,21 +165,26 @@ impl<'a> Objects<'a> {
     fn object(&mut self) -> Result<Object<'a>, String> {
         let mut stream = serde_json::Deserializer::from_str(self.rest).into_iter();
         let object = stream.next().expect("a brace follows").map_err(|error| self.explain(&error))?;
-        (self.read, self.rest) = self.rest.split_at(stream.byte_offset());
+        (self.last_object, self.rest) = self.rest.split_at(stream.byte_offset());
         Ok(object)
     }
 
     /// Says what is wrong in the words of somebody who edits the file, and moves `line` there.
     fn explain(&mut self, error: &serde_json::Error) -> String {
-        let line = self.rest.split('\n').nth(error.line().saturating_sub(1)).unwrap_or_default();
-        let at = (0..error.column()).rfind(|at| line.is_char_boundary(*at)).unwrap_or(0);
-        let (before, found) = line.split_at(at);
-        let has_control = error.to_string().starts_with("control character");
-        let ends_in_text = has_control && error.column() == line.len();
-        let is_cut_off = ends_in_text || error.column() == 0 || found.starts_with('{') && before.trim().is_empty();
+        // An object may have any values, so the only error that is not about syntax is the one from `visit_map`.
         if error.classify() == Category::Data {
             return format!("this request has too many fields: expected at most {MAX_FIELDS}");
-        } else if error.is_eof() || is_cut_off {
+        }
+        let line = self.rest.split('\n').nth(error.line().saturating_sub(1)).unwrap_or_default();
+        // serde_json counts columns in bytes, from 1.
+        let at = (0..error.column()).rfind(|at| line.is_char_boundary(*at)).unwrap_or(0);
+        let (before, found) = line.split_at(at);
+        // serde_json does not expose its error codes, only their messages.
+        let has_control = error.to_string().starts_with("control character");
+        let line_ends_in_text = has_control && error.column() == line.len();
+        let is_at_line_break = error.column() == 0;
+        let next_request_begins = found.starts_with('{') && before.trim().is_empty();
+        if error.is_eof() || line_ends_in_text || is_at_line_break || next_request_begins {
             return "this request is cut off: expected the rest of it, up to its closing `}`".to_string();
         }
         self.line += error.line() - 1;

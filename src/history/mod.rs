@@ -34,7 +34,8 @@
 //! | `unknown_fields.rs` | finds an answer that stands under another name |
 //! | `events/` | the formats of Jepsen and Porcupine |
 //! | `json.rs`, `edn.rs` | the scanners, which borrow from the text and do not copy it |
-//! | `number.rs`, `ties.rs`, `texts.rs` | exact times; their ranks; the names of operations, and shared keys and values |
+//! | `number.rs`, `ties.rs` | exact times, and their ranks |
+//! | `texts.rs` | the names of operations, and interned keys and values |
 //! | `report.rs` | the sentences of the verdict |
 
 mod answer;
@@ -84,8 +85,8 @@ pub struct HistoryFile<'a> {
     pub(crate) initial: Option<Text>,
     /// The number of requests that did not happen, and are left out.
     pub(crate) failed: usize,
-    /// Those of them that would have written: the key, the value and the line.
-    failed_writes: Vec<(Text, Text, usize)>,
+    /// Those of them that would have written a value.
+    failed_writes: Vec<FailedWrite>,
     pub(crate) skipped: Skipped,
     /// The first key or value that a file of Jepsen has both as a number and as a text. The text keeps its quotation
     /// marks.
@@ -97,7 +98,14 @@ pub struct HistoryFile<'a> {
     /// Whether the requests have `"overwrite":true`.
     says_overwrite: bool,
     /// The first line with a get whose answer is `"value":null`.
-    null_read: Option<usize>,
+    null_read_line: Option<usize>,
+}
+
+/// A put or a compare-and-set that the file marks as failed. If a read sees its value anyway, the report says so.
+struct FailedWrite {
+    key: Text,
+    value: Text,
+    line: usize,
 }
 
 /// What a file has besides requests and comments.
@@ -117,8 +125,15 @@ pub(crate) struct Source<'a> {
     /// The line of the answer, if that is an event of its own.
     pub(crate) end_line: Option<usize>,
     client: Json<'a>,
-    /// Of the call and the return. Events need none.
-    times: Option<(Json<'a>, Option<Json<'a>>)>,
+    /// `None` in a file of events, where their order stands for time.
+    times: Option<SourceTimes<'a>>,
+}
+
+/// The fields `call` and `return` as the file spells them.
+#[derive(Clone, Copy)]
+struct SourceTimes<'a> {
+    call: Json<'a>,
+    end: Option<Json<'a>>,
 }
 
 impl<'a> HistoryFile<'a> {
@@ -149,23 +164,20 @@ impl<'a> HistoryFile<'a> {
     }
 
     fn new(format: &'static str, store: Store) -> Self {
-        let (operations, sources, warnings) = Default::default();
-        let (failed_writes, skipped, kept_apart) = Default::default();
-        let (failed, is_model_named, says_overwrite, null_read) = Default::default();
         HistoryFile {
-            operations,
-            sources,
+            operations: Vec::new(),
+            sources: Vec::new(),
             format,
             store,
             initial: None,
-            failed,
-            failed_writes,
-            skipped,
-            kept_apart,
-            warnings,
-            is_model_named,
-            says_overwrite,
-            null_read,
+            failed: 0,
+            failed_writes: Vec::new(),
+            skipped: Skipped::default(),
+            kept_apart: None,
+            warnings: Vec::new(),
+            is_model_named: false,
+            says_overwrite: false,
+            null_read_line: None,
         }
     }
 
@@ -178,50 +190,75 @@ impl<'a> HistoryFile<'a> {
         Ok(())
     }
 
-    /// Replaces the store that the words of the file suggest, if the user names one or if it lacks an operation.
+    /// Settles the store by which the history is judged: the model that the user names, or else the store that the
+    /// reader has suggested in `self.store`, or else one that has all operations of the file.
     fn choose_store(&mut self, name: &str, model: Option<&str>) -> Result<(), String> {
-        let kv = self.kv();
+        let kv = self.kv_store();
+        // `kv` has every operation.
+        let fallback = if self.fits_operations(Store::Register) { Store::Register } else { kv };
         let suggested = if self.store == Store::Kv { kv } else { self.store };
-        let first_of =
-            |stores: &[Store]| stores.iter().copied().find(|store| self.lacked_by(*store).is_none()).unwrap_or(kv);
-        let chosen = first_of(&[suggested, Store::Register]);
-        let fitting = first_of(&[Store::Register]);
         self.is_model_named = model.is_some();
-        self.store = model.map_or(Ok(chosen), |model| {
-            let named = [Store::Register, kv, Store::Create].into_iter().find(|store| store.name() == model);
-            named.ok_or_else(|| format!("`{model}` is not a model: expected register, kv or create"))
-        })?;
-        if let Some(place) = self.lacked_by(self.store) {
+        self.store = match model {
+            Some(model) => [Store::Register, kv, Store::Create]
+                .into_iter()
+                .find(|store| store.name() == model)
+                .ok_or_else(|| format!("`{model}` is not a model: expected register, kv or create"))?,
+            None if self.fits_operations(suggested) => suggested,
+            None => fallback,
+        };
+        if let Some(place) = self.first_unsupported(self.store) {
             let line = self.sources[place].line;
             let request = kv.command_text(&self.operations[place]);
             let named = self.model();
-            let fitting = fitting.name();
+            let fitting = fallback.name();
             return Err(format!(
                 "{name}:{line}: the model {named} has no operation such as `{request}`: use --model {fitting}"
             ));
         }
-        match self.null_read.filter(|_| self.store == Store::Create) {
-            Some(line) => Err(format!(
+        if self.store == Store::Create
+            && let Some(line) = self.null_read_line
+        {
+            return Err(format!(
                 r#"{name}:{line}: the `result` of a successful get has no value: expected `"ok":false` if it found nothing, or use --model kv"#
-            )),
-            None => Ok(()),
+            ));
         }
+        Ok(())
     }
 
     /// The place of the first request whose operation a store lacks.
-    fn lacked_by(&self, store: Store) -> Option<usize> {
+    fn first_unsupported(&self, store: Store) -> Option<usize> {
         self.operations.iter().position(|request| !store.allows(&request.op))
     }
 
-    /// What the model `kv` means here: a store that has refused a delete tells whether there was a value.
-    fn kv(&self) -> Store {
-        let tells = self.has(|op, outcome| *op == Action::Delete && *outcome == Outcome::NotFound);
-        if tells || self.says_overwrite { Store::Overwriting } else { Store::Kv }
+    /// Whether a store has all operations of the file.
+    fn fits_operations(&self, store: Store) -> bool {
+        self.first_unsupported(store).is_none()
     }
 
-    fn has(&self, is_wanted: impl Fn(&Action, &Outcome) -> bool) -> bool {
-        self.operations
-            .iter()
-            .any(|request| request.returned.as_ref().is_some_and(|(_, outcome)| is_wanted(&request.op, outcome)))
+    /// What the model `kv` means for this file. A store that has refused a delete evidently tells whether there was a
+    /// value, so it is held to the stricter rules of [`Store::Overwriting`].
+    fn kv_store(&self) -> Store {
+        if self.says_overwrite || self.has_refused_delete() { Store::Overwriting } else { Store::Kv }
+    }
+
+    fn has_refused_delete(&self) -> bool {
+        self.has_answer(|op, outcome| *op == Action::Delete && *outcome == Outcome::NotFound)
+    }
+
+    fn has_answer(&self, is_wanted: impl Fn(&Action, &Outcome) -> bool) -> bool {
+        self.operations.iter().any(|request| outcome_of(request).is_some_and(|outcome| is_wanted(&request.op, outcome)))
+    }
+}
+
+/// The answer to a request, if it got one.
+fn outcome_of(request: &Operation<Action, Outcome>) -> Option<&Outcome> {
+    request.returned.as_ref().map(|(_, outcome)| outcome)
+}
+
+/// The value that an operation gives its key if it succeeds, unless that depends on the old value.
+fn written_value(op: &Action) -> Option<&Text> {
+    match op {
+        Action::Put(value) | Action::CompareAndSet { to: value, .. } => Some(value),
+        Action::Get | Action::Delete | Action::Append(_) => None,
     }
 }

@@ -20,27 +20,44 @@ pub(super) struct Number {
 impl Number {
     /// Reads `12`, `-1.5` or `1.7e9`. None for other texts, and for too many digits.
     pub(super) fn parse(text: &str) -> Option<Number> {
+        // The usual case, which is much faster.
         if let Ok(whole) = text.parse::<u64>() {
             return Some(Number { whole: whole.into(), fraction: 0 });
         }
-        let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
+        let (sign, text) = match text.strip_prefix('-') {
+            Some(rest) => (-1, rest),
+            None => (1, text),
+        };
         let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-        let point = i64::try_from(whole.len()).ok()? + i64::from(exponent.parse::<i32>().ok()?);
+        if whole.is_empty() && fraction.is_empty() {
+            return None;
+        }
+        // The exponent only moves the point.
+        let digits_before_point = i64::try_from(whole.len()).ok()? + i64::from(exponent.parse::<i32>().ok()?);
         let mut number = Number { whole: 0, fraction: 0 };
-        for (at, digit) in (1..).zip(whole.chars().chain(fraction.chars())) {
+        for (position, digit) in (1..).zip(whole.chars().chain(fraction.chars())) {
             let digit = sign * i128::from(digit.to_digit(10)?);
-            let (part, power) = if at <= point {
-                (&mut number.whole, point - at)
+            // Leading and trailing zeros do not count toward the limit of digits.
+            if digit == 0 {
+                continue;
+            }
+            // The digit is worth 10 to this power.
+            let power = digits_before_point - position;
+            if power >= 0 {
+                number.whole += digit * power_of_ten(power)?;
             } else {
-                (&mut number.fraction, DIGITS as i64 + point - at)
-            };
-            if digit != 0 {
-                *part += digit * 10_i128.pow(u32::try_from(power).ok().filter(|_| power < DIGITS as i64)?);
+                number.fraction += digit * power_of_ten(DIGITS as i64 + power)?;
             }
         }
-        (!whole.is_empty() || !fraction.is_empty()).then_some(number)
+        Some(number)
     }
+}
+
+/// `None` unless the result is a whole number of at most [`DIGITS`] digits.
+fn power_of_ten(power: i64) -> Option<i128> {
+    let power = u32::try_from(power).ok()?;
+    ((power as usize) < DIGITS).then(|| 10_i128.pow(power))
 }
 
 impl fmt::Display for Number {
@@ -55,6 +72,7 @@ impl fmt::Display for Number {
 #[derive(Clone, Copy)]
 pub(super) struct Time {
     pub(super) value: Number,
+    /// In the words of an error message, such as `a number`.
     pub(super) kind: &'static str,
 }
 
@@ -65,17 +83,28 @@ impl Time {
         if let Some(value) = Number::parse(text) {
             return Some(Time { value, kind: "a number" });
         }
-        let text =
-            text.replacen(' ', "T", usize::from(!text.contains(['T', 't']) || text.ends_with("UTC"))).replace(',', ".");
+        // chrono wants a `T` between date and time, where many programs print a space. The `T` in `UTC` is not it.
+        let may_have_space = !text.contains(['T', 't']) || text.ends_with("UTC");
+        let text = if may_have_space { text.replacen(' ', "T", 1) } else { text.to_string() };
+        let text = text.replace(',', ".");
         let (date, kind) = match text.parse::<DateTime<FixedOffset>>() {
             Ok(date) => (date.to_utc(), "a date with a time zone"),
             Err(_) => (text.parse::<NaiveDateTime>().ok()?.and_utc(), "a date without a time zone"),
         };
-        // The library keeps only nine digits of a fraction. A leap second comes after all fractions of the one before.
+        // chrono keeps only nine digits of a fraction, so they are read again from the text.
         let digits = text.split_once('.').and_then(|(_, rest)| rest.split(|c: char| !c.is_ascii_digit()).next());
-        let leap = if date.timestamp_subsec_nanos() < 1_000_000_000 { 0 } else { ONE };
-        let fraction = Number::parse(&format!("0.{}", digits.unwrap_or_default()))?.fraction + leap;
+        let mut fraction = Number::parse(&format!("0.{}", digits.unwrap_or_default()))?.fraction;
+        // A leap second has the timestamp of the second before it, and must come after all fractions of that one.
+        let is_leap_second = date.timestamp_subsec_nanos() >= 1_000_000_000;
+        if is_leap_second {
+            fraction += ONE;
+        }
         Some(Time { value: Number { whole: date.timestamp().into(), fraction }, kind })
+    }
+
+    /// False if the times are of different kinds.
+    pub(super) fn is_before(self, other: Time) -> bool {
+        self.kind == other.kind && self.value < other.value
     }
 }
 

@@ -5,7 +5,7 @@
 //! names another model if that would accept them.
 
 use super::json::Json;
-use super::{HistoryFile, Skipped, events};
+use super::{HistoryFile, Skipped, SourceTimes, events, outcome_of, written_value};
 use crate::check::linearizability::{
     Action, Conflict, Judgement, Limit, Operation, Outcome, Refutation, Store, value_text,
 };
@@ -51,7 +51,6 @@ impl HistoryFile<'_> {
         };
         let initial = self.initial.as_ref().map(|value| format!(", with the initial value {}", value_text(value)));
         let model = model + &initial.unwrap_or_default();
-        let named = Self::key_text;
         let requests = counted(self.operations.len(), "request");
         let skipped = self.skipped_text();
         let failed = if self.failed > 0 { format!("; {} more failed", self.failed) } else { String::new() };
@@ -64,11 +63,13 @@ impl HistoryFile<'_> {
                 format!("linearizable: {requests} for {keys}, {model}{failed}{skipped}")
             }
             Judgement::NotLinearizable(refutation) => {
-                let key = named(&refutation.key);
+                let key = Self::key_text(&refutation.key);
                 let summary = if skipped.is_empty() { skipped } else { format!("; {requests}{failed}{skipped}") };
                 format!("not linearizable: the answers for {key} contradict each other, {model}{summary}")
             }
-            Judgement::Undecided { key } => format!("undecided: {max_steps} steps were not enough for {}", named(key)),
+            Judgement::Undecided { key } => {
+                format!("undecided: {max_steps} steps were not enough for {}", Self::key_text(key))
+            }
         }
     }
 
@@ -97,86 +98,79 @@ impl HistoryFile<'_> {
     pub(crate) fn refusal<'a>(&self, refutation: &Refutation, limit: impl Into<Limit<'a>>) -> Refusal {
         let limit = limit.into();
         let conflict = self.store.conflict(&self.operations, self.initial.as_ref(), refutation, limit);
-        let is_out_of_time = (limit.is_out_of_time)();
-        let these = match conflict.requests.len() {
-            1 => "Nothing explains the answer of this request".to_string(),
-            count => format!("No order of these {count} requests explains their answers"),
-        };
-        let heading = match conflict.is_local {
-            true => {
-                format!("{these}, whatever the value was before, and whichever other requests took effect meanwhile:")
-            }
-            false => format!("{these}, whatever the other requests did:"),
-        };
         let why = self.store.explain(&self.operations, &conflict, &|place| self.client(place));
-        let has = |outcome: Outcome| {
-            conflict
-                .requests
-                .iter()
-                .any(|place| matches!(&self.operations[*place].returned, Some((_, own)) if *own == outcome))
+        let mut notes = self.caveats(&conflict, limit);
+        let fitting_initial = match self.failed_write_seen(&conflict) {
+            // The value has come from that write, so suggesting it as the initial value would mislead.
+            Some(note) => {
+                notes.push(note);
+                None
+            }
+            None => self.fitting_initial(&conflict, limit),
         };
-        let notes = [
-            (self.failed > 0, "Requests that failed are not among the others, because they did not happen."),
-            (
-                !conflict.is_minimal && is_out_of_time,
-                "The search for a smaller conflict ran out of time, so some of these requests may not be needed.",
-            ),
-            (
-                !conflict.is_minimal && !is_out_of_time,
-                "The search for a smaller conflict ran out of steps, so some of these requests may not be needed.",
-            ),
-            (
-                self.format == events::LOG && has(Outcome::Mismatch),
-                "This assumes, as Porcupine does, that a `:fail :cas` without a reason found another value.",
-            ),
-            (
-                self.format.starts_with("jepsen") && has(Outcome::NotFound),
-                "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.",
-            ),
-            (
-                self.store == Store::Overwriting
-                    && self.has_deletion(&conflict)
-                    && self.has(|op, outcome| (op, outcome) == (&Action::Delete, &Outcome::NotFound)),
-                "This store refuses some deletes, so one that succeeds must have found a value.",
-            ),
-            (
-                self.store != Store::Create && has(Outcome::Exists),
-                "If that write failed without effect, leave it out of the file.",
-            ),
-        ];
-        let mut notes: Vec<String> =
-            notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_string()).collect();
-        notes.extend(
-            self.kept_apart.as_deref().map(excerpt).map(|text| {
-                format!("The file has both {text} and \"{text}\". They differ here, as they do for Knossos.")
-            }),
-        );
-        let failed_write = self.failed_write_seen(&conflict);
-        // The value has come from that write, and not from the start.
-        let fitting_initial = failed_write.is_none().then(|| self.fitting_initial(&conflict, limit)).flatten();
-        notes.extend(failed_write);
-        Refusal { other_model: self.other_model(&conflict, limit), fitting_initial, conflict, heading, why, notes }
+        let other_model = self.other_model(&conflict, limit);
+        Refusal { heading: heading(&conflict), conflict, why, notes, other_model, fitting_initial }
+    }
+
+    /// Sentences about what the verdict has assumed, as far as it matters for this conflict.
+    fn caveats(&self, conflict: &Conflict, limit: Limit<'_>) -> Vec<String> {
+        let is_out_of_time = (limit.is_out_of_time)();
+        let involves = |outcome: Outcome| {
+            conflict.requests.iter().any(|place| outcome_of(&self.operations[*place]) == Some(&outcome))
+        };
+        let mut notes: Vec<String> = Vec::new();
+        if self.failed > 0 {
+            notes.push("Requests that failed are not among the others, because they did not happen.".into());
+        }
+        if !conflict.is_minimal {
+            let budget = if is_out_of_time { "time" } else { "steps" };
+            notes.push(format!(
+                "The search for a smaller conflict ran out of {budget}, so some of these requests may not be needed."
+            ));
+        }
+        if self.format == events::LOG && involves(Outcome::Mismatch) {
+            notes.push(
+                "This assumes, as Porcupine does, that a `:fail :cas` without a reason found another value.".into(),
+            );
+        }
+        if self.format.starts_with("jepsen") && involves(Outcome::NotFound) {
+            notes.push(
+                "A read of nil counts as a read of no value here, whereas Knossos accepts it at any time.".into(),
+            );
+        }
+        if self.store == Store::Overwriting && self.has_deletion(conflict) && self.has_refused_delete() {
+            notes.push("This store refuses some deletes, so one that succeeds must have found a value.".into());
+        }
+        // Only `create` ever refuses a put, so in another model `"ok":false` probably stands for an error.
+        if self.store != Store::Create && involves(Outcome::Exists) {
+            notes.push("If that write failed without effect, leave it out of the file.".into());
+        }
+        if let Some(text) = &self.kept_apart {
+            let text = excerpt(text);
+            notes.push(format!("The file has both {text} and \"{text}\". They differ here, as they do for Knossos."));
+        }
+        notes
     }
 
     /// A sentence about a failed write whose value a request of the conflict has seen, and no other request writes.
     fn failed_write_seen(&self, conflict: &Conflict) -> Option<String> {
-        conflict.requests.iter().find_map(|place| {
-            let Operation { key, op, returned, .. } = &self.operations[*place];
-            let ((_, Some((_, Outcome::Value(seen)))) | (Action::CompareAndSet { from: Some(seen), .. }, Some((_, Outcome::Done)))) = (op, returned) else {
-                return None;
-            };
-            let (.., line) = self.failed_writes.iter().find(|(of, value, _)| (of, value) == (key, seen))?;
-            let writes_it = |other: &Operation<Action, Outcome>| {
-                other.key == *key && matches!(&other.op, Action::Put(value) | Action::CompareAndSet { to: value, .. } if value == seen)
-            };
-            (!self.operations.iter().any(writes_it)).then(|| {
-                format!(
-                    "The request in line {line} writes {}, but has failed. If it may have taken effect, as after a timeout, \
+        for place in &conflict.requests {
+            let request = &self.operations[*place];
+            let Some(seen) = value_seen_by(request) else { continue };
+            let failed = self.failed_writes.iter().find(|write| write.key == request.key && write.value == *seen);
+            let Some(failed) = failed else { continue };
+            let has_other_writer =
+                self.operations.iter().any(|other| other.key == request.key && written_value(&other.op) == Some(seen));
+            if !has_other_writer {
+                return Some(format!(
+                    "The request in line {} writes {}, but has failed. If it may have taken effect, as after a timeout, \
                      its type must be `info`.",
+                    failed.line,
                     value_text(seen)
-                )
-            })
-        })
+                ));
+            }
+        }
+        None
     }
 
     fn fitting_initial(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<FittingInitial> {
@@ -191,21 +185,25 @@ impl HistoryFile<'_> {
         conflict.requests.iter().any(|place| self.operations[*place].op == Action::Delete)
     }
 
+    /// Another model that accepts the whole history, or at least the requests of the conflict.
     fn other_model(&self, conflict: &Conflict, limit: Limit<'_>) -> Option<OtherModel> {
-        // Only `create` refuses a put, and `kv` allows all that `register` does. So one model is worth a search.
-        let other = match self.store {
-            _ if self.has(|_, outcome| *outcome == Outcome::Exists) => {
-                self.null_read.is_none().then_some(Store::Create)?
-            }
-            Store::Create if self.lacked_by(Store::Register).is_none() => Store::Register,
-            Store::Register => {
-                self.has(|_, outcome| matches!(outcome, Outcome::Value(read) if read.is_empty())).then(|| self.kv())?
-            }
-            _ => self.kv(),
-        };
+        let other = self.most_promising_store()?;
+        if other == self.store || !self.fits_operations(other) {
+            return None;
+        }
         let is_linearizable = |requests: &[_]| surely_fits(other, requests, self.initial.as_ref(), limit);
+        let fits = is_linearizable(&self.operations);
+        if !fits {
+            let conflicting: Vec<_> = conflict.requests.iter().map(|place| self.operations[*place].clone()).collect();
+            if !is_linearizable(&conflicting) {
+                return None;
+            }
+        }
+
+        let name = other.name();
+        let subject = if fits { "The history is" } else { "These requests alone would be" };
+        let models = if other == Store::Register { "models register and kv".into() } else { format!("model {name}") };
         let difference = match (self.store, other) {
-            _ if other == self.store || self.lacked_by(other).is_some() => return None,
             (Store::Create, Store::Kv) if self.has_deletion(conflict) => {
                 "where a put overwrites, and a key without a value can be deleted"
             }
@@ -213,18 +211,30 @@ impl HistoryFile<'_> {
             (_, Store::Create) => "where a put is refused if the key has a value",
             _ => "where a key without a value can be deleted, and can be read as an empty text",
         };
-        let name = other.name();
-        let fits = is_linearizable(&self.operations);
-        let models = if other == Store::Register { "models register and kv".into() } else { format!("model {name}") };
-        let subject = if fits { "The history is" } else { "These requests alone would be" };
-        let sentence = format!("{subject} linearizable by the {models}, {difference}.");
-        let alone: Vec<_> = conflict.requests.iter().map(|place| self.operations[*place].clone()).collect();
-        (fits || is_linearizable(&alone)).then_some(OtherModel { name, fits, sentence })
+        Some(OtherModel { name, fits, sentence: format!("{subject} linearizable by the {models}, {difference}.") })
+    }
+
+    /// The one store that is worth a second search. It may be the current one.
+    fn most_promising_store(&self) -> Option<Store> {
+        // Only `create` refuses a put, but it does not allow a get to answer `"value":null`.
+        if self.has_answer(|_, outcome| *outcome == Outcome::Exists) {
+            return self.null_read_line.is_none().then_some(Store::Create);
+        }
+        match self.store {
+            Store::Create if self.fits_operations(Store::Register) => Some(Store::Register),
+            // For the operations of a register, `kv` differs only in that a read of "" can mean no value.
+            Store::Register => {
+                let reads_empty_text =
+                    self.has_answer(|_, outcome| matches!(outcome, Outcome::Value(read) if read.is_empty()));
+                reads_empty_text.then(|| self.kv_store())
+            }
+            _ => Some(self.kv_store()),
+        }
     }
 
     /// `line 1: c1 put a 1, asked 3, answered 4: OK`, or for events `lines 3 and 4: process 1 write 2: OK`.
     pub(crate) fn request_text(&self, place: usize) -> String {
-        let times = self.sources[place].times.map_or(String::new(), |(call, end)| {
+        let times = self.sources[place].times.map_or(String::new(), |SourceTimes { call, end }| {
             let end = end.map_or(String::new(), |end| format!(", answered {}", shown(end)));
             format!(", asked {}{end}", shown(call))
         });
@@ -266,14 +276,36 @@ impl HistoryFile<'_> {
         let request = &self.operations[place];
         let line = source.line;
         let is_in_line = |other: usize| self.sources.get(other).is_some_and(|other| other.line == line);
-        let is_shared = is_in_line(place + 1) || place.checked_sub(1).is_some_and(is_in_line);
+        let shares_line = is_in_line(place + 1) || place.checked_sub(1).is_some_and(is_in_line);
         match (source.end_line, &request.returned) {
             (Some(end), _) if end != line => format!("lines {line} and {end}"),
             (Some(_), Some((end, _))) => format!("line {line}, events {} and {end}", request.call),
-            _ if is_shared && source.times.is_none() => format!("line {line}, event {}", request.call),
-            _ if is_shared => format!("line {line}, request {}", place + 1),
+            _ if shares_line && source.times.is_none() => format!("line {line}, event {}", request.call),
+            _ if shares_line => format!("line {line}, request {}", place + 1),
             _ => format!("line {line}"),
         }
+    }
+}
+
+/// The sentence that introduces the requests of a conflict. It says what is assumed about all other requests.
+fn heading(conflict: &Conflict) -> String {
+    let claim = match conflict.requests.len() {
+        1 => "Nothing explains the answer of this request".to_string(),
+        count => format!("No order of these {count} requests explains their answers"),
+    };
+    if conflict.is_local {
+        format!("{claim}, whatever the value was before, and whichever other requests took effect meanwhile:")
+    } else {
+        format!("{claim}, whatever the other requests did:")
+    }
+}
+
+/// The value that the key must have had for a request to get its answer.
+fn value_seen_by(request: &Operation<Action, Outcome>) -> Option<&Text> {
+    match (&request.op, outcome_of(request)?) {
+        (_, Outcome::Value(read)) => Some(read),
+        (Action::CompareAndSet { from, .. }, Outcome::Done) => from.as_ref(),
+        _ => None,
     }
 }
 
@@ -289,6 +321,7 @@ fn surely_fits(
         && matches!(store.judge(requests, initial, limit).judgement, Judgement::Linearizable { .. })
 }
 
+/// A client or a time as the file spells it, but without quotation marks.
 fn shown(value: Json<'_>) -> String {
     excerpt(&value.text().unwrap_or(value.0.into())).into_owned()
 }

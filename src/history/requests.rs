@@ -1,11 +1,11 @@
 //! Reads our own format: one JSON object per request, with the times of its call and its return.
 
 use super::json::Objects;
-use super::row::Row;
-use super::texts::{Name, Texts};
-use super::ties::{self, Stamp};
+use super::row::{Row, TimeField};
+use super::texts::{Interner, OpName};
+use super::ties::{self, Edge, Stamp};
 use super::unknown_fields::UnknownFields;
-use super::{HistoryFile, Source, answer};
+use super::{HistoryFile, Source, SourceTimes, answer};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
 use crate::types::excerpt;
 
@@ -30,7 +30,8 @@ pub(super) fn read<'a>(name: &str, text: &'a str) -> Result<HistoryFile<'a>, Str
     reader.finish(name, file)
 }
 
-/// What users of Porcupine have. Only the Go code of their model knows what the requests in these files mean.
+/// Describes the file if it is one of those that users of Porcupine are likely to try. They cannot be checked, because
+/// only the Go code of their model knows what the requests mean.
 fn unreadable_format(text: &str) -> Option<&'static str> {
     if text.trim_start().starts_with('<') {
         return text
@@ -44,56 +45,88 @@ fn unreadable_format(text: &str) -> Option<&'static str> {
 
 #[derive(Default)]
 struct Reader {
-    times: Vec<Stamp>,
+    stamps: Vec<Stamp>,
+    /// The kind of the first time in the file, which all others must have.
     kind_of_times: Option<&'static str>,
+    /// Whether the requests so far have keys. Either all do or none.
+    has_keys: bool,
     unknown: UnknownFields,
-    texts: Texts,
+    interner: Interner,
     /// The first line with a key or a value that the file has both as a number and as a text.
-    ambiguous: Option<usize>,
+    ambiguous_line: Option<usize>,
     /// The first line with a write whose result has a value.
-    unjudged: Option<usize>,
+    unjudged_line: Option<usize>,
 }
 
 impl Reader {
     fn read_all<'a>(&mut self, objects: &mut Objects<'a>, file: &mut HistoryFile<'a>) -> Result<(), String> {
-        let mut has_keys = false;
         while let Some(mut fields) = objects.read()? {
+            let line = objects.line;
             let place = file.sources.len();
-            let Row { client, key, has_key, name, op, overwrites, call, returned, has_unjudged_value } =
-                Row::take(&mut fields, has_keys, &mut self.texts)?;
-            self.unjudged = self.unjudged.or(has_unjudged_value.then_some(objects.line));
-            self.ambiguous = self.ambiguous.or(self.texts.ambiguous.is_some().then_some(objects.line));
-            if std::mem::replace(&mut has_keys, has_key) != has_key && place > 0 {
-                return Err("this request has a `key`, but those before have none: expected one in all or none".into());
+            let row = Row::take(&mut fields, self.has_keys, &mut self.interner)?;
+            if row.has_unjudged_value {
+                self.unjudged_line.get_or_insert(line);
             }
-            if std::mem::replace(&mut file.says_overwrite, overwrites) != overwrites && place > 0 {
-                return Err(format!(
-                    "`overwrite` is {overwrites} here, but {} before: expected the requests of one store",
-                    !overwrites
-                ));
+            if self.interner.ambiguous.is_some() {
+                self.ambiguous_line.get_or_insert(line);
             }
-            if overwrites {
-                file.store = Store::Overwriting;
-            } else if !has_key || matches!(name, Name::Read | Name::Write) {
-                file.store = Store::Register;
+            self.infer_store(&row, file)?;
+
+            let (end, mut outcome) = row.returned.unzip();
+            if row.op == Action::Get && outcome == Some(answer::NULL) {
+                outcome = Some(Outcome::NotFound);
+                file.null_read_line.get_or_insert(line);
             }
-            let (end, mut answer) = returned.unzip();
-            if op == Action::Get && answer == Some(answer::NULL) {
-                answer = Some(Outcome::NotFound);
-                file.null_read.get_or_insert(objects.line);
+            self.add_stamp(row.call, place, Edge::Call)?;
+            if let Some(end) = end {
+                self.add_stamp(end, place, Edge::Return)?;
             }
-            for (name, (text, time)) in [("call", call)].into_iter().chain(end.map(|end| ("return", end))) {
-                let first = *self.kind_of_times.get_or_insert(time.kind);
-                if time.kind != first {
-                    return Err(format!("`{name}` is {text}, {}: expected {first}, like the first time", time.kind));
-                }
-                self.times.push((time.value, place, name == "return"));
-            }
-            self.unknown.add(fields, objects.line, answer.is_some())?;
-            let times = Some((call.0, end.map(|(text, _)| text)));
-            let source = Source { line: objects.line, end_line: None, client, times };
-            file.push(Operation { key, op, call: 0, returned: answer.map(|answer| (0, answer)) }, source)?;
+            self.unknown.add(fields, line, outcome.is_some())?;
+
+            let times = SourceTimes { call: row.call.form, end: end.map(|end| end.form) };
+            let source = Source { line, end_line: None, client: row.client, times: Some(times) };
+            // `finish` replaces these zeros with the ranks of the times, once all are known.
+            let request =
+                Operation { key: row.key, op: row.op, call: 0, returned: outcome.map(|outcome| (0, outcome)) };
+            file.push(request, source)?;
         }
+        Ok(())
+    }
+
+    /// Updates the store that the file suggests. Fails if the request cannot be from the same store as those before it.
+    fn infer_store(&mut self, row: &Row<'_>, file: &mut HistoryFile<'_>) -> Result<(), String> {
+        let is_first = file.sources.is_empty();
+        if is_first {
+            self.has_keys = row.has_key;
+            file.says_overwrite = row.overwrites;
+        }
+        // `Row::take` has already refused the opposite case, a missing key.
+        if row.has_key != self.has_keys {
+            return Err("this request has a `key`, but those before have none: expected one in all or none".into());
+        }
+        if row.overwrites != file.says_overwrite {
+            return Err(format!(
+                "`overwrite` is {} here, but {} before: expected the requests of one store",
+                row.overwrites, file.says_overwrite
+            ));
+        }
+        if row.overwrites {
+            file.store = Store::Overwriting;
+        } else if !row.has_key || matches!(row.name, OpName::Read | OpName::Write) {
+            file.store = Store::Register;
+        }
+        Ok(())
+    }
+
+    /// Records the time of a call or a return. Fails if it cannot be compared with the other times.
+    fn add_stamp(&mut self, field: TimeField<'_>, place: usize, edge: Edge) -> Result<(), String> {
+        let TimeField { form, time } = field;
+        let first_kind = *self.kind_of_times.get_or_insert(time.kind);
+        if time.kind != first_kind {
+            let name = if edge == Edge::Call { "call" } else { "return" };
+            return Err(format!("`{name}` is {form}, {}: expected {first_kind}, like the first time", time.kind));
+        }
+        self.stamps.push(Stamp { time: time.value, place, edge });
         Ok(())
     }
 
@@ -113,17 +146,17 @@ impl Reader {
         } else if let Some(clause) = unknown {
             file.warnings.push(format!("{name}: some requests have no answer, and in them {clause} and ignored"));
         }
-        if let Some((line, text)) = self.ambiguous.zip(self.texts.ambiguous) {
+        if let Some((line, text)) = self.ambiguous_line.zip(self.interner.ambiguous) {
             let text = excerpt(&text);
             file.warnings
                 .push(format!("{name}:{line}: the file has both {text} and \"{text}\", which count as the same"));
         }
-        if let Some(line) = self.unjudged {
+        if let Some(line) = self.unjudged_line {
             file.warnings.push(format!(
                 "{name}:{line}: the `value` in the result of a write is not judged; only that of a get is"
             ));
         }
-        if let Some(place) = ties::rank(self.times, &mut file) {
+        if let Some(place) = ties::assign_ranks(self.stamps, &mut file) {
             file.warnings.push(format!(
                 "{name}:{}: this request begins at the time of its client's last answer, and so do others, so they count as \
                  overlapping: use a finer clock to have their order judged",

@@ -4,7 +4,7 @@
 use super::answer;
 use super::json::{Json, Object};
 use super::number::Time;
-use super::texts::{Name, OPS, Texts, Use};
+use super::texts::{Interner, OPS, OpName, Role};
 use crate::check::linearizability::{Action, Outcome};
 use crate::types::{Text, did_you_mean, excerpt};
 
@@ -15,108 +15,197 @@ pub(crate) const FORMAT: u64 = 2;
 /// A request as the file has it.
 pub(super) struct Row<'a> {
     pub(super) client: Json<'a>,
+    /// Empty for the unnamed register.
     pub(super) key: Text,
     pub(super) has_key: bool,
-    pub(super) name: Name,
+    pub(super) name: OpName,
     pub(super) op: Action,
     /// Whether puts overwrite.
     pub(super) overwrites: bool,
-    pub(super) call: (Json<'a>, Time),
-    /// None if the outcome is unknown.
-    pub(super) returned: Option<((Json<'a>, Time), Outcome)>,
+    pub(super) call: TimeField<'a>,
+    /// The time of the answer and the answer, or `None` if the outcome is unknown.
+    pub(super) returned: Option<(TimeField<'a>, Outcome)>,
     /// See [`answer::has_unjudged_value`].
     pub(super) has_unjudged_value: bool,
 }
 
 impl<'a> Row<'a> {
-    /// Takes the known fields, and leaves the others.
-    pub(super) fn take(fields: &mut Object<'a>, needs_key: bool, texts: &mut Texts) -> Result<Row<'a>, String> {
-        // A newer format may have other fields.
-        let format = fields.take("format")?.and_then(|format| format.word()?.parse::<u64>().ok());
-        if let Some(format) = format.filter(|format| *format > FORMAT) {
-            return Err(format!(
-                "this history has format {format}, and this version reads formats up to {FORMAT}: \
-                 check it with a newer version of Raft Playground"
-            ));
-        }
-        // In other histories, a field of this name is one of their own.
-        let overwrites = match if format == Some(FORMAT) { fields.take("overwrite")? } else { None } {
-            Some(field) => field
-                .word()
-                .and_then(|word| word.parse().ok())
-                .ok_or_else(|| format!("`overwrite` is {field}: expected true or false"))?,
-            None => false,
-        };
-        let has_from = fields.has("from");
-        let from = if has_from { fields.take("from") } else { Ok(None) };
-        let [client, op, key, value, call, end, result] =
-            ["client", "op", "key", "value", "call", "return", "result"].map(|name| fields.take(name));
-        let required = |name: &str, expected: &str, value: Result<Option<Json<'a>>, String>| {
-            value?.ok_or_else(|| {
-                format!("the request has no `{name}`: expected {expected}{}", fields.misspelling_of(name))
-            })
-        };
-        let client = required("client", "its number or name", client)?;
+    /// Removes the known fields from `fields`, and leaves the others. With `needs_key`, a missing key is an error.
+    pub(super) fn take(fields: &mut Object<'a>, needs_key: bool, interner: &mut Interner) -> Result<Row<'a>, String> {
+        // This comes first, because a newer format may have other fields.
+        let format = take_format(fields)?;
+        // In earlier formats, `overwrite` is just an unknown field that another program has added.
+        let overwrites = format == Some(FORMAT) && take_overwrite(fields)?;
+
+        // All known fields are removed before any is read, so that an error lists only unknown ones as misspellings.
+        let from = if fields.has("from") { Some(Field::take(fields, "from")) } else { None };
+        let client = Field::take(fields, "client");
+        let op = Field::take(fields, "op");
+        let key = Field::take(fields, "key");
+        let value = Field::take(fields, "value");
+        let call = Field::take(fields, "call");
+        let end = Field::take(fields, "return");
+        let result = Field::take(fields, "result");
+
+        let client = client.required("its number or name", fields)?;
         client.required_text("client")?;
-        let typed = required("op", OPS, op)?.required_text("op")?;
-        let Some(name) = Name::of(&typed) else {
-            let advice =
-                did_you_mean(&typed.to_lowercase(), ["put", "get", "delete", "append", "cas", "read", "write"]);
-            return Err(format!("`{}` is not an operation: expected {OPS}{advice}", excerpt(&typed)));
+        let name = read_op_name(op.required(OPS, fields)?)?;
+        let op = read_action(name, from.as_ref(), &value, fields, interner)?;
+        let has_key = key.optional()?.is_some();
+        // A register may have no name, but to overlook a misspelled `key` would merge all registers.
+        let is_unnamed_register = !has_key && !needs_key && !fields.names().any(answer::is_like_key);
+        let key = if is_unnamed_register {
+            interner.intern("")
+        } else {
+            key.interned("a text", Role::Key, fields, interner)?
         };
-        let claimed = value.clone().ok().flatten();
-        let written = || required("value", "the value that it writes", value);
-        let mut share = |name: &str, usage: Use, form: Json<'_>| {
-            form.required_text(name).map(|text| texts.share_typed(form, &text, usage))
-        };
-        let op = match name {
-            Name::Get | Name::Read => Action::Get,
-            Name::Put | Name::Write => Action::Put(share("value", Use::Value, written()?)?),
-            Name::Delete => Action::Delete,
-            Name::Append => Action::Append(share("value", Use::Value, written()?)?),
-            Name::Cas => {
-                let from = match from {
-                    Ok(None) if has_from => None,
-                    _ => {
-                        Some(share("from", Use::Value, required("from", "the value that it compares, or null", from)?)?)
-                    }
-                };
-                Action::CompareAndSet { from, to: share("value", Use::Value, written()?)? }
-            }
-        };
-        // A register may have no name, but to overlook its name would merge all registers.
-        let has_key = key.as_ref().is_ok_and(Option::is_some);
-        let key = match key {
-            Ok(None) if !needs_key && !fields.0.iter().any(|(own, _)| answer::is_like_key(own)) => texts.share(""),
-            _ => share("key", Use::Key, required("key", "a text", key)?)?,
-        };
-        let call = time("call", required("call", "the time of its start", call)?)?;
-        let end = end?.map(|end| time("return", end)).transpose()?;
-        let result = result?;
-        if let Some(end) = end.filter(|end| end.1.kind == call.1.kind && end.1.value < call.1.value) {
-            return Err(format!("`return` is {}, before `call` at {}: expected a later time", end.0, call.0));
+
+        let call = TimeField::parse("call", call.required("the time of its start", fields)?)?;
+        let end = end.optional()?.map(|end| TimeField::parse("return", end)).transpose()?;
+        let result = result.optional()?;
+        if let Some(end) = end
+            && end.time.is_before(call.time)
+        {
+            return Err(format!("`return` is {}, before `call` at {}: expected a later time", end.form, call.form));
         }
-        let returned = match (end, result.map(|result| answer::read(result, &op, &key, fields, texts)).transpose()?) {
-            (None, None) | (_, Some(None)) => None,
-            (Some(end), Some(Some(answer))) => Some((end, answer)),
-            _ => {
-                let advice = fields.misspelling_of(if end.is_none() { "return" } else { "result" });
-                return Err(format!("there is only one of `return` and `result`: expected both or neither{advice}"));
-            }
+        let outcome = match result {
+            Some(result) => answer::read(result, &op, &key, fields, interner)?,
+            None if end.is_some() => return Err(unpaired_error("result", fields)),
+            None => None,
         };
+        let returned = match (end, outcome) {
+            (Some(end), Some(outcome)) => Some((end, outcome)),
+            (None, Some(_)) => return Err(unpaired_error("return", fields)),
+            // After a timeout, the request can take effect at any later time, so its `return` means nothing.
+            (_, None) => None,
+        };
+
         if op == Action::Get {
-            answer::refuse_other_value(claimed, returned.as_ref().map(|(_, answer)| answer))?;
+            let outcome = returned.as_ref().map(|(_, outcome)| outcome);
+            answer::refuse_other_value(value.optional().unwrap_or(None), outcome)?;
         }
         let has_unjudged_value = result.is_some_and(|result| answer::has_unjudged_value(result, &op));
         Ok(Row { client, key, has_key, name, op, overwrites, call, returned, has_unjudged_value })
     }
 }
 
-fn time<'a>(name: &str, value: Json<'a>) -> Result<(Json<'a>, Time), String> {
-    let time = value.text().and_then(|text| Time::parse(&text)).ok_or_else(|| {
-        let expected =
+/// Returns the version of the format, if the request has one and it is a number. Fails if it is too new.
+fn take_format(fields: &mut Object<'_>) -> Result<Option<u64>, String> {
+    let format = fields.take("format")?.and_then(|format| format.word()?.parse::<u64>().ok());
+    match format {
+        Some(format) if format > FORMAT => Err(format!(
+            "this history has format {format}, and this version reads formats up to {FORMAT}: \
+             check it with a newer version of Raft Playground"
+        )),
+        _ => Ok(format),
+    }
+}
+
+fn take_overwrite(fields: &mut Object<'_>) -> Result<bool, String> {
+    let Some(field) = fields.take("overwrite")? else { return Ok(false) };
+    match field.word().as_deref() {
+        Some("true") => Ok(true),
+        Some("false") => Ok(false),
+        _ => Err(format!("`overwrite` is {field}: expected true or false")),
+    }
+}
+
+fn read_op_name(op: Json<'_>) -> Result<OpName, String> {
+    let typed = op.required_text("op")?;
+    OpName::parse(&typed).ok_or_else(|| {
+        let advice = did_you_mean(&typed.to_lowercase(), ["put", "get", "delete", "append", "cas", "read", "write"]);
+        format!("`{}` is not an operation: expected {OPS}{advice}", excerpt(&typed))
+    })
+}
+
+/// Adds to an operation the arguments that it needs. `unknown` has the request's unknown fields, for error messages.
+fn read_action(
+    name: OpName,
+    from: Option<&Field<'_>>,
+    value: &Field<'_>,
+    unknown: &Object<'_>,
+    interner: &mut Interner,
+) -> Result<Action, String> {
+    const WRITTEN: &str = "the value that it writes";
+    let mut argument = |field: &Field<'_>, expected: &str| field.interned(expected, Role::Value, unknown, interner);
+    Ok(match name {
+        OpName::Get | OpName::Read => Action::Get,
+        OpName::Put | OpName::Write => Action::Put(argument(value, WRITTEN)?),
+        OpName::Delete => Action::Delete,
+        OpName::Append => Action::Append(argument(value, WRITTEN)?),
+        OpName::Cas => {
+            const COMPARED: &str = "the value that it compares, or null";
+            let from = match from {
+                None => return Err(missing_error("from", COMPARED, unknown)),
+                // `"from":null` expects a key without a value.
+                Some(from) if from.optional()?.is_none() => None,
+                Some(from) => Some(argument(from, COMPARED)?),
+            };
+            Action::CompareAndSet { from, to: argument(value, WRITTEN)? }
+        }
+    })
+}
+
+/// The error for a missing field. It says what was `expected`, and which of the `unknown` fields may be meant.
+fn missing_error(name: &str, expected: &str, unknown: &Object<'_>) -> String {
+    format!("the request has no `{name}`: expected {expected}{}", unknown.misspelling_of(name))
+}
+
+/// The error for a request that has one of `return` and `result`, but lacks the other.
+fn unpaired_error(missing: &str, unknown: &Object<'_>) -> String {
+    let advice = unknown.misspelling_of(missing);
+    format!("there is only one of `return` and `result`: expected both or neither{advice}")
+}
+
+/// A known field that was removed from its request.
+struct Field<'a> {
+    name: &'static str,
+    /// `None` if the field is missing or null. A repeated field is an error only if its value is needed.
+    value: Result<Option<Json<'a>>, String>,
+}
+
+impl<'a> Field<'a> {
+    fn take(fields: &mut Object<'a>, name: &'static str) -> Field<'a> {
+        Field { name, value: fields.take(name) }
+    }
+
+    fn optional(&self) -> Result<Option<Json<'a>>, String> {
+        self.value.clone()
+    }
+
+    fn required(&self, expected: &str, unknown: &Object<'_>) -> Result<Json<'a>, String> {
+        self.optional()?.ok_or_else(|| missing_error(self.name, expected, unknown))
+    }
+
+    /// Like [`Field::required`], for a key or a value.
+    fn interned(
+        &self,
+        expected: &str,
+        role: Role,
+        unknown: &Object<'_>,
+        interner: &mut Interner,
+    ) -> Result<Text, String> {
+        let form = self.required(expected, unknown)?;
+        let text = form.required_text(self.name)?;
+        Ok(interner.intern_form(form, &text, role))
+    }
+}
+
+/// The field `call` or `return`.
+#[derive(Clone, Copy)]
+pub(super) struct TimeField<'a> {
+    /// The time as the file spells it, for messages.
+    pub(super) form: Json<'a>,
+    pub(super) time: Time,
+}
+
+impl<'a> TimeField<'a> {
+    fn parse(name: &str, form: Json<'a>) -> Result<TimeField<'a>, String> {
+        const EXPECTED: &str =
             "a number with up to 36 digits on each side of the point, or a date such as \"2026-01-31T10:00:00.5Z\"";
-        format!("`{name}` is {value}, which is not a time: expected {expected}")
-    })?;
-    Ok((value, time))
+        match form.text().and_then(|text| Time::parse(&text)) {
+            Some(time) => Ok(TimeField { form, time }),
+            None => Err(format!("`{name}` is {form}, which is not a time: expected {EXPECTED}")),
+        }
+    }
 }

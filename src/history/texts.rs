@@ -5,61 +5,84 @@ use std::collections::HashMap;
 use super::json::Json;
 use crate::types::Text;
 
+/// Keeps one copy of each key and value, and notices if a file writes one both with and without quotation marks.
 #[derive(Default)]
-pub(super) struct Texts {
-    /// Each text with the ways in which the file writes it: two bits for each [`Use`], with and without quotation
-    /// marks.
-    all: HashMap<Text, u8>,
-    /// The first key or value that stands both with and without quotation marks, such as `1` and `"1"`.
+pub(super) struct Interner {
+    /// Each text, with a set of [`Role::spelling_bit`]s for the ways in which the file has written it so far.
+    spellings: HashMap<Text, u8>,
+    /// The first key or value that appears both with and without quotation marks, such as `1` and `"1"`.
     pub(super) ambiguous: Option<Text>,
-    /// Whether such a text keeps its quotation marks.
+    /// Whether the quoted form of an ambiguous text keeps its quotation marks, and so differs from the bare form.
     pub(super) keeps_apart: bool,
 }
 
+/// What a text is used as. The key `1` and the value `"1"` are never compared, so they are not ambiguous.
 #[derive(Clone, Copy)]
-pub(super) enum Use {
-    Key = 0,
-    Value = 2,
+pub(super) enum Role {
+    Key,
+    Value,
 }
 
-impl Texts {
-    pub(super) fn share(&mut self, text: &str) -> Text {
-        self.share_with(text, 0).0
+#[derive(Clone, Copy, PartialEq)]
+enum Spelling {
+    Bare,
+    Quoted,
+}
+
+impl Role {
+    fn spelling_bit(self, spelling: Spelling) -> u8 {
+        match (self, spelling) {
+            (Role::Key, Spelling::Bare) => 0b0001,
+            (Role::Key, Spelling::Quoted) => 0b0010,
+            (Role::Value, Spelling::Bare) => 0b0100,
+            (Role::Value, Spelling::Quoted) => 0b1000,
+        }
+    }
+}
+
+impl Interner {
+    /// Interns a text that does not come from the file, and so has no spelling.
+    pub(super) fn intern(&mut self, text: &str) -> Text {
+        let (interned, _) = self.add_spellings(text, 0);
+        interned
     }
 
-    /// The shared text, and all ways in which it is written, once these are added.
-    fn share_with(&mut self, text: &str, ways: u8) -> (Text, u8) {
-        let (shared, known) = self
-            .all
-            .get_key_value(text)
-            .map_or_else(|| (text.into(), None), |(text, known)| (text.clone(), Some(*known)));
-        let all = known.unwrap_or(0) | ways;
+    /// Interns `text`, which is the content of `form`, and records whether the file has put it in quotation marks.
+    pub(super) fn intern_form(&mut self, form: Json<'_>, text: &str, role: Role) -> Text {
+        let spelling = if form.0.starts_with('"') { Spelling::Quoted } else { Spelling::Bare };
+        let (interned, seen) = self.add_spellings(text, role.spelling_bit(spelling));
+        let both = role.spelling_bit(Spelling::Bare) | role.spelling_bit(Spelling::Quoted);
+        let is_ambiguous = (seen & both) == both;
+        if !is_ambiguous {
+            return interned;
+        }
+        self.ambiguous.get_or_insert_with(|| interned.clone());
+        if self.keeps_apart && spelling == Spelling::Quoted { self.intern(&format!("\"{text}\"")) } else { interned }
+    }
+
+    /// Returns the interned text, and all its spellings including the new ones.
+    fn add_spellings(&mut self, text: &str, new: u8) -> (Text, u8) {
+        let (interned, known) = match self.spellings.get_key_value(text) {
+            Some((interned, known)) => (interned.clone(), Some(*known)),
+            None => (text.into(), None),
+        };
+        let all = known.unwrap_or(0) | new;
         if known != Some(all) {
-            self.all.insert(shared.clone(), all);
+            self.spellings.insert(interned.clone(), all);
         }
-        (shared, all)
+        (interned, all)
     }
 
-    /// The shared `text` of a key or a value that the file has in this `form`.
-    pub(super) fn share_typed(&mut self, form: Json<'_>, text: &str, usage: Use) -> Text {
-        let is_quoted = form.0.starts_with('"');
-        let (shared, ways) = self.share_with(text, 1 << (usage as u8 + u8::from(is_quoted)));
-        if ways >> usage as u8 & 0b11 != 0b11 {
-            return shared;
-        }
-        self.ambiguous.get_or_insert_with(|| shared.clone());
-        if self.keeps_apart && is_quoted { self.share(&format!("\"{text}\"")) } else { shared }
-    }
-
-    /// For a second pass over the same file.
-    pub(super) fn keeping_apart(self) -> Texts {
-        Texts { keeps_apart: true, ..self }
+    /// Prepares a second pass over the same file. The spellings are kept, so that this pass knows from the first line
+    /// on which texts are ambiguous.
+    pub(super) fn keeping_apart(self) -> Interner {
+        Interner { keeps_apart: true, ..self }
     }
 }
 
 /// What a file calls an operation. Read and write are get and put, in the words of a register.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Name {
+pub(super) enum OpName {
     Get,
     Put,
     Read,
@@ -71,13 +94,23 @@ pub(super) enum Name {
 
 pub(super) const OPS: &str = "get, put, delete, append, read, write or cas";
 
-impl Name {
-    /// Only letters count, in any case: `:cas`, `"compare-and-set"`, `CompareAndSwap`.
-    pub(super) fn of(typed: &str) -> Option<Name> {
-        use Name::*;
-        let letters = || typed.bytes().filter(|byte| !b" :\"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase());
-        let names = ["get", "put", "read", "write", "cas", "append", "delete", "compareandset", "compareandswap"];
-        let place = names.iter().position(|name| letters().eq(name.bytes()))?;
-        Some([Get, Put, Read, Write, Cas, Append, Delete, Cas, Cas][place])
+impl OpName {
+    /// Ignores letter case and separators, so `:cas`, `"compare-and-set"` and `CompareAndSwap` are all the same.
+    pub(super) fn parse(typed: &str) -> Option<OpName> {
+        const NAMES: [(&str, OpName); 9] = [
+            ("get", OpName::Get),
+            ("put", OpName::Put),
+            ("read", OpName::Read),
+            ("write", OpName::Write),
+            ("cas", OpName::Cas),
+            ("append", OpName::Append),
+            ("delete", OpName::Delete),
+            ("compareandset", OpName::Cas),
+            ("compareandswap", OpName::Cas),
+        ];
+        const IGNORED: &[u8] = b" :\"-_";
+        let letters = || typed.bytes().filter(|byte| !IGNORED.contains(byte)).map(|byte| byte.to_ascii_lowercase());
+        let (_, name) = NAMES.iter().find(|(spelling, _)| letters().eq(spelling.bytes()))?;
+        Some(*name)
     }
 }

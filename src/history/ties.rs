@@ -10,73 +10,118 @@ use std::collections::{HashMap, HashSet};
 use super::HistoryFile;
 use super::number::Number;
 
-/// A time, the place of its request, and whether it is the return.
-pub(super) type Stamp = (Number, usize, bool);
+/// The call or the return of a request. Stamps sort by time first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Stamp {
+    pub(super) time: Number,
+    /// The index of the request in the file.
+    pub(super) place: usize,
+    pub(super) edge: Edge,
+}
 
-/// Returns the place of a request whose client's order could not be kept.
-pub(super) fn rank(mut stamps: Vec<Stamp>, file: &mut HistoryFile<'_>) -> Option<usize> {
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Edge {
+    Call,
+    Return,
+}
+
+/// The places of two requests of one client for one key. The later is called at the time at which the earlier returns.
+#[derive(Clone, Copy)]
+struct TiedPair {
+    earlier: usize,
+    later: usize,
+}
+
+/// Writes the ranks of the stamps into the file's operations. If some tied requests had to be left overlapping, returns
+/// the place of one of them, for a warning.
+pub(super) fn assign_ranks(mut stamps: Vec<Stamp>, file: &mut HistoryFile<'_>) -> Option<usize> {
     stamps.sort_unstable();
-    let groups = || stamps.chunk_by(|one, other| one.0 == other.0);
-    let mut overlapping = None;
+    // Finding these takes a pass over all stamps, so it waits until there is a tie.
+    let mut concurrent_clients = None;
     let mut next_rank = 0;
-    let mut unordered = None;
-    for same in groups() {
-        let mut pairs = tied_pairs(same, file);
+    let mut first_unordered = None;
+    for simultaneous in by_time(&stamps) {
+        let mut pairs = tied_pairs(simultaneous, file);
         if !pairs.is_empty() {
-            let overlapping = overlapping.get_or_insert_with(|| overlapping_clients(groups(), file));
-            pairs.retain(|(earlier, _)| !overlapping.contains(file.sources[*earlier].client.0));
+            let concurrent = concurrent_clients.get_or_insert_with(|| find_concurrent_clients(&stamps, file));
+            pairs.retain(|pair| !concurrent.contains(file.sources[pair.earlier].client.0));
         }
-        let key = |place: usize| &file.operations[place].key;
-        pairs.sort_by_key(|(earlier, _)| key(*earlier));
+
+        // If the time is split into two ranks, calls get the first and returns the second, so that requests still
+        // overlap. Only the stamps in this set get the other rank.
         let mut swapped = HashSet::new();
-        for of_key in pairs.chunk_by(|one, other| key(one.0) == key(other.0)) {
-            match *of_key {
-                [(earlier, later)] => swapped.extend([(earlier, true), (later, false)]),
-                _ => unordered = unordered.or(Some(of_key[0].1)),
+        let key_of = |pair: &TiedPair| &file.operations[pair.earlier].key;
+        pairs.sort_by_key(key_of);
+        for pairs_of_key in pairs.chunk_by(|one, other| key_of(one) == key_of(other)) {
+            if let [pair] = pairs_of_key {
+                swapped.extend([(pair.earlier, Edge::Return), (pair.later, Edge::Call)]);
+            } else {
+                first_unordered.get_or_insert(pairs_of_key[0].later);
             }
         }
+
         let is_split = !swapped.is_empty();
-        for &(_, place, is_return) in same {
-            let rank = next_rank + u64::from(is_split && is_return != swapped.contains(&(place, is_return)));
+        for &Stamp { place, edge, .. } in simultaneous {
+            let is_swapped = swapped.contains(&(place, edge));
+            let gets_second_rank = match edge {
+                Edge::Call => is_swapped,
+                Edge::Return => is_split && !is_swapped,
+            };
+            let rank = next_rank + u64::from(gets_second_rank);
             let request = &mut file.operations[place];
             match &mut request.returned {
-                Some((end, _)) if is_return => *end = rank,
+                Some((end, _)) if edge == Edge::Return => *end = rank,
                 _ => request.call = rank,
             }
         }
-        next_rank += 1 + u64::from(is_split);
+        next_rank += if is_split { 2 } else { 1 };
     }
-    unordered
+    first_unordered
 }
 
-/// Among equal times: requests of one client for one key, of which the first returns and the second is called.
-fn tied_pairs(same: &[Stamp], file: &HistoryFile<'_>) -> Vec<(usize, usize)> {
-    if same.len() < 2 {
+/// Groups sorted stamps by their time.
+fn by_time(stamps: &[Stamp]) -> impl Iterator<Item = &[Stamp]> {
+    stamps.chunk_by(|one, other| one.time == other.time)
+}
+
+/// The tied pairs among stamps with the same time, but at most two for each client and key.
+fn tied_pairs(simultaneous: &[Stamp], file: &HistoryFile<'_>) -> Vec<TiedPair> {
+    // Two pairs already show that they cannot be ordered, and listing all could take quadratic time.
+    const MAX_PAIRS: usize = 2;
+    // One more, because the call and the return of the same request are not a pair.
+    const MAX_STAMPS: usize = MAX_PAIRS + 1;
+
+    if simultaneous.len() < 2 {
         return Vec::new();
     }
-    let owner = |place: usize| (file.sources[place].client.0, &file.operations[place].key);
-    let mut sorted = same.to_vec();
-    sorted.sort_by_key(|(_, place, _)| owner(*place));
+    let client_and_key = |stamp: &Stamp| (file.sources[stamp.place].client.0, &file.operations[stamp.place].key);
+    let mut sorted = simultaneous.to_vec();
+    sorted.sort_by_key(client_and_key);
     let mut pairs = Vec::new();
-    for own in sorted.chunk_by(|one, other| owner(one.1) == owner(other.1)) {
-        let places = |of_returns: bool| own.iter().filter(move |stamp| stamp.2 == of_returns).map(|stamp| stamp.1);
-        // Two pairs show that there are too many, and all of them could be very many.
-        let all = places(true).take(3).flat_map(|earlier| places(false).take(3).map(move |later| (earlier, later)));
-        pairs.extend(all.filter(|(earlier, later)| earlier != later).take(2));
+    for own in sorted.chunk_by(|one, other| client_and_key(one) == client_and_key(other)) {
+        let places =
+            |edge: Edge| own.iter().filter(move |stamp| stamp.edge == edge).map(|stamp| stamp.place).take(MAX_STAMPS);
+        let candidates =
+            places(Edge::Return).flat_map(|earlier| places(Edge::Call).map(move |later| TiedPair { earlier, later }));
+        pairs.extend(candidates.filter(|pair| pair.earlier != pair.later).take(MAX_PAIRS));
     }
     pairs
 }
 
-/// The clients that have had two answered requests under way at once. Their times say nothing more.
-fn overlapping_clients<'a, 's>(groups: impl Iterator<Item = &'s [Stamp]>, file: &HistoryFile<'a>) -> HashSet<&'a str> {
-    let (mut open, mut overlapping) = (HashMap::<&str, i64>::new(), HashSet::new());
-    for same in groups {
-        let answered = || same.iter().filter(|(_, place, _)| file.operations[*place].returned.is_some());
-        let client = |place: usize| file.sources[place].client.0;
-        for &(_, place, is_return) in answered() {
-            *open.entry(client(place)).or_default() += if is_return { -1 } else { 1 };
+/// The clients that have had two answered requests under way at once. They do not wait for each answer, so a tie says
+/// nothing about the order of their requests. `stamps` must be sorted.
+fn find_concurrent_clients<'a>(stamps: &[Stamp], file: &HistoryFile<'a>) -> HashSet<&'a str> {
+    let client_of = |stamp: &Stamp| file.sources[stamp.place].client.0;
+    let mut open_requests = HashMap::<&str, i64>::new();
+    let mut concurrent = HashSet::new();
+    for simultaneous in by_time(stamps) {
+        // An unanswered request would stay open forever.
+        let answered = || simultaneous.iter().filter(|stamp| file.operations[stamp.place].returned.is_some());
+        for stamp in answered() {
+            *open_requests.entry(client_of(stamp)).or_default() += if stamp.edge == Edge::Call { 1 } else { -1 };
         }
-        overlapping.extend(answered().map(|stamp| client(stamp.1)).filter(|client| open[client] > 1));
+        // The counts are read only after all stamps of this time, so that a tie is not taken for an overlap.
+        concurrent.extend(answered().map(client_of).filter(|client| open_requests[client] > 1));
     }
-    overlapping
+    concurrent
 }

@@ -17,16 +17,19 @@ struct Uses {
     /// If a field stands next to an answer, it is not the answer.
     is_next_to_answer: bool,
     /// The first line in which it looks like an answer.
-    like_answer: Option<usize>,
+    first_line_like_answer: Option<usize>,
 }
 
 impl UnknownFields {
+    /// Records the unknown fields of one request.
     pub(super) fn add(&mut self, fields: Object<'_>, line: usize, has_answer: bool) -> Result<(), String> {
         for (name, value) in fields.0.into_iter().filter(|(_, value)| !value.is_empty()) {
-            let is_like_answer = !has_answer && is_like_answer(&name, value);
+            let may_be_answer = !has_answer && is_like_answer(&name, value);
             let uses = self.0.entry(name.into_owned()).or_default();
             uses.is_next_to_answer |= has_answer;
-            uses.like_answer = uses.like_answer.or(is_like_answer.then_some(line));
+            if may_be_answer {
+                uses.first_line_like_answer.get_or_insert(line);
+            }
         }
         if self.0.len() > MAX_FIELDS {
             return Err(format!("the requests have too many different fields: expected at most {MAX_FIELDS}"));
@@ -37,7 +40,7 @@ impl UnknownFields {
     /// The first line that seems to have its answer in an unknown field, and a sentence about it.
     pub(super) fn hidden_answer(&self) -> Option<(usize, String)> {
         let (line, name) =
-            self.only_without_answer().filter_map(|(name, uses)| Some((uses.like_answer?, name))).min()?;
+            self.only_without_answer().filter_map(|(name, uses)| Some((uses.first_line_like_answer?, name))).min()?;
         let shown = excerpt(name);
         let advice = did_you_mean(name, ["return", "result"]);
         Some((
@@ -49,8 +52,11 @@ impl UnknownFields {
     /// ``the fields `end` and `output` are unknown``, about those that only requests without an answer have.
     pub(super) fn clause(&self) -> Option<String> {
         let names: Vec<String> = self.only_without_answer().map(|(name, _)| format!("`{name}`")).collect();
+        if names.is_empty() {
+            return None;
+        }
         let (noun, verb) = if names.len() == 1 { ("field", "is") } else { ("fields", "are") };
-        (!names.is_empty()).then(|| format!("the {noun} {} {verb} unknown", excerpt(&listed(&names))))
+        Some(format!("the {noun} {} {verb} unknown", excerpt(&listed(&names))))
     }
 
     fn only_without_answer(&self) -> impl Iterator<Item = (&String, &Uses)> {
@@ -58,11 +64,17 @@ impl UnknownFields {
     }
 }
 
+/// Whether an unknown field seems to hold an answer, by its name or because it is an object with an `ok`.
 fn is_like_answer(name: &str, value: Json<'_>) -> bool {
+    const ANSWER_NAMES: [&str; 9] =
+        ["ok", "output", "response", "reply", "answer", "outcome", "res", "ret", "returned"];
     let name = name.to_lowercase();
-    let is_named = ["ok", "output", "response", "reply", "answer", "outcome", "res", "ret", "returned"]
-        .contains(&&*name)
+    let has_name_of_answer = ANSWER_NAMES.contains(&name.as_str())
         || ["result", "return"].iter().any(|known| is_one_typo_from(&name, known));
-    let says_none = value.word().is_some_and(|word| names_unknown_outcome(&word));
-    is_named && !says_none || value.object().is_some_and(|fields| fields.has("ok"))
+    // `"outcome":"timeout"` agrees that there is no answer.
+    let says_unanswered = value.word().is_some_and(|word| names_unknown_outcome(&word));
+    if has_name_of_answer && !says_unanswered {
+        return true;
+    }
+    value.object().is_some_and(|fields| fields.has("ok"))
 }

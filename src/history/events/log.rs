@@ -3,67 +3,114 @@
 //! A log has many other lines, so a damaged event could pass for one of them. An event has three marks: the number of
 //! a process, a type and an operation. A line with two of them is never skipped.
 
-use crate::history::texts::Name;
+use crate::history::texts::OpName;
 
-pub(super) const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
+const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
 
 /// What a line of a log is.
 pub(super) enum Line<'a> {
-    /// The process, the type and the function, which is empty if the line ends before it; and the rest of the line.
-    Event([&'a str; 3], &'a str),
+    /// An event's first three words, and the rest of the line.
+    Event(Words<'a>, &'a str),
     /// Nearly an event, from this part of the line on.
     Damaged(&'a str),
     Other,
 }
 
-/// The first word of a text, and what follows it.
-fn split(text: &str) -> (&str, &str) {
+/// Three consecutive words of a line, named for what they are if they begin an event: `0 :invoke :cas`.
+#[derive(Clone, Copy)]
+pub(super) struct Words<'a> {
+    /// Empty if `kind` is the first word of the line.
+    pub(super) process: &'a str,
+    pub(super) kind: &'a str,
+    /// Jepsen's name for the operation. Empty if `kind` is the last word of the line.
+    pub(super) f: &'a str,
+}
+
+impl Words<'_> {
+    fn has_numbered_process(self) -> bool {
+        !self.process.is_empty() && self.process.bytes().all(|byte| byte.is_ascii_digit())
+    }
+
+    fn is_event(self) -> bool {
+        let Words { process, kind, f } = self;
+        if !TYPES.contains(&kind) {
+            return false;
+        }
+        if self.has_numbered_process() {
+            return true;
+        }
+        // A process may also have a name. But Jepsen prints maps as well, and `:type :ok :f :read` is not an event.
+        let is_part_of_map = process.starts_with([':', '{']) && process != ":nemesis";
+        let is_named_process = !process.is_empty() && !is_part_of_map;
+        is_named_process && f.starts_with(':') && f != ":f"
+    }
+
+    /// Whether words that are not an event still have two of its three marks.
+    fn is_damaged_event(self) -> bool {
+        let Words { kind, f, .. } = self;
+        let has_process = self.has_numbered_process();
+        // In a printed map, the operation follows the key `:f`.
+        let has_operation = f.starts_with(':') && kind != ":f" && OpName::parse(f).is_some();
+
+        // `1 :okay :read`
+        let has_damaged_type = has_process && has_operation;
+        // `1 :inv`, at the end of the line
+        let is_cut_off = has_process && f.is_empty() && TYPES.iter().any(|known| known.starts_with(kind));
+        // `1:ok :read`, where the space before the type is lost or has become a letter
+        let is_joined_to_process = has_operation && TYPES.iter().any(|known| kind.ends_with(known));
+        // `1 :ok:read`, where the same has happened to the space after it
+        let is_joined_to_operation = has_process
+            && TYPES.iter().any(|known| kind.starts_with(known))
+            && kind.rsplit_once(':').is_some_and(|(_, operation)| OpName::parse(operation).is_some());
+        has_damaged_type || is_cut_off || is_joined_to_process || is_joined_to_operation
+    }
+}
+
+/// The first word of a text, and what follows it. The word is empty if there is none.
+fn split_word(text: &str) -> (&str, &str) {
     let text = text.trim_ascii_start();
     text.split_at(text.bytes().position(|byte| byte.is_ascii_whitespace()).unwrap_or(text.len()))
 }
 
-/// Looks at each three words in a row, so that the time grows only with the length of the line.
+/// Finds the first event in a line, whether intact or damaged. The logger's prefix can be anything, so this slides a
+/// window of three words over the line, which takes linear time.
 pub(super) fn read(line: &str) -> Line<'_> {
     let mut process = "";
-    let mut from = line;
-    let mut after = line;
+    // The line from `process` on, and from the word after it on.
+    let mut from_process = line;
+    let mut after_process = line;
     loop {
-        let (kind, after_kind) = split(after);
+        let (kind, after_kind) = split_word(after_process);
         if kind.is_empty() {
             return if has_bare_event(line) { Line::Damaged(line.trim()) } else { Line::Other };
         }
-        let (f, rest) = split(after_kind);
-        let is_number = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
-        let is_type = TYPES.contains(&kind);
-        // Jepsen also prints maps, with pairs such as `:type :ok :f :read`.
-        let is_name = process == ":nemesis" || !process.is_empty() && !process.starts_with([':', '{']);
-        if is_type && (is_number || is_name && f.starts_with(':') && f != ":f") {
-            return Line::Event([process, kind, f], rest);
+        let (f, rest) = split_word(after_kind);
+        let words = Words { process, kind, f };
+        if words.is_event() {
+            return Line::Event(words, rest);
         }
-        let is_operation = f.starts_with(':') && kind != ":f" && Name::of(f).is_some();
-        // The space before or after the type is lost, or has become a letter.
-        let ends_with_operation = || kind.rsplit_once(':').is_some_and(|(_, f)| Name::of(f).is_some());
-        let is_joined = |known: &&str| {
-            kind.ends_with(known) && is_operation || is_number && kind.starts_with(known) && ends_with_operation()
-        };
-        let is_cut = is_number && f.is_empty() && TYPES.iter().any(|known| known.starts_with(kind));
-        if is_number && is_operation || is_cut || TYPES.iter().any(is_joined) {
-            return Line::Damaged(from.trim());
+        if words.is_damaged_event() {
+            return Line::Damaged(from_process.trim());
         }
         process = kind;
-        from = after;
-        after = after_kind;
+        from_process = after_process;
+        after_process = after_kind;
     }
 }
 
 /// Whether a number, a type and an operation follow each other, whatever stands between them: `1,ok,read`.
 fn has_bare_event(line: &str) -> bool {
-    let mut last = ["", ""];
-    line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).any(|word| {
-        let [process, kind] = std::mem::replace(&mut last, ["", word]);
-        last[0] = kind;
-        TYPES.iter().any(|known| known[1..] == *kind) && process.parse::<u64>().is_ok() && Name::of(word).is_some()
-    })
+    let mut process = "";
+    let mut kind = "";
+    for word in line.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()) {
+        let is_type = TYPES.iter().any(|known| known.strip_prefix(':') == Some(kind));
+        if is_type && process.parse::<u64>().is_ok() && OpName::parse(word).is_some() {
+            return true;
+        }
+        process = kind;
+        kind = word;
+    }
+    false
 }
 
 /// Whether a line that is no event of a log is a request in another format. The maps that an analysis prints are
@@ -76,11 +123,15 @@ pub(super) fn is_foreign_request(line: &str) -> bool {
 /// The first versions of Knossos print a part of the history again after this, without the prefix of the logger.
 pub(super) const REPRINT: &str = "Linearizable prefix was";
 
-pub(super) fn has_no_prefix(line: &str) -> bool {
-    TYPES.contains(&split(split(line).1).0)
+/// Whether the line begins directly with an event, so that its second word is a type.
+pub(super) fn is_event_without_prefix(line: &str) -> bool {
+    let (_process, rest) = split_word(line);
+    let (kind, _) = split_word(rest);
+    TYPES.contains(&kind)
 }
 
 /// Whether a text that is in no other format is a log, even one without any event.
 pub(super) fn is_log(text: &str) -> bool {
-    text.lines().any(|line| !matches!(read(line), Line::Other) || line.contains("INFO") && line.contains("jepsen"))
+    let is_from_jepsen = |line: &str| line.contains("INFO") && line.contains("jepsen");
+    text.lines().any(|line| !matches!(read(line), Line::Other) || is_from_jepsen(line))
 }

@@ -16,54 +16,116 @@
 //! Only two kinds of events are skipped, and both are counted: those of the nemesis, and those of the type `info` that
 //! complete no request.
 
+mod arguments;
 mod formats;
 mod log;
 mod order;
 
 use std::collections::HashMap;
 
-use super::edn::{Edn, pair};
+use super::edn::Edn;
 use super::json::{Json, Objects};
-use super::texts::{Name, OPS, Texts, Use};
-use super::{HistoryFile, Source};
+use super::texts::{Interner, OPS, OpName, Role};
+use super::{FailedWrite, HistoryFile, Source, outcome_of, written_value};
 use crate::check::linearizability::{Action, Operation, Outcome, Store};
-use crate::types::{Text, excerpt};
+use crate::types::excerpt;
+use arguments::Arguments;
 use order::Order;
 
+const EDN: &str = "jepsen-edn";
+const JSON: &str = "jepsen-json";
 pub(super) const LOG: &str = "jepsen-log";
+const PORCUPINE: &str = "porcupine";
+
 const EXAMPLE: &str = "{:process 0, :type :invoke, :f :write, :value 1}";
 
-/// The values of [`FIELDS`] as they stand in the file. A missing one is empty.
-type Event<'a> = [&'a str; FIELDS.len()];
+/// Reads a file of events. Returns `None` if the text is in none of their formats.
+pub(super) fn read<'a>(name: &str, text: &'a str) -> Option<Result<HistoryFile<'a>, String>> {
+    let syntax = Syntax::detect(text)?;
+    Some(read_as(syntax, name, text))
+}
+
+fn read_as<'a>(syntax: Syntax, name: &str, text: &'a str) -> Result<HistoryFile<'a>, String> {
+    let reader = Reader::read_all(syntax, name, text, Interner::default())?;
+    // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both, so then it is read again. With
+    // appends they stay equal, because an append joins any value to a text.
+    let is_append = |request: &Operation<Action, Outcome>| matches!(request.op, Action::Append(_));
+    let is_ambiguous = reader.arguments.interner.ambiguous.is_some();
+    if is_ambiguous && !reader.file.operations.iter().any(is_append) {
+        let interner = reader.arguments.interner.keeping_apart();
+        return Reader::read_all(syntax, name, text, interner)?.finish();
+    }
+    reader.finish()
+}
+
+#[derive(Clone, Copy)]
+enum Syntax {
+    Edn,
+    Json,
+    Log,
+}
+
+impl Syntax {
+    fn detect(text: &str) -> Option<Syntax> {
+        if Edn(text).starts_with_map() {
+            return Some(Syntax::Edn);
+        }
+        if let Ok(Some(first)) = Objects::new(text).read() {
+            // Our own format is JSON, too, but calls the operation `op`.
+            let is_event = first.has("f") && !first.has("op");
+            return is_event.then_some(Syntax::Json);
+        }
+        log::is_log(text).then_some(Syntax::Log)
+    }
+}
+
+/// The fields of an event as the file spells them. A missing one is empty.
+#[derive(Clone, Copy)]
+struct Event<'a> {
+    process: &'a str,
+    /// The field `type`.
+    kind: &'a str,
+    /// Jepsen's name for the operation.
+    f: &'a str,
+    key: &'a str,
+    value: &'a str,
+    index: &'a str,
+    time: &'a str,
+}
+
 const FIELDS: [&str; 7] = ["process", "type", "f", "key", "value", "index", "time"];
 
-/// None if the text has no events.
-pub(super) fn read<'a>(name: &str, text: &'a str) -> Option<Result<HistoryFile<'a>, String>> {
-    type Read<'a> = fn(&mut Reader<'a>, &'a str) -> Result<(), String>;
-    let (format, read): (_, Read<'a>) = match Objects::new(text).read() {
-        _ if Edn(text).starts_with_map() => ("jepsen-edn", Reader::read_edn),
-        Ok(Some(first)) => {
-            (first.has("f") && !first.has("op")).then_some(("jepsen-json", Reader::read_json as Read<'a>))?
-        }
-        _ => log::is_log(text).then_some((LOG, Reader::read_log as Read<'a>))?,
-    };
-    let read_with = |texts: Texts| {
-        let state = State { name: name.to_string(), line: 1, texts, ..State::default() };
-        let mut reader = Reader { file: HistoryFile::new(format, Store::Register), state };
-        read(&mut reader, text).map_err(|why| format!("{name}:{}: {why}", reader.state.line))?;
-        Ok::<_, String>(reader)
-    };
-    // For Jepsen, `1` and `"1"` differ. Only the whole file shows whether it has both. An append joins any value to a
-    // text.
-    let reader = read_with(Texts::default()).and_then(|reader| {
-        let appends = || reader.file.operations.iter().any(|request| matches!(request.op, Action::Append(_)));
-        if reader.state.texts.ambiguous.is_none() || appends() {
-            return Ok(reader);
-        }
-        let Reader { state: State { texts, .. }, .. } = reader;
-        read_with(texts.keeping_apart())
-    });
-    Some(reader.and_then(Reader::finish))
+impl<'a> Event<'a> {
+    /// Takes the values in the order of [`FIELDS`].
+    fn from_fields([process, kind, f, key, value, index, time]: [&'a str; FIELDS.len()]) -> Event<'a> {
+        Event { process, kind, f, key, value, index, time }
+    }
+}
+
+/// The word in an EDN keyword or a JSON string: `ok` for both `:ok` and `"ok"`.
+fn bare_word(form: &str) -> &str {
+    form.trim_matches([':', '"', ' '])
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum EventType {
+    Invoke,
+    Ok,
+    Fail,
+    Info,
+}
+
+impl EventType {
+    fn parse(form: &str) -> Option<EventType> {
+        let word = bare_word(form);
+        let types = [
+            ("invoke", EventType::Invoke),
+            ("ok", EventType::Ok),
+            ("fail", EventType::Fail),
+            ("info", EventType::Info),
+        ];
+        types.into_iter().find(|(name, _)| word.eq_ignore_ascii_case(name)).map(|(_, kind)| kind)
+    }
 }
 
 /// What an event means if its type is `fail`.
@@ -74,33 +136,31 @@ enum Failure {
     MayBeAnswer,
 }
 
+/// An invocation that waits for its completion.
 #[derive(Clone, Copy)]
 struct Invocation<'a> {
-    /// The place of its request.
+    /// The index of its request in the file.
     place: usize,
-    name: Name,
-    /// Its key and its value as they stand in the file.
-    written: (&'a str, &'a str),
+    name: OpName,
+    /// The key and the value as the file spells them.
+    key: &'a str,
+    value: &'a str,
 }
 
+/// Pairs events up into requests.
 struct Reader<'a> {
     file: HistoryFile<'a>,
-    state: State<'a>,
-}
-
-#[derive(Default)]
-struct State<'a> {
-    /// The name of the file.
-    name: String,
+    file_name: String,
+    /// The line of the current event, for errors and warnings.
     line: usize,
-    events: u64,
-    texts: Texts,
-    /// The request of each process that waits for a completion.
+    /// The number of the current event, which serves as its time.
+    event_number: u64,
+    arguments: Arguments,
+    /// The open invocation of each process.
     waiting: HashMap<&'a str, Invocation<'a>>,
-    /// The places of the requests that failed.
+    /// The places of the requests that failed. They are removed only at the end, so that places stay valid.
     failed: Vec<usize>,
-    /// Whether values are pairs of a key and a value, as `jepsen.independent` makes them.
-    has_tuples: Option<bool>,
+    /// Whether requests have keys. The first one decides.
     has_keys: Option<bool>,
     /// Whether a request other than a compare-and-set failed without a reason.
     hides_reasons: bool,
@@ -110,228 +170,242 @@ struct State<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Makes one pass over the text. An error names the file and the line.
+    fn read_all(syntax: Syntax, file_name: &str, text: &'a str, interner: Interner) -> Result<Reader<'a>, String> {
+        let format = match syntax {
+            Syntax::Edn => EDN,
+            Syntax::Json => JSON,
+            Syntax::Log => LOG,
+        };
+        let mut reader = Reader {
+            file: HistoryFile::new(format, Store::Register),
+            file_name: file_name.to_string(),
+            line: 1,
+            event_number: 0,
+            arguments: Arguments::new(interner),
+            waiting: HashMap::new(),
+            failed: Vec::new(),
+            has_keys: None,
+            hides_reasons: false,
+            order: Order::default(),
+            warned: Vec::new(),
+        };
+        let result = match syntax {
+            Syntax::Edn => reader.read_edn(text),
+            Syntax::Json => reader.read_json(text),
+            Syntax::Log => reader.read_log(text),
+        };
+        result.map_err(|why| format!("{file_name}:{}: {why}", reader.line))?;
+        Ok(reader)
+    }
+
     fn warn(&mut self, warning: &'static str) {
-        let State { name, line, warned, .. } = &mut self.state;
-        if !warned.contains(&warning) {
-            warned.push(warning);
-            self.file.warnings.push(format!("{name}:{line}: {warning}"));
+        if !self.warned.contains(&warning) {
+            self.warned.push(warning);
+            self.file.warnings.push(format!("{}:{}: {warning}", self.file_name, self.line));
         }
     }
 
-    fn add(&mut self, [process, kind, f, key, value, index, time]: Event<'a>, failure: Failure) -> Result<(), String> {
-        let word = |form: &'a str| form.trim_matches([':', '"', ' ']);
-        let state = &mut self.state;
-        let skipped = &mut self.file.skipped;
-        let name = Name::of(f);
-        let known = log::TYPES.iter().map(|known| &known[1..]).find(|known| word(kind).eq_ignore_ascii_case(known));
-        state.events += 1;
-        // A nemesis may call its own work `delete`, but only a client gets an answer.
-        if word(process) == "nemesis" && (name.is_none() || known != Some("ok")) {
-            skipped.nemesis += 1;
+    /// Handles the next event: skips it, starts a request with it, or completes one.
+    fn add(&mut self, event: Event<'a>, failure: Failure) -> Result<(), String> {
+        self.event_number += 1;
+        let name = OpName::parse(event.f);
+        let kind = EventType::parse(event.kind);
+
+        // A nemesis may call its own work `delete`, but only a client gets an `ok` for it. Such an event is not
+        // skipped, so that no answer gets lost in silence.
+        let is_client_answer = name.is_some() && kind == Some(EventType::Ok);
+        if bare_word(event.process) == "nemesis" && !is_client_answer {
+            self.file.skipped.nemesis += 1;
             return Ok(());
         }
-        let invoked = state.waiting.get(process).filter(|invoked| Some(invoked.name) == name).copied();
-        // Jepsen itself adds remarks, which no process has made.
-        if known == Some("info") && invoked.is_none() {
-            skipped.other_events += 1;
+        let invocation = self.waiting.get(event.process).copied().filter(|open| Some(open.name) == name);
+        // Jepsen itself adds remarks, which complete no request.
+        if kind == Some(EventType::Info) && invocation.is_none() {
+            self.file.skipped.other_events += 1;
             return Ok(());
         }
-        if let Some((field, _)) = FIELDS.iter().zip([process, kind, f]).find(|(_, value)| value.is_empty()) {
-            return Err(format!("the event has no `{field}`: expected an event such as {EXAMPLE}"));
+
+        // This comes after the skipping, because a skipped event may lack any field.
+        for (field, value) in [("process", event.process), ("type", event.kind), ("f", event.f)] {
+            if value.is_empty() {
+                return Err(format!("the event has no `{field}`: expected an event such as {EXAMPLE}"));
+            }
         }
-        let kind = known.ok_or_else(|| {
-            format!("`{}` is not a type of event: expected invoke, ok, fail or info", excerpt(word(kind)))
-        })?;
-        state.order.check_index(index)?;
-        if kind == "invoke" {
-            let name = name.ok_or_else(|| {
-                let f = excerpt(f);
-                format!("`{f}` is not an operation of a register or a key-value store: expected {OPS}; other workloads, such as transactions, sets, queues and locks, cannot be judged")
-            })?;
-            state.order.invoke(process, time);
-            return self.invoke(process, name, key, value);
-        }
-        let Some(invoked) = invoked else {
-            let process = excerpt(process);
-            let f = excerpt(f);
-            return Err(format!(
-                "process {process} completes a `{f}` that it has not invoked: expected its invocation before"
-            ));
+        let Some(kind) = kind else {
+            let typed = excerpt(bare_word(event.kind));
+            return Err(format!("`{typed}` is not a type of event: expected invoke, ok, fail or info"));
         };
-        state.waiting.remove(process);
-        if state.order.ends_too_early(process, time) {
-            self.warn("by its `time`, this request ended before an earlier one began; the order of the file counts, so sort the events by time");
+        self.order.check_index(event.index)?;
+
+        match (kind, name, invocation) {
+            (EventType::Invoke, Some(name), _) => self.invoke(name, &event),
+            (EventType::Invoke, None, _) => Err(format!(
+                "`{}` is not an operation of a register or a key-value store: expected {OPS}; \
+                 other workloads, such as transactions, sets, queues and locks, cannot be judged",
+                excerpt(event.f)
+            )),
+            (_, _, Some(invocation)) => self.complete(invocation, kind, &event, failure),
+            (_, _, None) => Err(format!(
+                "process {} completes a `{}` that it has not invoked: expected its invocation before",
+                excerpt(event.process),
+                excerpt(event.f)
+            )),
         }
-        self.complete(invoked, kind, (key, value), failure)
     }
 
-    fn complete(
-        &mut self,
-        Invocation { place, name, written }: Invocation<'a>,
-        kind: &str,
-        (key, value): (&'a str, &'a str),
-        failure: Failure,
-    ) -> Result<(), String> {
-        let Operation { key: invoked_key, op, .. } = self.file.operations[place].clone();
-        // The first tests of Jepsen put the error in the place of the value.
-        let is_error = kind != "ok" && value.starts_with(':');
-        // Nearly all completions repeat their invocation letter by letter, and need not be read.
-        if op != Action::Get
-            && !is_error
-            && written != (key, value)
-            && !self.state.repeats((name, key, value), (&invoked_key, &op))
-        {
-            match (kind, &op) {
-                ("ok", Action::Put(_) | Action::CompareAndSet { .. }) => {
-                    let found = excerpt(&[key, value].join(" ")).trim().to_string();
-                    let invoked = Store::Register.command_text(&self.file.operations[place]);
-                    return Err(format!(
-                        "this completion has `{found}`: expected the same as its invocation, `{invoked}`"
-                    ));
-                }
-                _ => self.warn("this completion has another key or value than its invocation, and that is not judged"),
+    /// Adds a request that has no answer yet.
+    fn invoke(&mut self, name: OpName, event: &Event<'a>) -> Result<(), String> {
+        self.order.invoke(event.process, event.time);
+        // A register is read and written, so these words suggest a key-value store.
+        if matches!(name, OpName::Get | OpName::Put) {
+            self.file.store = Store::Kv;
+            // Porcupine's test data is EDN, too. Only its words and its field `key` tell it from Jepsen's.
+            if !event.key.is_empty() && self.file.format == EDN {
+                self.file.format = PORCUPINE;
             }
         }
-        let state = &mut self.state;
-        let outcome = match (kind, op) {
-            ("info", _) => return Ok(()),
-            ("fail", op) => {
-                let is_cas = matches!(op, Action::CompareAndSet { .. });
-                let has_reason = failure == Failure::HadNoEffect;
-                state.hides_reasons |= !is_cas && !has_reason;
-                if has_reason || !is_cas {
-                    state.failed.push(place);
-                    return Ok(());
-                }
-                Outcome::Mismatch
-            }
-            (_, Action::Get) if value.is_empty() => {
-                return Err("the completion of this read has no `value`: expected what it has read, or nil".into());
-            }
-            (_, Action::Get) => {
-                let (read_key, value) = state.split(Name::Read, key, value)?;
-                if let Some(other) = read_key.filter(|key| *key != invoked_key) {
-                    let other = excerpt(&other);
-                    let key = excerpt(&invoked_key);
-                    return Err(format!("this read is of the key {other}: expected {key}, as in its invocation"));
-                }
-                state.text(value, Use::Value)?.map_or(Outcome::NotFound, Outcome::Value)
-            }
-            _ => Outcome::Done,
-        };
-        self.file.operations[place].returned = Some((state.events, outcome));
-        self.file.sources[place].end_line = Some(state.line);
-        Ok(())
-    }
 
-    fn invoke(&mut self, process: &'a str, name: Name, key: &'a str, value: &'a str) -> Result<(), String> {
-        let state = &mut self.state;
-        let file = &mut self.file;
-        if matches!(name, Name::Get | Name::Put) {
-            file.store = Store::Kv;
-            if !key.is_empty() && file.format == "jepsen-edn" {
-                file.format = "porcupine";
-            }
-        }
-        let invocation = Invocation { place: file.operations.len(), name, written: (key, value) };
-        let (key, value) = state.split(name, key, value)?;
-        let op = state.action(name, value)?;
-        let overlaps = state.waiting.insert(process, invocation).is_some();
-        if *state.has_keys.get_or_insert(key.is_some()) != key.is_some() {
+        let (key, value) = self.arguments.split_key(name, event)?;
+        let op = self.arguments.action(name, value)?;
+        if *self.has_keys.get_or_insert(key.is_some()) != key.is_some() {
             return Err("only some requests have a key: expected one in all or none".into());
         }
-        let key = key.unwrap_or_else(|| state.texts.share(""));
-        let source = Source { line: state.line, end_line: None, client: Json(process), times: None };
-        file.push(Operation { key, op, call: state.events, returned: None }, source)?;
-        if overlaps {
+        let key = key.unwrap_or_else(|| self.arguments.interner.intern(""));
+
+        let invocation = Invocation { place: self.file.operations.len(), name, key: event.key, value: event.value };
+        let source = Source { line: self.line, end_line: None, client: Json(event.process), times: None };
+        self.file.push(Operation { key, op, call: self.event_number, returned: None }, source)?;
+        let abandoned = self.waiting.insert(event.process, invocation);
+        if abandoned.is_some() {
             self.warn("this process is still waiting for an answer, so its earlier request counts as unanswered");
         }
         Ok(())
     }
 
-    /// Leaves out the requests that did not happen.
+    /// Ends a request: gives it its answer, marks it as failed, or leaves it unanswered.
+    fn complete(
+        &mut self,
+        invocation: Invocation<'a>,
+        kind: EventType,
+        event: &Event<'a>,
+        failure: Failure,
+    ) -> Result<(), String> {
+        self.waiting.remove(event.process);
+        let ends_too_early = self.order.complete(event.process, event.time);
+        if ends_too_early {
+            self.warn(
+                "by its `time`, this request ended before an earlier one began; the order of the file counts, \
+                 so sort the events by time",
+            );
+        }
+        self.check_repeated_arguments(invocation, kind, event)?;
+
+        let place = invocation.place;
+        let op = &self.file.operations[place].op;
+        let is_cas = matches!(op, Action::CompareAndSet { .. });
+        let outcome = match kind {
+            // The request stays without an answer, so it may take effect at any later time.
+            EventType::Info => return Ok(()),
+            // `finish` takes this back if the log turns out to hide reasons.
+            EventType::Fail if is_cas && failure == Failure::MayBeAnswer => Outcome::Mismatch,
+            EventType::Fail => {
+                self.hides_reasons |= failure == Failure::MayBeAnswer;
+                self.failed.push(place);
+                return Ok(());
+            }
+            _ if *op == Action::Get => self.outcome_of_read(place, event)?,
+            _ => Outcome::Done,
+        };
+        self.file.operations[place].returned = Some((self.event_number, outcome));
+        self.file.sources[place].end_line = Some(self.line);
+        Ok(())
+    }
+
+    /// Compares the key and the value in the completion of a write with those of its invocation. Only the latter are
+    /// judged, so a difference gives a warning, or an error if a put or a compare-and-set has succeeded.
+    fn check_repeated_arguments(
+        &mut self,
+        invocation: Invocation<'a>,
+        kind: EventType,
+        event: &Event<'a>,
+    ) -> Result<(), String> {
+        let request = &self.file.operations[invocation.place];
+        // The first tests of Jepsen put the error in the place of the value.
+        let is_value_an_error = kind != EventType::Ok && event.value.starts_with(':');
+        if request.op == Action::Get || is_value_an_error {
+            return Ok(());
+        }
+        // Nearly all completions repeat their invocation letter by letter, and need not be parsed.
+        let is_verbatim = event.key == invocation.key && event.value == invocation.value;
+        if is_verbatim || self.arguments.agree(invocation.name, event, &request.key, &request.op) {
+            return Ok(());
+        }
+        if kind == EventType::Ok && written_value(&request.op).is_some() {
+            let found = excerpt(&[event.key, event.value].join(" ")).trim().to_string();
+            let invoked = Store::Register.command_text(request);
+            return Err(format!("this completion has `{found}`: expected the same as its invocation, `{invoked}`"));
+        }
+        self.warn("this completion has another key or value than its invocation, and that is not judged");
+        Ok(())
+    }
+
+    /// The answer in the successful completion of the read at `place`.
+    fn outcome_of_read(&mut self, place: usize, event: &Event<'a>) -> Result<Outcome, String> {
+        if event.value.is_empty() {
+            return Err("the completion of this read has no `value`: expected what it has read, or nil".into());
+        }
+        let (key, value) = self.arguments.split_key(OpName::Read, event)?;
+        let invoked_key = &self.file.operations[place].key;
+        if let Some(key) = key
+            && key != *invoked_key
+        {
+            let key = excerpt(&key);
+            let invoked_key = excerpt(invoked_key);
+            return Err(format!("this read is of the key {key}: expected {invoked_key}, as in its invocation"));
+        }
+        Ok(self.arguments.scalar(value, Role::Value)?.map_or(Outcome::NotFound, Outcome::Value))
+    }
+
+    /// Returns the history, without the requests that did not happen.
     fn finish(self) -> Result<HistoryFile<'a>, String> {
-        let Reader { mut file, state } = self;
+        let mut file = self.file;
         if file.format == LOG && file.operations.is_empty() {
             return Err(format!(
                 "{}: this log has no requests of clients: expected lines such as `0 :invoke :write 1`, or the test's history.edn",
-                state.name
+                self.file_name
             ));
         }
-        let is_doubtful =
-            |request: &Operation<_, _>| state.hides_reasons && matches!(request.returned, Some((_, Outcome::Mismatch)));
+        let interner = self.arguments.interner;
+        if interner.keeps_apart {
+            file.kept_apart = interner.ambiguous;
+        }
+
+        // In a log that leaves out the reasons of failures, a failed compare-and-set need not have found another value.
+        let is_doubtful = |request| self.hides_reasons && outcome_of(request) == Some(&Outcome::Mismatch);
         let mut is_failed: Vec<bool> = file.operations.iter().map(is_doubtful).collect();
-        state.failed.iter().for_each(|place| is_failed[*place] = true);
-        let failed = file.operations.iter().zip(&file.sources).zip(&is_failed).filter(|(_, is_failed)| **is_failed);
-        file.failed_writes = Vec::from_iter(failed.filter_map(|((request, source), _)| match &request.op {
-            Action::Put(value) | Action::CompareAndSet { to: value, .. } => {
-                Some((request.key.clone(), value.clone(), source.line))
+        for place in self.failed {
+            is_failed[place] = true;
+        }
+        for (place, request) in file.operations.iter().enumerate() {
+            if is_failed[place]
+                && let Some(value) = written_value(&request.op)
+            {
+                let line = file.sources[place].line;
+                file.failed_writes.push(FailedWrite { key: request.key.clone(), value: value.clone(), line });
             }
-            _ => None,
-        }));
-        file.kept_apart = state.texts.ambiguous.filter(|_| state.texts.keeps_apart);
-        let mut of_operations = is_failed.iter();
-        let mut of_sources = is_failed.iter();
-        file.operations.retain(|_| of_operations.next() == Some(&false));
-        file.sources.retain(|_| of_sources.next() == Some(&false));
+        }
+        remove_marked(&mut file.operations, &is_failed);
+        remove_marked(&mut file.sources, &is_failed);
         file.failed = is_failed.len() - file.operations.len();
         Ok(file)
     }
 }
 
-impl<'a> State<'a> {
-    /// The key of an event, if it has one, and its value without the key.
-    fn split(&mut self, name: Name, key: &'a str, value: &'a str) -> Result<(Option<Text>, &'a str), String> {
-        let tuple = pair(value).filter(|(_, inner)| key.is_empty() && (name != Name::Cas || pair(inner).is_some()));
-        if *self.has_tuples.get_or_insert(tuple.is_some()) != tuple.is_some() {
-            let expected = if tuple.is_some() { "a value without a key" } else { "[key value]" };
-            return Err(format!("the value is `{}`: expected {expected}, as in the first request", excerpt(value)));
-        }
-        let (key, value) = tuple.unwrap_or((key, value));
-        Ok((self.text(key, Use::Key)?, value))
-    }
-
-    /// The operation with a value that has no key.
-    fn action(&mut self, name: Name, value: &str) -> Result<Action, String> {
-        let written = |text: Option<Text>| text.ok_or("this request writes no value: expected a number or a text");
-        Ok(match name {
-            Name::Get | Name::Read => Action::Get,
-            Name::Put | Name::Write => Action::Put(written(self.text(value, Use::Value)?)?),
-            Name::Append => Action::Append(written(self.text(value, Use::Value)?)?),
-            Name::Delete => Action::Delete,
-            Name::Cas => {
-                let (from, to) = pair(value)
-                    .ok_or_else(|| format!("the value of this cas is `{}`: expected [from to]", excerpt(value)))?;
-                Action::CompareAndSet { from: self.text(from, Use::Value)?, to: written(self.text(to, Use::Value)?)? }
-            }
-        })
-    }
-
-    /// Whether a completion has the key and the value of its invocation, as far as it has any.
-    fn repeats(&mut self, (name, key, value): (Name, &'a str, &'a str), invoked: (&Text, &Action)) -> bool {
-        let is_none = |form: &str| matches!(form, "" | "nil" | "null");
-        let parts = if is_none(value) {
-            self.text(key, Use::Key).map(|key| (key, value))
-        } else {
-            self.split(name, key, value)
-        };
-        parts.is_ok_and(|(key, value)| {
-            key.is_none_or(|key| key == *invoked.0)
-                && (is_none(value) || self.action(name, value).as_ref() == Ok(invoked.1))
-        })
-    }
-
-    /// None for nil.
-    fn text(&mut self, form: &str, usage: Use) -> Result<Option<Text>, String> {
-        match form {
-            "" | "nil" | "null" => Ok(None),
-            _ if form.starts_with(['[', '(', '{']) => Err(format!(
-                "`{}` is a collection: expected a number, a text or a keyword, as in a register or a key-value store",
-                excerpt(form)
-            )),
-            _ => Ok(Some(self.texts.share_typed(Json(form), &Json(form).text().unwrap_or(form.into()), usage))),
-        }
-    }
+/// Removes each item for which `is_marked` is true at the same index.
+fn remove_marked<T>(items: &mut Vec<T>, is_marked: &[bool]) {
+    let mut marks = is_marked.iter();
+    items.retain(|_| marks.next() == Some(&false));
 }
 
 #[cfg(test)]
