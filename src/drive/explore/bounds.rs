@@ -84,7 +84,8 @@ impl Bounds {
     /// Whether the answers to clients are checked: if there are reads, or if [`Bounds::invariants`] asks for it.
     /// Earlier answers are a part of each state then, so there are more states.
     pub fn checks_linearizability(&self) -> bool {
-        self.targets(LINEARIZABILITY) || self.reads > 0 && self.invariants.is_empty()
+        let checks_all_invariants = self.invariants.is_empty();
+        self.targets(LINEARIZABILITY) || (checks_all_invariants && self.reads > 0)
     }
 
     /// The bounds that an exploration with these links uses, or why there can be none.

@@ -32,12 +32,25 @@ pub(super) enum Failure {
 /// The results of expanding some states.
 #[derive(Debug, Default)]
 pub(super) struct Expansions {
-    /// For each state, how many moves were tried, and where its successors end.
-    pub states: Vec<(usize, usize)>,
-    /// The index of a move, and the fingerprint after it.
-    pub successors: Vec<(u16, u64)>,
+    pub states: Vec<ExpandedState>,
+    /// The successors of all these states, one state after another.
+    pub successors: Vec<Successor>,
     /// What happened in the last state.
     pub failure: Option<Failure>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ExpandedState {
+    pub moves_tried: usize,
+    /// Where its successors end in [`Expansions::successors`]. They begin where those of the state before end.
+    pub successors_end: usize,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Successor {
+    /// Which of the moves of the expanded state leads here.
+    pub move_index: u16,
+    pub fingerprint: u64,
 }
 
 /// A state on the present path.
@@ -58,7 +71,7 @@ pub(super) struct Expander {
     len: usize,
     /// How many of the frames the simulator has saved.
     saved: usize,
-    /// A buffer for the end of a path.
+    /// A buffer for the part of a path that has no frames yet: the id of each state and the index of the move to it.
     route: Vec<(u32, u16)>,
     /// A buffer for the state after a move.
     next: Outline,
@@ -83,7 +96,7 @@ impl Expander {
         if shared.tree.entry(id).depth < shared.space.bounds.depth {
             out.failure = self.try_moves(shared, simulator, id, &mut tried, &mut out.successors).err();
         }
-        out.states.push((tried, out.successors.len()));
+        out.states.push(ExpandedState { moves_tried: tried, successors_end: out.successors.len() });
     }
 
     fn try_moves(
@@ -92,7 +105,7 @@ impl Expander {
         simulator: &mut dyn Simulator,
         id: u32,
         tried: &mut usize,
-        successors: &mut Vec<(u16, u64)>,
+        successors: &mut Vec<Successor>,
     ) -> Result<(), Failure> {
         self.rebuild(shared, simulator, id)?;
         for (move_index, place) in (0..).zip(0..self.frames[self.len - 1].moves.len()) {
@@ -104,13 +117,15 @@ impl Expander {
                 Recalled::Unknown if self.simulate(shared, simulator, next)? => &self.next.core,
                 Recalled::Unknown | Recalled::Impossible => continue,
             };
-            successors.push((move_index, core.fingerprint(shared.space, &self.next.messages)));
+            let fingerprint = core.fingerprint(shared.space, &self.next.messages);
+            successors.push(Successor { move_index, fingerprint });
         }
         Ok(())
     }
 
     /// Makes a state the last frame.
     fn rebuild(&mut self, shared: Shared<'_>, simulator: &mut dyn Simulator, mut id: u32) -> Result<(), Failure> {
+        // Climb the tree to the deepest ancestor that is already on the path. At the latest, that is the root.
         let mut depth = usize::from(shared.tree.entry(id).depth);
         self.route.clear();
         while depth >= self.len || self.frames[depth].id != id {
@@ -119,7 +134,10 @@ impl Expander {
             id = parent;
             depth -= 1;
         }
-        (self.len, self.saved) = (depth + 1, self.saved.min(depth + 1));
+        self.len = depth + 1;
+        self.saved = self.saved.min(self.len);
+
+        // Descend again, and add a frame for each state.
         while let Some((id, move_index)) = self.route.pop() {
             let parent = &self.frames[self.len - 1];
             let next = *parent.moves.get(usize::from(move_index)).ok_or(Failure::Diverged)?;
@@ -156,11 +174,13 @@ impl Expander {
         self.simulated += (self.len - self.saved) as u64 + 1;
         simulator.restore(self.saved - 1);
         if self.saved < self.len {
+            // The memo has supplied the last frames, so the simulator must catch up with them first.
             for depth in self.saved..self.len {
                 simulator.apply(space, self.move_to(depth)).map_err(|_| Failure::Diverged)?;
                 simulator.save(space);
             }
             simulator.outline(space, &mut self.next);
+            // If it arrives elsewhere, the memo was wrong or the protocol is not deterministic.
             if self.next.core.key() != from.core.key() || self.next.messages != from.messages {
                 return Err(Failure::Diverged);
             }

@@ -51,6 +51,7 @@ pub(super) struct Memo {
     pub min_bytes: u64,
 }
 
+/// The key of the fact about a move. A message counts by its content, because its place differs from state to state.
 fn transition_key(from: &Outline, next: Move) -> u64 {
     let key = match next {
         Move::Deliver(place) => from.messages[place].key,
@@ -63,8 +64,9 @@ fn transition_key(from: &Outline, next: Move) -> u64 {
 
 /// The key of the fact whether a message is ignored from now on. `None` if its receiver has not changed.
 fn ignored_key(from: &Core, to: &Core, message: &Message) -> Option<u64> {
-    let key = |core: &Core| core.receivers[usize::from(message.to)].key;
-    (key(from) != key(to)).then(|| key(to) ^ message.key)
+    let receiver_before = from.receivers[usize::from(message.to)].key;
+    let receiver_after = to.receivers[usize::from(message.to)].key;
+    (receiver_before != receiver_after).then_some(receiver_after ^ message.key)
 }
 
 impl Memo {
@@ -93,11 +95,15 @@ impl Memo {
         messages.clear();
         let taken = next.taken_message();
         for (_, message) in from.messages.iter().enumerate().filter(|(place, _)| Some(*place) != taken) {
-            match ignored_key(&from.core, core, message).map(|key| self.get(key)) {
-                None | Some(Some(Fact::Ignored(false))) => messages.push(*message),
-                Some(Some(Fact::Ignored(true))) => {}
-                Some(_) => return Recalled::Unknown,
+            // A message stays in flight unless its receiver has changed and ignores it from now on.
+            if let Some(key) = ignored_key(&from.core, core, message) {
+                match self.get(key) {
+                    Some(Fact::Ignored(true)) => continue,
+                    Some(Fact::Ignored(false)) => {}
+                    _ => return Recalled::Unknown,
+                }
             }
+            messages.push(*message);
         }
         messages.extend_from_slice(sent);
         Recalled::Core(core)
@@ -112,9 +118,11 @@ impl Memo {
         let Some((to, sent)) = to else { return self.insert(key, Fact::Impossible, 0) };
         let (kept, sent) = to.messages.split_at(to.messages.len() - sent);
         for (place, message) in from.messages.iter().enumerate() {
-            if let Some(key) =
-                ignored_key(&from.core, &to.core, message).filter(|_| Some(place) != next.taken_message())
-            {
+            // This one is gone because of the move, which says nothing about whether it would be ignored.
+            if Some(place) == next.taken_message() {
+                continue;
+            }
+            if let Some(key) = ignored_key(&from.core, &to.core, message) {
                 self.insert(key, Fact::Ignored(!kept.contains(message)), 0);
             }
         }
@@ -133,21 +141,26 @@ impl Memo {
 
     /// Makes room for the facts from so many more states. Forgets all facts if they need too much memory.
     pub(super) fn reserve(&mut self, states: usize, visited_bytes: u64) {
-        // A large batch of states seldom doubles the facts.
-        let wanted = |len: usize| (2 * len + (4 * states).min(len + 4_096)).next_power_of_two().max(256);
-        let mut slots = wanted(*self.len.get_mut()).max(self.slots.len());
-        let is_too_large =
-            (slots * size_of::<Slot>() + *self.bytes.get_mut()) as u64 > self.min_bytes.max(visited_bytes);
-        if !self.is_on() || slots == self.slots.len() && !is_too_large {
+        if !self.is_on() {
+            return;
+        }
+        // Twice the facts, plus four slots for each state. That is capped, as a large batch seldom doubles the facts.
+        let slots_for = |facts: usize| (2 * facts + (4 * states).min(facts + 4_096)).next_power_of_two().max(256);
+        let mut slots = slots_for(*self.len.get_mut()).max(self.slots.len());
+        let needed_bytes = (slots * size_of::<Slot>() + *self.bytes.get_mut()) as u64;
+        let is_too_large = needed_bytes > self.min_bytes.max(visited_bytes);
+        if slots == self.slots.len() && !is_too_large {
             return;
         }
         let mut old = std::mem::take(&mut self.slots);
         if is_too_large {
             old = Vec::new();
-            slots = wanted(0);
+            slots = slots_for(0);
             *self.bytes.get_mut() = 0;
         }
-        (self.slots, *self.len.get_mut()) = ((0..slots).map(|_| Slot::new()).collect(), 0);
+        self.slots = (0..slots).map(|_| Slot::new()).collect();
+        *self.len.get_mut() = 0;
+        // `bytes` already includes these facts.
         for slot in &mut old {
             if let Some((key, fact)) = slot.take() {
                 self.insert(key, fact, 0);
@@ -155,7 +168,7 @@ impl Memo {
         }
     }
 
-    /// The slot with this key, or the free slot for it.
+    /// The slot with this key, or the free slot for it. `None` if the memo is off.
     fn slot(&self, key: u64) -> Option<&Slot> {
         let mut place = usize::try_from(key >> 32).unwrap_or(0);
         loop {
@@ -176,6 +189,7 @@ impl Memo {
     fn insert(&self, key: u64, fact: Fact, bytes: usize) {
         let Some(slot) = self.slot(key).filter(|slot| slot.get().is_none()) else { return };
         self.bytes.fetch_add(bytes, Relaxed);
+        // A quarter of the slots stays free, so that every search for a slot ends soon.
         if self.len.fetch_add(1, Relaxed) < self.slots.len() / 4 * 3 {
             drop(slot.set((key, fact)));
         }

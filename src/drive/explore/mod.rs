@@ -37,6 +37,7 @@ mod moves;
 mod outline;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
+mod possible_moves;
 mod random_walk;
 mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -218,8 +219,9 @@ impl<P: Explorable> Explorer<P> {
     fn start(&mut self) {
         let mut outline = Outline::default();
         self.root.outline(&self.space, &mut outline);
-        (self.tree, self.frontier) =
-            (Tree::new(), Frontier::new(outline.fingerprint(&self.space), self.search == Search::Depth));
+        let is_depth_first = self.search == Search::Depth;
+        self.tree = Tree::new();
+        self.frontier = Frontier::new(outline.fingerprint(&self.space), is_depth_first);
         self.workers = vec![Worker::new(&self.space, &self.root)];
     }
 
@@ -231,6 +233,7 @@ impl<P: Explorable> Explorer<P> {
         })
     }
 
+    /// Repeats `step` until it has tried this many moves, or the exploration is over.
     fn repeat(&mut self, mut moves: u64, step: impl Fn(&mut Self)) -> Status {
         while self.status == Status::Running && moves > 0 {
             let before = self.frontier.moves;
@@ -307,11 +310,11 @@ impl<P: Explorable> Explorer<P> {
         let Worker { expander, workspace } = &mut self.workers[0];
         expander.expand(shared, workspace, id, &mut self.expansions);
         self.frontier.add(&self.tree, &self.space.bounds, &mut self.expansions);
-        self.settle();
+        self.absorb_frontier();
     }
 
     /// Takes over the states that the frontier has added, and the reason why it has stopped.
-    fn settle(&mut self) {
+    fn absorb_frontier(&mut self) {
         self.tree.append(&mut self.frontier.added);
         if std::mem::take(&mut self.frontier.is_full) {
             self.status = Status::Full;

@@ -20,7 +20,7 @@ pub(super) const MAX_RENAMINGS: usize = 24;
 const MAX_PROCESSES: u8 = MAX_NODES + MAX_CLIENTS;
 
 /// A number below [`MAX_PROCESSES`] for each process. That of a node is its index.
-pub(super) fn number(process: Process) -> u8 {
+pub(super) fn process_index(process: Process) -> u8 {
     match process {
         Process::Node(id) => id.0 - 1,
         Process::Client(id) => MAX_NODES + id.0 - 1,
@@ -32,7 +32,7 @@ pub(super) fn mix(one: u64, other: u64) -> u64 {
     StableHasher::of(&(one, other))
 }
 
-/// A number for the link between two processes, which are given by their [`number`].
+/// A number for the link between two processes, which are given by their [`process_index`].
 fn link(from: u8, to: u8) -> u16 {
     u16::from(from) * u16::from(MAX_PROCESSES) + u16::from(to)
 }
@@ -44,7 +44,7 @@ pub(super) fn link_factors(renamings: &[Renaming]) -> Vec<u64> {
         for to in 0..MAX_PROCESSES {
             for names in renamings {
                 // A renaming leaves the numbers of clients alone.
-                let renamed = |number| names.of(NodeId(number + 1)).0 - 1;
+                let renamed = |index| names.of(NodeId(index + 1)).0 - 1;
                 factors.push(mix(1, link(renamed(from), renamed(to)).into()) | 1);
             }
         }
@@ -59,16 +59,16 @@ pub(super) struct Message {
     pub key: u64,
     /// A hash of the payload.
     content: u64,
-    /// The [`number`] of the sender.
+    /// The [`process_index`] of the sender.
     from: u8,
-    /// The [`number`] of the receiver.
+    /// The [`process_index`] of the receiver.
     pub to: u8,
 }
 
 impl Message {
     pub(super) fn new(from: Process, to: Process, content: u64) -> Message {
-        let from = number(from);
-        let to = number(to);
+        let from = process_index(from);
+        let to = process_index(to);
         Message { key: mix(content, link(from, to).into()), content, from, to }
     }
 
@@ -82,7 +82,7 @@ impl Message {
 pub(super) struct Receiver {
     /// A hash of all that decides which messages it ignores.
     pub key: u64,
-    /// A bit for the [`number`] of each process whose messages can arrive now.
+    /// A bit for the [`process_index`] of each process whose messages can arrive now.
     pub senders: u32,
 }
 
@@ -122,6 +122,7 @@ impl Core {
         for (place, message) in messages.iter().enumerate() {
             let mut content = message.content;
             if space.bounds.in_order {
+                // A sum ignores order, so the position on the link must be a part of the message.
                 let position = messages[..place].iter().filter(|other| other.link() == message.link()).count();
                 content = mix(content, position as u64);
             }
@@ -153,15 +154,20 @@ impl Outline {
     pub(super) fn enabled(&self, space: &SearchSpace, moves: &mut Vec<Move>) {
         moves.clear();
         for (place, message) in self.messages.iter().enumerate() {
-            let blocks = |other: &Message| match space.bounds.in_order {
-                true => other.link() == message.link(),
-                false => other.key == message.key,
+            let takes_precedence = |earlier: &Message| {
+                if space.bounds.in_order { earlier.link() == message.link() } else { earlier.key == message.key }
             };
-            let is_open = self.core.receivers[usize::from(message.to)].senders & 1 << message.from != 0;
-            if is_open && !self.messages[..place].iter().any(blocks) {
-                moves.push(Move::Deliver(place));
-                moves.extend(self.core.can_duplicate.then_some(Move::Duplicate(place)));
-                moves.extend(self.core.can_drop.then_some(Move::Drop(place)));
+            let senders = self.core.receivers[usize::from(message.to)].senders;
+            let can_arrive = senders & (1 << message.from) != 0;
+            if !can_arrive || self.messages[..place].iter().any(takes_precedence) {
+                continue;
+            }
+            moves.push(Move::Deliver(place));
+            if self.core.can_duplicate {
+                moves.push(Move::Duplicate(place));
+            }
+            if self.core.can_drop {
+                moves.push(Move::Drop(place));
             }
         }
         moves.extend_from_slice(&self.core.moves);

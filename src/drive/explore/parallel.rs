@@ -15,10 +15,12 @@ use super::frontier::Frontier;
 use super::{Explorer, Search, Status, Worker};
 
 /// The fewest and the most states in a batch, if so many wait.
-const BATCH: (usize, usize) = (1_024, 65_536);
+const MIN_BATCH: usize = 1_024;
+const MAX_BATCH: usize = 65_536;
 
 /// The fewest and the most states that a thread takes at a time.
-const PORTION: (usize, usize) = (16, 1_024);
+const MIN_PORTION: usize = 16;
+const MAX_PORTION: usize = 1_024;
 
 /// The states that the threads expand before they wait for each other.
 struct Batch<'a> {
@@ -42,11 +44,11 @@ impl<P: Explorable> Explorer<P> {
             return self.advance(moves);
         }
         // A state usually has more than four moves, so one batch is enough.
-        let batch = usize::try_from(moves / 4).unwrap_or(usize::MAX).clamp(BATCH.0, BATCH.1);
+        let batch = usize::try_from(moves / 4).unwrap_or(usize::MAX).clamp(MIN_BATCH, MAX_BATCH);
         self.repeat(moves, |explorer| {
             let count = explorer.frontier.waiting.len().min(batch);
             // For a few states, a thread costs more than it saves.
-            match threads.min(count / (2 * PORTION.0)) {
+            match threads.min(count / (2 * MIN_PORTION)) {
                 0 | 1 => explorer.expand_next(),
                 threads => explorer.expand_batch(count, threads),
             }
@@ -74,7 +76,7 @@ impl<P: Explorable> Explorer<P> {
             batch.work(own);
         });
         batch.add_finished(&mut lock(&batch.frontier));
-        self.settle();
+        self.absorb_frontier();
     }
 }
 
@@ -87,11 +89,12 @@ impl Batch<'_> {
             for id in ids {
                 expander.expand(self.shared, workspace, id, &mut portion);
                 if portion.failure.is_some() {
-                    lock(&self.rest).end = 0;
+                    self.cancel_rest();
                     break;
                 }
             }
             lock(&self.finished).insert(first, portion);
+            // If another thread is adding portions, there is no need to wait: this one gets added later.
             if let Ok(mut frontier) = self.frontier.try_lock() {
                 self.add_finished(&mut frontier);
             }
@@ -103,8 +106,18 @@ impl Batch<'_> {
     fn take_portion(&self) -> Option<Range<u32>> {
         let mut rest = lock(&self.rest);
         let first = rest.start;
-        let len = (rest.len() / (2 * self.threads)).clamp(PORTION.0, PORTION.1).min(rest.len());
-        rest.nth(len.checked_sub(1)?).map(|last| first..last + 1)
+        let len = (rest.len() / (2 * self.threads)).clamp(MIN_PORTION, MAX_PORTION).min(rest.len());
+        if len == 0 {
+            return None;
+        }
+        // This also removes the ids from `rest`.
+        let last = rest.nth(len - 1)?;
+        Some(first..last + 1)
+    }
+
+    /// Makes all threads stop after their current portions.
+    fn cancel_rest(&self) {
+        lock(&self.rest).end = 0;
     }
 
     /// Adds the finished portions whose turn it is.
@@ -113,7 +126,7 @@ impl Batch<'_> {
             frontier.add(self.shared.tree, &self.shared.space.bounds, &mut portion);
         }
         if frontier.has_stopped() {
-            lock(&self.rest).end = 0;
+            self.cancel_rest();
         }
     }
 }

@@ -6,15 +6,15 @@
 use std::hash::{Hash, Hasher};
 
 use crate::check::{CheckedCluster, InvariantChecker, Violation};
-use crate::protocol::TimerName;
-use crate::protocol::explore::{Explorable, TimerKind};
+use crate::protocol::explore::Explorable;
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, ClusterSnapshot, Payload, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process, Renaming};
 
 use super::bounds::{Bounds, SearchSpace, Usage};
 use super::moves::Move;
-use super::outline::{Core, MAX_RENAMINGS, Message, Outline, Receiver, number};
+use super::outline::{MAX_RENAMINGS, Message, Outline, Receiver};
+use super::possible_moves::enable_moves;
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +32,7 @@ pub(super) struct State<P: Explorable> {
     pub used: Usage,
     /// In the order in which they were sent, without those that are [ignored](State::forget_ignored_messages).
     messages: Vec<InFlight>,
-    /// A hash of each node and then of each client, for every renaming.
+    /// A table with a row for each node and then for each client. A row has one hash for each renaming.
     hashes: Vec<u64>,
     /// The nodes whose hashes are out of date.
     dirty_nodes: NodeSet,
@@ -165,6 +165,7 @@ impl<P: Explorable> State<P> {
         Ok(())
     }
 
+    /// Applies one step, and updates the list of messages and the record of what has changed.
     fn step(&mut self, step: Step, trace: &mut Option<Vec<Step>>) -> Result<(), MoveError> {
         self.checked.apply(&step).map_err(|_| MoveError::Impossible)?;
         if let Some(trace) = trace {
@@ -186,8 +187,12 @@ impl<P: Explorable> State<P> {
             }
         }
         let changed = self.checked.cluster.changed_nodes();
-        (self.dirty_nodes, self.changed) = (self.dirty_nodes.or(changed), self.changed.or(changed));
-        self.checked.violations.pop().map_or(Ok(()), |violation| Err(MoveError::Broken(violation)))
+        self.dirty_nodes = self.dirty_nodes.or(changed);
+        self.changed = self.changed.or(changed);
+        match self.checked.violations.pop() {
+            Some(violation) => Err(MoveError::Broken(violation)),
+            None => Ok(()),
+        }
     }
 
     /// Forgets messages that can no longer have any effect, and stale messages if the bounds exclude them. They do not
@@ -201,59 +206,72 @@ impl<P: Explorable> State<P> {
     /// cannot be postponed forever, because each such delivery leaves one message less. So it is enough to explore only
     /// this move in `s`. Because it changes nothing, there is no need to apply it.
     fn forget_ignored_messages(&mut self, bounds: &Bounds) {
-        let State { checked: CheckedCluster { cluster, .. }, messages, dirty_nodes, .. } = self;
-        messages.retain_mut(|message| {
-            let (Process::Node(to), from) = (message.id.to, message.id.from) else { return true };
-            // The result changes only if the receiver does.
-            if !std::mem::take(&mut message.is_new) && !dirty_nodes.contains(to) {
+        let cluster = &self.checked.cluster;
+        self.messages.retain_mut(|message| {
+            let Process::Node(to) = message.id.to else { return true };
+            // A message that was kept before can become ignored only if its receiver changes.
+            let is_new = std::mem::take(&mut message.is_new);
+            if !is_new && !self.dirty_nodes.contains(to) {
                 return true;
             }
+            let Some(receiver) = &cluster.states()[to.index()] else { return true };
             let payload = cluster.network().flight(message.id).map(|flight| &flight.payload);
-            let (Some(node), Some(Payload::Protocol(content))) = (&cluster.states()[to.index()], payload) else {
-                return true;
-            };
+            let Some(Payload::Protocol(content)) = payload else { return true };
             let disk = cluster.host(to).disk.durable();
-            let is_stale = |from| matches!(from, Process::Node(from) if node.is_stale(disk, from, content));
-            !(bounds.reduction && node.is_obsolete(cluster.config(), disk, content) || !bounds.late && is_stale(from))
+            if bounds.reduction && receiver.is_obsolete(cluster.config(), disk, content) {
+                return false;
+            }
+            match message.id.from {
+                Process::Node(from) if !bounds.late => !receiver.is_stale(disk, from, content),
+                _ => true,
+            }
         });
     }
 
-    /// Writes the outline of this state.
+    /// Writes the outline of this state, and reuses the memory of the old one.
     pub(super) fn outline(&mut self, space: &SearchSpace, Outline { core, messages }: &mut Outline) {
         self.update_hashes(space);
         messages.clear();
         messages.extend(self.messages.iter().map(|in_flight| in_flight.message));
-        let (CheckedCluster { cluster, checker, .. }, width) = (&self.checked, space.renamings.len());
+
+        let CheckedCluster { cluster, checker, .. } = &self.checked;
+        let width = space.renamings.len();
         let mut environment = StableHasher::default();
         if !space.bounds.extra_steps.is_empty() {
             // Only an extra step can change links and settings.
             cluster.fold_environment(&mut environment);
         }
+        // What contains no node id is the same for every renaming, so it is hashed only once.
         let mut unnamed = environment;
         self.used.hash(&mut unnamed);
         P::fold_invariant_state(checker.invariant_state(), &mut unnamed);
         checker.fold_answers(&mut unnamed);
         core.hashes.clear();
-        for (place, names) in space.renamings.iter().enumerate() {
+        for (column, names) in space.renamings.iter().enumerate() {
             let mut invariants = unnamed;
             P::fold_invariant_state_names(checker.invariant_state(), names, &mut invariants);
-            let processes = self.hashes.iter().skip(place).step_by(width).copied();
+            let processes = self.hashes.iter().skip(column).step_by(width).copied();
             core.hashes.push(processes.fold(invariants.finish(), u64::wrapping_add));
         }
+
         core.receivers.clear();
         for node in NodeId::all(cluster.count()) {
-            let key = self.hashes[node.index() * width].wrapping_add(environment.finish());
-            core.receivers.push(Receiver { key: if space.bounds.ignores_messages() { key } else { 0 }, senders: 0 });
+            // The first renaming is the identity. If no message is ever ignored, a constant key spares the memo from
+            // storing that for each one.
+            let node_hash = self.hashes[node.index() * width];
+            let key = if space.bounds.ignores_messages() { node_hash.wrapping_add(environment.finish()) } else { 0 };
+            core.receivers.push(Receiver { key, senders: 0 });
         }
-        enable_moves(&space.bounds, self, core);
+        enable_moves(cluster, &space.bounds, &self.used, core);
     }
 
+    /// Recomputes the rows of `hashes` that are out of date.
     fn update_hashes(&mut self, space: &SearchSpace) {
         let width = space.renamings.len();
         let State { checked: CheckedCluster { cluster, .. }, hashes, dirty_nodes, dirty_clients, .. } = self;
         let len = (usize::from(cluster.count()) + cluster.clients().len()) * width;
         if hashes.len() != len {
-            // A new node moves the places of the clients.
+            // A new node moves the rows of the clients.
             *dirty_nodes = NodeSet::first(cluster.count());
             *dirty_clients = true;
             *hashes = vec![0; len];
@@ -262,6 +280,7 @@ impl<P: Explorable> State<P> {
             let host = cluster.host(node);
             let state = cluster.states()[node.index()].as_ref();
             let durable = host.disk.durable();
+            // The parts without node ids are hashed once, and those with ids once for each renaming.
             let mut unnamed = StableHasher::default();
             if let Some(state) = state {
                 state.fold_node(host.disk.unflushed() as u64, &mut unnamed);
@@ -270,26 +289,26 @@ impl<P: Explorable> State<P> {
             disks().for_each(|disk| P::fold_disk(disk, &mut unnamed));
             host.fold(&mut unnamed);
             host.disk.fold_pending_writes(&mut unnamed);
-            let places = &mut hashes[node.index() * width..][..width];
-            for (names, place) in space.renamings.iter().zip(places) {
+            let row = &mut hashes[node.index() * width..][..width];
+            for (names, hash) in space.renamings.iter().zip(row) {
                 let mut hasher = unnamed;
                 hasher.fold(u64::from(names.of(node).0));
                 if let Some(state) = state {
                     state.fold_names(names, &mut hasher);
                 }
                 disks().for_each(|disk| P::fold_disk_names(disk, names, &mut hasher));
-                *place = hasher.finish();
+                *hash = hasher.finish();
             }
         }
         if std::mem::take(dirty_clients) {
             let nodes = usize::from(cluster.count());
             for client in cluster.clients() {
-                let places = &mut hashes[(nodes + client.id.index()) * width..][..width];
-                for (names, place) in space.renamings.iter().zip(places) {
+                let row = &mut hashes[(nodes + client.id.index()) * width..][..width];
+                for (names, hash) in space.renamings.iter().zip(row) {
                     let mut hasher = StableHasher::default();
                     client.id.hash(&mut hasher);
                     client.fold(names, &mut hasher);
-                    *place = hasher.finish();
+                    *hash = hasher.finish();
                 }
             }
         }
@@ -307,72 +326,4 @@ pub(super) fn renamings<P: Explorable>(cluster: &Cluster<P>, bounds: &Bounds) ->
     let is_symmetric = cluster.is_symmetric() && bounds.allows_symmetry();
     let groups = if is_symmetric { P::interchangeable(cluster.config(), cluster.states()) } else { Vec::new() };
     Renaming::all_within(&groups, MAX_RENAMINGS)
-}
-
-/// Writes to the core of a state which moves are possible.
-fn enable_moves<P: Explorable>(bounds: &Bounds, state: &State<P>, core: &mut Core) {
-    let used = &state.used;
-    let cluster = &state.checked.cluster;
-    let moves = &mut core.moves;
-    moves.clear();
-    core.can_duplicate = used.duplicates < bounds.duplicates;
-    core.can_drop = used.losses < bounds.losses;
-    let nodes = || NodeId::all(cluster.count());
-    let state_of = |node: NodeId| cluster.states()[node.index()].as_ref();
-    let running = |node: NodeId| state_of(node).filter(|_| !cluster.host(node).paused);
-    if nodes().any(|node| state_of(node).is_some_and(|state| state.last_slot() > bounds.slots)) {
-        return;
-    }
-    for node in nodes() {
-        let Some(state) = running(node) else {
-            if state_of(node).is_none() && used.crashes < bounds.crashes {
-                moves.push(Move::Restart(node));
-            }
-            continue;
-        };
-        // A message to a node that is down or paused, or on a cut link, waits: it may arrive later.
-        let links = &cluster.network().links;
-        for from in links.processes().filter(|from| !links.get(*from, node.into()).cut) {
-            core.receivers[node.index()].senders |= 1 << number(from);
-        }
-        let host = cluster.host(node);
-        if host.disk.unflushed() > 0 {
-            moves.push(Move::Flush(node));
-        }
-        for (place, timer) in P::Timer::ALL.iter().enumerate() {
-            let is_allowed = match P::timer_kind(*timer) {
-                TimerKind::Epoch => state.epoch() < bounds.epochs,
-                TimerKind::Repeat => used.beats < bounds.beats,
-                TimerKind::Expiry => true,
-            };
-            if is_allowed && host.timers.get(place).is_some() {
-                moves.push(Move::Timeout(node, place));
-            }
-        }
-        if used.crashes < bounds.crashes {
-            moves.push(Move::Reboot(node));
-        }
-    }
-    let can_write = used.requests < bounds.requests;
-    let can_read = used.reads < bounds.reads;
-    if (can_write || can_read)
-        && let Some(client) =
-            cluster.clients().iter().find(|client| client.pending.is_none() && client.queue.is_empty())
-    {
-        // In some protocols no node ever leads.
-        let needs_leader = P::VOCABULARY.has_elections() || nodes().any(|node| running(node).is_some_and(P::is_leader));
-        let accepts_requests = |node: &NodeId| {
-            running(*node).is_some_and(|state| (state.is_leader() || !needs_leader) && state.last_slot() < bounds.slots)
-                && cluster.client_endpoints().contains(node)
-        };
-        for node in nodes().filter(accepts_requests) {
-            moves.extend(can_write.then_some(Move::Request(client.id, node)));
-            moves.extend(can_read.then_some(Move::Read(client.id, node)));
-        }
-    }
-    if used.retries < bounds.retries {
-        let waiting = cluster.clients().iter().filter(|client| client.pending.is_some());
-        moves.extend(waiting.map(|client| Move::Retry(client.id)));
-    }
-    moves.extend((0..bounds.extra_steps.len()).filter(|place| used.extra_steps & 1 << place == 0).map(Move::Extra));
 }

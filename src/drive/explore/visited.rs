@@ -37,10 +37,13 @@ impl Fingerprints {
         if self.len >= self.table.len() / 3 * 2 {
             self.grow();
         }
-        let place = self.place(fingerprint.max(1));
+        // 0 marks a free place.
+        let stored = fingerprint.max(1);
+        let place = self.place(stored);
         let is_new = self.table[place] == 0;
         if is_new {
-            (self.table[place], self.len) = (fingerprint.max(1), self.len + 1);
+            self.table[place] = stored;
+            self.len += 1;
         }
         is_new
     }

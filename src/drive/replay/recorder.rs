@@ -78,13 +78,16 @@ impl Recorder<'_> {
         }
         let action = match &taken.step {
             Step::Until(_) => return,
-            Step::Deliver(id) => self.op(MessageOp::Deliver, *id),
-            Step::Drop(id) => self.op(MessageOp::Drop, *id),
-            Step::Duplicate(id) => self.op(MessageOp::Duplicate, *id),
-            Step::Delay(id, span) => self.op(MessageOp::Delay(*span), *id),
+            Step::Deliver(id) => self.message_action(MessageOp::Deliver, *id),
+            Step::Drop(id) => self.message_action(MessageOp::Drop, *id),
+            Step::Duplicate(id) => self.message_action(MessageOp::Duplicate, *id),
+            Step::Delay(id, span) => self.message_action(MessageOp::Delay(*span), *id),
             step => Some(Action::Step(step.clone())),
         };
-        if let Some(action) = action.filter(|_| !self.replayer.is_over()) {
+        // The wait may have ended the replay.
+        if let Some(action) = action
+            && !self.replayer.is_over()
+        {
             self.count += 1;
             self.replayer.replay(&NumberedAction { number: self.count, action });
         }
@@ -99,18 +102,19 @@ impl Recorder<'_> {
             // The recorded deliveries and timeouts already reflect links and clocks.
             Step::Cut(_) | Step::Heal(_) | Step::Isolate(_) | Step::Partition(_) | Step::Rule(..) => None,
             Step::Drift(..) | Step::Align | Step::Spread | Step::Traffic(_) => None,
-            Step::Deliver(id) => self.op(MessageOp::Deliver, *id),
-            Step::Duplicate(id) => self.op(MessageOp::Duplicate, *id),
-            Step::Wake(client) if self.thinks_of_request(*client) => None,
+            Step::Deliver(id) => self.message_action(MessageOp::Deliver, *id),
+            Step::Duplicate(id) => self.message_action(MessageOp::Duplicate, *id),
+            Step::Wake(client) if self.invents_request(*client) => None,
             _ => Some(Action::Step(step.clone())),
         };
-        let thinks_of_request = matches!(step, Step::Wake(_)) && action.is_none();
+        let invents_request = matches!(step, Step::Wake(_)) && action.is_none();
         if self.replayer.is_over() || !self.replayer.apply(step, number) {
             return;
         }
         if let Some(action) = action {
             self.push(number, action, step.clone());
-        } else if thinks_of_request {
+        } else if invents_request {
+            // As an explicit request, the random one stays the same if other actions are removed.
             let request = self.replayer.cluster.events().into_iter().find_map(|event| match event {
                 SimEvent::RequestSent { client, to, request, .. } => Some(Step::Request {
                     client: *client,
@@ -133,12 +137,13 @@ impl Recorder<'_> {
         self.replayer.done.push(ReplayedAction { action, script_action: Action::Step(step) });
     }
 
-    fn op(&self, op: MessageOp, id: MessageId) -> Option<Action> {
+    /// The action that does `op` to a message. It names the message by its origin, which survives shrinking.
+    fn message_action(&self, op: MessageOp, id: MessageId) -> Option<Action> {
         Some(Action::Message(op, self.replayer.origins.of(id)?))
     }
 
     /// Whether the next request of a client is a random one, which no step has asked for.
-    fn thinks_of_request(&self, client: ClientId) -> bool {
+    fn invents_request(&self, client: ClientId) -> bool {
         let client = self.replayer.cluster.clients().get(client.index());
         client.is_some_and(|client| client.pending.is_none() && client.queue.is_empty())
     }

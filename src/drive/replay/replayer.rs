@@ -62,8 +62,10 @@ pub(super) struct Origins {
     ids: HashMap<MessageOrigin, MessageId>,
     /// The inverse of `ids`.
     origins: HashMap<MessageId, MessageOrigin>,
-    /// The number of the present action, and how many messages it has caused on each link.
-    sent: (u32, SortedMap<(Process, Process), u32>),
+    /// The number of the action that has sent the last message.
+    current_action: u32,
+    /// How many messages that action has caused on each link.
+    sent: SortedMap<(Process, Process), u32>,
 }
 
 impl Origins {
@@ -83,13 +85,19 @@ impl Origins {
             SimEvent::Duplicated { copy, forced } => (copy, !forced),
             _ => return,
         };
-        if self.sent.0 != action {
-            self.sent = (action, SortedMap::default());
+        if self.current_action != action {
+            self.current_action = action;
+            self.sent = SortedMap::default();
         }
-        let count = self.sent.1.get(&(id.from, id.to)).copied().unwrap_or(0);
-        // A random copy shares the number of its original, so that the messages after it keep their numbers.
-        let nth = if is_random_copy { count | RANDOM_COPY } else { count + 1 };
-        self.sent.1.insert((id.from, id.to), count + u32::from(!is_random_copy));
+        let link = (id.from, id.to);
+        let count = self.sent.get(&link).copied().unwrap_or(0);
+        let nth = if is_random_copy {
+            // A random copy shares the number of its original, so that the messages after it keep their numbers.
+            count | RANDOM_COPY
+        } else {
+            self.sent.insert(link, count + 1);
+            count + 1
+        };
         self.insert(MessageOrigin { action, from: id.from, to: id.to, nth }, *id);
     }
 }
@@ -154,8 +162,8 @@ impl<'a> Replayer<'a> {
     /// Runs the schedule to the end. For liveness, the last [`PATIENCE`] of this time is the waiting window.
     pub(super) fn finish(mut self, end: Time) -> ReplayResult {
         let from = if self.checks_liveness { Time(end.0.saturating_sub(PATIENCE.0)) } else { end };
-        let waits = self.run_until(from, 0) && self.checks_liveness && self.cluster.now() == from;
-        let progress = waits && self.cluster.makes_progress(self.max_steps);
+        let has_reached_window = self.run_until(from, 0) && self.cluster.now() == from;
+        let progress = self.checks_liveness && has_reached_window && self.cluster.makes_progress(self.max_steps);
         ReplayResult { progress, ..self.into_result() }
     }
 
@@ -191,6 +199,7 @@ impl<'a> Replayer<'a> {
         }
     }
 
+    /// Delivers the messages that are on these links now. Returns whether there were any.
     fn deliver_all(&mut self, links: Links, action: u32) -> bool {
         let steps = self.cluster.delivery_steps(links);
         for step in &steps {
@@ -201,11 +210,11 @@ impl<'a> Replayer<'a> {
         !steps.is_empty()
     }
 
+    /// Delivers messages, and those that they cause, until none is left. Returns whether it has delivered any.
     fn settle(&mut self, action: u32) -> bool {
         for count in 0..MAX_SETTLED_MESSAGES {
-            let next = self.cluster.delivery_steps(Links::All).into_iter().next().filter(|_| !self.is_over());
-            let Some(step) = next else { return count > 0 };
-            if !self.apply(&step, action) {
+            let Some(step) = self.cluster.delivery_steps(Links::All).into_iter().next() else { return count > 0 };
+            if self.is_over() || !self.apply(&step, action) {
                 return count > 0;
             }
         }

@@ -15,6 +15,7 @@ const MOMENT: Span = Span::millis(80);
 const RUSHED_STEPS: u64 = 50;
 
 impl<P: Protocol> Fault<'_, P> {
+    /// Gives the leader some work, and then overthrows it and up to four of its successors.
     pub(super) fn depose(&mut self) -> Option<()> {
         let mut leader = self.leader()?;
         // Clients that wait for their own requests could send none of the fault's.
@@ -41,7 +42,10 @@ impl<P: Protocol> Fault<'_, P> {
     /// In half of the runs, isolates the leader, and then each node that starts a later epoch. So the recovery begins
     /// in the middle of an election, with different epochs and logs.
     pub(super) fn interrupt_election(&mut self) -> Option<()> {
-        let (epoch, leader) = latest_leader(self.cluster()).filter(|_| self.draws.one_in(2))?;
+        let (epoch, leader) = latest_leader(self.cluster())?;
+        if !self.draws.one_in(2) {
+            return None;
+        }
         self.take(Step::Isolate(leader))?;
         self.write_at(leader);
         let mut others = NodeSet::first(self.cluster().count());
@@ -69,7 +73,10 @@ impl<P: Protocol> Fault<'_, P> {
         let cluster = &self.run.checked.cluster;
         let missed =
             NodeId::all(cluster.count()).filter(|node| epoch_of(cluster, *node).is_some_and(|own| own < epoch));
-        let candidate = self.draws.pick(missed).filter(|_| !self.draws.one_in(3)).unwrap_or(old);
+        let candidate = match self.draws.pick(missed) {
+            Some(node) if !self.draws.one_in(3) => node,
+            _ => old,
+        };
         let new = self.elect(candidate, epoch)?;
         if !self.draws.one_in(3) {
             self.wait_up_to(MOMENT);
@@ -131,9 +138,10 @@ impl<P: Protocol> Fault<'_, P> {
         }
         let is_over = |cluster: &Cluster<P>| latest_leader(cluster).is_some_and(|(latest, _)| latest > epoch);
         if self.draws.one_in(2) {
-            let mut busy = Some(candidate);
-            while let Some(node) = busy.filter(|_| !is_over(self.cluster()) && !self.draws.one_in(RUSHED_STEPS)) {
-                busy = self.rush(node);
+            let mut last_to_act = candidate;
+            while !is_over(self.cluster()) && !self.draws.one_in(RUSHED_STEPS) {
+                let Some(next) = self.rush(last_to_act) else { break };
+                last_to_act = next;
             }
         }
         self.wait_for(PATIENCE, is_over)?;
@@ -152,7 +160,9 @@ impl<P: Protocol> Fault<'_, P> {
         if own.is_none() && self.take(Step::Flush(node)).is_some() {
             return Some(node);
         }
-        let id = own.or(self.draws.pick(ids))?;
+        // This is drawn even if it is not needed. Skipping the draw would change the run of every known seed.
+        let any = self.draws.pick(ids);
+        let id = own.or(any)?;
         self.take(Step::Deliver(id))?;
         if let Process::Node(receiver) = id.to { Some(receiver) } else { None }
     }

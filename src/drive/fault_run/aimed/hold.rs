@@ -30,7 +30,10 @@ impl<P: Protocol> Fault<'_, P> {
 
     /// Holds back a third of the messages that have just been sent by the watched node or to it.
     pub(super) fn hold_watched(&mut self) {
-        let Some(node) = self.watched.filter(|_| self.is_on(Kind::Hold)) else { return };
+        let Some(node) = self.watched else { return };
+        if !self.is_on(Kind::Hold) {
+            return;
+        }
         let now = self.cluster().now();
         let is_watched = |id: MessageId| id.from == node.into() || id.to == node.into();
         for id in self.messages(|flight| flight.sent == now && is_watched(flight.id)) {

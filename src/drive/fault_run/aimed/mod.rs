@@ -89,23 +89,32 @@ impl<P: Protocol> FaultRun<P> {
         let mut draws = Draws::new(cluster.setup().seed, STREAM);
         // Without this kind, the plan may end with nodes that stay down, and the others must be a majority.
         let changes_members = P::VOCABULARY.can_add_nodes && config.has(FaultKind::Members);
-        let is_possible = |kind: &Kind| changes_members || !matches!(kind, Kind::Replace | Kind::Change);
-        self.aimed.kinds = KINDS.into_iter().filter(|_| draws.one_in(2)).filter(is_possible).collect();
+        self.aimed.kinds.clear();
+        for kind in KINDS {
+            // An impossible kind also takes its draw, so that the later draws do not depend on what is possible.
+            let is_drawn = draws.one_in(2);
+            let is_possible = changes_members || !matches!(kind, Kind::Replace | Kind::Change);
+            if is_drawn && is_possible {
+                self.aimed.kinds.push(kind);
+            }
+        }
         self.aimed.options = config.open_options::<P>();
 
-        let longest_gap = draws.pick([40, 150, 600]).unwrap_or_default();
-        let after = |at: &Time| Some(*at + Span::millis(1 + draws.below(longest_gap)));
+        let longest_gap_ms = draws.pick([40, 150, 600]).unwrap_or_default();
+        let after = |at: &Time| Some(*at + Span::millis(1 + draws.below(longest_gap_ms)));
         let moments = std::iter::successors(Some(Time::START), after).skip(1);
         let last = last_moment(end);
         self.aimed.moments = moments.take_while(|at| *at < last).chain([last]).collect();
         self.aimed.moments.reverse();
 
-        // A fault of many steps seldom gets to its end among all the planned ones.
+        // An aimed fault of many steps seldom gets to its end among all the planned ones, so those are thinned out.
+        // Repairs always stay.
         let kept_of_eight = draws.pick([0, 2, 8]).unwrap_or_default();
         let needs_clocks = P::drift_bound(cluster.config()).is_some();
         self.plan.steps.retain(|(at, step)| match step {
             _ if *at >= end => true,
             Step::Heal(_) | Step::Restart(_) | Step::Resume(_) | Step::ResumeAll | Step::Start(_) => true,
+            // These would break the assumption of a protocol that relies on clocks.
             Step::Drift(..) | Step::Align | Step::Spread if needs_clocks => false,
             _ => draws.below(8) < kept_of_eight,
         });
@@ -122,10 +131,10 @@ impl<P: Protocol> FaultRun<P> {
         let Some(kind) = kind else { return };
         let mut fault = Fault { run: self, draws, watched: None };
         match kind {
-            Kind::Interrupt => fault.alone(Fault::interrupt_election),
+            Kind::Interrupt => fault.exclusively(Fault::interrupt_election),
             Kind::Hold => fault.hold_or_release(),
-            Kind::Depose => fault.alone(Fault::depose),
-            Kind::Replace => fault.alone(Fault::replace),
+            Kind::Depose => fault.exclusively(Fault::depose),
+            Kind::Replace => fault.exclusively(Fault::replace),
             Kind::Message => fault.disturb_message(),
             Kind::Hurry => fault.hurry(),
             Kind::Crash => fault.crash_writer(),
@@ -167,10 +176,12 @@ impl<P: Protocol> Fault<'_, P> {
     }
 
     /// Carries out a fault that takes time, unless another one is under way.
-    fn alone(&mut self, fault: fn(&mut Self) -> Option<()>) -> Option<()> {
-        if std::mem::replace(&mut self.run.aimed.is_busy, true) {
+    fn exclusively(&mut self, fault: fn(&mut Self) -> Option<()>) -> Option<()> {
+        // While a fault waits, the run goes on, and can reach the moment of the next fault.
+        if self.run.aimed.is_busy {
             return None;
         }
+        self.run.aimed.is_busy = true;
         let done = fault(self);
         self.run.aimed.is_busy = false;
         done
@@ -187,11 +198,11 @@ impl<P: Protocol> Fault<'_, P> {
 
     /// Lets the run go on, with its other faults.
     fn run_until(&mut self, until: Time) -> Option<()> {
-        let is_in_time = until + MARGIN < self.run.plan.end;
-        let goes_on = is_in_time
-            && self.run.follow_plan(until, u64::MAX)
-            && self.run.checked.run_until(until, u64::MAX, &mut |_| ());
-        goes_on.then_some(())
+        let is_after_faults = until + MARGIN >= self.run.plan.end;
+        if is_after_faults || !self.run.follow_plan(until, u64::MAX) {
+            return None;
+        }
+        self.run.checked.run_until(until, u64::MAX, &mut |_| ()).then_some(())
     }
 
     /// Lets the run go on until the first moment at which a condition holds, but at most for this long.

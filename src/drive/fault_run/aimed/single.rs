@@ -57,7 +57,10 @@ impl<P: Protocol> Fault<'_, P> {
     pub(super) fn read_at(&mut self, node: NodeId) -> Option<()> {
         let ways = P::VOCABULARY.reads.iter().filter_map(|name| name.parse().ok());
         let ways = ways.filter(|read| !matches!(read, Read::Local | Read::Lease));
-        let read = self.draws.pick(ways).filter(|_| self.draws.one_in(2));
+        let read = match self.draws.pick(ways) {
+            Some(way) if self.draws.one_in(2) => Some(way),
+            _ => None,
+        };
         self.ask(node, Command::Get { key: self.key()? }, read)
     }
 
@@ -97,7 +100,10 @@ impl<P: Protocol> Fault<'_, P> {
 
     /// Changes an option of one node, as a rolling upgrade does. A lease relies on the options of the other nodes.
     pub(super) fn set_option_of_node(&mut self) -> Option<()> {
-        let (name, value) = self.draws.pick(self.run.aimed.options.iter().copied()).filter(|_| !self.needs_clocks())?;
+        let (name, value) = self.draws.pick(self.run.aimed.options.iter().copied())?;
+        if self.needs_clocks() {
+            return None;
+        }
         let node = self.any_node();
         self.take(Step::SetOn(node, name.into(), value.into(), FullBuild))
     }
@@ -116,6 +122,7 @@ impl<P: Protocol> Fault<'_, P> {
         Some(())
     }
 
+    /// Whether the safety of the protocol relies on a bound for the drift of clocks, as it does with leases.
     pub(super) fn needs_clocks(&self) -> bool {
         P::drift_bound(self.cluster().config()).is_some()
     }

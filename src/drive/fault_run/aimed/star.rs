@@ -10,13 +10,22 @@ const STREAM: u64 = 5;
 /// For one seed in three: cuts all links between nodes, except those from one of the `endpoints` to a bare majority.
 pub(in crate::drive::fault_run) fn star(seed: u64, nodes: u8, endpoints: &[NodeId]) -> Option<Vec<Step>> {
     let mut draws = Draws::new(seed, STREAM);
-    let hub = *draws.pick(endpoints).filter(|_| draws.one_in(3))?;
+    let hub = *draws.pick(endpoints)?;
+    if !draws.one_in(3) {
+        return None;
+    }
     let mut majority = NodeSet::EMPTY.with(hub);
     for _ in 0..nodes / 2 {
         majority.insert(draws.pick(NodeSet::first(nodes).minus(majority).iter())?);
     }
-    let pairs = NodeId::all(nodes).flat_map(|b| NodeId::all(b.0 - 1).map(move |a| (a, b)));
-    let is_cut =
-        |(a, b): &(NodeId, NodeId)| !(majority.contains(*a) && majority.contains(*b) && [*a, *b].contains(&hub));
-    Some(pairs.filter(is_cut).map(|(a, b)| Step::Cut(Links::Both(a.into(), b.into()))).collect())
+    let mut cuts = Vec::new();
+    for high in NodeId::all(nodes) {
+        for low in NodeId::all(high.0 - 1) {
+            let is_spoke = (low == hub && majority.contains(high)) || (high == hub && majority.contains(low));
+            if !is_spoke {
+                cuts.push(Step::Cut(Links::Both(low.into(), high.into())));
+            }
+        }
+    }
+    Some(cuts)
 }
