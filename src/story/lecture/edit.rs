@@ -54,12 +54,20 @@ impl LecturePart {
             Some((first, last)) => format!("the scenes {} to {}", first.id, last.id),
             None => "no scenes".to_string(),
         };
-        let warning = |(key, mut ids): (&str, Vec<&str>)| {
-            ids.retain(|id| scenes.iter().all(|scene| scene.id != *id) && !(self.changes.has_list && *id == "0"));
-            let typed = excerpt(&ids.join(", ")).into_owned();
-            (!ids.is_empty()).then(|| format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."))
-        };
-        self.ids().into_iter().filter_map(warning).collect()
+        let mut warnings = Vec::new();
+        for (key, mut ids) in self.ids() {
+            ids.retain(|id| {
+                let exists = scenes.iter().any(|scene| scene.id == *id);
+                // A list of texts begins with scene 0, about which `read_texts` has warned already.
+                let has_warning = self.changes.has_list && *id == "0";
+                !exists && !has_warning
+            });
+            if !ids.is_empty() {
+                let typed = excerpt(&ids.join(", ")).into_owned();
+                warnings.push(format!("Scene {typed} of `{key}` in {place} is ignored: its story has {known}."));
+            }
+        }
+        warnings
     }
 
     /// The changes as a lecture that names its format must say them.
@@ -68,7 +76,9 @@ impl LecturePart {
     /// its origin. A story inside the lecture cannot have grown.
     pub(crate) fn changes_for(&self, scenes: &[ScriptScene]) -> SceneChanges {
         let mut changes = self.changes.clone();
-        if let (Story::Named(story), true) = (&self.story, self.predates_inserted_scenes) {
+        if self.predates_inserted_scenes
+            && let Story::Named(story) = &self.story
+        {
             for (number, pieces) in (1_usize..).zip(pieces_of_origins(story, scenes)) {
                 changes.spread(&number.to_string(), &pieces);
             }
@@ -121,16 +131,19 @@ impl SceneChanges {
         }
     }
 
-    /// `scenes` are those of the script.
+    /// Returns the script with these changes to its `say` and `note` lines. `scenes` are those of the script.
     fn apply(&self, script: Vec<Line>, scenes: &[ScriptScene]) -> Vec<Line> {
         let mut edited = Vec::new();
         let mut scenes = scenes.iter().peekable();
+        // Whether the story's own notes for the current scene stay.
         let mut keeps_notes = true;
         let at_once = |action| Line { wait: None, action: Some(action) };
         for (index, line) in script.into_iter().enumerate() {
             let Some(ScriptScene { id, name, sentence, .. }) = scenes.next_if(|scene| scene.line == index) else {
                 let is_note = matches!(line, Line { wait: None, action: Some(ScriptAction::Note(_)) });
-                edited.extend((keeps_notes || !is_note).then_some(line));
+                if keeps_notes || !is_note {
+                    edited.push(line);
+                }
                 continue;
             };
             let is_shown = !self.skip.contains(id);

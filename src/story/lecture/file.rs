@@ -35,7 +35,9 @@ impl Lecture {
         let file = Spanned::new(0..0, DeValue::Table(table.into_inner()));
         let mut warnings = Vec::new();
         let [format, title, subtitle, end, part] = read_keys(&file, LECTURE_KEYS, "this lecture", &mut warnings);
-        format.map_or(Ok(()), check_format)?;
+        if let Some(format) = format {
+            check_format(format)?;
+        }
         let parts = items(part);
         let span = part.map_or(0..0, Spanned::span);
         if parts.is_empty() {
@@ -75,42 +77,18 @@ impl LecturePart {
         self.ids().into_iter().flat_map(|(_, ids)| ids).any(is_inserted)
     }
 
+    /// Reads one `[[part]]`. `place` is how messages refer to it, such as `part 2`.
     fn parse(source: &str, table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
         let [scenario, text, title, skip, say, note, question] = read_keys(table, PART_KEYS, place, warnings);
         let span = scenario.or(text).unwrap_or(table).span();
-        let exact = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
-        let typed = plain_name(exact);
-        // Beside a text, only a name that needs no repair counts.
-        let is_exact = exact.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        let story = match (fold_name(&typed).filter(|_| is_exact || text.is_none()), text.map(Spanned::get_ref)) {
-            (Some(name), _) => {
-                let ignored = format!("`text` in {place} is ignored, because it names a scenario.");
-                warnings.extend(text.map(|text| (text.span(), ignored)));
-                Story::Named(name)
-            }
-            (None, Some(DeValue::String(text))) => Story::Text(text.to_string()),
-            _ if entries(table).iter().any(|(key, value)| is_scene_id(key) && value.get_ref().is_table()) => {
-                return Err((span, "A part has no number in its header. Begin each one with [[part]].".to_string()));
-            }
-            _ => {
-                let cause = if typed.is_empty() { typed } else { format!(": “{}” is not a name", excerpt(&typed)) };
-                let advice = "Write, for example: scenario = \"election\".";
-                return Err((span, format!("The {place} of this lecture names no scenario{cause}. {advice}")));
-            }
-        };
-        let scenes: Vec<String> = match skip.and_then(|skip| skip.get_ref().as_str()) {
-            Some(list) => list.split(',').map(read_scene).collect(),
-            None => items(skip).iter().map(|scene| read_scene(&scalar(scene).unwrap_or_default())).collect(),
-        };
-        if let Some(skip) = skip.filter(|_| !scenes.iter().all(|id| is_scene_id(id.strip_prefix('-').unwrap_or(id)))) {
-            return Err((skip.span(), format!("`skip` in {place} must be a list of scene numbers, such as [2, 5].")));
-        }
+        let story = read_story(table, scenario, text, place, warnings).map_err(|why| (span.clone(), why))?;
+        let skip = read_skip(skip, place)?;
         Ok(LecturePart {
             story,
             span,
             title: read_text(source, title, &format!("`title` in {place}"))?,
             changes: SceneChanges {
-                skip: scenes,
+                skip,
                 say: read_texts(source, say, "say", place, warnings)?,
                 note: read_texts(source, note, "note", place, warnings)?,
                 has_list: [say, note].iter().flatten().any(|texts| texts.get_ref().is_array()),
@@ -121,10 +99,60 @@ impl LecturePart {
     }
 }
 
+/// The story of a part, from the values of its keys `scenario` and `text`. If it has both, the name wins.
+fn read_story(
+    part: &Value<'_>,
+    scenario: Option<&Value<'_>>,
+    text: Option<&Value<'_>>,
+    place: &str,
+    warnings: &mut Vec<Remark>,
+) -> Result<Story, String> {
+    let typed = scenario.and_then(|name| name.get_ref().as_str()).unwrap_or_default();
+    let cleaned = plain_name(typed);
+    // Beside a text, only a name that needs no repair counts.
+    let needs_repair = !typed.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+    let may_use_name = text.is_none() || !needs_repair;
+    if may_use_name && let Some(name) = fold_name(&cleaned) {
+        if let Some(text) = text {
+            warnings.push((text.span(), format!("`text` in {place} is ignored, because it names a scenario.")));
+        }
+        return Ok(Story::Named(name));
+    }
+    if let Some(DeValue::String(text)) = text.map(Spanned::get_ref) {
+        return Ok(Story::Text(text.to_string()));
+    }
+
+    // TOML reads the header `[part.1]` as a table under the key `1`.
+    let has_numbered_header = entries(part).iter().any(|(key, value)| is_scene_id(key) && value.get_ref().is_table());
+    if has_numbered_header {
+        return Err("A part has no number in its header. Begin each one with [[part]].".to_string());
+    }
+    let cause = if cleaned.is_empty() { String::new() } else { format!(": “{}” is not a name", excerpt(&cleaned)) };
+    let advice = "Write, for example: scenario = \"election\".";
+    Err(format!("The {place} of this lecture names no scenario{cause}. {advice}"))
+}
+
+/// The scenes in `skip`, which may be a list, a single scene, or a text such as `"2, 5"`.
+fn read_skip(skip: Option<&Value<'_>>, place: &str) -> Result<Vec<String>, Remark> {
+    let Some(skip) = skip else { return Ok(Vec::new()) };
+    let scenes: Vec<String> = match skip.get_ref().as_str() {
+        Some(list) => list.split(',').map(read_scene).collect(),
+        None => items(Some(skip)).iter().map(|scene| read_scene(&scalar(scene).unwrap_or_default())).collect(),
+    };
+    // A negative number passes here, and later gets the warning for a scene that the story lacks.
+    let are_all_ids = scenes.iter().all(|id| is_scene_id(id.strip_prefix('-').unwrap_or(id)));
+    if !are_all_ids {
+        return Err((skip.span(), format!("`skip` in {place} must be a list of scene numbers, such as [2, 5].")));
+    }
+    Ok(scenes)
+}
+
 /// A name without `.toml`, and with ASCII in place of wide letters and of the ligatures that a PDF has.
 fn plain_name(typed: &str) -> String {
     let narrow = |c: char| match c {
+        // The full-width forms of ASCII.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
+        // Spaces of other widths, and no-break spaces.
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}' => ' ',
         _ => c,
     };

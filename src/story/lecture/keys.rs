@@ -21,6 +21,7 @@ pub(super) fn read_keys<'v, 'a, const N: usize>(
     let mut known = names.map(|name| table.get_ref().get(name));
     for (typed, value) in entries(table) {
         match names.iter().position(|name| name.eq_ignore_ascii_case(&typed)) {
+            // If a key is there in several letter cases, the exact spelling wins, or else the first.
             Some(at) if names[at] == typed || known[at].is_none() => known[at] = Some(value),
             _ if warnings.len() < MAX_UNKNOWN_KEYS => {
                 let why = format!("`{}` in {place} is ignored: {}", excerpt(&typed), advice(&typed, &names));
@@ -36,9 +37,10 @@ pub(super) fn read_keys<'v, 'a, const N: usize>(
 fn advice(typed: &str, names: &[&str]) -> String {
     let key = typed.to_ascii_lowercase();
     let belongs_to = |others: &[&str]| others.contains(&&*key) && !names.contains(&&*key);
-    if belongs_to(&PART_KEYS) && names.contains(&"right") {
+    let is_in_question = names.contains(&"right");
+    if is_in_question && belongs_to(&PART_KEYS) {
         if key == "question" { "its words belong in `text`." } else { "move it above [[part.question]]." }.to_string()
-    } else if belongs_to(&LECTURE_KEYS[..4]) {
+    } else if belongs_to(&LECTURE_KEYS) && key != "part" {
         "move it above the first [[part]].".to_string()
     } else if belongs_to(&["say", "note"]) {
         format!("it belongs below a [[part]], as {key} = {{ 3 = \"…\" }} or as [part.{key}].")
@@ -47,7 +49,8 @@ fn advice(typed: &str, names: &[&str]) -> String {
     } else if belongs_to(&PART_KEYS) {
         "move it below a [[part]].".to_string()
     } else {
-        let end = Some(did_you_mean(typed, names)).filter(|end| !end.is_empty()).unwrap_or(".".into());
+        let suggestion = did_you_mean(typed, names);
+        let end = if suggestion.is_empty() { "." } else { &suggestion };
         format!("expected {}{end}", names.join(", "))
     }
 }

@@ -20,7 +20,11 @@ pub(super) fn entries<'v, 'a>(value: &'v Value<'a>) -> Vec<(String, &'v Value<'a
 
 /// One value counts as a list of one.
 pub(super) fn items<'v, 'a>(value: Option<&'v Value<'a>>) -> &'v [Value<'a>] {
-    value.map_or(&[], |value| value.get_ref().as_array().map_or(std::slice::from_ref(value), |list| list))
+    let Some(value) = value else { return &[] };
+    match value.get_ref().as_array() {
+        Some(list) => list,
+        None => std::slice::from_ref(value),
+    }
 }
 
 /// A number counts as its value in decimal.
@@ -39,7 +43,10 @@ pub(super) fn scalar(value: &Value<'_>) -> Option<String> {
 ///
 /// This moves the point in the text, because parsing and printing a float would add their tables to the page's wasm.
 pub(super) fn plain_decimal(text: &str) -> Option<String> {
-    let (sign, text) = text.strip_prefix('-').map_or(("", text.strip_prefix('+').unwrap_or(text)), |rest| ("-", rest));
+    let (sign, text) = match text.strip_prefix('-') {
+        Some(rest) => ("-", rest),
+        None => ("", text.strip_prefix('+').unwrap_or(text)),
+    };
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let digits = [whole, fraction].concat();
