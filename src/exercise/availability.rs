@@ -39,8 +39,19 @@ fn play(servers: u8, events: &[ExerciseEvent]) -> Result<Vec<bool>, Refused> {
     Ok(answered)
 }
 
-/// Why a client gets its answer at once, or not. `up`: how many servers run then.
-fn reason(client: u8, is_answered: bool, up: usize, servers: u8, has_restarted: bool) -> String {
+/// The state of the cluster at the moment at which a client asks.
+#[derive(Clone, Copy)]
+struct RequestMoment {
+    client: u8,
+    /// How many servers are running.
+    up: usize,
+    /// Whether any server has restarted before.
+    has_restarted: bool,
+}
+
+/// Why a client gets its answer at once, or not.
+fn reason(moment: RequestMoment, servers: u8, is_answered: bool) -> String {
+    let RequestMoment { client, up, has_restarted } = moment;
     let run = if up == 1 { "runs" } else { "run" };
     match (servers, is_answered) {
         (1, true) if has_restarted => format!("n1 runs again when c{client} asks. Its disk still has all data."),
@@ -64,9 +75,10 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         _ => u8::try_from(draw.between(4, 7)).ok()?,
     };
     let majority = u64::from(servers / 2 + 1);
-    let (mut up, mut down): (Vec<u8>, Vec<u8>) = ((1..=servers).collect(), Vec::new());
+    let mut up: Vec<u8> = (1..=servers).collect();
+    let mut down: Vec<u8> = Vec::new();
     let mut events = Vec::new();
-    let mut counts = Vec::new();
+    let mut moments = Vec::new();
     for client in 1..=CLIENTS {
         for _ in 0..draw.between(0, u64::from(level.min(2))) {
             // The number of running servers stays close to a majority, so that each crash matters.
@@ -87,18 +99,17 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
             }
         }
         events.push(ExerciseEvent::ClientRequest { client, is_read: draw.coin() });
-        counts.push((up.len(), has_restart(&events)));
+        moments.push(RequestMoment { client, up: up.len(), has_restarted: has_restart(&events) });
     }
     if !has_restart(&events) {
         return None;
     }
     let answered = play(servers, &events).expect("these steps are possible");
-    let choices =
-        (1..).zip(answered.into_iter().zip(counts)).map(|(client, (is_answered, (up, has_restarted)))| Choice {
-            id: format!("c{client}"),
-            is_right: !is_answered,
-            reason: reason(client, is_answered, up, servers, has_restarted),
-        });
+    let choices = moments.into_iter().zip(answered).map(|(moment, is_answered)| Choice {
+        id: format!("c{}", moment.client),
+        is_right: !is_answered,
+        reason: reason(moment, servers, is_answered),
+    });
     let cluster = match servers {
         1 => "One server, n1, keeps all data.".to_string(),
         _ => format!(

@@ -13,8 +13,8 @@ pub(super) struct Draw {
 impl Draw {
     /// `kind`: the number of a kind of exercise.
     pub(super) fn new(rng: Rng, kind: u64, level: u8, attempt: u64) -> Draw {
-        // No exercise needs a million attempts or numbers.
-        let attempt = (kind * 4 + u64::from(level)) << 32 | attempt;
+        // The upper 32 bits hold the kind and the level, and the lower ones the attempt, of which there are far fewer.
+        let attempt = ((kind * 4 + u64::from(level)) << 32) | attempt;
         Draw { rng, attempt, count: 0 }
     }
 
@@ -41,6 +41,7 @@ impl Draw {
 
     /// An element that is equal in all attempts. So elements for which more attempts fail are not rare.
     pub(super) fn pick_once<T: Copy>(&self, list: &[T]) -> T {
+        // This draws from the sequence of attempt 0, at a position that no attempt reaches.
         let mut first = Draw { rng: self.rng, attempt: self.attempt >> 32 << 32, count: u64::from(u32::MAX) };
         first.pick(list)
     }

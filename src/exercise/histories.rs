@@ -6,6 +6,7 @@ use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check
 use crate::kv::{Command, Store};
 use crate::protocol::listed;
 use crate::scenario::Choice;
+use crate::types::Text;
 
 /// More than enough for a few requests.
 const MAX_STEPS: u64 = 1_000_000;
@@ -63,54 +64,67 @@ fn judge(requests: &[Request], answer: Answer) -> Choice {
     Choice { id: answer_text(&answer).to_string(), is_right, reason }
 }
 
+/// Draws some puts and deletes and one get, all overlapping at random, and asks what the get can return.
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (puts, deletes) = [(2, 0), (2, 1), (3, 2)][usize::from(level) - 1];
-    let values: Vec<String> = (1..=puts).map(|value: u8| value.to_string()).collect();
-    let mut ops: Vec<Op> = values.iter().map(|value| Op::Put(value.as_str().into())).collect();
-    ops.extend((0..deletes).map(|_| Op::Delete));
+    let (puts, deletes) = match level {
+        1 => (2, 0),
+        2 => (2, 1),
+        _ => (3, 2),
+    };
+    let values: Vec<Text> = (1..=puts).map(|value: u8| value.to_string().into()).collect();
+    let mut ops: Vec<Op> = values.iter().cloned().map(Op::Put).collect();
+    ops.extend(std::iter::repeat_n(Op::Delete, deletes));
     draw.shuffle(&mut ops);
     ops.push(Op::Get);
+    let requests = draw_history(draw, ops);
 
-    // Each client sends one request. Twice the time leaves room for the moment at which a request takes effect.
+    let mut choices = vec![judge(&requests, Answer::NotFound)];
+    choices.extend(values.into_iter().map(|value| judge(&requests, Answer::Value(value))));
+    let asking_client = requests.len();
+    let text = format!(
+        "The store is linearizable, and a has no value at first. A put works only if a has no value. \
+         What can c{asking_client} get?"
+    );
+    let shown = requests.iter().map(shown_request).collect();
+    Some(ExerciseQuestion { requests: shown, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
+}
+
+/// Gives each operation a client of its own, random times, and the answer of a correct store. So the history is
+/// linearizable.
+fn draw_history(draw: &mut Draw, ops: Vec<Op>) -> Vec<Request> {
+    // All calls and returns have different times.
     let mut times: Vec<u64> = (1..=2 * ops.len() as u64).collect();
     draw.shuffle(&mut times);
-    let spans: Vec<(u64, u64)> = times.chunks(2).map(|pair| (pair[0].min(pair[1]), pair[0].max(pair[1]))).collect();
-    let mut effects: Vec<(u64, usize)> =
-        (0..).zip(&spans).map(|(place, (start, end))| (draw.between(2 * start, 2 * end), place)).collect();
-    effects.sort_unstable();
-    let mut store = Store::default();
-    let mut answers: Vec<(usize, Answer)> =
-        effects.iter().map(|(_, place)| (*place, answer(&mut store, &ops[*place]))).collect();
-    answers.sort_by_key(|(place, _)| *place);
-    let requests: Vec<Request> = (1..)
-        .zip(ops.into_iter().zip(spans).zip(answers))
-        .map(|(client, ((op, (call, end)), (_, answer)))| Request {
-            client,
-            key: "a".into(),
-            op,
-            call,
-            returned: Some((end, answer)),
-        })
-        .collect();
+    let call_of = |place: usize| times[2 * place].min(times[2 * place + 1]);
+    let return_of = |place: usize| times[2 * place].max(times[2 * place + 1]);
 
-    let possible = values.iter().map(|value| Answer::Value(value.as_str().into()));
-    let choices = [Answer::NotFound].into_iter().chain(possible).map(|answer| judge(&requests, answer)).collect();
-    let get = requests.len() - 1;
-    let shown = |(place, request): (usize, &Request)| {
-        let (end, answer) =
-            request.returned.as_ref().map(|(end, answer)| (*end, answer_text(answer).to_string())).unwrap_or_default();
-        ExerciseRequest {
-            client: format!("c{}", request.client),
-            command: command_text(&request.op),
-            start: request.call,
-            end,
-            answer: if place == get { String::new() } else { answer },
-        }
-    };
-    let text = format!(
-        "The store is linearizable, and a has no value at first. A put works only if a has no value. What can c{} get?",
-        get + 1
-    );
-    let shown = requests.iter().enumerate().map(shown).collect();
-    Some(ExerciseQuestion { requests: shown, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
+    // Each request takes effect at some moment while it runs. Doubling the times leaves room between any two of them.
+    let mut effects: Vec<(u64, usize)> = Vec::new();
+    for place in 0..ops.len() {
+        effects.push((draw.between(2 * call_of(place), 2 * return_of(place)), place));
+    }
+    effects.sort_unstable();
+
+    let mut requests = Vec::new();
+    for (client, op) in (1..).zip(ops) {
+        requests.push(Request { client, key: "a".into(), op, call: call_of(requests.len()), returned: None });
+    }
+    let mut store = Store::default();
+    for (_, place) in effects {
+        let request = &mut requests[place];
+        request.returned = Some((return_of(place), answer(&mut store, &request.op)));
+    }
+    requests
+}
+
+/// A request as the learner sees it. The answer to the get is hidden, because the question asks for it.
+fn shown_request(request: &Request) -> ExerciseRequest {
+    let (end, answer) = request.returned.as_ref().expect("every request has an answer");
+    ExerciseRequest {
+        client: format!("c{}", request.client),
+        command: command_text(&request.op),
+        start: request.call,
+        end: *end,
+        answer: if matches!(request.op, Op::Get) { String::new() } else { answer_text(answer).to_string() },
+    }
 }

@@ -59,7 +59,9 @@ impl RaftNode {
     pub(super) fn new(id: u8, nodes: usize, term: u64, log: &[u64], bug: &str) -> RaftNode {
         // The log gets no entries that the learner does not see.
         let mut config = Config { noop: false, ..Config::new(u8::try_from(nodes).expect("a small cluster")) };
-        if let Some(option) = Raft::bug_option().filter(|_| !bug.is_empty()) {
+        if !bug.is_empty()
+            && let Some(option) = Raft::bug_option()
+        {
             (option.set)(&mut config, bug).expect("the name of a bug");
         }
         let slots = log.iter().map(|term| (*term, Command::Noop)).collect();

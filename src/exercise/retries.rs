@@ -12,14 +12,14 @@ const VALUES: [u64; 7] = [10, 20, 30, 40, 50, 60, 70];
 
 /// A request in the log.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Sent {
+struct LoggedRequest {
     client: u8,
     serial: u64,
     /// What it puts. 0 for a delete.
     value: u64,
 }
 
-impl Sent {
+impl LoggedRequest {
     fn command(self) -> Command {
         let key = "x".into();
         match self.value {
@@ -30,15 +30,15 @@ impl Sent {
 }
 
 /// What a node does with each entry, and the value of x afterwards: 0 if it has none.
-fn apply(log: &[Sent], has_sessions: bool, overwrites: bool) -> (Vec<Treatment>, u64) {
+fn apply(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> (Vec<Treatment>, u64) {
     let mut node = RaftNode::alone(has_sessions);
     let mut treatments = Vec::new();
     let mut value = 0;
-    for sent in log {
+    for request in log {
         let treatment =
-            node.apply(Request::new(ClientId(sent.client), sent.serial, sent.command()).for_store(overwrites));
+            node.apply(Request::new(ClientId(request.client), request.serial, request.command()).for_store(overwrites));
         if treatment == Treatment::Executed(true) {
-            value = sent.value;
+            value = request.value;
         }
         treatments.push(treatment);
     }
@@ -46,9 +46,10 @@ fn apply(log: &[Sent], has_sessions: bool, overwrites: bool) -> (Vec<Treatment>,
 }
 
 /// Why the entry at this place is treated so.
-fn explain(log: &[Sent], place: usize, treatment: Treatment) -> String {
-    let (Sent { client, value, .. }, index) = (log[place], place + 1);
-    let first = log.iter().position(|sent| *sent == log[place]).unwrap_or(place) + 1;
+fn explain(log: &[LoggedRequest], place: usize, treatment: Treatment) -> String {
+    let LoggedRequest { client, value, .. } = log[place];
+    let index = place + 1;
+    let first = log.iter().position(|request| *request == log[place]).unwrap_or(place) + 1;
     let effect = match (treatment, value) {
         (Treatment::Repeated(is_ok), _) => {
             let reply = if is_ok { "a success" } else { "a failure" };
@@ -70,25 +71,25 @@ fn explain(log: &[Sent], place: usize, treatment: Treatment) -> String {
     format!("{again}Entry {index} {effect}.")
 }
 
-fn draw_log(draw: &mut Draw, level: u8) -> Vec<Sent> {
-    let mut log: Vec<Sent> = Vec::new();
-    let mut latest = [0; 3];
+fn draw_log(draw: &mut Draw, level: u8) -> Vec<LoggedRequest> {
+    let mut log: Vec<LoggedRequest> = Vec::new();
+    let mut latest_serials = [0; 3];
     let mut values = VALUES;
     draw.shuffle(&mut values);
     while log.len() < usize::from(level) + 4 {
         if log.len() >= 2 && draw.between(0, 2) == 0 {
             // A client retries only its latest request, but at the highest level the network delays a copy.
             let earlier = draw.pick(&log);
-            if level == 3 || earlier.serial == latest[usize::from(earlier.client) - 1] {
+            if level == 3 || earlier.serial == latest_serials[usize::from(earlier.client) - 1] {
                 log.push(earlier);
             }
             continue;
         }
         let client = draw.pick(&[1, 2, 3][..if level == 3 { 3 } else { 2 }]);
-        let serial = &mut latest[usize::from(client) - 1];
+        let serial = &mut latest_serials[usize::from(client) - 1];
         *serial += 1;
         let deletes = level > 1 && !log.is_empty() && draw.between(0, 2) == 0;
-        log.push(Sent { client, serial: *serial, value: if deletes { 0 } else { values[log.len()] } });
+        log.push(LoggedRequest { client, serial: *serial, value: if deletes { 0 } else { values[log.len()] } });
     }
     log
 }
@@ -103,7 +104,11 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let succeeds = |treatment| matches!(treatment, Treatment::Executed(true) | Treatment::Repeated(true));
     let mut choices = Vec::new();
     let (form, question) = if level == 2 {
-        (0..log.len()).find(|place| succeeds(treatments[*place]) != succeeds(other_treatments[*place]))?;
+        let sessions_matter =
+            (0..log.len()).any(|place| succeeds(treatments[place]) != succeeds(other_treatments[place]));
+        if !sessions_matter {
+            return None;
+        }
         for (place, treatment) in treatments.iter().enumerate() {
             let id = format!("entry {}", place + 1);
             let reason = explain(&log, place, *treatment);
@@ -111,16 +116,19 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
         }
         (AnswerForm::Several, "For which entries is the reply to the client a success?")
     } else {
-        if value == other_value || level == 3 && !treatments.contains(&Treatment::Outdated) {
+        let sessions_matter = value != other_value;
+        // The highest level is about a copy that arrives after a later request of its client.
+        let is_too_easy = level == 3 && !treatments.contains(&Treatment::Outdated);
+        if !sessions_matter || is_too_easy {
             return None;
         }
-        let last = treatments.iter().rposition(|treatment| *treatment == Treatment::Executed(true))?;
+        let last_change = treatments.iter().rposition(|treatment| *treatment == Treatment::Executed(true))?;
         for option in [0].into_iter().chain(VALUES) {
-            let Some(place) = log.iter().rposition(|sent| sent.value == option) else { continue };
+            let Some(place) = log.iter().rposition(|request| request.value == option) else { continue };
             let is_right = option == value;
-            let place = if is_right { last } else { place };
+            let place = if is_right { last_change } else { place };
             let reason = explain(&log, place, treatments[place]);
-            let reason = format!("{reason} The last change of x comes from entry {}.", last + 1);
+            let reason = format!("{reason} The last change of x comes from entry {}.", last_change + 1);
             choices.push(Choice {
                 id: if option == 0 { "none".to_string() } else { option.to_string() },
                 is_right,
@@ -138,6 +146,8 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let text = format!(
         "These entries are committed, and x has no value before them. {rule} The state machine keeps {sessions}. {question}"
     );
-    let event = |sent: &Sent| format!("c{}, serial number {}: {}.", sent.client, sent.serial, sent.command());
+    let event = |request: &LoggedRequest| {
+        format!("c{}, serial number {}: {}.", request.client, request.serial, request.command())
+    };
     Some(AnyQuestion { events: log.iter().map(event).collect(), ..AnyQuestion::new(text, form, choices) })
 }

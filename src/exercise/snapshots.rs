@@ -100,6 +100,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
          {question}"
     );
     let mut nodes = cluster(&logs);
-    (nodes[0].term, nodes[0].is_leader) = (Some(TERM), true);
+    nodes[0].term = Some(TERM);
+    nodes[0].is_leader = true;
     Some(AnyQuestion { nodes, ..AnyQuestion::new(text, AnswerForm::Several, choices) })
 }

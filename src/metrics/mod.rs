@@ -154,7 +154,9 @@ impl MetricsCollector {
                     None => {}
                 },
                 StepEvent::Sim(SimEvent::Sent(id)) => {
-                    if let (Process::Node(from), Some(flight)) = (id.from, cluster.network().flight(*id)) {
+                    if let Process::Node(from) = id.from
+                        && let Some(flight) = cluster.network().flight(*id)
+                    {
                         self.record_sent(from, flight.payload.bytes());
                     }
                 }

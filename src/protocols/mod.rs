@@ -4,10 +4,12 @@
 //! | protocol | what it shows |
 //! | --- | --- |
 //! | [`multi_paxos`] | Multi-Paxos, with acceptors, leaders and replicas as separate nodes |
-//! | [`single_server`] | a store without replication, and the smallest complete [`Protocol`](crate::protocol::Protocol) |
+//! | [`single_server`] | a store without replication, and the smallest complete [`Protocol`] |
 //! | `Viewstamped` | Viewstamped Replication: the servers lead in turn, and a majority decides |
 //! | `TwoPhaseCommit` | every server must agree, so one crash stops all writes |
 //! | `Eventual` | each server answers at once from its own copy, and the copies become equal later |
+//!
+//! [`Protocol`]: crate::protocol::Protocol
 
 mod eventual;
 pub mod multi_paxos;

@@ -234,8 +234,8 @@ mod tests {
             assert!(persistent.iter().eq(vec.iter()) && persistent.iter().rev().eq(vec.iter().rev()), "{len}");
             assert_eq!((persistent.last(), persistent.get(len)), (vec.last(), None));
             // `Vec` hashes plain numbers as one run of bytes, so compare hashes of another type.
-            let (some_persistent, some_vec): (PersistentVec<_>, Vec<_>) =
-                ((0..len).map(Some).collect(), (0..len).map(Some).collect());
+            let some_persistent: PersistentVec<_> = (0..len).map(Some).collect();
+            let some_vec: Vec<_> = (0..len).map(Some).collect();
             assert_eq!(StableHasher::of(&some_persistent), StableHasher::of(&some_vec));
             assert!(persistent.range(len / 2).eq(vec[len / 2..].iter()));
             for from in [0, len / 2, len.saturating_sub(1), len, len + 1] {

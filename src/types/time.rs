@@ -85,27 +85,33 @@ impl FromStr for Span {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let wrong = || format!("`{text}` is not a time: expected a number and us, ms or s, such as 150ms or 1.5s");
-        let split = text.find(|c: char| c.is_ascii_alphabetic()).ok_or_else(wrong)?;
-        let number = text[..split].trim();
-        let unit = text[split..].trim().to_ascii_lowercase();
-        let places = match unit.as_str() {
-            "us" => 0,
-            "ms" => 3,
-            "s" => 6,
+        let unit_start = text.find(|c: char| c.is_ascii_alphabetic()).ok_or_else(wrong)?;
+        let (number, unit) = text.split_at(unit_start);
+        // `places` is the number of decimal places that reach down to a microsecond.
+        let (micros_per_unit, places) = match unit.trim().to_ascii_lowercase().as_str() {
+            "us" => (1, 0),
+            "ms" => (1_000, 3),
+            "s" => (1_000_000, 6),
             _ => return Err(wrong()),
         };
+
+        let number = number.trim();
         let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
-        let digits = |s: &str| !s.is_empty() && s.bytes().all(|b| b.is_ascii_digit());
-        if !digits(whole) || !digits(fraction) || (fraction != "0" && fraction.len() > places) {
+        // `parse` alone would also accept a `+`.
+        let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+        let is_finer_than_micros = fraction != "0" && fraction.len() > places;
+        if !is_digits(whole) || !is_digits(fraction) || is_finer_than_micros {
             return Err(wrong());
         }
-        let scale = 10u64.pow(u32::try_from(places).unwrap_or(0));
-        let micros = format!("{fraction:0<places$}");
-        let micros: u64 = if places == 0 { 0 } else { micros[..places].parse().map_err(|_| wrong())? };
         let whole: u64 = whole.parse().map_err(|_| wrong())?;
-        let span = whole.checked_mul(scale).and_then(|w| w.checked_add(micros)).map(Span);
-        span.filter(|span| *span <= Span::LONGEST)
-            .ok_or_else(|| format!("`{text}` is too long: expected at most {}", Span::LONGEST))
+        // Padded with zeros, the fraction is a number of microseconds: the 5 in 1.5ms becomes 500.
+        let fraction_micros: u64 = format!("{fraction:0<places$}").parse().map_err(|_| wrong())?;
+
+        let span = Span(whole.saturating_mul(micros_per_unit).saturating_add(fraction_micros));
+        if span > Span::LONGEST {
+            return Err(format!("`{text}` is too long: expected at most {}", Span::LONGEST));
+        }
+        Ok(span)
     }
 }
 

@@ -74,10 +74,9 @@ fn compare(question: &AnyQuestion, answer: &[&str]) -> Result<(), String> {
     if ids.len() < question.choices.len() {
         return Err("two choices are equal".to_string());
     }
-    if right.is_empty()
-        || right.len() == ids.len()
-        || matches!(question.form, AnswerForm::One | AnswerForm::Number) && right.len() > 1
-    {
+    let is_trivial = right.is_empty() || right.len() == ids.len();
+    let is_ambiguous = matches!(question.form, AnswerForm::One | AnswerForm::Number) && right.len() > 1;
+    if is_trivial || is_ambiguous {
         return Err(format!("{} of {} choices are right", right.len(), ids.len()));
     }
     let reasons = question.choices.iter().map(|choice| &choice.reason);

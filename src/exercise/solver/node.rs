@@ -16,6 +16,7 @@ impl Node<'_> {
         Node { term: shown.term.expect("the term is shown"), vote: None, log: shown.log.clone(), mistake }
     }
 
+    /// Whether the description of the node's mistake contains this phrase.
     fn makes(&self, mistake: &str) -> bool {
         self.mistake.contains(mistake)
     }
@@ -38,7 +39,8 @@ impl Node<'_> {
         } else if self.makes("only the last terms") {
             last_term >= own_term
         } else {
-            last_term > own_term || last_term == own_term && index >= own_index
+            // The later last term wins, and with equal terms the longer log (§5.4.1).
+            (last_term, index) >= (own_term, own_index)
         };
         let is_free = self.vote.is_none_or(|vote| vote == from) || self.makes("check whether it has voted");
         let grants = term == self.term && is_free && is_up_to_date;
@@ -54,8 +56,11 @@ impl Node<'_> {
             return;
         }
         let after = usize::try_from(after).expect("a small log");
-        let is_there = after <= self.log.len();
-        if !is_there || after > 0 && self.log[after - 1] != after_term && !self.makes("term of the entry before") {
+        if after > self.log.len() {
+            return;
+        }
+        let previous_term_matches = after == 0 || self.log[after - 1] == after_term;
+        if !previous_term_matches && !self.makes("term of the entry before") {
             return;
         }
         if self.makes("removes later entries") {
@@ -80,7 +85,9 @@ impl Node<'_> {
                 log.as_ref().is_none_or(|log| *log == self.log)
             }
             ExerciseEvent::Restart => {
-                self.vote = self.vote.filter(|_| !self.makes("forgets its vote"));
+                if self.makes("forgets its vote") {
+                    self.vote = None;
+                }
                 true
             }
             _ => unreachable!("this event is about a whole cluster"),

@@ -1,5 +1,7 @@
 //! Explains why no command is chosen for a slot, and why there is no active leader.
 
+use std::cmp::Reverse;
+
 use crate::kv::Request;
 use crate::protocol::{Claims, ClusterState, Listed, Topic, claim};
 use crate::protocols::multi_paxos::leader::Phase;
@@ -13,19 +15,20 @@ const MULTI: &str = "Paxos Made Simple §3";
 
 /// The last slot in which this process has a client's request: accepted, proposed or chosen.
 pub(super) fn slot_of(process: &MultiPaxos, origin: (ClientId, u64)) -> Option<u64> {
-    let is_it = |request: &Request| request.origin == Some(origin);
-    let chosen =
-        |learned: &Learned| learned.chosen.iter().filter(|(_, request)| is_it(request)).map(|(slot, _)| slot).last();
+    let is_wanted = |request: &Request| request.origin == Some(origin);
+    let chosen = |learned: &Learned| {
+        learned.chosen.iter().filter(|(_, request)| is_wanted(request)).map(|(slot, _)| slot).last()
+    };
     let slot = match process {
         MultiPaxos::Acceptor(acceptor) => {
-            acceptor.accepted.iter().filter(|(_, (_, request))| is_it(request)).map(|(slot, _)| slot).last()
+            acceptor.accepted.iter().filter(|(_, (_, request))| is_wanted(request)).map(|(slot, _)| slot).last()
         }
         MultiPaxos::Replica(replica) => chosen(&replica.learned),
         MultiPaxos::Leader(leader) => {
             let proposed = match &leader.phase {
                 Phase::Leading { open, .. } => {
                     let undecided = open.iter().filter(|(slot, _)| leader.learned.chosen.get(**slot).is_none());
-                    undecided.filter(|(_, proposal)| is_it(&proposal.request)).map(|(slot, _)| *slot).next_back()
+                    undecided.filter(|(_, proposal)| is_wanted(&proposal.request)).map(|(slot, _)| *slot).next_back()
                 }
                 Phase::Waiting | Phase::Preparing { .. } => None,
             };
@@ -91,85 +94,73 @@ fn chosen(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, out: &mut Claims) 
 fn uncommitted(state: &ClusterState<'_, MultiPaxos>, slot: SlotId, of: Option<NodeId>, out: &mut Claims) {
     let config = state.config;
     let leading = leaders(state.nodes).filter(|leader| leader.is_leader());
+    // Several leaders can be active at once. Prefer the one that was asked about, and then the highest ballot.
     let is_asked_for = |leader: &&Leader| of == Some(config.leader(leader.number));
     let Some(leader) = leading.max_by_key(|leader| (is_asked_for(leader), leader.highest)) else {
-        return out
-            .add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
+        out.add(MULTI, claim!("only-leaders-commit"(), "Only a leader proposes commands, and no process leads."));
+        return;
     };
     let Phase::Leading { ballot, next, open } = &leader.phase else { return };
     let node = config.leader(leader.number);
     let ballot = ballot.to_string();
-    let missing = leader.learned.applied.next();
     out.waiting = Some(node);
-    if let Some(chosen) = leader.learned.chosen.get(slot) {
-        if let Some(proposal) = open.get(&slot).filter(|proposal| proposal.request != *chosen) {
+
+    // The first slot that the leader has not applied. If it lies before `slot`, its command is not known yet.
+    let missing = leader.learned.applied.next();
+    match (leader.learned.chosen.get(slot), open.get(&slot)) {
+        (Some(chosen), Some(proposal)) if proposal.request != *chosen => {
             let claim = claim!(
                 "slot-taken"(node, slot = slot.0, command = proposal.request.command),
                 "{node} proposed `{command}` for slot {slot}, but has learned that another request was chosen."
             );
             out.add(SYNOD, claim);
-        } else if missing < slot {
+        }
+        (Some(_), _) if missing < slot => {
             let claim = claim!(
                 "slot-missing"(node, slot = slot.0, missing = missing.0),
                 "{node} knows the command of slot {slot}, but not that of slot {missing}, and commands are applied in \
                  the order of their slots."
             );
             out.add(MULTI, claim);
+            // The real question is then why that slot is stuck.
             uncommitted(state, missing, Some(node), out);
         }
-    } else if let Some(proposal) = open.get(&slot) {
-        let (all, have): (NodeSet, _) = (config.all(Kind::Acceptor).collect(), Listed(proposal.accepted));
-        let claim = claim!(
-            "accepts-missing"(
-                node,
-                ballot,
-                slot = slot.0,
-                command = proposal.request.command,
-                needed = majority(all.len()),
-                have
-            ),
-            "{node} leads with ballot {ballot} and proposes `{command}` for slot {slot}. A majority, {needed} of the \
-             acceptors, must accept it. As far as {node} knows, {}{have} {} accepted it.",
-            if have.0.is_empty() { "" } else { "only " },
-            if have.0.len() > 1 { "have" } else { "has" }
-        );
-        out.add(SYNOD, claim);
-        out.waiting_for = all.minus(have.0);
-    } else {
-        let claim = claim!(
-            "nothing-proposed"(node, ballot, slot = slot.0, next = next.0),
-            "{node} leads with ballot {ballot} and has proposed nothing for slot {slot}. Its next free slot is {next}."
-        );
-        out.add(MULTI, claim);
+        // The command is chosen and no gap holds it up, so there is nothing to explain.
+        (Some(_), _) => {}
+        (None, Some(proposal)) => {
+            let acceptors: NodeSet = config.all(Kind::Acceptor).collect();
+            let needed = majority(acceptors.len());
+            let have = Listed(proposal.accepted);
+            let claim = claim!(
+                "accepts-missing"(node, ballot, slot = slot.0, command = proposal.request.command, needed, have),
+                "{node} leads with ballot {ballot} and proposes `{command}` for slot {slot}. A majority, {needed} of the \
+                 acceptors, must accept it. As far as {node} knows, {}{have} {} accepted it.",
+                if proposal.accepted.is_empty() { "" } else { "only " },
+                if proposal.accepted.len() > 1 { "have" } else { "has" }
+            );
+            out.add(SYNOD, claim);
+            out.waiting_for = acceptors.minus(proposal.accepted);
+        }
+        (None, None) => {
+            let claim = claim!(
+                "nothing-proposed"(node, ballot, slot = slot.0, next = next.0),
+                "{node} leads with ballot {ballot} and has proposed nothing for slot {slot}. Its next free slot is {next}."
+            );
+            out.add(MULTI, claim);
+        }
     }
 }
 
-/// Explains why there is no active leader.
+/// Explains why there is no active leader: what prevents any election, and how far the current attempts have come.
 fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
     let config = state.config;
-    let all: NodeSet = config.all(Kind::Acceptor).collect();
-    let needed = majority(all.len());
-    let running = Listed(all.iter().filter(|id| state.nodes[id.index()].is_some()).collect());
-    out.electable = leaders(state.nodes).map(|leader| config.leader(leader.number)).collect();
-    let reached = |id: NodeId| -> NodeSet { all.iter().filter(|acceptor| (state.connected)(id, *acceptor)).collect() };
-    let best = out.electable.iter().min_by_key(|id| all.len() - reached(*id).len());
-    if running.0.len() < needed {
-        let claim = claim!(
-            "voters-down"(needed, voters = Listed(all), running),
-            "A leader needs the promises of a majority, {needed} of the acceptors, but {}{running} {} running.",
-            if running.0.is_empty() { "" } else { "only " },
-            if running.0.len() > 1 { "are" } else { "is" }
-        );
-        out.add(SYNOD, claim);
-    } else if let Some(node) = best.filter(|node| reached(*node).len() < needed) {
-        let claim = claim!(
-            "no-majority-reachable"(node, reached = Listed(reached(node)), voters = Listed(all)),
-            "A leader needs the promises of a majority of the acceptors, but cut links, crashes or pauses keep every \
-             process from reaching one. Of the acceptors, {node} reaches {reached}."
-        );
-        out.add(SYNOD, claim);
-    }
-    let mut highest = None;
+    let acceptors: NodeSet = config.all(Kind::Acceptor).collect();
+    let needed = majority(acceptors.len());
+    let electable: NodeSet = leaders(state.nodes).map(|leader| config.leader(leader.number)).collect();
+    out.electable = electable;
+    no_majority(state, acceptors, electable, out);
+
+    let mut highest_ballot = None;
     for leader in leaders(state.nodes) {
         let Phase::Preparing { ballot, promised, .. } = &leader.phase else { continue };
         let node = config.leader(leader.number);
@@ -179,19 +170,52 @@ fn no_leader(state: &ClusterState<'_, MultiPaxos>, out: &mut Claims) {
             if promised.is_empty() { "" } else { Listed(*promised).verb("that of ", "those of ") }
         );
         out.add(SYNOD, claim);
-        if highest < Some(*ballot) {
-            highest = Some(*ballot);
+        // A higher ballot preempts the lower ones, so its leader is the one that the cluster waits for.
+        if highest_ballot < Some(*ballot) {
+            highest_ballot = Some(*ballot);
             out.waiting = Some(node);
-            out.waiting_for = all.minus(*promised);
+            out.waiting_for = acceptors.minus(*promised);
         }
     }
-    if out.electable.is_empty() {
+    if electable.is_empty() {
         out.add(MULTI, claim!("no-voter-runs"(), "All processes that are meant to lead are down."));
-    } else if highest.is_none() {
+    } else if highest_ballot.is_none() {
         let claim = claim!(
             "no-candidate"(),
             "No process is asking for promises now. Each one waits for a while, in case another one leads."
         );
         out.add(MULTI, claim);
+    }
+}
+
+/// Adds a claim if none of the `electable` processes can get a majority, because acceptors are down or out of reach.
+fn no_majority(state: &ClusterState<'_, MultiPaxos>, acceptors: NodeSet, electable: NodeSet, out: &mut Claims) {
+    let needed = majority(acceptors.len());
+    let running: NodeSet = acceptors.iter().filter(|id| state.nodes[id.index()].is_some()).collect();
+    if running.len() < needed {
+        let only = if running.is_empty() { "" } else { "only " };
+        let verb = if running.len() > 1 { "are" } else { "is" };
+        let claim = claim!(
+            "voters-down"(needed, voters = Listed(acceptors), running = Listed(running)),
+            "A leader needs the promises of a majority, {needed} of the acceptors, but {}{running} {} running.",
+            only,
+            verb
+        );
+        out.add(SYNOD, claim);
+        return;
+    }
+
+    let reached_by =
+        |id: NodeId| -> NodeSet { acceptors.iter().filter(|acceptor| (state.connected)(id, *acceptor)).collect() };
+    // The process that reaches the most acceptors. Unlike `max_by_key`, this picks the lowest id in a tie.
+    let Some(node) = electable.iter().min_by_key(|id| Reverse(reached_by(*id).len())) else { return };
+    let reached = reached_by(node);
+    if reached.len() < needed {
+        let claim = claim!(
+            "no-majority-reachable"(node, reached = Listed(reached), voters = Listed(acceptors)),
+            "A leader needs the promises of a majority of the acceptors, but cut links, crashes or pauses keep every \
+             process from reaching one. Of the acceptors, {node} reaches {reached}."
+        );
+        out.add(SYNOD, claim);
     }
 }

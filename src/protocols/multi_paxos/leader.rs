@@ -298,7 +298,11 @@ impl Leader {
     /// Phase 2: an acceptor has accepted a command. With a majority it is chosen.
     fn count_accept(&mut self, config: &Config, from: NodeId, of: Ballot, slot: SlotId, out: Out<'_>) {
         let Phase::Leading { ballot, open, .. } = &mut self.phase else { return };
-        let Some(proposal) = open.get_mut(&slot).filter(|_| of == *ballot) else { return };
+        // An accept of another ballot may be for another command.
+        if of != *ballot {
+            return;
+        }
+        let Some(proposal) = open.get_mut(&slot) else { return };
         proposal.accepted.insert(from);
         let accepted = proposal.accepted.len();
         let needed = majority(u32::from(config.acceptors));

@@ -148,8 +148,9 @@ impl FailingRun {
         let (control_failure, has_progress, control_steps) = self.control_run().replay_once(u64::MAX);
         // If links stay cut, a correct cluster may be unable to elect a leader. Then nothing is missing, but there is
         // no progress either.
-        let passes = control_failure.is_none() && (has_progress || self.invariant != LIVENESS);
-        (failure.filter(|_| passes), steps + control_steps)
+        let control_passes = control_failure.is_none() && (has_progress || self.invariant != LIVENESS);
+        let confirmed = if control_passes { failure } else { None };
+        (confirmed, steps + control_steps)
     }
 
     /// Whether the run has an injected bug or turns a safety rule off, at the start or later.

@@ -67,13 +67,15 @@ impl Shrinker {
         while self.advance(u64::MAX) {}
     }
 
+    /// Keeps the shorter of the result that just finished and the best one so far. Then starts the next strategy from
+    /// the original run, or ends with that result in `current`.
     fn start_next_strategy(&mut self) {
         self.finished += 1;
         if let Some(best) = self.best.take().filter(|best| best.action_count() <= self.current.action_count()) {
             self.current = best;
         }
         let is_enough = self.current.action_count() <= SHORT_ENOUGH || self.steps > MAX_STEPS;
-        let next = self.order.get(self.finished).filter(|_| !is_enough);
+        let next = if is_enough { None } else { self.order.get(self.finished) };
         match next.and_then(|strategy| ShrinkStrategy::start(&self.original, *strategy)) {
             Some(next) => self.best = Some(std::mem::replace(&mut self.current, next)),
             None => self.done = true,
