@@ -13,7 +13,8 @@ use crate::types::excerpt;
 /// ```
 /// use raft_playground::check::linearizability::{Answer, History, Op, Request, explain_conflict};
 ///
-/// let put = Request { client: 1, key: "a".into(), op: Op::Put("1".into()), call: 1, returned: Some((2, Answer::Done)) };
+/// let op = Op::Put("1".into());
+/// let put = Request { client: 1, key: "a".into(), op, call: 1, returned: Some((2, Answer::Done)) };
 /// let get = Request { client: 2, key: "a".into(), op: Op::Get, call: 3, returned: Some((4, Answer::NotFound)) };
 /// assert_eq!(
 ///     explain_conflict(&History { requests: vec![put, get] }, &[0, 1]),
@@ -24,17 +25,18 @@ pub fn explain_conflict(history: &History, conflict: &[usize]) -> String {
     explain_in_store(history, false, conflict)
 }
 
-/// The same for a store in which puts overwrite, or do not.
+/// Like [`explain_conflict`], for a store in which puts overwrite, or do not.
 pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[usize]) -> String {
     let name =
         |place: usize| format!("c{}'s `{}`", history.requests[place].client, history.requests[place].command_text());
-    if let Some(count) = explain_by_count(history, conflict).filter(|_| !overwrites) {
-        return count;
+    if !overwrites && let Some(sentence) = explain_by_count(history, conflict) {
+        return sentence;
     }
     let answered = |place: &usize| {
         let request = &history.requests[*place];
         request.returned.as_ref().map(|(end, answer)| (*place, *end, answer))
     };
+    // Prefers a request that changed nothing, because no other answer depends on it.
     let last = conflict.iter().filter_map(answered).max_by_key(|(_, end, answer)| (**answer != Answer::Done, *end));
     let Some((place, _, answer)) = last else { return "No order explains these answers.".to_string() };
     let Request { key, op, .. } = &history.requests[place];
@@ -52,8 +54,8 @@ pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[
         (Op::Put(_) | Op::Delete, _) => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
     };
     let others = wherever(conflict, place, &name);
-    let fits = !overwrites && conflict.len() <= MAX_LISTED && fits_overwriting(history, conflict);
-    let hint = if fits { OVERWRITES } else { "" };
+    let may_be_wrong_store = !overwrites && conflict.len() <= MAX_LISTED && fits_overwriting(history, conflict);
+    let hint = if may_be_wrong_store { OVERWRITE_HINT } else { "" };
     format!("{} {result}, but {problem}, {others}.{hint}", name(place))
 }
 
@@ -75,31 +77,38 @@ pub(super) fn wherever(conflict: &[usize], place: usize, name: &dyn Fn(usize) ->
 const MAX_LISTED: usize = 5;
 
 /// Added if the history seems to come from a store in which puts overwrite.
-const OVERWRITES: &str = " In this store a put never overwrites: it succeeds only if the key has no value. A store in which \
+const OVERWRITE_HINT: &str = " In this store a put never overwrites: it succeeds only if the key has no value. A store in which \
      puts overwrite could have given these answers: the setting `overwrite = true` and `check --overwrite` choose it.";
 
 /// Says that more puts succeeded than the deletes between them allow, if that is so. Conflicts of many requests are of
 /// this kind, and a list of the requests would not help.
 pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<String> {
-    let key = &history.requests[*conflict.get(MAX_LISTED)?].key;
-    let succeeded = |request: &Request| matches!(request.returned, Some((_, Answer::Done)));
-    let is_put = |request: &Request| matches!(request.op, Op::Put(_));
-    let puts = || {
-        conflict.iter().map(|place| &history.requests[*place]).filter(|request| is_put(request) && succeeded(request))
-    };
-    let end = puts().filter_map(|put| put.returned.as_ref().map(|(end, _)| *end)).max()?;
+    if conflict.len() <= MAX_LISTED {
+        return None;
+    }
+    let key = &history.requests[conflict[MAX_LISTED]].key;
+    let mut puts = 0;
+    let mut last_return = None;
+    for place in conflict {
+        if let Request { op: Op::Put(_), returned: Some((end, Answer::Done)), .. } = &history.requests[*place] {
+            puts += 1;
+            last_return = last_return.max(Some(*end));
+        }
+    }
+    let last_return = last_return?;
     // Every delete that was called by then may have taken effect between two of the puts.
     let may_delete = |request: &&Request| {
         let was_refused = matches!(request.returned, Some((_, Answer::NotFound)));
-        request.key == *key && request.op == Op::Delete && request.call <= end && !was_refused
+        request.key == *key && request.op == Op::Delete && request.call <= last_return && !was_refused
     };
     let deletes = history.requests.iter().filter(may_delete).count();
-    let puts = puts().count();
+    // The key is absent at first, so the first put needs no delete.
+    if puts <= deletes + 1 {
+        return None;
+    }
     let key = excerpt(key);
-    (puts > deletes + 1).then(|| {
-        format!(
-            "{puts} puts of {key} succeeded, but there were only {deletes} deletes: a put never overwrites in this store, so \
-             there must be a delete between any two."
-        )
-    })
+    Some(format!(
+        "{puts} puts of {key} succeeded, but there were only {deletes} deletes: a put never overwrites in this store, so \
+         there must be a delete between any two."
+    ))
 }

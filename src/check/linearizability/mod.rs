@@ -18,7 +18,8 @@
 //! ```
 //! use raft_playground::check::linearizability::{Answer, History, Op, Request, Verdict, check_history};
 //!
-//! let put = Request { client: 1, key: "a".into(), op: Op::Put("1".into()), call: 1, returned: Some((2, Answer::Done)) };
+//! let op = Op::Put("1".into());
+//! let put = Request { client: 1, key: "a".into(), op, call: 1, returned: Some((2, Answer::Done)) };
 //! let get = Request { client: 2, key: "a".into(), op: Op::Get, call: 3, returned: Some((4, Answer::NotFound)) };
 //! let verdict = check_history(&History { requests: vec![put, get] }, u64::MAX);
 //! let Verdict::NotLinearizable { key, conflict } = verdict else { panic!("the put is lost: {verdict:?}") };
@@ -38,9 +39,12 @@ mod online;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod oracle;
 mod search;
+mod shrink;
 mod spare_puts;
 #[cfg(feature = "histories")]
 mod store;
+#[cfg(feature = "histories")]
+mod store_text;
 #[cfg(test)]
 mod tests;
 
@@ -62,7 +66,9 @@ pub(super) use online::MAX_STATES;
 #[doc(hidden)]
 pub use online::OnlineChecker;
 #[cfg(feature = "histories")]
-pub(crate) use store::{Store, shown as value_text};
+pub(crate) use store::Store;
+#[cfg(feature = "histories")]
+pub(crate) use store_text::value_text;
 
 #[doc(hidden)]
 pub use crate::compat::linearizability::*;
@@ -122,6 +128,7 @@ pub fn check_overwriting_history(history: &History, max_steps: u64) -> Verdict {
     check_in_store(history, true, max_steps)
 }
 
+/// [`check_overwriting_history`] if puts overwrite, and [`check_history`] if they do not.
 pub(crate) fn check_in_store(history: &History, overwrites: bool, max_steps: u64) -> Verdict {
     let mut orders = Vec::new();
     for (key, places) in places_by_key(history) {
@@ -143,33 +150,38 @@ pub fn check_each_key(history: &History, max_steps: u64) -> Vec<(Text, KeyVerdic
         .collect()
 }
 
-/// The keys in their order, each with the places of its requests.
+/// The keys, sorted, each with the places of its requests.
 pub(crate) fn places_by_key(history: &History) -> Vec<(Text, Vec<usize>)> {
     let key = |place: &usize| &history.requests[*place].key;
     let mut places: Vec<usize> = (0..history.requests.len()).collect();
     places.sort_by_key(key);
-    places.chunk_by(|one, other| key(one) == key(other)).map(|same| (key(&same[0]).clone(), same.to_vec())).collect()
+    let groups = places.chunk_by(|one, other| key(one) == key(other));
+    groups.map(|group| (key(&group[0]).clone(), group.to_vec())).collect()
 }
 
+/// Checks the requests at `places`, which are about one key. The verdict and the conflict share `max_steps`.
 pub(crate) fn check_key(history: &History, overwrites: bool, places: &[usize], max_steps: u64) -> KeyVerdict {
-    let (result, steps) = search(&KeyHistory::with_answers(history, overwrites, places, &|_| true), max_steps.into());
+    let (result, used) = search(&KeyHistory::with_answers(history, overwrites, places, &|_| true), max_steps.into());
     match result {
         SearchResult::Order(order) => KeyVerdict::Linearizable(order),
         SearchResult::NoOrder(blocked_at) => {
-            let steps = conflict_steps(places, steps, max_steps);
-            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, steps.into()).0)
+            let limit = conflict_steps(places, used, max_steps).into();
+            KeyVerdict::NotLinearizable(conflict::find_minimal(history, overwrites, places, blocked_at, limit).requests)
         }
         SearchResult::GivenUp => KeyVerdict::Undecided,
     }
 }
 
-/// The steps for a conflict, after the verdict has taken `used`.
+/// How many steps the search for a minimal conflict gets, after the verdict has taken `used` of `max_steps`.
+///
+/// Proving that a long conflict is minimal takes quadratic time, so it may get less than what is left.
 fn conflict_steps(places: &[usize], used: u64, max_steps: u64) -> u64 {
+    let left = max_steps.saturating_sub(used);
     let proportional = used.saturating_add(places.len() as u64).saturating_mul(CONFLICT_FACTOR);
-    max_steps.saturating_sub(used).min(proportional.max(CONFLICT_STEPS))
+    left.min(proportional.max(MIN_CONFLICT_STEPS))
 }
 
-/// To prove that a long conflict is minimal takes quadratic time. So a conflict gets only this many steps for each
-/// request and each step of the verdict, but at least `CONFLICT_STEPS`.
+/// A conflict gets this many steps for each request and for each step of the verdict.
 const CONFLICT_FACTOR: u64 = 100;
-const CONFLICT_STEPS: u64 = 10_000_000;
+/// It gets at least this many, if the limit allows.
+const MIN_CONFLICT_STEPS: u64 = 10_000_000;

@@ -1,4 +1,7 @@
 //! The models of a register and of key-value stores. The state of each is the value of one key.
+//!
+//! Each model is a table, its `rule`, that gives the state before and after a request for each action and outcome. The
+//! outcome is `None` if it is unknown. [`Model::step`] is derived from that table.
 
 use std::collections::BTreeSet;
 
@@ -42,10 +45,12 @@ pub enum Outcome {
     Mismatch,
 }
 
+/// The value of a key, if it has one.
 type Value = Option<Text>;
+/// The states in which a request can get its answer, and the state that it leaves behind.
 type Effect = (Before<Value>, After<Value>);
 
-/// The effect of a request that no state explains.
+/// The effect of a request that no state explains. `Before` has no "never", so [`apply`] gives `Ask` that meaning.
 const IMPOSSIBLE: Effect = (Before::Ask, After::Same);
 
 /// A register, which has no value at first: get, put and compare-and-set.
@@ -101,7 +106,6 @@ pub struct Kv {
 impl Kv {
     #[inline]
     fn rule(&self, action: &Action, outcome: Option<&Outcome>) -> Effect {
-        let stored = |value: Value| value.filter(|value| !(self.empty_is_missing && value.is_empty()));
         let (before, after) = match (action, outcome) {
             (Action::Append(text), None | Some(Outcome::Done)) if text.is_empty() && self.empty_is_missing => {
                 (Before::Any, After::Same)
@@ -111,49 +115,66 @@ impl Kv {
             (Action::Delete, _) => Create.rule(action, outcome),
             _ => Register.rule(action, outcome),
         };
+        let normalize = |value: Value| value.filter(|text| !(self.empty_is_missing && text.is_empty()));
         let before = match before {
-            Before::Is(value) => Before::Is(stored(value)),
-            Before::IsNot(value) => Before::IsNot(stored(value)),
+            Before::Is(value) => Before::Is(normalize(value)),
+            Before::IsNot(value) => Before::IsNot(normalize(value)),
             other => other,
         };
-        (before, if let After::Is(value) = after { After::Is(stored(value)) } else { after })
+        let after = match after {
+            After::Is(value) => After::Is(normalize(value)),
+            other => other,
+        };
+        (before, after)
     }
 }
 
+/// The value after an action with this effect, or `None` if the action cannot have that effect on `value`.
 fn apply(value: &Value, action: &Action, (before, after): Effect) -> Option<Value> {
     let fits = match before {
         Before::Any => true,
         Before::Is(needed) => *value == needed,
         Before::IsNot(excluded) => *value != excluded,
+        // Only `IMPOSSIBLE` has this condition.
         Before::Ask => false,
     };
-    fits.then(|| match (after, action) {
+    if !fits {
+        return None;
+    }
+    Some(match (after, action) {
         (After::Is(new), _) => new,
         (After::Ask, Action::Append(text)) => Some([value.as_deref().unwrap_or_default(), text].concat().into()),
         _ => value.clone(),
     })
 }
 
-/// The beginnings of `goal` that appends among `actions` can extend to it, the longest first.
-fn beginnings<'a>(goal: &'a str, actions: &[&Action]) -> Vec<&'a str> {
-    let mut lengths = BTreeSet::from([goal.len()]);
-    let mut found = Vec::new();
-    while let Some(length) = lengths.pop_last() {
-        let beginning = &goal[..length];
-        found.push(beginning);
-        lengths.extend(actions.iter().filter_map(|action| match action {
-            Action::Append(text) if !text.is_empty() => beginning.strip_suffix(&**text).map(str::len),
-            _ => None,
-        }));
+/// The prefixes of `goal` that the appends among `actions` can extend to it, the longest first. That is `goal` itself.
+/// An append may be used more than once, so the list can be too long, but never too short.
+fn extendable_prefixes<'a>(goal: &'a str, actions: &[&Action]) -> Vec<&'a str> {
+    // Each prefix only adds shorter ones, so taking the longest first visits none twice.
+    let mut unvisited_lengths = BTreeSet::from([goal.len()]);
+    let mut prefixes = Vec::new();
+    while let Some(length) = unvisited_lengths.pop_last() {
+        let prefix = &goal[..length];
+        prefixes.push(prefix);
+        for action in actions {
+            if let Action::Append(text) = action
+                && !text.is_empty()
+                && let Some(shorter) = prefix.strip_suffix(&**text)
+            {
+                unvisited_lengths.insert(shorter.len());
+            }
+        }
     }
-    found
+    prefixes
 }
 
-/// The state in which a model keeps a text.
+/// The state of a key after a put of this text. For an empty text that may be `None`; see [`Kv::empty_is_missing`].
 pub(super) fn stored<M: Model<State = Value, Op = Action> + ?Sized>(model: &M, text: Text) -> Value {
     if let After::Is(value) = model.effect(&Action::Put(text), None).1 { value } else { None }
 }
 
+/// Implements [`Model`] for types that have a `rule`.
 macro_rules! model_by_rule {
     ($($model:ty),*) => {$(
         impl Model for $model {
@@ -174,18 +195,21 @@ macro_rules! model_by_rule {
             }
 
             fn may_become(&self, value: &Value, goal: &Value) -> bool {
-                value.as_ref().is_none_or(|value| goal.as_ref().is_some_and(|goal| goal.starts_with(&**value)))
+                // Only appends compute a value, and they keep what is there.
+                let Some(value) = value else { return true };
+                goal.as_ref().is_some_and(|goal| goal.starts_with(&**value))
             }
 
             fn origins(&self, goal: &Value, actions: &[&Action]) -> Vec<Value> {
                 let Some(goal) = goal else { return vec![None] };
-                let texts = beginnings(goal, actions);
+                let texts = extendable_prefixes(goal, actions);
                 // An append also sets a key that has no value.
                 let none = texts.contains(&"").then_some(None);
                 texts.into_iter().map(|text| stored(self, text.into())).chain(none).collect()
             }
 
             fn state_unlike(&self, values: &[Value]) -> Option<Value> {
+                // A text that is longer than all of them is a prefix of none.
                 let longest = values.iter().flatten().map(|value| value.len()).max().unwrap_or(0);
                 Some(Some("?".repeat(longest + 1).into()))
             }

@@ -27,13 +27,43 @@ struct Pending {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct State {
     value: Option<Text>,
-    /// The pending requests that have taken effect, sorted by id, each with its answer.
-    applied: Vec<(u64, Answer)>,
+    /// The pending requests that have taken effect, sorted by id.
+    applied: Vec<Applied>,
+}
+
+/// A request that has taken effect, although its client has no answer yet.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Applied {
+    id: u64,
+    /// The answer that the client must get.
+    answer: Answer,
 }
 
 impl State {
-    fn place(&self, id: u64) -> Result<usize, usize> {
-        self.applied.binary_search_by_key(&id, |(id, _)| *id)
+    /// The index of a request in `applied`, or else the index at which it would have to be inserted.
+    fn find(&self, id: u64) -> Result<usize, usize> {
+        self.applied.binary_search_by_key(&id, |applied| applied.id)
+    }
+}
+
+/// A state from which the checker has yet to apply more requests.
+struct Unexplored {
+    state: State,
+    /// If a request that was given up has led to this state: the value of the key before that request.
+    before_given_up: Option<Option<Text>>,
+}
+
+impl Unexplored {
+    /// The answer to one more request and the value after it, or `None` if that order is not worth trying.
+    ///
+    /// A request that was given up can still take effect later. So there is no need to apply it now, unless it makes a
+    /// difference to the very next request.
+    fn apply_next(&self, op: &Op, overwrites: bool) -> Option<(Answer, Option<Text>)> {
+        let result = apply(op, &self.state.value, overwrites);
+        match &self.before_given_up {
+            Some(before) if apply(op, before, overwrites) == result => None,
+            _ => Some(result),
+        }
     }
 }
 
@@ -41,7 +71,7 @@ impl State {
 #[derive(Clone, Debug)]
 pub struct OnlineChecker {
     pending: Vec<Pending>,
-    /// Empty once the checker has given up.
+    /// Every state that explains the answers so far. Empty once the checker has given up.
     states: Vec<State>,
     overwrites: bool,
 }
@@ -74,15 +104,17 @@ impl OnlineChecker {
         let Some(place) = self.pending.iter().position(|pending| pending.id == id) else { return };
         // If the request changed nothing in a state, it need not be remembered there.
         for state in &mut self.states {
-            if let Ok(at) = state.place(id)
-                && state.applied[at].1 != Answer::Done
+            if let Ok(at) = state.find(id)
+                && state.applied[at].answer != Answer::Done
             {
                 state.applied.remove(at);
             }
         }
+        // States that differed only in that request are now equal.
         let distinct: HashSet<State> = self.states.drain(..).collect();
         self.states.extend(distinct);
         if self.pending[place].op == Op::Get {
+            // A get without an answer neither shows nor changes anything.
             self.pending.remove(place);
         } else {
             self.pending[place].given_up = true;
@@ -101,62 +133,83 @@ impl OnlineChecker {
         if self.has_given_up() {
             return true;
         }
-        let overwrites = self.overwrites;
-        let apply = |op: &Op, value: &Option<Text>| apply(op, value, overwrites);
         if self.pending.is_empty() {
-            // The usual case is fast: no other request can have taken effect.
-            for State { value, applied } in std::mem::take(&mut self.states) {
-                let (expected, value) = match applied.into_iter().next() {
-                    Some((_, expected)) => (expected, value),
-                    None => apply(&op, &value),
-                };
-                let state = State { value, applied: Vec::new() };
-                if expected == *answer && !self.states.contains(&state) {
-                    self.states.push(state);
-                }
-            }
-            return !self.states.is_empty();
+            self.check_only_request(&op, answer)
+        } else {
+            self.check_among_pending(id, &op, answer)
         }
-        let mut known: HashSet<State> = self.states.iter().cloned().collect();
-        // If a request that was given up has led to a state, the value before it comes along.
-        let mut open: Vec<(State, Option<Option<Text>>)> = self.states.drain(..).map(|state| (state, None)).collect();
-        let mut found: HashSet<State> = HashSet::new();
-        while let Some((state, before)) = open.pop() {
-            if let Ok(at) = state.place(id) {
-                if state.applied[at].1 == *answer {
-                    let mut applied = state.applied;
-                    applied.remove(at);
-                    found.insert(State { value: state.value, applied });
+    }
+
+    /// The usual case of [`OnlineChecker::check_answer`], which is fast: no other request is pending, so none can come
+    /// before this one.
+    #[inline]
+    fn check_only_request(&mut self, op: &Op, answer: &Answer) -> bool {
+        for State { value, applied } in std::mem::take(&mut self.states) {
+            // Only pending requests are in `applied`, so an entry there must be this request.
+            let (expected, value) = match applied.into_iter().next() {
+                Some(applied) => (applied.answer, value),
+                None => apply(op, &value, self.overwrites),
+            };
+            let state = State { value, applied: Vec::new() };
+            if expected == *answer && !self.states.contains(&state) {
+                self.states.push(state);
+            }
+        }
+        !self.states.is_empty()
+    }
+
+    /// The general case of [`OnlineChecker::check_answer`]. From each state, it tries every sequence of pending
+    /// requests that ends with the answered one, and keeps the states in which that request gets its answer.
+    fn check_among_pending(&mut self, id: u64, op: &Op, answer: &Answer) -> bool {
+        let mut visited: HashSet<State> = self.states.iter().cloned().collect();
+        let mut unexplored: Vec<Unexplored> =
+            self.states.drain(..).map(|state| Unexplored { state, before_given_up: None }).collect();
+        let mut explaining: HashSet<State> = HashSet::new();
+        while let Some(current) = unexplored.pop() {
+            if let Ok(at) = current.state.find(id) {
+                // In this state the request took effect before an earlier answer, so its own is decided already.
+                let mut state = current.state;
+                if state.applied.remove(at).answer == *answer {
+                    explaining.insert(state);
                 }
                 continue;
             }
-            // Such a request can still take effect later, so it is left out unless the next one shows its effect.
-            let apply_next = |op: &Op| {
-                let result = apply(op, &state.value);
-                before.as_ref().is_none_or(|before| apply(op, before) != result).then_some(result)
-            };
-            if let Some((_, value)) = apply_next(&op).filter(|(expected, _)| expected == answer) {
-                found.insert(State { value, applied: state.applied.clone() });
+
+            // Either the answered request takes effect now,
+            if let Some((expected, value)) = current.apply_next(op, self.overwrites)
+                && expected == *answer
+            {
+                explaining.insert(State { value, applied: current.state.applied.clone() });
             }
+            // or another one comes first.
             for pending in &self.pending {
-                let Err(at) = state.place(pending.id) else { continue };
-                let Some((expected, value)) = apply_next(&pending.op) else { continue };
-                if pending.given_up && expected != Answer::Done {
-                    continue;
-                }
-                let mut applied = state.applied.clone();
-                applied.insert(at, (pending.id, expected));
-                let next = State { value, applied };
-                if known.insert(next.clone()) {
-                    open.push((next, pending.given_up.then(|| state.value.clone())));
+                let Some(next) = self.apply_pending(&current, pending) else { continue };
+                if visited.insert(next.clone()) {
+                    let before_given_up = pending.given_up.then(|| current.state.value.clone());
+                    unexplored.push(Unexplored { state: next, before_given_up });
                 }
             }
-            if known.len() > MAX_STATES {
+            if visited.len() > MAX_STATES {
+                // `self.states` stays empty, which is how the checker gives up.
                 return true;
             }
         }
-        self.states.extend(found);
+        self.states.extend(explaining);
         !self.states.is_empty()
+    }
+
+    /// The state after a pending request takes effect. `None` if it has done so already, or need not be tried here.
+    #[inline]
+    fn apply_pending(&self, current: &Unexplored, pending: &Pending) -> Option<State> {
+        let Err(at) = current.state.find(pending.id) else { return None };
+        let (answer, value) = current.apply_next(&pending.op, self.overwrites)?;
+        // Nobody will see the answer to a request that was given up, so it matters only if it changes the key.
+        if pending.given_up && answer != Answer::Done {
+            return None;
+        }
+        let mut applied = current.state.applied.clone();
+        applied.insert(at, Applied { id: pending.id, answer });
+        Some(State { value, applied })
     }
 }
 

@@ -1,4 +1,5 @@
-//! Searches for an order of the requests about one key that explains all answers.
+//! Searches for an order of the requests about one key that explains all answers. This search is specialized to puts,
+//! gets and deletes; the one in `general/` takes any model.
 //!
 //! The search builds the order request by request (Wing and Gong). The next request is one that was called before the
 //! first return that is not explained yet. If the same set of requests has led to an absent key before, the search does
@@ -30,7 +31,7 @@ use std::collections::HashSet;
 
 use crate::rng::StableHasher;
 
-use super::key_history::{Constraint, KeyHistory, Value};
+use super::key_history::{ABSENT, Constraint, KeyHistory, UNREAD, Value};
 use super::limit::Limit;
 use super::lists::Lists;
 use super::spare_puts::SparePuts;
@@ -49,18 +50,46 @@ pub(super) enum SearchResult {
 /// The most sets to remember, which take about 200 MB. Beyond that the search forgets all of them, and may repeat work.
 const MAX_SEEN: usize = 4_000_000;
 
-/// Work on a few choices is a part of the step that needs it. Work on many counts, so that the steps bound the time.
+/// Handling this many choices or groups of puts counts as one step. A few are thus free, but the steps bound the time.
 const ITEMS_PER_STEP: u64 = 8;
 
 /// The next request of the order.
 #[derive(Clone, Copy, Debug)]
 enum Choice {
-    /// An answered request, by the place of its call in the events.
+    /// An answered request, by the index of its call in [`KeyHistory::events`].
     Answered(usize),
-    /// A put with an unknown outcome, by its place in [`KeyHistory::unknown_puts`].
+    /// The next put of the group with this index in [`KeyHistory::unknown_puts`].
     UnknownPut(usize),
-    /// A delete with an unknown outcome.
+    /// The next delete with an unknown outcome.
     UnknownDelete,
+}
+
+/// A choice, and how urgent it is.
+struct Candidate {
+    choice: Choice,
+    /// The time of the first return that depends on it.
+    deadline: u64,
+}
+
+impl Candidate {
+    /// The least is tried first. At equal deadlines, puts with an unknown outcome come after all other requests, and
+    /// among them the highest group comes first.
+    fn rank(&self) -> (u64, Option<Reverse<usize>>) {
+        match self.choice {
+            Choice::UnknownPut(group) => (self.deadline, Some(Reverse(group))),
+            Choice::Answered(_) | Choice::UnknownDelete => (self.deadline, None),
+        }
+    }
+}
+
+/// What the open requests need from puts with an unknown outcome.
+struct PutDemand {
+    /// The groups whose value an open get has found, sorted.
+    wanted_groups: Vec<usize>,
+    /// The first return of an open request that only needs the key to have some value.
+    any_value_by: Option<u64>,
+    /// The values that open answered puts write, sorted. Such a put replaces one with an unknown outcome.
+    answered_values: Vec<Value>,
 }
 
 /// A place in the order with several choices, to which the search can backtrack.
@@ -68,71 +97,102 @@ enum Choice {
 struct ChoicePoint {
     /// The length of the order before the choice.
     length: usize,
-    /// How many choices were tried. The others are computed again, because to keep them would take quadratic memory.
+    /// How many choices were tried. The others are computed again, because keeping them would take quadratic memory.
     tried: usize,
 }
 
+/// A request in the order, with what it takes to undo it.
+struct Applied {
+    choice: Choice,
+    value_before: Value,
+}
+
+/// A depth-first search. A request is *open* if it is not in the order yet, and was called before the first return of
+/// those that are not. Lists of open requests hold the indexes of their calls in [`KeyHistory::events`].
 struct Search<'a> {
     history: &'a KeyHistory,
-    /// The events that are not in the order yet. The head is the place behind the last event.
+    /// The events that are not in the order yet, as one list with the head [`Search::events_head`].
     events: Lists,
-    /// For each value, the gets that found it and are not in the order yet, in the order of their returns. The heads
-    /// follow the places of the answered requests.
+    /// For each value, a list of the gets that found it and are not in the order yet, in the order of their returns.
+    /// The items are indexes into [`KeyHistory::answered`], and [`readers_head`] gives the heads.
     readers: Lists,
     spare_puts: SparePuts<'a>,
-    /// For each call, the place of its return.
+    /// For the index of each call in the events, the index of its return.
     return_of: Vec<usize>,
+    /// The value of the key after the order so far.
     value: Value,
     /// How many deletes with an unknown outcome are in the order.
     deletes_applied: usize,
-    /// A Zobrist hash of the set of requests in the order.
+    /// A Zobrist hash of the set of requests in the order: the XOR of a random number for each of them.
     set_hash: u128,
     /// For each value, how many puts are not in the order yet.
     puts_left: Vec<usize>,
+    /// The hashes of all choice points so far; see [`Search::remember_position`].
     seen: HashSet<u128>,
-    /// The order, and the value before each request.
-    order: Vec<(Choice, Value)>,
+    order: Vec<Applied>,
     steps: u64,
 }
 
 /// Searches for an order that explains all answers, within a limit. Also returns the steps that it took.
 pub(super) fn search(history: &KeyHistory, limit: Limit<'_>) -> (SearchResult, u64) {
     let mut search = Search::new(history);
-    (search.run(limit), search.steps)
+    let result = search.run(limit);
+    (result, search.steps)
 }
 
-/// The Zobrist key of a request.
-fn zobrist_key(kind: u64, index: usize) -> u128 {
-    let low = StableHasher::of(&(kind, index));
-    let high = StableHasher::of(&(index, kind, "high"));
-    u128::from(high) << 64 | u128::from(low)
+/// The lists that requests come from, for [`zobrist_key`]. Each group of unknown puts is a list of its own.
+const ANSWERED_LIST: u64 = 0;
+const DELETES_LIST: u64 = 1;
+const FIRST_PUTS_LIST: u64 = 2;
+
+/// The random number that stands for the request at `index` of a list in [`Search::set_hash`].
+fn zobrist_key(list: u64, index: usize) -> u128 {
+    let low = StableHasher::of(&(list, index));
+    let high = StableHasher::of(&(index, list, "high"));
+    (u128::from(high) << 64) | u128::from(low)
+}
+
+/// The head of the list in [`Search::readers`] for a value. The heads are numbered after the items.
+fn readers_head(history: &KeyHistory, value: Value) -> usize {
+    history.answered.len() + value as usize
+}
+
+/// For each value, the number of puts that write it, whether they are answered or not.
+fn count_puts(history: &KeyHistory) -> Vec<usize> {
+    let mut counts = vec![0; history.value_count];
+    for request in &history.answered {
+        if let Constraint::Wrote(value) = request.constraint {
+            counts[value as usize] += 1;
+        }
+    }
+    for group in &history.unknown_puts {
+        counts[group.value as usize] += group.puts.len();
+    }
+    counts
+}
+
+/// The earlier of a time, if there is one, and another.
+fn earlier(time: Option<u64>, other: u64) -> u64 {
+    time.map_or(other, |time| time.min(other))
 }
 
 impl<'a> Search<'a> {
     fn new(history: &'a KeyHistory) -> Self {
-        let count = history.events.len();
-        let mut return_of = vec![0; count];
-        let mut calls = vec![0; history.answered.len()];
-        let mut events = Lists::new(count + 1);
+        let events_head = history.events.len();
+        let mut events = Lists::new(events_head + 1);
         let mut readers = Lists::new(history.answered.len() + history.value_count);
-        for (at, event) in history.events.iter().enumerate() {
-            events.push(count, at);
+        let mut return_of = vec![0; history.events.len()];
+        let mut call_of_request = vec![0; history.answered.len()];
+        for (index, event) in history.events.iter().enumerate() {
+            events.push(events_head, index);
             if event.is_return {
-                return_of[calls[event.request]] = at;
+                return_of[call_of_request[event.request]] = index;
+                if let Constraint::Has(value) = history.answered[event.request].constraint {
+                    readers.push(readers_head(history, value), event.request);
+                }
             } else {
-                calls[event.request] = at;
+                call_of_request[event.request] = index;
             }
-            if let (true, Constraint::Has(value)) = (event.is_return, history.answered[event.request].constraint) {
-                readers.push(history.answered.len() + value as usize, event.request);
-            }
-        }
-        let mut puts_left = vec![0; history.value_count];
-        let answered = history.answered.iter().filter_map(|answered| match answered.constraint {
-            Constraint::Absent(value) if value != 0 => Some((value, 1)),
-            _ => None,
-        });
-        for (value, count) in answered.chain(history.unknown_puts.iter().map(|(value, same)| (*value, same.len()))) {
-            puts_left[value as usize] += count;
         }
         Search {
             history,
@@ -140,37 +200,47 @@ impl<'a> Search<'a> {
             readers,
             spare_puts: SparePuts::new(history),
             return_of,
-            value: 0,
+            value: ABSENT,
             deletes_applied: 0,
             set_hash: 0,
-            puts_left,
+            puts_left: count_puts(history),
             seen: HashSet::new(),
             order: Vec::new(),
             steps: 0,
         }
     }
 
+    /// The head of `events`, which is numbered after the items.
+    fn events_head(&self) -> usize {
+        self.history.events.len()
+    }
+
     fn run(&mut self, limit: Limit<'_>) -> SearchResult {
         let mut choice_points: Vec<ChoicePoint> = Vec::new();
+        // The latest return at which the search has met a dead end.
         let mut blocked_at = 0;
-        let mut stop = 0;
+        // The step count at which to look at the limit again.
+        let mut next_stop = 0;
         loop {
             let open = self.apply_requests_without_effect();
-            if self.events.items(self.history.events.len()).next().is_none() {
+            let is_complete = self.events.items(self.events_head()).next().is_none();
+            if is_complete {
                 return SearchResult::Order(self.places());
             }
-            if self.steps >= stop {
-                stop = limit.next_stop(self.steps);
+            if self.steps >= next_stop {
+                next_stop = limit.next_stop(self.steps);
+                if self.steps >= next_stop {
+                    return SearchResult::GivenUp;
+                }
             }
-            if self.steps >= stop {
-                return SearchResult::GivenUp;
-            }
+            // Two choices are enough to tell whether there is anything to come back to.
             let choice = match self.choices(&open, 2)[..] {
                 [only] => Some(only),
-                [most_urgent, ..] if self.is_new_set() => {
+                [most_urgent, ..] if self.remember_position() => {
                     choice_points.push(ChoicePoint { length: self.order.len(), tried: 1 });
                     Some(most_urgent)
                 }
+                // Either nothing fits, or all choices from this position have been tried before.
                 _ => {
                     blocked_at = blocked_at.max(self.waiting_reader().unwrap_or(self.horizon(&open)));
                     self.backtrack(&mut choice_points)
@@ -181,14 +251,16 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns to the last choice point, and gives its most urgent untried choice.
+    /// Undoes the order back to the last choice point, and returns its most urgent untried choice. Returns `None` if no
+    /// choice point is left, which means that there is no order.
     fn backtrack(&mut self, choice_points: &mut Vec<ChoicePoint>) -> Option<Choice> {
         let ChoicePoint { length, tried } = choice_points.pop()?;
         while self.order.len() > length {
             self.undo();
         }
-        let events = self.events.items(self.history.events.len());
-        let open: Vec<usize> = events.take_while(|at| !self.history.events[*at].is_return).collect();
+        let events = self.events.items(self.events_head());
+        let open: Vec<usize> = events.take_while(|event| !self.history.events[*event].is_return).collect();
+        // A choice point stays on the stack only while it has an untried choice, so look one beyond the next.
         let choices = self.choices(&open, tried + 2);
         if choices.len() > tried + 1 {
             choice_points.push(ChoicePoint { length, tried: tried + 1 });
@@ -197,207 +269,256 @@ impl<'a> Search<'a> {
         Some(choices[tried])
     }
 
-    /// Whether the search has not been here with the same set of requests and the same value.
-    fn is_new_set(&mut self) -> bool {
+    /// Records the set of requests in the order and the value that they have led to. Returns whether that is new.
+    fn remember_position(&mut self) -> bool {
         if self.seen.len() >= MAX_SEEN {
             self.seen.clear();
         }
         self.seen.insert(self.set_hash ^ u128::from(self.value))
     }
 
-    /// Applies the called requests that fit the present value and do not change it. Returns the places of all other
-    /// calls before the next return.
+    /// Applies the open requests that fit the present value and do not change it, including those that become open as a
+    /// result. Returns the requests that are still open then.
     fn apply_requests_without_effect(&mut self) -> Vec<usize> {
-        let head = self.history.events.len();
-        let mut at = self.events.next(head);
+        let head = self.events_head();
+        let mut event = self.events.next(head);
         let mut open = Vec::new();
-        while at != head && !self.history.events[at].is_return {
+        while event != head && !self.history.events[event].is_return {
             self.steps += 1;
-            let fits = match (self.history.answered[self.history.events[at].request].constraint, self.value) {
-                (Constraint::Absent(0), 0) => true,
-                (Constraint::Has(wanted), value) => wanted == value,
-                (Constraint::Present, value) => value != 0 && !self.history.overwrites,
-                (Constraint::Absent(_) | Constraint::Deleted, _) => false,
+            let fits_without_effect = match self.history.request_at(event).constraint {
+                Constraint::Absent => self.value == ABSENT,
+                Constraint::Has(found) => self.value == found,
+                // A store that overwrites refuses no put, so there this answer never fits.
+                Constraint::Present => self.value != ABSENT && !self.history.overwrites,
+                Constraint::Wrote(_) | Constraint::Deleted => false,
             };
-            let behind = self.events.next(at);
-            if fits {
-                self.apply(Choice::Answered(at));
-                // If `behind` was the return of this request, it is no longer in the list.
-                at = if behind == self.return_of[at] { self.events.next(self.events.previous(behind)) } else { behind };
+            let mut next = self.events.next(event);
+            if fits_without_effect {
+                self.apply(Choice::Answered(event));
+                if next == self.return_of[event] {
+                    // `apply` has removed that return too, but it still points to its former predecessor.
+                    next = self.events.next(self.events.previous(next));
+                }
             } else {
-                open.push(at);
-                at = behind;
+                open.push(event);
             }
+            event = next;
         }
         open
     }
 
-    /// The requests that can come next, the most urgent first, at most `count`. `open`: the calls that have no return
-    /// yet.
+    /// The `count` most urgent requests that can come next, or fewer if there are no more. A higher `count` only
+    /// extends the list, which backtracking relies on. No request in `open` may fit without an effect.
     fn choices(&mut self, open: &[usize], count: usize) -> Vec<Choice> {
-        let KeyHistory { answered, events, unknown_deletes, unknown_puts, .. } = self.history;
-        let request_of = |at: &usize| answered[events[*at].request];
         if self.waiting_reader().is_some() {
+            // Each choice would replace the value for good.
             return Vec::new();
         }
         let horizon = self.horizon(open);
-        // Each choice comes with the time of the first return that depends on it, and with its rank if its outcome is
-        // unknown.
-        let mut choices: Vec<(u64, Option<Reverse<usize>>, Choice)> = Vec::new();
-        if self.value != 0 {
-            let first = |constraint: Constraint| {
-                open.iter().filter(|at| request_of(at).constraint == constraint).min_by_key(|at| request_of(at).end)
-            };
-            let answered = first(Constraint::Deleted);
-            let can_delete = unknown_deletes.get(self.deletes_applied).is_some_and(|(call, _)| *call <= horizon);
-            let delete = answered.map(|at| Choice::Answered(*at)).or(can_delete.then_some(Choice::UnknownDelete));
+        let mut candidates = Vec::new();
+        if self.value != ABSENT {
+            let answered_delete = self.first_to_return(open, Constraint::Deleted);
+            let delete = answered_delete.map(Choice::Answered).or_else(|| self.unknown_delete(horizon));
             if !self.history.overwrites {
+                // No put can succeed before a delete.
                 return delete.into_iter().collect();
             }
-            let end = [answered, first(Constraint::Absent(0))].iter().flatten().map(|at| request_of(at).end).min();
-            choices.extend(delete.zip(end).map(|(delete, end)| (end, None, delete)));
-        }
-        let mut wanted = Vec::new();
-        let mut offered = Vec::new();
-        let mut unread: Option<(u64, usize)> = None;
-        let mut present: Option<u64> = None;
-        for at in open {
-            let request = request_of(at);
-            if let Constraint::Absent(value) = request.constraint
-                && !unknown_puts.is_empty()
+            // Here a put can follow a value, so a delete is worth trying only if an open answer depends on it.
+            let dependents = [answered_delete, self.first_to_return(open, Constraint::Absent)];
+            let deadline = dependents.into_iter().flatten().map(|call| self.history.request_at(call).end).min();
+            if let Some(choice) = delete
+                && let Some(deadline) = deadline
             {
-                offered.push(value);
+                candidates.push(Candidate { choice, deadline });
             }
+        }
+        let demand = self.add_answered_puts(open, &mut candidates);
+        self.steps += self.spare_puts.move_to(horizon) / ITEMS_PER_STEP;
+        self.add_unknown_puts(&demand, count, &mut candidates);
+
+        // Sorting backward and then reversing puts the later one of two equal candidates first.
+        candidates.sort_by_key(|candidate| Reverse(candidate.rank()));
+        candidates.into_iter().rev().take(count).map(|candidate| candidate.choice).collect()
+    }
+
+    /// The open request with this constraint that returns first.
+    fn first_to_return(&self, open: &[usize], constraint: Constraint) -> Option<usize> {
+        let matching = open.iter().copied().filter(|call| self.history.request_at(*call).constraint == constraint);
+        matching.min_by_key(|call| self.history.request_at(*call).end)
+    }
+
+    /// The choice of a delete with an unknown outcome, if an unused one was called by `horizon`.
+    fn unknown_delete(&self, horizon: u64) -> Option<Choice> {
+        let next = self.history.unknown_deletes.get(self.deletes_applied)?;
+        (next.call <= horizon).then_some(Choice::UnknownDelete)
+    }
+
+    /// Adds the open puts that succeeded to `candidates`. In the same pass, it collects what the other open requests
+    /// need from puts with an unknown outcome.
+    fn add_answered_puts(&self, open: &[usize], candidates: &mut Vec<Candidate>) -> PutDemand {
+        let groups = &self.history.unknown_puts;
+        let mut demand = PutDemand { wanted_groups: Vec::new(), any_value_by: None, answered_values: Vec::new() };
+        // Puts of unread values can change places, so only the one that returns first is a candidate.
+        let mut first_unread: Option<(u64, usize)> = None;
+        for &call in open {
+            let request = self.history.request_at(call);
             match request.constraint {
-                // No put helps these.
-                Constraint::Absent(0) | Constraint::Present | Constraint::Deleted if self.value != 0 => {}
-                Constraint::Absent(1) => unread = unread.into_iter().chain([(request.end, *at)]).min(),
-                Constraint::Absent(value) => {
-                    let end = self.first_reader(value).map_or(request.end, |end| end.min(request.end));
-                    choices.push((end, None, Choice::Answered(*at)));
-                }
-                Constraint::Present | Constraint::Deleted => {
-                    present = Some(present.map_or(request.end, |end| end.min(request.end)));
+                Constraint::Wrote(value) => {
+                    if !groups.is_empty() {
+                        demand.answered_values.push(value);
+                    }
+                    if value != UNREAD {
+                        let deadline = earlier(self.first_reader(value), request.end);
+                        candidates.push(Candidate { choice: Choice::Answered(call), deadline });
+                    } else if first_unread.is_none_or(|first| (request.end, call) < first) {
+                        first_unread = Some((request.end, call));
+                    }
                 }
                 Constraint::Has(value) => {
-                    wanted.extend(unknown_puts.binary_search_by_key(&value, |(value, _)| *value));
+                    if let Ok(group) = groups.binary_search_by_key(&value, |group| group.value) {
+                        demand.wanted_groups.push(group);
+                    }
                 }
+                Constraint::Present | Constraint::Deleted if self.value == ABSENT => {
+                    demand.any_value_by = Some(earlier(demand.any_value_by, request.end));
+                }
+                // No put helps these.
+                Constraint::Present | Constraint::Deleted | Constraint::Absent => {}
             }
         }
-        choices.extend(unread.map(|(end, at)| (end, None, Choice::Answered(at))));
-        offered.sort_unstable();
-        wanted.sort_unstable();
-        wanted.dedup();
-        self.steps += self.spare_puts.move_to(horizon) / ITEMS_PER_STEP;
-        // An answered put of the same value comes first.
-        let is_useful = |place: &&usize| offered.binary_search(&unknown_puts[**place].0).is_err();
-        let choice = |place: &usize, end: u64| (end, Some(Reverse(*place)), Choice::UnknownPut(*place));
-        for place in wanted.iter().filter(|place| self.spare_puts.is_called(**place)).filter(is_useful) {
-            let end = self.first_reader(unknown_puts[*place].0).into_iter().chain(present).min();
-            choices.extend(end.map(|end| choice(place, end)));
+        if let Some((deadline, call)) = first_unread {
+            candidates.push(Candidate { choice: Choice::Answered(call), deadline });
         }
-        if let Some(end) = present {
-            // Any put serves an answer that only needs some value.
-            let others =
-                self.spare_puts.called().rev().filter(is_useful).filter(|place| wanted.binary_search(place).is_err());
-            choices.extend(others.take(count).map(|place| choice(place, end)));
-        }
-        choices.sort_by_key(|(end, rank, _)| Reverse((*end, *rank)));
-        choices.into_iter().rev().take(count).map(|(.., choice)| choice).collect()
+        demand.answered_values.sort_unstable();
+        demand.wanted_groups.sort_unstable();
+        demand.wanted_groups.dedup();
+        demand
     }
 
-    /// The time of the first return that is not explained yet.
+    /// Adds the puts with an unknown outcome that meet a demand to `candidates`. `spare_puts` must be at the horizon.
+    fn add_unknown_puts(&self, demand: &PutDemand, count: usize, candidates: &mut Vec<Candidate>) {
+        let value_of = |group: usize| self.history.unknown_puts[group].value;
+        let has_answered_put = |group: usize| demand.answered_values.binary_search(&value_of(group)).is_ok();
+        for &group in &demand.wanted_groups {
+            if !self.spare_puts.is_called(group) || has_answered_put(group) {
+                continue;
+            }
+            let deadlines = self.first_reader(value_of(group)).into_iter().chain(demand.any_value_by);
+            if let Some(deadline) = deadlines.min() {
+                candidates.push(Candidate { choice: Choice::UnknownPut(group), deadline });
+            }
+        }
+        if let Some(deadline) = demand.any_value_by {
+            // Any put will do. There can be very many, so take only the `count` with the best ranks.
+            let is_other =
+                |group: &usize| !has_answered_put(*group) && demand.wanted_groups.binary_search(group).is_err();
+            let others = self.spare_puts.called().rev().filter(is_other).take(count);
+            candidates.extend(others.map(|group| Candidate { choice: Choice::UnknownPut(group), deadline }));
+        }
+    }
+
+    /// The time of the first return that is not explained yet. It is the event after the last open call.
     fn horizon(&self, open: &[usize]) -> u64 {
-        self.history.events[self.events.next(open.last().copied().unwrap_or(self.history.events.len()))].time
+        let last_call = open.last().copied().unwrap_or(self.events_head());
+        self.history.events[self.events.next(last_call)].time
     }
 
-    /// A value that no put can write again must stay until all its readers are in the order. The first return of those.
+    /// If no put can write the present value again, the first return of a get that still needs it.
     fn waiting_reader(&self) -> Option<u64> {
-        self.first_reader(self.value).filter(|_| self.puts_left[self.value as usize] == 0)
+        if self.puts_left[self.value as usize] > 0 {
+            return None;
+        }
+        self.first_reader(self.value)
     }
 
     /// The first return of a get that found this value and is not in the order yet.
     fn first_reader(&self, value: Value) -> Option<u64> {
-        let first = self.readers.items(self.history.answered.len() + value as usize).next()?;
+        let first = self.readers.items(readers_head(self.history, value)).next()?;
         Some(self.history.answered[first].end)
     }
 
-    /// Appends a request to the order.
+    /// Appends a request to the order. [`Search::undo`] must reverse everything that this does, except for the steps.
     fn apply(&mut self, choice: Choice) {
         self.steps += 1;
-        self.order.push((choice, self.value));
+        self.order.push(Applied { choice, value_before: self.value });
         match choice {
             Choice::Answered(call) => {
                 let index = self.history.events[call].request;
                 self.readers.remove(index);
-                self.set_hash ^= zobrist_key(0, index);
-                self.value = match self.history.answered[index].constraint {
-                    Constraint::Absent(value) => {
-                        self.puts_left[value as usize] -= usize::from(value != 0);
-                        value
+                self.set_hash ^= zobrist_key(ANSWERED_LIST, index);
+                match self.history.answered[index].constraint {
+                    Constraint::Wrote(value) => {
+                        self.puts_left[value as usize] -= 1;
+                        self.value = value;
                     }
-                    Constraint::Has(_) | Constraint::Present => self.value,
-                    Constraint::Deleted => 0,
-                };
+                    Constraint::Deleted => self.value = ABSENT,
+                    Constraint::Absent | Constraint::Has(_) | Constraint::Present => {}
+                }
                 self.events.remove(call);
                 self.events.remove(self.return_of[call]);
             }
-            Choice::UnknownPut(place) => {
-                let used = self.spare_puts.used(place);
-                self.set_hash ^= zobrist_key(2 + place as u64, used);
-                self.spare_puts.set_used(place, used + 1);
-                self.value = self.history.unknown_puts[place].0;
+            Choice::UnknownPut(group) => {
+                let used = self.spare_puts.used(group);
+                self.set_hash ^= zobrist_key(FIRST_PUTS_LIST + group as u64, used);
+                self.spare_puts.set_used(group, used + 1);
+                self.value = self.history.unknown_puts[group].value;
                 self.puts_left[self.value as usize] -= 1;
             }
             Choice::UnknownDelete => {
-                self.set_hash ^= zobrist_key(1, self.deletes_applied);
+                self.set_hash ^= zobrist_key(DELETES_LIST, self.deletes_applied);
                 self.deletes_applied += 1;
-                self.value = 0;
+                self.value = ABSENT;
             }
         }
     }
 
     /// Removes the last request from the order.
     fn undo(&mut self) {
-        let Some((choice, before)) = self.order.pop() else { return };
-        self.value = before;
+        let Some(Applied { choice, value_before }) = self.order.pop() else { return };
+        self.value = value_before;
         match choice {
             Choice::Answered(call) => {
                 let index = self.history.events[call].request;
                 self.readers.restore(index);
-                if let Constraint::Absent(value) = self.history.answered[index].constraint {
-                    self.puts_left[value as usize] += usize::from(value != 0);
+                if let Constraint::Wrote(value) = self.history.answered[index].constraint {
+                    self.puts_left[value as usize] += 1;
                 }
-                self.set_hash ^= zobrist_key(0, index);
+                self.set_hash ^= zobrist_key(ANSWERED_LIST, index);
+                // The lists need the reverse order of the removals.
                 self.events.restore(self.return_of[call]);
                 self.events.restore(call);
             }
-            Choice::UnknownPut(place) => {
-                let used = self.spare_puts.used(place) - 1;
-                self.spare_puts.set_used(place, used);
-                self.puts_left[self.history.unknown_puts[place].0 as usize] += 1;
-                self.set_hash ^= zobrist_key(2 + place as u64, used);
+            Choice::UnknownPut(group) => {
+                let used = self.spare_puts.used(group) - 1;
+                self.spare_puts.set_used(group, used);
+                self.puts_left[self.history.unknown_puts[group].value as usize] += 1;
+                self.set_hash ^= zobrist_key(FIRST_PUTS_LIST + group as u64, used);
             }
             Choice::UnknownDelete => {
                 self.deletes_applied -= 1;
-                self.set_hash ^= zobrist_key(1, self.deletes_applied);
+                self.set_hash ^= zobrist_key(DELETES_LIST, self.deletes_applied);
             }
         }
     }
 
-    /// The order, as places in the history.
+    /// The order, as places in the history. Requests with an unknown outcome are taken in the order of their calls.
     fn places(&self) -> Vec<usize> {
-        let mut deletes = 0;
-        let mut puts = vec![0; self.history.unknown_puts.len()];
-        let next = |count: &mut usize| {
-            *count += 1;
-            *count - 1
-        };
-        let place = |choice: &Choice| match choice {
-            Choice::Answered(call) => self.history.answered[self.history.events[*call].request].place,
-            Choice::UnknownPut(place) => self.history.unknown_puts[*place].1[next(&mut puts[*place])].1,
-            Choice::UnknownDelete => self.history.unknown_deletes[next(&mut deletes)].1,
-        };
-        self.order.iter().map(|(choice, _)| choice).map(place).collect()
+        let mut deletes_used = 0;
+        let mut puts_used = vec![0; self.history.unknown_puts.len()];
+        let mut places = Vec::with_capacity(self.order.len());
+        for applied in &self.order {
+            match applied.choice {
+                Choice::Answered(call) => places.push(self.history.request_at(call).place),
+                Choice::UnknownPut(group) => {
+                    places.push(self.history.unknown_puts[group].puts[puts_used[group]].place);
+                    puts_used[group] += 1;
+                }
+                Choice::UnknownDelete => {
+                    places.push(self.history.unknown_deletes[deletes_used].place);
+                    deletes_used += 1;
+                }
+            }
+        }
+        places
     }
 }

@@ -1,71 +1,92 @@
-//! Keeps track of the puts with an unknown outcome that are not in the order yet, so that the search finds those that
-//! were called by some time without looking at all of them.
+//! Tracks the puts with an unknown outcome that are not in the order yet, so that the search finds those that were
+//! called by some time without looking at all of them.
 
 use super::key_history::KeyHistory;
 use crate::types::KeyMap;
 
-/// Puts of one value are used in the order of their calls. A place is one in [`KeyHistory::unknown_puts`].
+/// A sorted set of groups, each after a time.
+type GroupSet = KeyMap<(), (u64, usize)>;
+
+/// The entry of a group in [`SparePuts::called`]. That set needs no time, but with the same type as the other one it
+/// shares its code, which keeps the wasm small.
+fn untimed(group: usize) -> (u64, usize) {
+    (0, group)
+}
+
+/// A *group* is an index into [`KeyHistory::unknown_puts`]. Its puts are used in the order of their calls.
 pub(super) struct SparePuts<'a> {
     history: &'a KeyHistory,
+    /// For each group, how many of its puts are in the order.
     used: Vec<usize>,
-    /// For each place with a put left, the call of the next one.
-    next_calls: KeyMap<(), (u64, usize)>,
+    /// Each group that has a put left, after the call of the next one.
+    next_calls: GroupSet,
     now: u64,
-    /// The places whose next put was called by `now`, each after a 0: with one type, both sets share their code in
-    /// wasm.
-    called: KeyMap<(), (u64, usize)>,
+    /// The groups whose next put was called by `now`.
+    called: GroupSet,
 }
 
 impl<'a> SparePuts<'a> {
     pub(super) fn new(history: &'a KeyHistory) -> Self {
-        let count = history.unknown_puts.len();
-        let mut puts = SparePuts {
+        let groups = history.unknown_puts.len();
+        let mut spare = SparePuts {
             history,
-            used: vec![0; count],
-            next_calls: KeyMap::default(),
+            used: vec![0; groups],
+            next_calls: GroupSet::default(),
             now: 0,
-            called: KeyMap::default(),
+            called: GroupSet::default(),
         };
-        (0..count).for_each(|place| puts.set_used(place, 0));
-        puts
-    }
-
-    pub(super) fn used(&self, place: usize) -> usize {
-        self.used[place]
-    }
-
-    pub(super) fn set_used(&mut self, place: usize, count: usize) {
-        let same = &self.history.unknown_puts[place].1;
-        if let Some((call, _)) = same.get(self.used[place]) {
-            self.next_calls.remove(&(*call, place));
-            self.called.remove(&(0, place));
+        for group in 0..groups {
+            // This enters the group into both sets.
+            spare.set_used(group, 0);
         }
-        self.used[place] = count;
-        if let Some((call, _)) = same.get(count) {
-            self.next_calls.insert((*call, place), ());
-            if *call <= self.now {
-                self.called.insert((0, place), ());
+        spare
+    }
+
+    /// How many puts of a group are in the order.
+    pub(super) fn used(&self, group: usize) -> usize {
+        self.used[group]
+    }
+
+    /// Records that the first `count` puts of a group are in the order.
+    pub(super) fn set_used(&mut self, group: usize, count: usize) {
+        let puts = &self.history.unknown_puts[group].puts;
+        if let Some(old_next) = puts.get(self.used[group]) {
+            self.next_calls.remove(&(old_next.call, group));
+            self.called.remove(&untimed(group));
+        }
+        self.used[group] = count;
+        if let Some(next) = puts.get(count) {
+            self.next_calls.insert((next.call, group), ());
+            if next.call <= self.now {
+                self.called.insert(untimed(group), ());
             }
         }
     }
 
-    /// Moves forward or back in time. Returns how many places that has changed.
+    /// Moves forward or back in time. Returns the work: how many groups have become called, or have ceased to be.
     pub(super) fn move_to(&mut self, now: u64) -> u64 {
         let before = std::mem::replace(&mut self.now, now);
+        // No group is `usize::MAX`, so the range starts after the earlier time and includes the later one.
+        let in_between = (before.min(now), usize::MAX)..(before.max(now), usize::MAX);
         let mut changed = 0;
-        // No place is `usize::MAX`, so the range starts after the earlier time and includes the later one.
-        for ((_, place), ()) in self.next_calls.range((before.min(now), usize::MAX)..(before.max(now), usize::MAX)) {
-            _ = if now > before { self.called.insert((0, *place), ()) } else { self.called.remove(&(0, *place)) };
+        for ((_, group), ()) in self.next_calls.range(in_between) {
+            if now > before {
+                self.called.insert(untimed(*group), ());
+            } else {
+                self.called.remove(&untimed(*group));
+            }
             changed += 1;
         }
         changed
     }
 
-    pub(super) fn is_called(&self, place: usize) -> bool {
-        self.called.contains_key(&(0, place))
+    /// Whether a group has a put left that was called by the time of the last [`SparePuts::move_to`].
+    pub(super) fn is_called(&self, group: usize) -> bool {
+        self.called.contains_key(&untimed(group))
     }
 
-    pub(super) fn called(&self) -> impl DoubleEndedIterator<Item = &usize> {
-        self.called.iter().map(|((_, place), ())| place)
+    /// All groups for which [`SparePuts::is_called`] is true, in ascending order.
+    pub(super) fn called(&self) -> impl DoubleEndedIterator<Item = usize> {
+        self.called.iter().map(|((_, group), ())| *group)
     }
 }

@@ -1,35 +1,38 @@
-//! The built-in models by name, for the command line and the page, and the sentences about their conflicts.
+//! The built-in models by name, for the command line and the page.
+//!
+//! Two searches can check a history: the *general* one in `general/`, and the *special* one in `search.rs`, which knows
+//! only puts, gets and deletes. This file decides which of them runs. `store_text.rs` puts their conflicts into words.
 
-use super::conflict::find_minimal;
-use super::explanation::{explain_by_count, wherever};
-use super::general::{Attempt, Conflict, Refutation, Subject, Verdicts, judge_keys};
+use super::conflict::{ReducedConflict, find_minimal};
+use super::general::{Attempt, Conflict, LastKey, Refutation, Subject, Verdicts, judge_keys};
 use super::key_history::KeyHistory;
 use super::limit::Limit;
 use super::model::{After, Before, Model, Operation};
 use super::models::{Action, Create, Kv, Outcome, Register, stored};
 use super::search::{SearchResult, search};
 use super::{Answer, History, Op, Request, conflict_steps};
-use crate::types::{Text, excerpt};
+use crate::types::Text;
 
 pub(crate) type StoreOperation = Operation<Action, Outcome>;
 
-/// See [`Store::as_history`].
-const LONG: usize = 100_000;
-/// A step of the search in `search.rs` takes about as long as so many of the general one.
+/// The special search takes too long on histories with more requests than this.
+const MAX_SPECIAL_REQUESTS: usize = 100_000;
+/// A step of the special search takes about as long as this many steps of the general one.
 const STEP_RATIO: u64 = 8;
-/// That search gets so many steps, and so many more for each request, to find again the violation that it is to
-/// explain.
+/// Before the special search can reduce a conflict, it must find the violation again. It gets this many steps for that,
+/// and [`REPEAT_STEPS_PER_REQUEST`] more for each request.
 const REPEAT_STEPS: u64 = 1_000_000;
 const REPEAT_STEPS_PER_REQUEST: u64 = 50;
-/// For a conflict of up to so many requests, no smaller one is sought.
-const SMALL: usize = 8;
-/// Up to so many requests, any conflict is worth a search for an initial value.
-const SHORT: usize = 1_000;
-/// The most values that [`Store::likely_initial_values`] gives.
+/// If the special search finds a minimal conflict of up to this many requests, the general one is not asked.
+const SMALL_CONFLICT: usize = 8;
+/// In a history of up to this many requests, any conflict is worth a search for an initial value.
+const SHORT_HISTORY: usize = 1_000;
+/// The maximum number of values that [`Store::likely_initial_values`] returns.
 const MAX_INITIAL_VALUES: usize = 8;
 
 type StoreModel = dyn Model<State = Option<Text>, Op = Action, Answer = Outcome>;
 
+/// The kind of store that a history is checked against.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Store {
     Create,
@@ -48,18 +51,17 @@ impl Store {
         }
     }
 
-    /// `initial`: the value of every key at the start.
-    fn subject<'a>(self, history: &'a [StoreOperation], initial: Option<&Text>) -> Subject<'a, StoreModel> {
+    /// Pairs a history with the model of this store. `initial` is the value of every key at the start.
+    pub(super) fn subject<'a>(self, history: &'a [StoreOperation], initial: Option<&Text>) -> Subject<'a, StoreModel> {
         let writes_empty = |request: &StoreOperation| match &request.op {
             Action::Put(value) | Action::Append(value) | Action::CompareAndSet { to: value, .. } => value.is_empty(),
             Action::Get | Action::Delete => false,
         };
+        let has_empty_value = || initial.is_some_and(|value| value.is_empty()) || history.iter().any(writes_empty);
         let model: &StoreModel = match self {
             Store::Create => &Create,
             Store::Register => &Register,
-            Store::Kv if initial.is_some_and(|value| value.is_empty()) || history.iter().any(writes_empty) => {
-                &Kv { strict: false, empty_is_missing: false }
-            }
+            Store::Kv if has_empty_value() => &Kv { strict: false, empty_is_missing: false },
             // An empty value that nobody has written can only stand for none.
             Store::Kv => &Kv { strict: false, empty_is_missing: true },
             Store::Overwriting => &Kv { strict: true, empty_is_missing: false },
@@ -67,6 +69,7 @@ impl Store {
         Subject { model, history, initial: initial.and_then(|value| stored(model, value.clone())) }
     }
 
+    /// Whether this store has such an operation.
     pub(crate) fn allows(self, action: &Action) -> bool {
         match action {
             Action::Get | Action::Put(_) => true,
@@ -76,33 +79,51 @@ impl Store {
         }
     }
 
-    /// `initial`: the value of every key at the start.
+    /// Decides whether a history is linearizable. `initial` is the value of every key at the start.
     pub(crate) fn judge(self, history: &[StoreOperation], initial: Option<&Text>, limit: Limit<'_>) -> Verdicts {
         let subject = self.subject(history, initial);
-        let Some(simple) = initial.is_none().then(|| self.as_history(history)).flatten() else {
-            return judge_keys(history, limit, &mut |places, share| subject.judge_key(places, share), true);
+        let mut general = |places: &[usize], share: Limit<'_>| subject.judge_key(places, share);
+        // The special search always starts from an absent key.
+        let converted = if initial.is_none() { self.special_history(history) } else { None };
+        let Some(converted) = converted else {
+            return judge_keys(history, limit, &mut general, LastKey::GetsAllSteps);
         };
-        let special = |places: &[usize], share: Limit<'_>| match self.search_key(&simple, places, share).0 {
-            SearchResult::Order(order) => Attempt::Order(order),
-            SearchResult::NoOrder(time) => {
-                let end = |place: &usize| history[*place].returned.as_ref().map(|(end, _)| *end);
-                let blocked = places.iter().copied().filter(|place| end(place) <= Some(time)).max_by_key(end);
-                Attempt::NoOrder { blocked: blocked.unwrap_or(places[0]), local_conflict: None }
-            }
-            SearchResult::GivenUp => Attempt::GivenUp,
-        };
+
         // Each search decides histories that the other does not, so they take turns of about the same time.
-        let mut both =
-            |places: &[usize], share: Limit<'_>| match special(places, share.at_most(share.steps / STEP_RATIO)) {
-                Attempt::GivenUp => match subject.judge_key(places, share) {
-                    Attempt::GivenUp if share.steps == limit.steps => special(places, share),
-                    attempt => attempt,
-                },
-                attempt => attempt,
-            };
-        judge_keys(history, limit, &mut both, false)
+        let mut take_turns = |places: &[usize], share: Limit<'_>| {
+            let mut attempt = self.special_attempt(&converted, places, share.at_most(share.steps / STEP_RATIO));
+            if matches!(attempt, Attempt::GivenUp) {
+                attempt = general(places, share);
+            }
+            // A key stays undecided only after each search has had all the steps that the limit allows.
+            let is_last_turn = share.steps == limit.steps;
+            if is_last_turn && matches!(attempt, Attempt::GivenUp) {
+                attempt = self.special_attempt(&converted, places, share);
+            }
+            attempt
+        };
+        judge_keys(history, limit, &mut take_turns, LastKey::GetsItsShare)
     }
 
+    /// Runs the special search on one key, and reports its result as the general one would.
+    fn special_attempt(self, history: &History, places: &[usize], limit: Limit<'_>) -> Attempt {
+        let (result, _) = self.special_search(history, places, limit);
+        match result {
+            SearchResult::Order(order) => Attempt::Order(order),
+            SearchResult::NoOrder(blocked_at) => {
+                let end = |place: &usize| history.requests[*place].returned.as_ref().map(|(end, _)| *end);
+                let last_to_return =
+                    places.iter().copied().filter(|place| end(place) <= Some(blocked_at)).max_by_key(end);
+                Attempt::NoOrder { blocked: last_to_return.unwrap_or(places[0]), local_conflict: None }
+            }
+            SearchResult::GivenUp => Attempt::GivenUp,
+        }
+    }
+
+    /// A few requests that contradict each other. `refutation` must come from [`Store::judge`] with the same arguments.
+    ///
+    /// Conflicts of the special search are preferred because they are never local, which programs that read the
+    /// verdicts on its stores rely on.
     pub(crate) fn conflict(
         self,
         history: &[StoreOperation],
@@ -110,191 +131,116 @@ impl Store {
         refutation: &Refutation,
         limit: Limit<'_>,
     ) -> Conflict {
-        let general = || self.subject(history, initial).find_conflict(refutation, limit);
-        match initial.is_none().then(|| self.special_conflict(history, &refutation.key, limit)).flatten() {
-            None => general(),
-            Some(special) if special.is_minimal && special.requests.len() <= SMALL => special,
-            Some(special) => {
-                let general = general();
-                let rank = |conflict: &Conflict| (!conflict.is_minimal, conflict.requests.len());
-                let stays = general.is_local && special.is_minimal || rank(&special) <= rank(&general);
-                if stays { special } else { general }
-            }
+        let find_general = || self.subject(history, initial).find_conflict(refutation, limit);
+        let special = if initial.is_none() { self.special_conflict(history, &refutation.key, limit) } else { None };
+        let Some(special) = special else { return find_general() };
+        if special.is_minimal && special.requests.len() <= SMALL_CONFLICT {
+            return special;
         }
+        let general = find_general();
+        if general.is_local && special.is_minimal {
+            return special;
+        }
+        // A minimal conflict beats one that may not be, and then the shorter one wins.
+        let rank = |conflict: &Conflict| (!conflict.is_minimal, conflict.requests.len());
+        if rank(&special) <= rank(&general) { special } else { general }
     }
 
-    /// The conflict by the search in `search.rs`, if that knows the store and finds the violation soon.
+    /// The conflict by the special search, if that can check the history and finds the violation soon.
     fn special_conflict(self, history: &[StoreOperation], key: &Text, limit: Limit<'_>) -> Option<Conflict> {
-        let simple = self.as_history(history)?;
+        let converted = self.special_history(history)?;
         let places: Vec<usize> = (0..history.len()).filter(|place| history[*place].key == *key).collect();
-        let soon = limit.at_most(REPEAT_STEPS + REPEAT_STEPS_PER_REQUEST * places.len() as u64);
-        let (SearchResult::NoOrder(blocked_at), used) = self.search_key(&simple, &places, soon) else { return None };
+        let repeat_limit = limit.at_most(REPEAT_STEPS + REPEAT_STEPS_PER_REQUEST * places.len() as u64);
+        let (result, used) = self.special_search(&converted, &places, repeat_limit);
+        let SearchResult::NoOrder(blocked_at) = result else { return None };
+
         let limit = limit.at_most(conflict_steps(&places, used, limit.steps));
-        let (requests, is_minimal) = find_minimal(&simple, self == Store::Overwriting, &places, blocked_at, limit);
+        let overwrites = self == Store::Overwriting;
+        let ReducedConflict { requests, is_minimal } = find_minimal(&converted, overwrites, &places, blocked_at, limit);
         Some(Conflict { requests, is_minimal, is_local: false })
     }
 
-    /// Values which, if the key had them at the start, might resolve a conflict.
+    /// Converts a history for the special search, keeping all places. Returns `None` if that search does not know this
+    /// store or one of the operations, or would take too long.
+    pub(super) fn special_history(self, history: &[StoreOperation]) -> Option<History> {
+        if !matches!(self, Store::Create | Store::Overwriting) || history.len() > MAX_SPECIAL_REQUESTS {
+            return None;
+        }
+        let requests = history.iter().map(special_request).collect::<Option<_>>()?;
+        Some(History { requests })
+    }
+
+    /// Runs the special search on one key. Also returns the steps that it took.
+    fn special_search(self, history: &History, places: &[usize], limit: Limit<'_>) -> (SearchResult, u64) {
+        let overwrites = self == Store::Overwriting;
+        search(&KeyHistory::with_answers(history, overwrites, places, &|_| true), limit)
+    }
+
+    /// Values that might resolve a conflict if its key had them at the start. They are guesses for the caller to test.
     pub(crate) fn likely_initial_values(self, history: &[StoreOperation], conflict: &Conflict) -> Vec<Text> {
-        let Some(first) = conflict.requests.first().filter(|_| !conflict.is_local) else { return Vec::new() };
-        let model = self.subject(history, None).model;
-        let effect = |request: &StoreOperation| model.effect(&request.op, request.returned.as_ref().map(|it| &it.1));
-        let of_key = || history.iter().filter(|request| request.key == history[*first].key);
-        // Only a request that is called before the first overwrite has returned can see the start.
-        let overwrites = of_key().filter(|request| matches!(effect(request).1, After::Is(_)));
-        let until = overwrites.filter_map(|request| Some(request.returned.as_ref()?.0)).min().unwrap_or(u64::MAX);
-        // Each value costs a search, so a long history gets them only for a conflict at its start.
-        if history.len() > SHORT && history[*first].call > until {
+        if conflict.is_local {
+            // It holds whatever the key held before.
             return Vec::new();
         }
-        let early = || of_key().filter(|request| request.call <= until);
-        let appends = early().map(|request| &request.op).filter(|op| matches!(op, Action::Append(_)));
-        let appends: Vec<&Action> = appends.collect();
-        let suspects = conflict.requests.iter().map(|place| &history[*place]).filter(|request| request.call <= until);
-        let needs = suspects.chain(early()).filter_map(|request| match effect(request).0 {
-            Before::Is(value) => Some(value),
-            _ => None,
-        });
+        let Some(first) = conflict.requests.first().map(|place| &history[*place]) else { return Vec::new() };
+        let model = self.subject(history, None).model;
+        let same_key = || history.iter().filter(|request| request.key == first.key);
+
+        // Only a request that is called before the first overwrite has returned can see the initial value.
+        let overwritten_at =
+            same_key().filter_map(|request| overwrite_return(model, request)).min().unwrap_or(u64::MAX);
+        let is_early = |request: &&StoreOperation| request.call <= overwritten_at;
+        // Each value costs a search, so a long history gets them only for a conflict at its start.
+        if history.len() > SHORT_HISTORY && !is_early(&first) {
+            return Vec::new();
+        }
+
+        let early_ops = same_key().filter(is_early).map(|request| &request.op);
+        let appends: Vec<&Action> = early_ops.filter(|op| matches!(op, Action::Append(_))).collect();
+        // The requests of the conflict come first, so that their values survive the limit.
+        let in_conflict = conflict.requests.iter().map(|place| &history[*place]);
         let mut values = Vec::new();
-        for value in needs.flat_map(|goal| model.origins(&goal, &appends).into_iter().rev().flatten()) {
-            if values.len() == MAX_INITIAL_VALUES {
-                break;
-            } else if !values.contains(&value) {
-                values.push(value);
+        for request in in_conflict.chain(same_key()).filter(is_early) {
+            let answer = request.returned.as_ref().map(|(_, answer)| answer);
+            let (Before::Is(seen), _) = model.effect(&request.op, answer) else { continue };
+            // Appends may have extended the initial value before this request saw it. The shortest origin comes first.
+            for value in model.origins(&seen, &appends).into_iter().rev().flatten() {
+                if !values.contains(&value) {
+                    values.push(value);
+                }
+                if values.len() == MAX_INITIAL_VALUES {
+                    return values;
+                }
             }
         }
         values
     }
-
-    /// `put a 1`, with long texts cut.
-    pub(crate) fn command_text(self, request: &StoreOperation) -> String {
-        let is_register = self == Store::Register;
-        let (name, values) = match &request.op {
-            Action::Get => (if is_register { "read" } else { "get" }, String::new()),
-            Action::Put(value) => (if is_register { "write" } else { "put" }, quoted(value)),
-            Action::Delete => ("delete", String::new()),
-            Action::Append(value) => ("append", quoted(value)),
-            Action::CompareAndSet { from, to } => {
-                ("cas", format!("{} to {}", from.as_deref().map_or("nothing".to_string(), quoted), quoted(to)))
-            }
-        };
-        let words = [name, &excerpt(&request.key), &values].map(str::to_string);
-        words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-    }
-
-    /// Why no order explains a conflict. `client` gives the name for the place of a request.
-    pub(crate) fn explain(
-        self,
-        history: &[StoreOperation],
-        conflict: &Conflict,
-        client: &dyn Fn(usize) -> String,
-    ) -> String {
-        let places = &conflict.requests;
-        if self == Store::Create
-            && !conflict.is_local
-            && let Some(count) = self.as_history(history).and_then(|history| explain_by_count(&history, places))
-        {
-            return count;
-        }
-        let name = |place: usize| format!("{}'s `{}`", client(place), self.command_text(&history[place]));
-        let answered = || places.iter().filter_map(|place| history[*place].returned.as_ref().map(|it| (*place, it)));
-        let earlier = |place: usize| answered().filter(move |(_, (end, _))| *end < history[place].call);
-        let latest_call = places.iter().copied().max_by_key(|place| history[*place].call);
-        let alone = latest_call.filter(|place| earlier(*place).count() + 1 == places.len());
-        // The sentence is about a request on which no other answer depends: it is the last one, or it changed nothing.
-        let model = self.subject(history, None).model;
-        let last = answered().max_by_key(|(place, (end, answer))| {
-            let is_conditional = model.effect(&history[*place].op, Some(answer)).0 != Before::Any;
-            (is_conditional, alone == Some(*place), *answer != Outcome::Done, *end)
-        });
-        let Some((place, (_, answer))) = last else { return "No order explains these answers.".to_string() };
-        let Operation { key, op, .. } = &history[place];
-        let key = match key.chars().next() {
-            None => "the register".to_string(),
-            Some(first) if first.is_alphabetic() => excerpt(key).into_owned(),
-            Some(_) => format!("key {}", excerpt(key)),
-        };
-        let had_always = format!("{key} had a value all the time");
-        let (result, problem) = match (op, answer) {
-            (_, Outcome::Exists) if self != Store::Create => {
-                return format!("{} was refused, but a store that overwrites refuses no put.", name(place));
-            }
-            (_, Outcome::Value(value)) => {
-                let lacks = places.iter().find_map(|other| match &history[*other].op {
-                    Action::Append(text) if !value.contains(&**text) => Some(format!(", which lacks {}", quoted(text))),
-                    _ => None,
-                });
-                let found = format!("found {}{}", quoted(value), lacks.unwrap_or_default());
-                (found, format!("{key} never had that value while it ran"))
-            }
-            (Action::Get, _) => ("found nothing".to_string(), had_always),
-            (_, Outcome::NotFound) => ("was refused".to_string(), had_always),
-            (_, Outcome::Exists) => ("was refused".to_string(), format!("{key} had no value while it ran")),
-            (_, Outcome::Mismatch) => ("failed".to_string(), format!("{key} was as it expected all the time")),
-            _ if alone != Some(place) => ("succeeded".into(), "no moment while it ran fits all these answers".into()),
-            (Action::CompareAndSet { from: Some(from), .. }, _) => {
-                ("succeeded".to_string(), format!("{key} never had the value {} while it ran", quoted(from)))
-            }
-            (Action::Delete, _) => ("succeeded".to_string(), format!("{key} had no value while it ran")),
-            _ => ("succeeded".to_string(), had_always),
-        };
-        let other = |other: usize| {
-            if name(other) == name(place) { name(other).replacen("'s `", "'s other `", 1) } else { name(other) }
-        };
-        let seen = match earlier(place).max_by_key(|(_, (end, _))| *end) {
-            Some((read, (_, Outcome::Value(value)))) => {
-                format!(" Before it began, {} had found {}.", other(read), quoted(value))
-            }
-            _ => String::new(),
-        };
-        let others = if places.len() == 1 { "whatever the others did".into() } else { wherever(places, place, &other) };
-        format!("{} {result}, but {problem}, {others}.{seen}", name(place))
-    }
-
-    /// The history for the search that knows only puts, gets and deletes, if it knows this store. Its conflicts are
-    /// never local, so they come first for programs that read the verdicts on these stores; on long histories they take
-    /// too long.
-    fn as_history(self, history: &[StoreOperation]) -> Option<History> {
-        if !matches!(self, Store::Create | Store::Overwriting) || history.len() > LONG {
-            return None;
-        }
-        let request = |Operation { key, op, call, returned }: &StoreOperation| {
-            let op = match op {
-                Action::Get => Op::Get,
-                Action::Put(value) => Op::Put(value.clone()),
-                Action::Delete => Op::Delete,
-                Action::Append(_) | Action::CompareAndSet { .. } => return None,
-            };
-            let answer = |outcome: &Outcome| match outcome {
-                Outcome::Done => Answer::Done,
-                Outcome::Value(value) => Answer::Value(value.clone()),
-                Outcome::NotFound => Answer::NotFound,
-                Outcome::Exists | Outcome::Mismatch => Answer::Exists,
-            };
-            let returned = returned.as_ref().map(|(end, outcome)| (*end, answer(outcome)));
-            Some(Request { client: 0, key: key.clone(), op, call: *call, returned })
-        };
-        Some(History { requests: history.iter().map(request).collect::<Option<_>>()? })
-    }
-
-    fn search_key(self, history: &History, places: &[usize], limit: Limit<'_>) -> (SearchResult, u64) {
-        search(&KeyHistory::with_answers(history, self == Store::Overwriting, places, &|_| true), limit)
-    }
 }
 
-/// With quotation marks if it has several words.
-fn quoted(value: &str) -> String {
-    if value.contains(char::is_whitespace) { format!("\"{}\"", shown(value)) } else { shown(value) }
+/// The time of the return, if a request is known to have replaced or removed the value of its key.
+fn overwrite_return(model: &StoreModel, request: &StoreOperation) -> Option<u64> {
+    let (end, answer) = request.returned.as_ref()?;
+    let (_, after) = model.effect(&request.op, Some(answer));
+    matches!(after, After::Is(_)).then_some(*end)
 }
 
-/// A value for a sentence. A long one loses its middle, because values that grow by appends differ at their ends.
-pub(crate) fn shown(value: &str) -> String {
-    let starts = || value.char_indices().map(|(at, _)| at);
-    match (starts().nth(30), starts().nth_back(59)) {
-        _ if value.is_empty() => "\"\"".to_string(),
-        (Some(head), Some(tail)) if head + 10 < tail => format!("{}…{}", &value[..head], &value[tail..]),
-        _ => value.to_string(),
-    }
+/// A request as the special search reads it, or `None` if that does not know the operation.
+fn special_request(Operation { key, op, call, returned }: &StoreOperation) -> Option<Request> {
+    let op = match op {
+        Action::Get => Op::Get,
+        Action::Put(value) => Op::Put(value.clone()),
+        Action::Delete => Op::Delete,
+        Action::Append(_) | Action::CompareAndSet { .. } => return None,
+    };
+    let answer = |outcome: &Outcome| match outcome {
+        Outcome::Done => Answer::Done,
+        Outcome::Value(value) => Answer::Value(value.clone()),
+        Outcome::NotFound => Answer::NotFound,
+        Outcome::Exists | Outcome::Mismatch => Answer::Exists,
+    };
+    let returned = returned.as_ref().map(|(end, outcome)| (*end, answer(outcome)));
+    // The search does not look at the client.
+    Some(Request { client: 0, key: key.clone(), op, call: *call, returned })
 }
 
 #[cfg(test)]
@@ -317,53 +263,6 @@ mod tests {
                 .collect();
             let judgement = Store::Kv.judge(&history, None, 100_000.into()).judgement;
             assert_eq!(matches!(judgement, Judgement::Linearizable { .. }), expected, "{history:?}");
-        }
-    }
-
-    #[test]
-    fn the_sentence_is_about_the_answer_that_is_wrong() {
-        let put = |value: &str| Action::Put(value.into());
-        let found = |value: &str| Outcome::Value(value.into());
-        let cas = |to: &str| Action::CompareAndSet { from: Some("1".into()), to: to.into() };
-        let get = Action::Get;
-        let done = Outcome::Done;
-        for (store, requests, sentence) in [
-            (
-                Store::Create,
-                vec![(put("0"), 1, 2, done.clone()), (put("2"), 5, 6, done.clone())],
-                "c1's `put 7 2` succeeded, but key 7 had a value all the time, wherever c0's `put 7 0` is placed.",
-            ),
-            (
-                Store::Register,
-                vec![
-                    (put("1"), 1, 20, done.clone()),
-                    (get.clone(), 2, 3, found("1")),
-                    (get.clone(), 4, 5, Outcome::NotFound),
-                ],
-                "c2's `read 7` found nothing, but key 7 had a value all the time, wherever c1's `read 7` is placed. \
-                 Before it began, c1's `read 7` had found 1.",
-            ),
-            (
-                Store::Register,
-                vec![(put("1"), 1, 2, done.clone()), (cas("2"), 3, 6, done.clone()), (cas("3"), 4, 7, done.clone())],
-                "c2's `cas 7 1 to 3` succeeded, but no moment while it ran fits all these answers, wherever \
-                 c1's `cas 7 1 to 2` is placed.",
-            ),
-            (
-                Store::Kv,
-                vec![(Action::Append("a b".into()), 1, 2, done), (get, 3, 4, found(""))],
-                "c1's `get 7` found \"\", which lacks \"a b\", but key 7 never had that value while it ran, wherever \
-                 c0's `append 7 \"a b\"` is placed.",
-            ),
-        ] {
-            let request =
-                |(op, call, end, answer)| Operation { key: "7".into(), op, call, returned: Some((end, answer)) };
-            let history: Vec<_> = requests.into_iter().map(request).collect();
-            let Judgement::NotLinearizable(refutation) = store.judge(&history, None, 100_000.into()).judgement else {
-                panic!("{sentence}")
-            };
-            let conflict = store.conflict(&history, None, &refutation, 100_000.into());
-            assert_eq!(store.explain(&history, &conflict, &|place| format!("c{place}")), sentence);
         }
     }
 }

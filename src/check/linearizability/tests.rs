@@ -90,7 +90,8 @@ fn the_checker_agrees_with_brute_force_on_100_000_small_histories() {
 /// Whether one server that handles the requests in this order gives their answers, each between its call and its
 /// return.
 fn explains(history: &History, overwrites: bool, order: &[usize]) -> bool {
-    let (mut value, mut now): (Option<Text>, u64) = (None, 0);
+    let mut value: Option<Text> = None;
+    let mut now = 0;
     let answered = history.requests.iter().filter(|request| request.returned.is_some()).count();
     let ordered = order.iter().filter(|place| history.requests[**place].returned.is_some()).count();
     answered == ordered
@@ -240,7 +241,9 @@ fn served_history(seed: u64, clients: u64, count: u64, unknown: u64, overwrites:
         if !is_unknown || draw(n, 8, 2) != 0 {
             let (answer, after) = serve(&op, value, overwrites);
             value = after;
-            returned = Some((end, answer)).filter(|_| !is_unknown);
+            if !is_unknown {
+                returned = Some((end, answer));
+            }
         }
         requests.push(Request { client: n % clients, key: "k".into(), op, call, returned });
     }

@@ -1,30 +1,34 @@
 //! Finds a few requests that contradict each other, near the answer at which the search has stopped.
 //!
-//! Each test here ignores the answers of all other requests. That allows more orders, never fewer, so a conflict of a
-//! few requests proves that the whole history is not linearizable. A *local* test also ignores the past, which makes
-//! its cost independent of the length of the history.
+//! The work has three phases: find any conflict, trying small candidates first; remove the requests that it does not
+//! need; and, if it is local, try to turn it into one that holds for the whole history. `tester.rs` decides whether a
+//! candidate is a conflict, so the heuristics here affect only its size and the time that it takes.
 
-use std::collections::HashSet;
-
-use foldhash::fast::FixedState;
-
-use super::problem::{Problem, Role, Subject, end};
-use super::search::{Progress, Search};
+use super::problem::{Subject, end};
 use super::suspects::guess_conflicts;
-use crate::check::linearizability::conflict::{least_count, remove_needless};
+use super::tester::{Scope, Tester};
 use crate::check::linearizability::limit::Limit;
 use crate::check::linearizability::model::{After, Before, Model, Operation};
+use crate::check::linearizability::shrink::{least_count, remove_needless};
 
-/// So many earlier writes are tried for a conflict that holds whatever the others did.
+/// At most this many earlier writes are added to a local conflict to make it hold for the whole history.
 const MAX_SOURCES: usize = 3;
-/// Of the requests that return at the same time as the one at which the search has stopped, so many get their own test.
-const SUSPECTS: usize = 8;
-/// A conflict of so many requests is easy to reduce, and to read.
-const SMALL: usize = 8;
-/// For a key with more requests, a test that reads all of them must be likely to succeed.
-const LONG: usize = 10_000;
-/// A test that should be easy ends after so many steps without progress.
-const QUICK: u64 = 10_000;
+/// Of the requests that return at the same time as the blocked one, this many get a test of their own.
+const MAX_SUSPECTS: usize = 8;
+/// A suspect is tested together with this many requests that returned before its call.
+const PREDECESSORS: usize = 2;
+/// Those requests are chosen among this many of the latest returns.
+const PREDECESSOR_RANGE: usize = 100;
+/// How many returns the first window around the blocked request reaches back.
+const FIRST_WINDOW: usize = 8;
+/// A conflict of up to this many requests is easy to reduce, and to read.
+const SMALL_CONFLICT: usize = 8;
+/// For a key with more requests than this, a test that reads all of them is run only if it is likely to succeed.
+const LONG_HISTORY: usize = 10_000;
+/// A test that should be easy gives up after this many steps without progress.
+const SHORT_PATIENCE: u64 = 10_000;
+/// If tests give up while a conflict is minimized, the next round has this many times the patience.
+const PATIENCE_GROWTH: u64 = 16;
 
 /// Requests whose answers no order explains.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -40,6 +44,20 @@ pub struct Conflict {
     pub is_local: bool,
 }
 
+/// A conflict that has passed its test, but may have more requests than it needs.
+pub(super) struct RawConflict {
+    pub(super) requests: Vec<usize>,
+    /// The scope of that test.
+    pub(super) scope: Scope,
+}
+
+impl RawConflict {
+    fn local(requests: Vec<usize>) -> Self {
+        RawConflict { requests, scope: Scope::Local }
+    }
+}
+
+/// Finds and minimizes conflicts among the requests about one key. All requests are given by their places.
 pub(super) struct Reducer<'a, M: Model + ?Sized> {
     subject: &'a Subject<'a, M>,
     history: &'a [Operation<M::Op, M::Answer>],
@@ -47,298 +65,285 @@ pub(super) struct Reducer<'a, M: Model + ?Sized> {
     places: &'a [usize],
     /// The answered ones, in the order of their returns.
     answered: Vec<usize>,
-    /// Has the steps that are left.
-    pub(super) limit: Limit<'a>,
-    /// A test ends after so many steps without progress.
-    patience: u64,
-    gave_up: bool,
-}
-
-/// What a conflict may assume about the requests outside it: see [`Conflict::is_local`].
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Scope {
-    Local,
-    Whole,
-}
-
-impl Scope {
-    fn is_local(self) -> bool {
-        self == Scope::Local
-    }
+    pub(super) tester: Tester<'a, M>,
 }
 
 impl<'a, M: Model + ?Sized> Reducer<'a, M> {
     pub(super) fn new(subject: &'a Subject<'a, M>, places: &'a [usize], limit: Limit<'a>) -> Self {
         let history = subject.history;
-        let answered = places.iter().copied().filter(|place| history[*place].returned.is_some()).collect();
-        let mut reducer = Reducer { subject, history, places, answered, limit, patience: u64::MAX, gave_up: false };
-        reducer.answered.sort_by_key(|place| end(&history[*place]));
-        reducer
+        let mut answered: Vec<usize> =
+            places.iter().copied().filter(|place| history[*place].returned.is_some()).collect();
+        answered.sort_by_key(|place| end(&history[*place]));
+        Reducer { subject, history, places, answered, tester: Tester::new(subject, limit) }
     }
 
-    /// A local conflict of the requests that return around the one at which the search has stopped.
-    pub(super) fn find_local(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        self.find_near(blocked).or_else(|| self.find_window(blocked))
-    }
-
-    /// How many requests have returned by the time of this one.
-    fn returned_by(&self, place: usize) -> usize {
-        self.answered.partition_point(|at| end(&self.history[*at]) <= end(&self.history[place]))
-    }
-
-    fn find_near(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        let time = end(&self.history[blocked]);
-        let at = self.returned_by(blocked);
-        // Often one contradicts the last ones before its call. That test is easy, however many others overlap.
-        let ties = self.answered[..at].iter().rev().take_while(|at| end(&self.history[**at]) == time).take(SUSPECTS);
-        let mut tests: Vec<Vec<usize>> = ties.map(|suspect| self.with_predecessors(*suspect)).collect();
-        // It may also need a request with an unknown outcome that an earlier one has needed, too.
-        for test in 0..tests.len() {
-            let need =
-                tests[test].last().map(|suspect| self.effect(*suspect).0).filter(|it| matches!(it, Before::Is(_)));
-            let earlier = self.answered[..at].iter().find(|at| Some(self.effect(**at).0) == need);
-            if let Some(earlier) =
-                earlier.filter(|earlier| end(&self.history[**earlier]) < self.history[tests[test][0]].call)
-            {
-                tests.push([self.with_predecessors(*earlier), tests[test].clone()].concat());
-            }
+    /// The smallest conflict that the steps allow to find, for a key that is known not to be linearizable. `blocked` is
+    /// the request at which the search has stopped, and `known` is a local conflict, if it has found one on its way.
+    pub(super) fn reduce(mut self, known: Option<Vec<usize>>, blocked: usize) -> Conflict {
+        let raw = self.with_half_of_steps(|reducer| reducer.find_any(known, blocked));
+        let conflict = self.minimize(raw);
+        if !conflict.is_local {
+            return conflict;
         }
-        tests.into_iter().find(|few| self.is_conflict(few, self.places, Scope::Local))
-    }
-
-    fn find_window(&mut self, blocked: usize) -> Option<Vec<usize>> {
-        let at = self.returned_by(blocked);
-        let count = self.answered.len();
-        let mut reach = 8;
-        loop {
-            let window = self.answered[at.saturating_sub(reach)..count.min(at + reach / 4)].to_vec();
-            // A request that only excludes a state rarely matters, and has very many explanations.
-            let is_exact = |at: &usize| !matches!(self.effect(*at).0, Before::IsNot(_));
-            let exact: Vec<usize> = window.iter().copied().filter(is_exact).collect();
-            if exact.len() < window.len() && self.is_conflict(&exact, self.places, Scope::Local) {
-                return Some(exact);
-            } else if self.is_conflict(&window, self.places, Scope::Local) {
-                return Some(window);
-            } else if window.len() == count || self.limit.steps == 0 {
-                return None;
-            }
-            reach *= 2;
+        // A conflict that holds for the whole history is the stronger statement, so it is worth one more request.
+        match self.widen_to_whole(&conflict.requests) {
+            Some(whole) if whole.is_minimal && whole.requests.len() <= conflict.requests.len() + 1 => whole,
+            _ => conflict,
         }
     }
 
-    /// A request after the last two that had shown or set the state before its call.
-    fn with_predecessors(&self, place: usize) -> Vec<usize> {
-        let before = self.answered.partition_point(|at| end(&self.history[*at]) < self.history[place].call);
-        let shows_state = |at: &usize| matches!(self.effect(*at), (Before::Is(_), _) | (Before::Any, After::Is(_)));
-        let last = self.answered[before.saturating_sub(100)..before].iter().copied().rev().filter(shows_state);
-        let mut few: Vec<usize> = [place].into_iter().chain(last.take(2)).collect();
-        few.reverse();
-        few
-    }
-
-    /// The first guess of `suspects.rs` that passes its test.
-    pub(super) fn find_guessed(&mut self) -> Option<(Vec<usize>, Scope)> {
-        if self.limit.steps == 0 || (self.limit.is_out_of_time)() {
+    /// Tries to turn a local conflict into one that holds whatever the other requests did after their calls.
+    fn widen_to_whole(&mut self, local: &[usize]) -> Option<Conflict> {
+        let (requests, patience) = match self.with_sources(local) {
+            Some(with_sources) => (with_sources, u64::MAX),
+            None if self.places.len() > LONG_HISTORY => return None,
+            // Without its sources it may still hold, and have a request that only makes up for the unknown start.
+            None => (local.to_vec(), SHORT_PATIENCE),
+        };
+        if !self.with_patience(patience, |reducer| reducer.is_conflict(&requests, Scope::Whole)) {
             return None;
         }
-        let guesses = guess_conflicts(self.subject, self.places).into_iter();
-        let mut tests = guesses.flat_map(|guess| [(guess.clone(), Scope::Local), (guess, Scope::Whole)]);
-        self.with_patience(QUICK, |reducer| {
-            tests.find(|(guess, scope)| reducer.is_conflict(guess, reducer.places, *scope))
-        })
-    }
-
-    /// Tests each request of a large conflict against the two that were called last of those that had returned before
-    /// it.
-    fn find_within(&mut self, conflict: &[usize]) -> Option<Vec<usize>> {
-        let places = self.places_near(conflict, Scope::Local);
-        let history = self.history;
-        let mut conflict = conflict.to_vec();
-        conflict.retain(|place| matches!(self.effect(*place), (Before::Is(_), _) | (_, After::Is(_) | After::Ask)));
-        conflict.sort_by_key(|place| end(&history[*place]));
-        let with_predecessors = |suspect: &usize| {
-            let before = conflict.partition_point(|at| end(&history[*at]) < history[*suspect].call);
-            let mut few = conflict[before.saturating_sub(100)..before].to_vec();
-            few.sort_by_key(|place| history[*place].call);
-            [&few[few.len().saturating_sub(2)..], &[*suspect]].concat()
-        };
-        let mut tests = conflict.iter().map(with_predecessors);
-        self.with_patience(QUICK, |reducer| tests.find(|few| reducer.is_conflict(few, &places, Scope::Local)))
-    }
-
-    fn with_patience<T>(&mut self, patience: u64, work: impl FnOnce(&mut Self) -> T) -> T {
-        let before = std::mem::replace(&mut self.patience, patience);
-        let result = work(self);
-        self.patience = before;
-        result
-    }
-
-    /// Keeps half of the steps from `work`.
-    fn with_half<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> T {
-        let reserve = self.limit.steps / 2;
-        self.limit.steps -= reserve;
-        let result = work(self);
-        self.limit.steps += reserve;
-        result
-    }
-
-    /// `known`: a local conflict, if the search has found one.
-    pub(super) fn reduce(mut self, known: Option<Vec<usize>>, blocked: usize) -> Conflict {
-        let (conflict, scope) = self.with_half(|reducer| reducer.find_any(known, blocked));
-        let first = self.minimize(conflict, scope);
-        if !first.is_local {
-            return first;
-        }
-        let more = self.with_sources(&first.requests);
-        if more.is_none() && self.places.len() > LONG {
-            return first;
-        }
-        // Without its sources it may still hold, and have a request that only makes up for the unknown start.
-        let patience = if more.is_some() { u64::MAX } else { QUICK };
-        let more = more.unwrap_or_else(|| first.requests.clone());
-        let holds = self.with_patience(patience, |reducer| reducer.is_conflict(&more, reducer.places, Scope::Whole));
-        let whole = holds.then(|| self.minimize(more, Scope::Whole));
-        whole.filter(|whole| whole.is_minimal && whole.requests.len() <= first.requests.len() + 1).unwrap_or(first)
+        Some(self.minimize(RawConflict { requests, scope: Scope::Whole }))
     }
 
     /// A conflict to begin with. If many requests overlap, each test of a large one is hard, so small ones come first.
-    fn find_any(&mut self, known: Option<Vec<usize>>, blocked: usize) -> (Vec<usize>, Scope) {
-        if let Some(small) = known.clone().filter(|known| known.len() <= SMALL).or_else(|| self.find_near(blocked)) {
-            return (small, Scope::Local);
+    fn find_any(&mut self, known: Option<Vec<usize>>, blocked: usize) -> RawConflict {
+        if let Some(known) = &known
+            && known.len() <= SMALL_CONFLICT
+        {
+            return RawConflict::local(known.clone());
+        }
+        if let Some(near) = self.find_near(blocked) {
+            return RawConflict::local(near);
         }
         if let Some(guessed) = self.find_guessed() {
             return guessed;
         }
-        let window = known.or_else(|| self.with_half(|reducer| reducer.find_window(blocked)));
-        let (conflict, scope) = window.map_or_else(|| (self.answered.clone(), Scope::Whole), |it| (it, Scope::Local));
-        let small = if conflict.len() > SMALL { self.find_within(&conflict) } else { None };
-        small.map_or((conflict, scope), |small| (small, Scope::Local))
+        let window = known.or_else(|| self.with_half_of_steps(|reducer| reducer.find_window(blocked)));
+        let large = match window {
+            Some(window) => RawConflict::local(window),
+            // This needs no test, because the key is known not to be linearizable.
+            None => RawConflict { requests: self.answered.clone(), scope: Scope::Whole },
+        };
+        if large.requests.len() > SMALL_CONFLICT
+            && let Some(small) = self.find_within(&large.requests)
+        {
+            return RawConflict::local(small);
+        }
+        large
     }
 
-    fn minimize(&mut self, mut conflict: Vec<usize>, scope: Scope) -> Conflict {
-        // Whatever an easy test removes makes the hard ones easier, so the patience grows only as far as it must.
-        self.patience = QUICK;
+    /// A local conflict of the requests that return around `blocked`, the request at which the search has stopped.
+    pub(super) fn find_local(&mut self, blocked: usize) -> Option<Vec<usize>> {
+        self.find_near(blocked).or_else(|| self.find_window(blocked))
+    }
+
+    /// A local conflict between a request that returns together with `blocked` and the last ones before its call. Many
+    /// conflicts are of this kind, and their tests are easy however many other requests overlap.
+    fn find_near(&mut self, blocked: usize) -> Option<Vec<usize>> {
+        let blocked_at = self.end_of(blocked);
+        let returned = &self.answered[..self.count_returned_by(blocked)];
+        let suspects = returned.iter().rev().take_while(|place| self.end_of(**place) == blocked_at).take(MAX_SUSPECTS);
+        let mut candidates: Vec<Vec<usize>> = suspects.map(|suspect| self.with_predecessors(*suspect)).collect();
+
+        // A write with an unknown outcome may explain a suspect, unless an earlier request has needed the same write.
+        // So each candidate gets a second version, with the first request that needed the same state.
+        for index in 0..candidates.len() {
+            let candidate = &candidates[index];
+            let Some(&suspect) = candidate.last() else { continue };
+            let condition = self.condition_of(suspect);
+            if !matches!(condition, Before::Is(_)) {
+                continue;
+            }
+            if let Some(&earlier) = returned.iter().find(|place| self.condition_of(**place) == condition)
+                && self.end_of(earlier) < self.history[candidate[0]].call
+            {
+                let extended = [&self.with_predecessors(earlier)[..], candidate].concat();
+                candidates.push(extended);
+            }
+        }
+        candidates.into_iter().find(|candidate| self.is_conflict(candidate, Scope::Local))
+    }
+
+    /// The last few requests that showed or set the state before a request was called, followed by that request.
+    fn with_predecessors(&self, place: usize) -> Vec<usize> {
+        let latest = self.latest_before_call(&self.answered, place);
+        let shows_state =
+            |other: &usize| matches!(self.subject.effect(*other), (Before::Is(_), _) | (Before::Any, After::Is(_)));
+        let mut requests = vec![place];
+        requests.extend(latest.iter().copied().rev().filter(shows_state).take(PREDECESSORS));
+        requests.reverse();
+        requests
+    }
+
+    /// A local conflict of all requests that return in a window around `blocked`. The window doubles until it has one.
+    fn find_window(&mut self, blocked: usize) -> Option<Vec<usize>> {
+        let center = self.count_returned_by(blocked);
+        let count = self.answered.len();
+        let mut reach_back = FIRST_WINDOW;
         loop {
-            let places = self.places_near(&conflict, scope);
+            let reach_ahead = reach_back / 4;
+            let window = self.answered[center.saturating_sub(reach_back)..count.min(center + reach_ahead)].to_vec();
+            // A request that only excludes a state rarely matters and has very many explanations, so try without first.
+            let is_exact = |place: &usize| !matches!(self.condition_of(*place), Before::IsNot(_));
+            let exact: Vec<usize> = window.iter().copied().filter(is_exact).collect();
+            if exact.len() < window.len() && self.is_conflict(&exact, Scope::Local) {
+                return Some(exact);
+            }
+            if self.is_conflict(&window, Scope::Local) {
+                return Some(window);
+            }
+            if window.len() == count || self.tester.limit.steps == 0 {
+                return None;
+            }
+            reach_back *= 2;
+        }
+    }
+
+    /// The first guess of `suspects.rs` that passes a short test, in either scope.
+    pub(super) fn find_guessed(&mut self) -> Option<RawConflict> {
+        if self.tester.is_exhausted() {
+            return None;
+        }
+        for requests in guess_conflicts(self.subject, self.places) {
+            for scope in [Scope::Local, Scope::Whole] {
+                if self.with_patience(SHORT_PATIENCE, |reducer| reducer.is_conflict(&requests, scope)) {
+                    return Some(RawConflict { requests, scope });
+                }
+            }
+        }
+        None
+    }
+
+    /// A small local conflict inside a large one. Each request is tested together with the few that were called last
+    /// among those that had returned before it.
+    fn find_within(&mut self, large: &[usize]) -> Option<Vec<usize>> {
+        let places = self.places_near(large, Scope::Local);
+        let shows_or_changes_state =
+            |place: &usize| matches!(self.subject.effect(*place), (Before::Is(_), _) | (_, After::Is(_) | After::Ask));
+        let mut suspects = large.to_vec();
+        suspects.retain(shows_or_changes_state);
+        suspects.sort_by_key(|place| self.end_of(*place));
+
+        for &suspect in &suspects {
+            let mut earlier = self.latest_before_call(&suspects, suspect).to_vec();
+            earlier.sort_by_key(|place| self.history[*place].call);
+            let candidate = [&earlier[earlier.len().saturating_sub(PREDECESSORS)..], &[suspect]].concat();
+            let test = |reducer: &mut Self| reducer.tester.is_conflict(&candidate, &places, Scope::Local);
+            if self.with_patience(SHORT_PATIENCE, test) {
+                return Some(candidate);
+            }
+        }
+        None
+    }
+
+    /// Removes requests from a conflict until it needs all that are left, or the steps run out.
+    fn minimize(&mut self, RawConflict { mut requests, scope }: RawConflict) -> Conflict {
+        // Whatever an easy test removes makes the hard ones easier, so the patience grows only as far as it must.
+        self.tester.patience = SHORT_PATIENCE;
+        loop {
+            let places = self.places_near(&requests, scope);
+            requests.sort_by_key(|place| self.end_of(*place));
+            let tester = &mut self.tester;
+
             // The first answer that cannot be explained is the wrong one. Later ones may only contradict it.
-            conflict.sort_by_key(|place| end(&self.history[*place]));
-            let count = conflict.len();
-            conflict.truncate(least_count(count, count, |count| {
-                self.is_exact_conflict(&conflict[..count], &places, scope)
-            }));
-            self.gave_up = false;
-            conflict = remove_needless(conflict, &mut |fewer| {
-                self.gave_up |= self.limit.steps == 0;
-                (self.limit.steps > 0).then(|| self.is_exact_conflict(fewer, &places, scope))
+            let count = requests.len();
+            let needed =
+                least_count(count, count, |count| tester.is_exact_conflict(&requests[..count], &places, scope));
+            requests.truncate(needed);
+
+            // Only the following tests decide whether the result is minimal.
+            tester.gave_up = false;
+            requests = remove_needless(requests, &mut |fewer| {
+                if tester.limit.steps == 0 {
+                    tester.gave_up = true;
+                    return None;
+                }
+                Some(tester.is_exact_conflict(fewer, &places, scope))
             });
-            if !self.gave_up || self.limit.steps == 0 {
+            if !tester.gave_up || tester.limit.steps == 0 {
                 break;
             }
-            self.patience = self.patience.saturating_mul(16);
+            tester.patience = tester.patience.saturating_mul(PATIENCE_GROWTH);
         }
-        self.patience = u64::MAX;
-        conflict.sort_by_key(|place| (self.history[*place].call, *place));
-        Conflict { requests: conflict, is_minimal: !self.gave_up, is_local: scope.is_local() }
+        self.tester.patience = u64::MAX;
+        requests.sort_by_key(|place| (self.history[*place].call, *place));
+        Conflict { requests, is_minimal: !self.tester.gave_up, is_local: scope == Scope::Local }
     }
 
-    fn effect(&self, place: usize) -> (Before<M::State>, After<M::State>) {
-        self.subject.effect(place)
-    }
-
-    fn places_near(&self, selected: &[usize], scope: Scope) -> Vec<usize> {
-        self.roles(selected, self.places, scope).into_iter().map(|(place, _)| place).collect()
-    }
-
-    /// Adds the answered requests that set a state which the conflict needs, unless they are too many.
+    /// Adds the *sources* of a conflict: the other answered requests that set a state which it needs. Unless they are
+    /// selected, a test of the whole history may delay them to wherever they resolve the conflict. Returns `None` if
+    /// there are more than [`MAX_SOURCES`].
     fn with_sources(&self, conflict: &[usize]) -> Option<Vec<usize>> {
-        let effect = |place: &usize| self.effect(*place);
-        let needs: Vec<_> = conflict.iter().map(|place| effect(place).0).collect();
-        let last = conflict.iter().map(|place| end(&self.history[*place])).max()?;
-        let computes = self.places.iter().any(|place| effect(place).1 == After::Ask);
-        let serves = |state: &M::State| {
-            needs.iter().any(|need| {
-                matches!(need, Before::Is(needed) if state == needed || computes && self.subject.model.may_become(state, needed))
-            })
+        let last_return = conflict.iter().map(|place| self.end_of(*place)).max()?;
+        let conditions: Vec<_> = conflict.iter().map(|place| self.condition_of(*place)).collect();
+        let computes = self.places.iter().any(|place| self.subject.effect(*place).1 == After::Ask);
+        let may_satisfy = |written: &M::State, condition: &Before<M::State>| {
+            let Before::Is(needed) = condition else { return false };
+            written == needed || (computes && self.subject.model.may_become(written, needed))
         };
-        let others = self.answered.iter().filter(|at| self.history[**at].call <= last && !conflict.contains(at));
-        let sources = others.filter(|place| matches!(effect(place).1, After::Is(state) if serves(&state)));
-        let all: Vec<usize> = sources.take(MAX_SOURCES + 1).chain(conflict).copied().collect();
-        (all.len() <= conflict.len() + MAX_SOURCES).then_some(all)
-    }
 
-    /// The requests among `places` that matter to the selected ones.
-    fn roles(&self, selected: &[usize], places: &[usize], scope: Scope) -> Vec<(usize, Role)> {
-        let requests = || selected.iter().map(|place| &self.history[*place]);
-        let first = requests().map(|request| request.call).min().filter(|_| scope.is_local()).unwrap_or(0);
-        let last = requests().map(end).max().unwrap_or(0);
-        let mut selected = selected.to_vec();
-        selected.sort_unstable();
-        let other = if scope.is_local() { Role::Optional } else { Role::Unknown };
-        let role = |place: &usize| if selected.binary_search(place).is_ok() { Role::Answered } else { other };
-        let near = places.iter().filter(|at| self.history[**at].call <= last && end(&self.history[**at]) >= first);
-        near.map(|place| (*place, role(place))).collect()
-    }
-
-    /// Whether no order explains the answers of the selected requests. False if the steps do not suffice to tell.
-    fn is_conflict(&mut self, selected: &[usize], places: &[usize], scope: Scope) -> bool {
-        let start = (!scope.is_local()).then_some(&self.subject.initial);
-        matches!(self.search(selected, places, scope, start), Progress::Exhausted)
-    }
-
-    /// The same, but it misses no local conflict. A search that starts with anything forgets what a refusal or an
-    /// append has shown about that start, so this one also tries each start that could make a difference.
-    fn is_exact_conflict(&mut self, selected: &[usize], places: &[usize], scope: Scope) -> bool {
-        if !scope.is_local() {
-            return self.is_conflict(selected, places, scope);
-        }
-        match self.search(selected, places, scope, None) {
-            Progress::Found => {}
-            progress => return matches!(progress, Progress::Exhausted),
-        }
-        let model = self.subject.model;
-        let history = self.history;
-        let mut roles = self.roles(selected, places, scope);
-        // The start that fits is most likely one that a selected request needs.
-        roles.sort_by_key(|(_, role)| *role != Role::Answered);
-        let mut needed = Vec::new();
-        let mut excluded = Vec::new();
-        let mut computing = Vec::new();
-        let mut forgets = false;
-        for (place, role) in roles {
-            let (before, after) = self.effect(place);
-            if after == After::Ask {
-                computing.push(&history[place].op);
+        let mut requests = Vec::new();
+        for &place in &self.answered {
+            if self.history[place].call > last_return || conflict.contains(&place) {
+                continue;
             }
-            match before {
-                _ if role != Role::Answered && after == After::Same => {}
-                Before::Any => {}
-                Before::Is(state) => needed.push(state),
-                Before::IsNot(state) => excluded.push(state),
-                Before::Ask => forgets = true,
+            let (_, After::Is(written)) = self.subject.effect(place) else { continue };
+            if conditions.iter().any(|condition| may_satisfy(&written, condition)) {
+                requests.push(place);
+            }
+            if requests.len() > MAX_SOURCES {
+                return None;
             }
         }
-        forgets |= !excluded.is_empty() || !computing.is_empty();
-        let Some(other) = forgets.then(|| model.state_unlike(&[&needed[..], &excluded].concat())).flatten() else {
-            return false;
-        };
-        let mut tried = HashSet::with_hasher(FixedState::default());
-        let origins = needed.iter().flat_map(|goal| model.origins(goal, &computing));
-        let mut starts = std::iter::once(other).chain(origins).filter(|start| tried.insert(start.clone()));
-        starts.all(|start| matches!(self.search(selected, places, scope, Some(&start)), Progress::Exhausted))
+        requests.extend_from_slice(conflict);
+        Some(requests)
     }
 
-    fn search(&mut self, selected: &[usize], places: &[usize], scope: Scope, start: Option<&M::State>) -> Progress {
-        if self.limit.steps == 0 || (self.limit.is_out_of_time)() {
-            self.limit.steps = 0;
-            self.gave_up = true;
-            return Progress::Paused;
-        }
-        let roles = self.roles(selected, places, scope).into_iter();
-        let mut search = Search::new(Problem::new(self.subject.model, self.history, roles, start));
-        // One hard search must leave steps for the others.
-        let progress = search.run(self.limit.at_most(self.limit.steps / 2), self.patience);
-        self.limit.steps = self.limit.steps.saturating_sub(search.steps() + places.len() as u64 / 2 + 1);
-        self.gave_up |= matches!(progress, Progress::Paused);
-        progress
+    /// [`Tester::is_conflict`] among all requests about the key.
+    fn is_conflict(&mut self, selected: &[usize], scope: Scope) -> bool {
+        self.tester.is_conflict(selected, self.places, scope)
+    }
+
+    /// The requests that can affect the selected ones. Tests of subsets of `selected` need to read only these.
+    fn places_near(&self, selected: &[usize], scope: Scope) -> Vec<usize> {
+        self.tester.roles(selected, self.places, scope).into_iter().map(|(place, _)| place).collect()
+    }
+
+    /// Runs `work` with another patience for its tests.
+    fn with_patience<T>(&mut self, patience: u64, work: impl FnOnce(&mut Self) -> T) -> T {
+        let previous = std::mem::replace(&mut self.tester.patience, patience);
+        let result = work(self);
+        self.tester.patience = previous;
+        result
+    }
+
+    /// Lets `work` use half of the remaining steps at most.
+    fn with_half_of_steps<T>(&mut self, work: impl FnOnce(&mut Self) -> T) -> T {
+        let reserve = self.tester.limit.steps / 2;
+        self.tester.limit.steps -= reserve;
+        let result = work(self);
+        self.tester.limit.steps += reserve;
+        result
+    }
+
+    /// The last [`PREDECESSOR_RANGE`] requests in `by_return` that returned before the one at `place` was called.
+    /// `by_return` must be in the order of the returns.
+    fn latest_before_call<'p>(&self, by_return: &'p [usize], place: usize) -> &'p [usize] {
+        let count = by_return.partition_point(|other| self.end_of(*other) < self.history[place].call);
+        &by_return[count.saturating_sub(PREDECESSOR_RANGE)..count]
+    }
+
+    /// How many requests return no later than the one at `place`.
+    fn count_returned_by(&self, place: usize) -> usize {
+        self.answered.partition_point(|other| self.end_of(*other) <= self.end_of(place))
+    }
+
+    fn end_of(&self, place: usize) -> u64 {
+        end(&self.history[place])
+    }
+
+    fn condition_of(&self, place: usize) -> Before<M::State> {
+        self.subject.effect(place).0
     }
 }

@@ -1,7 +1,7 @@
 //! Shares the work among the keys, so that a hard one neither hides nor delays a simple violation on another.
 //!
-//! First each key gets steps in proportion to its requests. From then on, the open key that has had the fewest starts
-//! again with four times as many. To start again wastes some work, but only one search at a time needs memory.
+//! First each key gets steps in proportion to its requests. From then on, the undecided key that has had the fewest
+//! starts over with four times as many. Starting over wastes some work, but only one search at a time needs memory.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, HashMap};
@@ -13,20 +13,39 @@ use crate::check::linearizability::limit::Limit;
 use crate::check::linearizability::model::Operation;
 use crate::types::Text;
 
-/// The first try for a key has so many steps for each request, and at least `FIRST_STEPS`.
+/// The first attempt at a key gets this many steps per request, and at least `FIRST_STEPS`.
 const STEPS_PER_REQUEST: u64 = 400;
 const FIRST_STEPS: u64 = 100_000;
+/// Each further attempt gets this many times the steps of the one before.
 const GROWTH: u64 = 4;
 
-/// How one try for a key has ended.
+/// The result of one attempt at a key.
 pub(in crate::check::linearizability) enum Attempt {
+    /// The places of its requests, in an order that explains their answers.
     Order(Vec<usize>),
     /// The fields are those of [`Refutation`].
-    NoOrder {
-        blocked: usize,
-        local_conflict: Option<Vec<usize>>,
-    },
+    NoOrder { blocked: usize, local_conflict: Option<Vec<usize>> },
+    /// The steps or the time have run out.
     GivenUp,
+}
+
+/// How many steps a key gets if no other key is waiting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::check::linearizability) enum LastKey {
+    /// All that the limit allows, which saves starting over.
+    GetsAllSteps,
+    /// Its usual share. This is for attempts in which two searches take turns, so that neither delays the other.
+    #[cfg_attr(not(feature = "histories"), allow(dead_code, reason = "only `store.rs` runs two searches"))]
+    GetsItsShare,
+}
+
+/// A key that waits for an attempt. The least goes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Turn {
+    /// The steps of its last attempt; 0 before the first.
+    last_steps: u64,
+    /// The index of the key.
+    index: usize,
 }
 
 /// What is known about one key.
@@ -50,69 +69,89 @@ pub(crate) struct Verdicts {
     pub(crate) is_out_of_time: bool,
 }
 
-/// Judges key by key, up to the first violation. `attempt` gets the places of the requests about a key. With
-/// `hurries_last_key`, a key for which no other is waiting gets all steps at once.
+/// Judges key by key, up to the first violation. `attempt` gets the places of the requests about one key, and its share
+/// of the steps. No attempt gets more than `limit`, so a key that fails with that many stays undecided.
 pub(in crate::check::linearizability) fn judge_keys<O, A>(
     history: &[Operation<O, A>],
     limit: Limit<'_>,
     attempt: &mut dyn FnMut(&[usize], Limit<'_>) -> Attempt,
-    hurries_last_key: bool,
+    last_key: LastKey,
 ) -> Verdicts {
-    // An order replaces the places of its key.
+    // Once a key has an order, that replaces its places. The other variables refer to keys by their indexes here.
     let mut keys = places_by_key(history);
     let mut untried = 0..keys.len();
-    let mut waiting = BinaryHeap::new();
+    let mut retries: BinaryHeap<Reverse<Turn>> = BinaryHeap::new();
     let mut undecided = Vec::new();
     let mut refuted = None;
     let mut is_out_of_time = false;
-    while let Some(Reverse((had, at))) = untried.next().map(|at| Reverse((0, at))).or_else(|| waiting.pop()) {
-        let (key, places) = &mut keys[at];
-        let first = FIRST_STEPS.max(STEPS_PER_REQUEST.saturating_mul(places.len() as u64));
-        let is_last = hurries_last_key && untried.is_empty() && waiting.is_empty();
-        let share = if is_last { limit } else { limit.at_most(first.max(GROWTH.saturating_mul(had))) };
+    loop {
+        // Every key has its first attempt before any key has a second.
+        let first_turn = untried.next().map(|index| Reverse(Turn { last_steps: 0, index }));
+        let Some(Reverse(Turn { last_steps, index })) = first_turn.or_else(|| retries.pop()) else { break };
+        let (key, places) = &mut keys[index];
+        let is_last = untried.is_empty() && retries.is_empty();
+        let gets_all_steps = is_last && last_key == LastKey::GetsAllSteps;
+        let share = if gets_all_steps { limit } else { limit.at_most(share_of_steps(places.len(), last_steps)) };
         match attempt(places, share) {
             Attempt::Order(order) => *places = order,
             Attempt::NoOrder { blocked, local_conflict } => {
-                refuted = Some((at, Refutation { key: key.clone(), blocked, local_conflict }));
+                refuted = Some((index, Refutation { key: key.clone(), blocked, local_conflict }));
                 break;
             }
             Attempt::GivenUp if (limit.is_out_of_time)() => {
-                undecided.push(at);
+                undecided.push(index);
                 is_out_of_time = true;
                 break;
             }
-            Attempt::GivenUp if share.steps == limit.steps => undecided.push(at),
-            Attempt::GivenUp => waiting.push(Reverse((share.steps, at))),
+            Attempt::GivenUp if share.steps == limit.steps => undecided.push(index),
+            Attempt::GivenUp => retries.push(Reverse(Turn { last_steps: share.steps, index })),
         }
     }
-    undecided.extend(waiting.into_iter().map(|Reverse((_, at))| at));
+    // Retries are left over if the loop has ended early.
+    undecided.extend(retries.into_iter().map(|Reverse(turn)| turn.index));
     undecided.sort_unstable();
-    let refuted_at = refuted.as_ref().map(|(at, _)| *at);
-    let judgement = match (refuted, undecided.first()) {
-        (Some((_, refutation)), _) => Judgement::NotLinearizable(refutation),
-        (None, Some(at)) => Judgement::Undecided { key: keys[*at].0.clone() },
-        (None, None) => {
-            return Verdicts { judgement: Judgement::Linearizable { orders: keys }, keys: Vec::new(), is_out_of_time };
+
+    let refuted_index = refuted.as_ref().map(|(index, _)| *index);
+    let judgement = if let Some((_, refutation)) = refuted {
+        Judgement::NotLinearizable(refutation)
+    } else if let Some(&first) = undecided.first() {
+        let (key, _) = &keys[first];
+        Judgement::Undecided { key: key.clone() }
+    } else {
+        return Verdicts { judgement: Judgement::Linearizable { orders: keys }, keys: Vec::new(), is_out_of_time };
+    };
+    let status = |index: usize| {
+        if refuted_index == Some(index) {
+            KeyStatus::NotLinearizable
+        } else if untried.contains(&index) {
+            KeyStatus::NotJudged
+        } else if undecided.binary_search(&index).is_ok() {
+            KeyStatus::Undecided
+        } else {
+            KeyStatus::Linearizable
         }
     };
-    let status = |at: usize| match at {
-        _ if refuted_at == Some(at) => KeyStatus::NotLinearizable,
-        _ if untried.contains(&at) => KeyStatus::NotJudged,
-        _ if undecided.binary_search(&at).is_ok() => KeyStatus::Undecided,
-        _ => KeyStatus::Linearizable,
-    };
-    let keys = keys.into_iter().enumerate().map(|(at, (key, _))| (key, status(at))).collect();
+    let keys = keys.into_iter().enumerate().map(|(index, (key, _))| (key, status(index))).collect();
     Verdicts { judgement, keys, is_out_of_time }
 }
 
-/// The keys in their order, each with the places of its requests.
+/// The steps for the next attempt at a key with this many requests, whose last attempt had `last_steps`.
+fn share_of_steps(requests: usize, last_steps: u64) -> u64 {
+    let first_share = FIRST_STEPS.max(STEPS_PER_REQUEST.saturating_mul(requests as u64));
+    first_share.max(GROWTH.saturating_mul(last_steps))
+}
+
+/// The keys, sorted, each with the places of its requests.
 fn places_by_key<O, A>(history: &[Operation<O, A>]) -> Vec<(Text, Vec<usize>)> {
     let Some(first) = history.first() else { return Vec::new() };
+    // A history of a single register needs no hashing.
     if history.iter().all(|request| request.key == first.key) {
         return vec![(first.key.clone(), (0..history.len()).collect())];
     }
     let mut keys: HashMap<&Text, Vec<usize>, FixedState> = HashMap::default();
-    history.iter().enumerate().for_each(|(place, request)| keys.entry(&request.key).or_default().push(place));
+    for (place, request) in history.iter().enumerate() {
+        keys.entry(&request.key).or_default().push(place);
+    }
     let mut keys: Vec<_> = keys.into_iter().map(|(key, places)| (key.clone(), places)).collect();
     keys.sort_unstable();
     keys
