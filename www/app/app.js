@@ -6,12 +6,14 @@
 import { errorMessage } from '../model/format.js';
 import { suggestWrite } from '../model/selectors.js';
 import { COMMANDS } from './commands.js';
+import { fromErrorText, isAccepted, messageOf } from './result.js';
+import { Session } from './session.js';
 import { NO_BUGS } from './session-queries.js';
 import { whenReady } from './time-slice.js';
 
-/** @typedef {import('./session.js').Session} Session */
 /** @typedef {import('../model/types.js').NewRequest} NewRequest */
-/** @typedef {import('./session.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').Result} Result */
 /** @typedef {import('./player.js').Player} Player */
 /** @typedef {import('../model/types.js').Settings} Settings */
 /** @typedef {import('../model/labels.js').Thing} Thing */
@@ -136,7 +138,7 @@ export class App {
    * every action, because its error is about the last key.
    *
    * @param {FeedbackPlace} place
-   * @param {ErrorText} [error]
+   * @param {string} [error]
    */
   setFeedback(place, error) {
     this.#feedback.delete('caption');
@@ -146,19 +148,15 @@ export class App {
   }
 
   /**
-   * Shows why an action failed, if it did.
+   * Shows why an action was refused. Any other result clears the error at this place.
    *
-   * @template {ErrorText | Promise<ErrorText>} T
    * @param {FeedbackPlace} place
-   * @param {T} outcome
-   * @returns {T extends Promise<any> ? Promise<boolean> : boolean} whether it worked
+   * @param {Result} result
+   * @returns {boolean} whether the action was accepted
    */
-  finish(place, outcome) {
-    const isDone = whenReady(outcome, (error) => {
-      this.setFeedback(place, /** @type {ErrorText} */ (error));
-      return error === undefined;
-    });
-    return /** @type {any} */ (isDone);
+  finish(place, result) {
+    this.setFeedback(place, messageOf(result));
+    return isAccepted(result);
   }
 
   // ------------------------------------------------------------------------------------------------ panels
@@ -220,7 +218,7 @@ export class App {
    * Carries out steps until one fails.
    *
    * @param {...string} steps
-   * @returns {ErrorText}
+   * @returns {string | undefined} why a step was refused
    */
   tryApply(...steps) {
     for (const step of steps) {
@@ -236,12 +234,12 @@ export class App {
    * @returns {boolean} whether all steps worked
    */
   apply(place, ...steps) {
-    return this.finish(place, this.tryApply(...steps));
+    return this.finish(place, fromErrorText(this.tryApply(...steps)));
   }
 
   /**
    * @param {NewRequest} request
-   * @returns {ErrorText}
+   * @returns {string | undefined} why the request was refused
    */
   #trySubmit(request) {
     // The server that it names may have another role in a compared cluster, whose client finds its own leader.
@@ -255,14 +253,14 @@ export class App {
    * @returns {boolean} whether it was sent
    */
   submit(request) {
-    return this.finish('clients', this.#trySubmit(request));
+    return this.finish('clients', fromErrorText(this.#trySubmit(request)));
   }
 
   /**
    * Opens the form for a request. A page without that form sends a write at once.
    *
    * @param {{ client?: string, to?: string, operation?: string }} [request]
-   * @returns {ErrorText}
+   * @returns {string | undefined} why the request was refused
    */
   writeRequest(request = {}) {
     if (this.show('clients', request)) return undefined;
@@ -280,7 +278,8 @@ export class App {
   run(command, key = '') {
     const run = this.viewCommands?.[command] ?? COMMANDS[command];
     if (!run) return this.show(command);
-    this.finish('caption', /** @type {ErrorText | Promise<ErrorText>} */ (run(this, key)));
+    const error = /** @type {ErrorText | Promise<ErrorText>} */ (run(this, key));
+    whenReady(error, (text) => this.finish('caption', fromErrorText(text)));
     return true;
   }
 
@@ -315,7 +314,7 @@ export class App {
       this.setFeedback(place, `${label}: not possible, ${disabledReason}.`);
     } else if (form === 'request' && thing.kind !== 'link') {
       const target = thing.kind === 'client' ? { client: thing.id } : { to: thing.id };
-      this.finish(place, this.writeRequest({ ...target, operation }));
+      this.setFeedback(place, this.writeRequest({ ...target, operation }));
     } else if (form === 'members') this.show('members');
     else if (form === 'recovery') this.show('recovery-menu', { thing, place });
     else if (form) this.show('inspector', { thing, action });
@@ -332,9 +331,11 @@ export class App {
    */
   async start(settings) {
     const hadFailed = this.session.failure !== undefined;
-    const error = await this.session.start(settings);
-    if (error === undefined) this.#showRun({ hadFailed });
-    return error !== '' && this.finish('header', error);
+    const result = await Session.withResults(this.session).start(settings);
+    // A cancelled request leaves the feedback alone, which may belong to the request that has replaced it.
+    if (result.status === 'cancelled') return false;
+    if (isAccepted(result)) this.#showRun({ hadFailed });
+    return this.finish('header', result);
   }
 
   /**
@@ -349,9 +350,9 @@ export class App {
   async open(place, text, { isPaused = false, warning } = {}) {
     if (this.session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return true;
     const hadFailed = this.session.failure !== undefined;
-    const error = await this.session.open(text);
-    if (error === '') return false;
-    if (error !== undefined) return this.finish(place, error);
+    const result = await Session.withResults(this.session).open(text);
+    if (result.status === 'cancelled') return false;
+    if (result.status === 'refused') return this.finish(place, result);
     this.#showRun({ hadFailed, isPaused });
     this.setFeedback(this.defaultPlace, [warning, this.session.notice].filter(Boolean).join(' ') || undefined);
     return true;
@@ -379,11 +380,19 @@ export class App {
   // ------------------------------------------------------------------------------------------------ time travel
 
   /**
-   * @param {FeedbackPlace} place
-   * @param {(session: Session) => ErrorText | Promise<ErrorText>} go
+   * @param {(session: Session) => Result | Promise<Result>} seek
+   * @returns {boolean | Promise<boolean>} whether it arrived; a promise if the travel takes long
    */
-  #travel(place, go) {
-    return this.finish(place, this.player.travel(go));
+  #travel(seek) {
+    return whenReady(this.player.travel(seek), (result) => this.finish('caption', result));
+  }
+
+  /**
+   * @param {(session: Session) => ErrorText} change
+   * @returns {boolean} whether it worked
+   */
+  #changeBranches(change) {
+    return this.finish('branches', fromErrorText(this.player.travel(change)));
   }
 
   /**
@@ -392,7 +401,7 @@ export class App {
    * @param {number} now
    */
   seekTime(now) {
-    return this.#travel('caption', (session) => session.seekTime(now));
+    return this.#travel((session) => Session.withResults(session).seekTime(now));
   }
 
   /**
@@ -401,12 +410,12 @@ export class App {
    * @param {number} steps
    */
   seekStep(steps) {
-    return this.#travel('caption', (session) => session.seekStep(steps));
+    return this.#travel((session) => Session.withResults(session).seekStep(steps));
   }
 
   /** @param {number} id */
   switchBranch(id) {
-    return this.#travel('branches', (session) => session.switchBranch(id));
+    return this.#changeBranches((session) => session.switchBranch(id));
   }
 
   /**
@@ -414,11 +423,11 @@ export class App {
    * @param {string} name
    */
   renameBranch(id, name) {
-    return this.#travel('branches', (session) => session.renameBranch(id, name));
+    return this.#changeBranches((session) => session.renameBranch(id, name));
   }
 
   /** @param {number} id */
   deleteBranch(id) {
-    return this.#travel('branches', (session) => session.deleteBranch(id));
+    return this.#changeBranches((session) => session.deleteBranch(id));
   }
 }

@@ -4,14 +4,20 @@
 // only runs that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
 
 import { AutosaveStore } from './autosave-store.js';
+import { isAccepted, messageOf, refused } from './result.js';
+import { Session } from './session.js';
 
 export { AutosaveStore };
 
 /** @typedef {import('./app.js').App} App */
+/** @typedef {import('./result.js').Result} Result */
 /** @typedef {import('./autosave-store.js').SavedSession} SavedSession */
 
 /** In milliseconds. */
 const SAVE_EVERY = 2000;
+
+/** @param {string} text */
+const firstLine = (text) => text.split('\n')[0];
 
 export class Autosave {
   #store;
@@ -41,7 +47,9 @@ export class Autosave {
     this.#tabStore = tabStore;
     const { session } = app;
     this.#beginRun();
-    session.subscribe(() => session.runId === this.#runId || this.#beginRun());
+    session.subscribe(() => {
+      if (session.runId !== this.#runId) this.#beginRun();
+    });
     session.onStep = () => {
       this.#stepCount += 1;
       this.save();
@@ -80,41 +88,51 @@ export class Autosave {
     const own = this.#tabStore.load()?.session;
     this.#tabStore.adopt(own);
     // Older versions kept no run for the tab, and a reload is how this one replaces them.
-    const session = isReload ? (own ?? (isUpdate ? stored?.session : undefined)) : undefined;
-    return (session && (await this.open(session))) ?? stored?.error;
+    const legacy = isUpdate ? stored?.session : undefined;
+    const session = own ?? legacy;
+    if (isReload && session) {
+      const result = await this.open(session);
+      if (!isAccepted(result)) return messageOf(result);
+    }
+    return stored?.error;
   }
 
   /**
    * Opens a session with all its branches.
    *
    * @param {SavedSession} saved
-   * @returns {Promise<string | undefined>} an error
+   * @returns {Promise<Result>}
    */
   async open(saved) {
     const { session } = this.#app;
     this.#isOpening = true;
     const { runId } = session;
-    const error = await this.#openBranches(saved).finally(() => (this.#isOpening = false));
+    const result = await this.#openBranches(saved).finally(() => (this.#isOpening = false));
     // What did not open as it was saved stays in the storage, next to what the user makes of it.
-    if (session.runId !== runId) this.#beginRun(error === undefined && !session.notice ? saved : undefined);
-    return error;
+    const isAsSaved = isAccepted(result) && !session.notice;
+    if (session.runId !== runId) this.#beginRun(isAsSaved ? saved : undefined);
+    return result;
   }
 
-  /** @param {SavedSession} saved */
+  /**
+   * @param {SavedSession} saved
+   * @returns {Promise<Result>}
+   */
   async #openBranches({ branches, current }) {
     const app = this.#app;
     const { session } = app;
     const shown = branches[current];
     if (!(await app.open('open', shown.text, { isPaused: true }))) {
-      return `Your last session could not be opened: ${app.feedback('open').split('\n')[0]}`;
+      return refused(`Your last session could not be opened: ${firstLine(app.feedback('open'))}`);
     }
     const others = branches.filter((branch) => branch !== shown);
     // With its next update the stage records the scene of the run, which refuses changes meanwhile.
     do await new Promise((done) => setTimeout(done));
     while (session.isTravelling);
     session.renameBranch(session.view.timeline.branch, shown.name);
-    const error = await session.importBranches(others);
-    return error && `A branch of your last session could not be opened: ${error.split('\n')[0]}`;
+    const result = await Session.withResults(session).importBranches(others);
+    if (result.status !== 'refused') return result;
+    return refused(`A branch of your last session could not be opened: ${firstLine(result.message)}`);
   }
 
   save() {
@@ -131,7 +149,9 @@ export class Autosave {
     const saved = session.exportBranches();
     this.#tabStore.save(saved);
     // Time that passes here must not push aside what the user has done in another tab since.
-    const error = (isNewEdit || (this.#isEdited && this.#store.isOwn)) && this.#store.save(saved);
+    const mayReplaceStored = isNewEdit || (this.#isEdited && this.#store.isOwn);
+    if (!mayReplaceStored) return;
+    const error = this.#store.save(saved);
     if (error) this.#onError(error);
   }
 

@@ -8,7 +8,7 @@ import { findLeader } from '../model/selectors.js';
 import { nextSpeed } from './clock.js';
 
 /** @typedef {import('./app.js').App} App */
-/** @typedef {import('./session.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').ErrorText} ErrorText */
 
 /**
  * @param {App} app

@@ -1,15 +1,17 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
 import { errorMessage } from '../model/format.js';
+import { CANCELLED, DONE, refused } from './result.js';
 import { isRefusal } from './wasm.js';
 
-/** @typedef {import('./app.js').App} App */
-/** @typedef {import('./session.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').Result} Result */
+/** @typedef {import('./result.js').Refused} Refused */
+/** @typedef {import('./result.js').Cancelled} Cancelled */
 /** @typedef {import('./wasm.js').Core} Core */
 /** @typedef {import('./wasm.js').Wasm} Wasm */
 /** @typedef {import('./autosave-store.js').SavedBranch} SavedBranch */
 
-/** What `Core.replay_check` returns, as a warning. */
+/** The warning for each number that `Core.replay_check` can return. */
 const NOTICES = [
   undefined,
   'This run differs from the saved one: a bug was corrected since, or its text was changed.',
@@ -22,7 +24,8 @@ const NOTICES = [
  * @typedef {(core: Core) => Promise<boolean | undefined>} Travel
  */
 /**
- * @typedef {{ core: Core, notice?: string } | { error: string } | { panic: unknown }} Opened `error` as in `ErrorText`
+ * @typedef {{ status: 'opened', core: Core, notice?: string } | { status: 'panicked', panic: unknown } | Refused
+ *   | Cancelled} OpenResult
  */
 
 /**
@@ -31,7 +34,7 @@ const NOTICES = [
  * @param {Wasm} wasm
  * @param {string} name which begins the sentence
  * @param {Blob | string} content
- * @returns {ErrorText}
+ * @returns {string | undefined}
  */
 export function sizeError(wasm, name, content) {
   const megabytes = wasm.max_scenario_megabytes();
@@ -45,85 +48,53 @@ export function sizeError(wasm, name, content) {
  * @param {Wasm} wasm
  * @param {string} text
  * @param {Travel} travel
- * @returns {Promise<Opened>}
+ * @returns {Promise<OpenResult>}
  */
 export async function openScenario(wasm, text, travel) {
   const error = sizeError(wasm, 'This text', text);
-  if (error) return { error };
+  if (error) return refused(error);
   /** @type {string[]} */
   const warnings = [];
   try {
     const core = wasm.Playground.open_text(text, (warning) => warnings.push(warning));
-    if ((await travel(core)) !== undefined)
-      return { core, notice: NOTICES[core.replay_check()] ?? (warnings.join(' ') || undefined) };
-    core.free();
-    return { error: '' };
+    const isCancelled = (await travel(core)) === undefined;
+    if (isCancelled) {
+      core.free();
+      return CANCELLED;
+    }
+    const notice = NOTICES[core.replay_check()] ?? (warnings.join(' ') || undefined);
+    return { status: 'opened', core, notice };
   } catch (reason) {
-    return failure(reason);
+    if (!isRefusal(reason)) return { status: 'panicked', panic: reason };
+    return refused(reason.message.replace('this is not TOML', "This isn't a scenario or a link"));
   }
 }
-
-/**
- * @param {unknown} reason
- * @returns {Opened}
- */
-const failure = (reason) =>
-  isRefusal(reason)
-    ? { error: reason.message.replace('this is not TOML', "This isn't a scenario or a link") }
-    : { panic: reason };
 
 /**
  * Adds runs as branches of the current run. They must begin as it did.
  *
  * @param {Wasm} wasm
  * @param {SavedBranch[]} runs
- * @param {{ travel: Travel, addBranch(core: Core, name: string): ErrorText }} session
- * @returns {Promise<ErrorText>} the first error; the other runs are added all the same
+ * @param {{ travel: Travel, addBranch(core: Core, name: string): Result }} session
+ * @returns {Promise<Result>} the first refusal; the other runs are added all the same
  */
 export async function importBranches(wasm, runs, { travel, addBranch }) {
-  /** @type {ErrorText} */
-  let firstError;
+  /** @type {Refused | undefined} */
+  let firstRefusal;
   for (const { name, text } of runs) {
     try {
       const core = wasm.Playground.open_text(text, () => {});
-      if ((await travel(core)) === undefined) {
+      const isCancelled = (await travel(core)) === undefined;
+      if (isCancelled) {
         core.free();
-        return '';
+        return CANCELLED;
       }
-      firstError ??= addBranch(core, name);
+      if (firstRefusal) continue;
+      const added = addBranch(core, name);
+      if (added.status === 'refused') firstRefusal ??= added;
     } catch (error) {
-      firstError ??= errorMessage(error);
+      firstRefusal ??= refused(errorMessage(error));
     }
   }
-  return firstError;
-}
-
-/**
- * Adds a run as a branch of the current run, and shows the moment at which it leaves the current run. From there the
- * user can play it line by line.
- *
- * @param {App} app
- * @param {import('./app.js').FeedbackPlace} place for errors
- * @param {{ name: string, text: string }} run
- * @param {number} [knownId] the branch, if this run was opened before
- * @returns {Promise<number | undefined>} the id of the branch
- */
-export async function openAsBranch(app, place, run, knownId) {
-  const { session, player } = app;
-  const { runId } = session;
-  const known = session.branches().find(({ id }) => id === knownId);
-  const error = known ? undefined : await session.importBranches([run]);
-  const branch = known ?? session.branches().at(-1);
-  if (error !== undefined || !branch || runId !== session.runId) {
-    app.setFeedback(place, error);
-    return undefined;
-  }
-  app.selection = undefined;
-  const { id, fork_steps: firstStep, end_steps: lastStep, end } = branch;
-  const switchError = await player.travel(
-    (shown) => shown.switchBranch(id) ?? (lastStep > firstStep ? shown.seekStep(firstStep) : shown.seekTime(end)),
-  );
-  app.setFeedback(place, switchError);
-  app.show('script');
-  return id;
+  return firstRefusal ?? DONE;
 }

@@ -9,7 +9,7 @@ import { Clock, isDue } from './clock.js';
 import { whenReady } from './time-slice.js';
 
 /** @typedef {import('./session.js').Session} Session */
-/** @typedef {import('./session.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').ErrorText} ErrorText */
 
 /** A new run opens this long before its first event, in virtual microseconds. */
 const LEAD_IN = 10_000;
@@ -232,16 +232,16 @@ export class Player {
   /**
    * Pauses, and brings all sessions to another moment.
    *
-   * @template {ErrorText | Promise<ErrorText>} T
-   * @param {(session: Session) => T} travel
-   * @returns {T}
+   * @template T
+   * @param {(session: Session) => T} travel moves the first session; the others follow once it has arrived
+   * @returns {T} whatever `travel` returns
    */
   travel(travel) {
     this.pause();
-    const outcome = whenReady(travel(this.#session), (error) => {
+    const outcome = whenReady(travel(this.#session), (result) => {
       this.clock.now = this.#session.view.now;
       for (const { session } of this.#others) session.seekTime(this.clock.now);
-      return error;
+      return result;
     });
     return /** @type {T} */ (outcome);
   }

@@ -3,11 +3,14 @@
 //
 // After each change the session reads a new view and tells its listeners. The simulation refuses wrong steps with an
 // error message. If it panics, its memory is no longer reliable, so the session never calls it again.
+//
+// The public members are released API, so they return an `ErrorText`. Private methods return a `Result`; see result.js.
 
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
 import { recordViews, runToGoal } from './long-run.js';
 import { importBranches, openScenario } from './open-scenario.js';
+import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
 import { runSlice, whenReady } from './time-slice.js';
@@ -23,16 +26,30 @@ import { isRefusal } from './wasm.js';
 /** @typedef {import('../model/types.js').EventLine} EventLine */
 /** @typedef {import('../model/types.js').Operation} Operation */
 /** @typedef {import('../model/types.js').NewRequest} NewRequest */
+/** @typedef {import('../model/types.js').SeekTarget} SeekTarget */
+/** @typedef {import('./result.js').ErrorText} ErrorText */
+/** @typedef {import('./result.js').Result} Result */
+/** @typedef {import('./result.js').Refused} Refused */
+/** @typedef {import('./result.js').Cancelled} Cancelled */
+/** @typedef {import('./result.js').Stopped} Stopped */
 
 /**
- * Why something failed. Undefined if it worked; empty if it was cancelled or replaced.
+ * How one call of the simulation ended.
  *
- * @typedef {string | undefined} ErrorText
+ * @template T
+ * @typedef {{ status: 'done', value: T } | Refused | Stopped} CallResult
  */
 
 /** Most travels end in the first slice of this length, in milliseconds. Longer ones show their progress. */
 const FIRST_SLICE = 25;
 export const BUSY = 'Wait until the simulation is done, or cancel it.';
+
+/**
+ * The simulation counts whole microseconds from 0, while the clock and the timeline compute with fractions.
+ *
+ * @param {number} time
+ */
+const toSimulationTime = (time) => Math.max(0, Math.floor(time));
 
 export class Session extends SessionQueries {
   /** @type {Core | undefined} */
@@ -68,10 +85,27 @@ export class Session extends SessionQueries {
     this.protocols = wasm.protocols();
     this.vocabulary = this.protocols[0];
     /** Why the first settings were replaced by defaults. */
-    this.settingsError = this.#startNow(settings);
+    this.settingsError = messageOf(this.#startNow(settings));
     if (this.settingsError === undefined) return;
-    const error = this.#startNow({ protocol: settings.protocol });
-    if (error !== undefined) throw new Error(error);
+    const fallback = this.#startNow({ protocol: settings.protocol });
+    if (fallback.status === 'refused') throw new Error(fallback.message);
+  }
+
+  /**
+   * The actions of a session that can be cancelled, returning a `Result` in place of an `ErrorText`. This is a static
+   * method because scripts can reach every member of a session, so a new member would become part of the released API.
+   *
+   * @param {Session} session
+   */
+  static withResults(session) {
+    return {
+      start: (/** @type {Settings} */ settings) => session.#start(settings),
+      open: (/** @type {string} */ text) => session.#open(text),
+      importBranches: (/** @type {SavedBranch[]} */ runs) => session.#importBranches(runs),
+      travel: (/** @type {SeekTarget} */ goal) => session.#travel(goal),
+      seekStep: (/** @type {number} */ steps) => session.#travel('steps', steps),
+      seekTime: (/** @type {number} */ now) => session.#travel('time', toSimulationTime(now)),
+    };
   }
 
   /**
@@ -90,39 +124,61 @@ export class Session extends SessionQueries {
    * @returns {Promise<ErrorText>}
    */
   async start(settings) {
-    return (await this.#isLastRequest()) ? this.#startNow(settings) : '';
+    return toErrorText(await this.#start(settings));
   }
 
   /**
    * @param {Settings} settings
-   * @returns {ErrorText}
+   * @returns {Promise<Result>}
+   */
+  async #start(settings) {
+    return (await this.#isLastRequest()) ? this.#startNow(settings) : CANCELLED;
+  }
+
+  /**
+   * @param {Settings} settings
+   * @returns {Result}
    */
   #startNow(settings) {
     let core;
     try {
       core = new this.wasm.Playground(settings);
     } catch (error) {
-      if (isRefusal(error)) return error.message;
+      if (isRefusal(error)) return refused(error.message);
       this.#failToOpen(settings, error);
-      return undefined;
+      return STOPPED;
     }
     this.#replaceCore(core, settings);
-    return undefined;
+    return DONE;
   }
 
   /**
    * Opens a scenario. After an error the current run continues.
    *
    * @param {string} text
-   * @returns {Promise<ErrorText>} perhaps with the line below
+   * @returns {Promise<ErrorText>} an error can have further lines that quote the text
    */
   async open(text) {
-    if (!(await this.#isLastRequest())) return '';
-    const result = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
-    if ('error' in result) return result.error;
-    if ('panic' in result) this.#failToOpen(this.settings, result.panic);
-    else this.#replaceCore(result.core, undefined, result.notice);
-    return undefined;
+    return toErrorText(await this.#open(text));
+  }
+
+  /**
+   * @param {string} text
+   * @returns {Promise<Result>}
+   */
+  async #open(text) {
+    if (!(await this.#isLastRequest())) return CANCELLED;
+    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
+    switch (opened.status) {
+      case 'opened':
+        this.#replaceCore(opened.core, undefined, opened.notice);
+        return DONE;
+      case 'panicked':
+        this.#failToOpen(this.settings, opened.panic);
+        return STOPPED;
+      default:
+        return opened;
+    }
   }
 
   /**
@@ -132,18 +188,27 @@ export class Session extends SessionQueries {
    * @returns {Promise<ErrorText>} the first error; the other runs are added all the same
    */
   async importBranches(runs) {
-    const error = await importBranches(this.wasm, runs, {
-      travel: (core) => this.#runToGoal(core),
-      addBranch: (core, name) => this.#call((own) => own.import_branch(core, name)).error,
-    });
-    this.#refresh();
-    return error;
+    return toErrorText(await this.#importBranches(runs));
   }
 
   /**
-   * Cancels the runs that are still opening.
+   * @param {SavedBranch[]} runs
+   * @returns {Promise<Result>}
+   */
+  async #importBranches(runs) {
+    const result = await importBranches(this.wasm, runs, {
+      travel: (core) => this.#runToGoal(core),
+      addBranch: (core, name) => this.#call((own) => own.import_branch(core, name)),
+    });
+    this.#refresh();
+    return result;
+  }
+
+  /**
+   * Cancels the runs that are still opening. It then lets the calling script finish, so that of several requests in a
+   * row only the last one does any work.
    *
-   * @returns {Promise<boolean>} false if the caller's script cancels this one, too
+   * @returns {Promise<boolean>} false if another request has followed this one
    */
   async #isLastRequest() {
     const request = (this.#requestCount += 1);
@@ -200,48 +265,68 @@ export class Session extends SessionQueries {
   /**
    * Travels to another moment. Nothing changes before the arrival, or after an error. Short travels end at once.
    *
-   * @param {import('../model/types.js').SeekTarget} goal
+   * @param {SeekTarget} goal
    * @param {number} [value] depends on the goal
    * @param {string} [errorIfNone] if there is no such moment
    * @param {number} [budget] how many milliseconds count as short
    * @returns {ErrorText | Promise<ErrorText>}
    */
   travel(goal, value = 0, errorIfNone = '', budget = FIRST_SLICE) {
-    const { violation } = this.view;
+    return whenReady(this.#travel(goal, value, budget), (result) =>
+      result.status === 'no-such-moment' ? errorIfNone : toErrorText(result),
+    );
+  }
+
+  /**
+   * @param {SeekTarget} goal
+   * @param {number} [value]
+   * @param {number} [budget]
+   * @returns {Result | Promise<Result>} a promise only if the travel takes longer than `budget` milliseconds
+   */
+  #travel(goal, value = 0, budget = FIRST_SLICE) {
+    const violationBefore = this.view.violation;
     const core = this.#core;
-    const first = this.#call((own) => {
+    const firstSlice = this.#call((own) => {
       own.start_seek(goal, value);
       return runSlice(own, budget);
     });
-    const isShort = first.error !== undefined || first.result !== undefined || this.failure || !core;
-    return whenReady(isShort ? first : this.#travelFar(core), ({ error, result: arrived }) => {
-      if (error !== undefined) return error;
+    const needsMoreSlices = firstSlice.status === 'done' && firstSlice.value === undefined;
+    const ending = needsMoreSlices && core ? this.#travelFar(core) : firstSlice;
+    return whenReady(ending, (/** @type {CallResult<boolean | undefined> | Cancelled} */ end) => {
+      if (end.status === 'refused' || end.status === 'cancelled') return end;
       const isForwards = goal === 'event' || goal === 'story';
       this.#refresh({ hasJumped: !isForwards });
-      if (isForwards) this.#returnToViolation(violation);
-      return arrived === false ? errorIfNone : undefined;
+      if (isForwards) this.#returnToViolation(violationBefore);
+      if (end.status === 'stopped') return STOPPED;
+      const goalExists = end.value;
+      return goalExists ? DONE : NO_SUCH_MOMENT;
     });
   }
 
   /**
+   * Continues a travel that did not end in its first slice. The session refuses all other calls meanwhile.
+   *
    * @param {Core} core
-   * @returns {Promise<{ error?: ErrorText, result?: boolean }>}
+   * @returns {Promise<CallResult<boolean> | Cancelled>} the value is whether the goal exists
    */
   async #travelFar(core) {
     this.isTravelling = true;
-    /** @type {{ error?: ErrorText, result?: boolean }} */
-    let outcome;
+    /** @type {CallResult<boolean> | Cancelled} */
+    let result;
     try {
-      outcome = { result: await this.#runToGoal(core) };
+      const goalExists = await this.#runToGoal(core);
+      result = goalExists === undefined ? CANCELLED : { status: 'done', value: goalExists };
     } catch (error) {
-      outcome = { error: this.#handleError(error) };
+      result = this.#handleError(error);
     }
-    const isReplaced = core !== this.#core;
-    if (isReplaced) return { error: '' };
+    // If another run has opened meanwhile, `isTravelling` belongs to that run.
+    if (core !== this.#core) return CANCELLED;
     this.isTravelling = false;
-    if (outcome.result !== undefined || this.failure) return outcome;
+    if (result.status === 'done') return result;
+    if (this.failure) return result.status === 'refused' ? result : STOPPED;
+    // The core is somewhere along the way, while `view` still shows the start.
     this.#call((own) => own.cancel_seek());
-    return { error: outcome.error ?? '' };
+    return result;
   }
 
   /**
@@ -275,13 +360,13 @@ export class Session extends SessionQueries {
   runUntil(now, budget) {
     if (Math.floor(now) <= this.view.now || this.failure || this.isTravelling) return undefined;
     const { violation } = this.view;
-    const { error } = this.#call((core) => {
+    const result = this.#call((core) => {
       core.start_seek('until', Math.floor(now));
       runSlice(core, budget);
     });
     this.#refresh();
     this.#returnToViolation(violation);
-    return error;
+    return toErrorText(result);
   }
 
   /**
@@ -299,7 +384,7 @@ export class Session extends SessionQueries {
    * @param {number} now
    */
   seekTime(now) {
-    return this.travel('time', Math.max(0, Math.floor(now)));
+    return this.travel('time', toSimulationTime(now));
   }
 
   /**
@@ -329,7 +414,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   apply(step) {
-    return this.#change(step, (core) => core.apply(step));
+    return toErrorText(this.#change(step, (core) => core.apply(step)));
   }
 
   /**
@@ -340,29 +425,31 @@ export class Session extends SessionQueries {
    */
   submit({ client, operation, key, value, to, by }) {
     const words = [operation, client, key, value, to && `to ${to}`, by && `by ${by}`];
-    return this.#change(words.filter((word) => word !== undefined && word !== '').join(' '), (core) =>
+    const step = words.filter((word) => word !== undefined && word !== '').join(' ');
+    const result = this.#change(step, (core) =>
       core.submit(client, /** @type {Operation} */ (operation), key, value, to, by),
     );
+    return toErrorText(result);
   }
 
   /**
-   * @param {string} step
+   * @param {string} step the change as a script writes it
    * @param {(core: Core) => void} change
-   * @returns {ErrorText}
+   * @returns {Result}
    */
   #change(step, change) {
     const { live, branch } = this.view.timeline;
     // After a panic the report must contain the step that caused it.
     this.#stepLog.add(this.view, step);
-    const { error } = this.#call(change);
-    if (error !== undefined) {
+    const result = this.#call(change);
+    if (result.status === 'refused') {
       this.#stepLog.removeLast();
-      return error;
+      return result;
     }
     if (!live || this.#stepLog.hasScenario) this.#stepLog.keepScenario(this.script());
     this.#refresh({ hasJumped: !live || this.view.timeline.branch !== branch });
     this.onStep?.(step);
-    return undefined;
+    return result;
   }
 
   /**
@@ -371,12 +458,12 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   undo() {
-    return this.#jump((core) => core.undo());
+    return toErrorText(this.#jump((core) => core.undo()));
   }
 
   /** @returns {ErrorText} */
   redo() {
-    return this.#jump((core) => core.redo());
+    return toErrorText(this.#jump((core) => core.redo()));
   }
 
   /**
@@ -386,7 +473,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   restartGoal(showsSolution) {
-    return this.#jump((core) => (showsSolution ? core.show_solution() : core.restart_goal()));
+    return toErrorText(this.#jump((core) => (showsSolution ? core.show_solution() : core.restart_goal())));
   }
 
   /**
@@ -394,9 +481,9 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   switchBranch(id) {
-    const error = this.#jump((core) => core.switch(id));
+    const result = this.#jump((core) => core.switch(id));
     this.#stepLog.keepScenario(this.script());
-    return error;
+    return toErrorText(result);
   }
 
   /**
@@ -405,7 +492,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   renameBranch(id, name) {
-    return this.#jump((core) => core.rename(id, name));
+    return toErrorText(this.#jump((core) => core.rename(id, name)));
   }
 
   /**
@@ -413,17 +500,19 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   deleteBranch(id) {
-    return this.#jump((core) => core.delete(id));
+    return toErrorText(this.#jump((core) => core.delete(id)));
   }
 
   /**
+   * Makes a call after which the session can be at any moment of any branch, so its events are read again.
+   *
    * @param {(core: Core) => void} jump
-   * @returns {ErrorText}
+   * @returns {Result}
    */
   #jump(jump) {
-    const { error } = this.#call(jump);
+    const result = this.#call(jump);
     this.#refresh({ hasJumped: true });
-    return error;
+    return result;
   }
 
   /**
@@ -444,7 +533,8 @@ export class Session extends SessionQueries {
    * @returns {T | undefined}
    */
   query(query) {
-    return /** @type {T | undefined} */ (this.#call(query).result);
+    const result = this.#call(query);
+    return result.status === 'done' ? /** @type {T} */ (result.value) : undefined;
   }
 
   /**
@@ -452,27 +542,29 @@ export class Session extends SessionQueries {
    *
    * @template T
    * @param {(core: Core) => T} call
-   * @returns {{ error?: ErrorText, result?: T }}
+   * @returns {CallResult<T>}
    */
   #call(call) {
-    if (this.failure || !this.#core) return {};
-    if (this.isTravelling) return { error: BUSY };
+    if (this.failure || !this.#core) return STOPPED;
+    if (this.isTravelling) return refused(BUSY);
     try {
-      return { result: call(this.#core) };
+      return { status: 'done', value: call(this.#core) };
     } catch (error) {
-      return { error: this.#handleError(error) };
+      return this.#handleError(error);
     }
   }
 
   /**
+   * Records what the simulation has thrown. Anything but a refusal counts as a panic.
+   *
    * @param {unknown} error
-   * @returns {ErrorText}
+   * @returns {Refused | Stopped}
    */
   #handleError(error) {
     this.lastError = error;
-    if (isRefusal(error)) return error.message;
+    if (isRefusal(error)) return refused(error.message);
     this.#fail(error);
-    return undefined;
+    return STOPPED;
   }
 
   /**
@@ -482,8 +574,10 @@ export class Session extends SessionQueries {
    */
   #refresh({ hasJumped = false } = {}) {
     const branch = this.view.timeline?.branch;
-    const { error, result: view } = this.#call((core) => /** @type {View} */ (core.view(this.#firstSlot)));
-    if (error !== undefined) return this.#fail(new Error(error));
+    const result = this.#call((core) => /** @type {View} */ (core.view(this.#firstSlot)));
+    if (result.status === 'refused') return this.#fail(new Error(result.message));
+    // After a panic the last view stays on screen.
+    const view = result.status === 'done' ? result.value : undefined;
     if (view) this.view = { ...view, nodes: markJoiningNodes(view) };
     if (hasJumped) {
       this.jumpId += 1;

@@ -4,6 +4,7 @@
 import { App } from '../app/app.js';
 import { actionWithKey } from '../app/menus.js';
 import { Player } from '../app/player.js';
+import { isAccepted } from '../app/result.js';
 import { Session } from '../app/session.js';
 import { loadWasm } from '../app/wasm.js';
 import { sendTold } from '../app/compat.js';
@@ -36,18 +37,19 @@ const FIRST_SEARCH = 1e6;
  *
  * @param {Session} session
  * @param {import('../model/moment.js').Moment} moment
- * @returns {Promise<import('../app/session.js').ErrorText>}
+ * @returns {Promise<import('../app/result.js').Result>}
  */
 async function simulateUntil(session, moment) {
+  const actions = Session.withResults(session);
   const hasCome = (/** @type {import('../model/types.js').View} */ { now, steps }) =>
     'time' in moment ? now >= moment.time : steps >= moment.step;
   while (!hasCome(session.view)) {
     const { now } = session.view;
     const isScripted = session.scriptPosition.next < session.scenario.lines.length;
-    const error = await (isScripted ? session.travel('scene') : session.seekTime(2 * now + FIRST_SEARCH));
-    if (error !== undefined) return error;
+    const result = await (isScripted ? actions.travel('scene') : actions.seekTime(2 * now + FIRST_SEARCH));
+    if (!isAccepted(result)) return result;
   }
-  return 'time' in moment ? session.seekTime(moment.time) : session.seekStep(moment.step);
+  return 'time' in moment ? actions.seekTime(moment.time) : actions.seekStep(moment.step);
 }
 
 export class LiveRun {
@@ -87,15 +89,20 @@ export class LiveRun {
       app.destroy();
       session.close();
     };
-    const check = (/** @type {boolean} */ isDone, /** @type {import('../app/app.js').FeedbackPlace} */ place) => {
-      if (isDone) return;
+    /** @param {import('../app/app.js').FeedbackPlace} place where the app has put the error */
+    const closeAndThrow = (place) => {
       const error = app.feedback(place);
       close();
       throw new Error(error);
     };
-    if (text !== undefined) check(await app.open('open', text, { isPaused: true }), 'open');
-    const isThere = moment && app.player.travel(() => simulateUntil(session, moment));
-    if (isThere) check(await app.finish('caption', isThere), 'caption');
+    if (text !== undefined) {
+      const isOpen = await app.open('open', text, { isPaused: true });
+      if (!isOpen) closeAndThrow('open');
+    }
+    if (moment) {
+      const result = await app.player.travel(() => simulateUntil(session, moment));
+      if (!app.finish('caption', result)) closeAndThrow('caption');
+    }
     if (signal.aborted) close();
     else signal.addEventListener('abort', close);
     listenToKeys(root, app, signal, actionWithKey);

@@ -161,9 +161,10 @@ class Dialogs {
       );
     add('sessions', async () => {
       const autosave = await this.autosave;
-      const [last, ...earlier] = autosave?.sessions ?? [];
-      if (last && earlier.length === 0) app.setFeedback(app.defaultPlace, await autosave?.open(last));
-      else if (autosave) (await import('./dialogs/sessions.js')).openSessions(host, app, autosave);
+      if (!autosave) return;
+      const { sessions } = autosave;
+      if (sessions.length === 1) app.finish(app.defaultPlace, await autosave.open(sessions[0]));
+      else (await import('./dialogs/sessions.js')).openSessions(host, app, autosave);
     });
     add('seek', async () => (await import('./dialogs/seek.js')).openSeek(host, app));
     add('branches', async () => (await import('../dialogs/branches.js')).openBranches(host, app));

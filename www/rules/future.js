@@ -7,9 +7,11 @@ import { errorMessage, truncate } from '../model/format.js';
 import { reword } from '../model/names.js';
 import { displayName } from '../model/selectors.js';
 import { runToGoal } from '../app/long-run.js';
-import { BUSY } from '../app/session.js';
+import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../app/result.js';
+import { BUSY, Session } from '../app/session.js';
 
 /** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../app/result.js').Result} Result */
 /** @typedef {import('../app/explain.js').Origin} Origin */
 /** @typedef {import('../model/types.js').AnswerClaim} AnswerClaim */
 
@@ -24,7 +26,7 @@ const MAX_NAME = 80;
 
 /**
  * @param {AnswerClaim} claim
- * @param {import('../app/session.js').Session} session
+ * @param {Session} session
  */
 function branchName({ kind, values, experiment }, { view, vocabulary }) {
   const faults = (experiment?.faults ?? []).map(({ text, values: { at } }) =>
@@ -116,28 +118,47 @@ export class Future {
    * @param {(milliseconds: number) => Promise<unknown>} [wait] without it, only the end is shown
    */
   async play(wait) {
-    const { session, player } = this.#app;
-    const count = (this.#playCount += 1);
+    this.#playCount += 1;
+    const playId = this.#playCount;
+    const isCurrent = () => playId === this.#playCount;
     this.isPlaying = true;
     this.#app.update();
-    let goesOn =
-      (await this.#add()) &&
-      count === this.#playCount &&
-      (await this.#goTo(this.branch, wait ? this.start : this.start + this.length));
-    let pause = PAUSES.story;
-    while (goesOn && wait && this.position < this.length) {
-      const { view, jumpId } = session;
-      await wait(pause);
-      const hasMoved = session.jumpId !== jumpId || session.view.steps !== view.steps || player.isPlaying;
-      if (hasMoved || count !== this.#playCount || this.#app.signal.aborted) break;
-      const step = this.#schedule[this.position];
-      const { verb = '' } = (step && session.wasm.read_step(step, session.vocabulary.protocol)) || {};
-      const next = this.#moments.find((steps) => steps > view.steps) ?? view.steps;
-      goesOn = await this.#travel(() => (step ? session.travel('event') : session.seekStep(next)));
-      const events = session.events.filter(({ number }) => number > view.event_count);
-      pause = Math.max(SHORT_PAUSE, ...(MINOR_VERBS.includes(verb) ? [] : events.map(({ weight }) => PAUSES[weight])));
+    const hasBranch = await this.#add();
+    if (hasBranch && isCurrent()) {
+      const firstShown = wait ? this.start : this.start + this.length;
+      const hasArrived = await this.#goTo(this.branch, firstShown);
+      if (hasArrived && wait) await this.#playSteps(wait, isCurrent);
     }
-    if (count === this.#playCount) this.stop();
+    if (isCurrent()) this.stop();
+  }
+
+  /**
+   * Advances to the end of the branch, with a pause before each move.
+   *
+   * @param {(milliseconds: number) => Promise<unknown>} wait
+   * @param {() => boolean} isCurrent false after `stop`, or after another call of `play`
+   */
+  async #playSteps(wait, isCurrent) {
+    const { session, player, signal } = this.#app;
+    const actions = Session.withResults(session);
+    let pause = PAUSES.story;
+    while (this.position < this.length) {
+      const { view: before, jumpId } = session;
+      await wait(pause);
+      const hasUserMoved = session.jumpId !== jumpId || session.view.steps !== before.steps || player.isPlaying;
+      if (hasUserMoved || !isCurrent() || signal.aborted) return;
+
+      // A schedule plays step by step. An experiment has no schedule, and jumps from one chosen moment to the next.
+      const step = this.#schedule[this.position];
+      const verb = step ? session.wasm.read_step(step, session.vocabulary.protocol)?.verb : undefined;
+      const nextMoment = this.#moments.find((steps) => steps > before.steps) ?? before.steps;
+      const hasArrived = await this.#travel(() => (step ? actions.travel('event') : actions.seekStep(nextMoment)));
+      if (!hasArrived) return;
+
+      const newEvents = session.events.filter(({ number }) => number > before.event_count);
+      const isMinor = verb !== undefined && MINOR_VERBS.includes(verb);
+      pause = isMinor ? SHORT_PAUSE : Math.max(SHORT_PAUSE, ...newEvents.map(({ weight }) => PAUSES[weight]));
+    }
   }
 
   stop() {
@@ -166,11 +187,13 @@ export class Future {
     player.pause();
     if (session.branches().some(({ id }) => id === this.branch)) return true;
     const { runId } = session;
-    const error = await (this.#experiment ? this.#writeExperiment(this.#experiment) : this.#write()).then(
-      (text) => (runId === session.runId ? session.importBranches([{ name: this.name, text }]) : ''),
-      errorMessage,
+    const isSameRun = () => runId === session.runId;
+    const writing = this.#experiment ? this.#writeExperiment(this.#experiment) : this.#write();
+    const result = await writing.then(
+      (text) => (isSameRun() ? Session.withResults(session).importBranches([{ name: this.name, text }]) : CANCELLED),
+      (error) => refused(errorMessage(error)),
     );
-    const isAdded = this.#app.finish('inspector', error) && runId === session.runId;
+    const isAdded = this.#app.finish('inspector', result) && isSameRun();
     if (isAdded) this.branch = session.branches().at(-1)?.id;
     return isAdded;
   }
@@ -207,12 +230,15 @@ export class Future {
    */
   #goTo(branch, steps) {
     const { session } = this.#app;
-    const seek = () => (session.view.steps === steps ? undefined : session.seekStep(steps));
-    return this.#travel(() => session.switchBranch(branch ?? 0) ?? seek());
+    return this.#travel(() => {
+      const switched = fromErrorText(session.switchBranch(branch ?? 0));
+      if (!isAccepted(switched)) return switched;
+      return session.view.steps === steps ? DONE : Session.withResults(session).seekStep(steps);
+    });
   }
 
   /**
-   * @param {() => import('../app/session.js').ErrorText | Promise<import('../app/session.js').ErrorText>} go
+   * @param {() => Result | Promise<Result>} go
    * @returns {Promise<boolean>} whether it arrived
    */
   async #travel(go) {

@@ -10,7 +10,7 @@ import { frameWithServers } from './frame-servers.js';
 import { wordScene } from './words.js';
 
 /** @typedef {import('../app/session.js').Session} Session */
-/** @typedef {import('../app/session.js').ErrorText} ErrorText */
+/** @typedef {import('../app/result.js').ErrorText} ErrorText */
 /** @typedef {import('../model/types.js').Scene} Cut */
 /** @typedef {import('../model/types.js').GradedQuestion} GradedQuestion */
 /** @typedef {import('../stage/frame.js').Frame} Frame */

@@ -6,7 +6,7 @@ import { errorMessage } from '../model/format.js';
 
 /** @typedef {import('./recorded-scenes.js').RecordedScenes} RecordedScenes */
 /** @typedef {import('./live-scenes.js').LiveScenes} LiveScenes */
-/** @typedef {import('../app/session.js').ErrorText} ErrorText */
+/** @typedef {import('../app/result.js').ErrorText} ErrorText */
 
 /**
  * @typedef {object} Listener

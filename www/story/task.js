@@ -2,6 +2,7 @@
 // tasks.
 
 import { html, nothing } from 'lit-html';
+import { fromErrorText } from '../app/result.js';
 import { button, taskTitle } from './controls.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -120,7 +121,7 @@ export class Task {
   async #restart({ showsSolution }) {
     const app = this.#app;
     const error = app.player.travel((session) => session.restartGoal(showsSolution));
-    if (!app.finish('caption', error)) return;
+    if (!app.finish('caption', fromErrorText(error))) return;
     await this.#actions.leave();
     if (showsSolution) this.#actions.play();
   }

@@ -47,7 +47,7 @@ for (const { release, text } of releasedFiles('storage.json')) {
     const { storage: content, meant } = JSON.parse(text);
     const storage = fakeStorage(content);
     const { session, autosave } = await openTab(storage);
-    assert.equal(await autosave.open(autosave.sessions[0]), undefined);
+    assert.equal((await autosave.open(autosave.sessions[0])).status, 'done');
     const branches = session.branches();
     assert.deepEqual(new Set(branches.map(({ name }) => name)), new Set(meant.session.branches));
     assert.equal(branches.find(({ current }) => current)?.name, meant.session.current);

@@ -201,6 +201,27 @@ test('after a panic there is a report, and another run can start', async () => {
   assert.equal(app.session.failure, undefined);
 });
 
+test('each way in which an action can end has its own result, and the released methods convert it', async () => {
+  const session = new Session(wasm, {});
+  const actions = Session.withResults(session);
+  const replaced = [actions.start({}), session.open('seed = 2')];
+  assert.deepEqual(await actions.start({}), { status: 'done' });
+  assert.deepEqual(await Promise.all(replaced), [{ status: 'cancelled' }, '']);
+
+  const refusal = await actions.open('num_nodes = 99');
+  assert.deepEqual(refusal, { status: 'refused', message: await session.open('num_nodes = 99') });
+
+  for (const { id } of session.view.nodes) session.apply(`crash ${id}`);
+  assert.deepEqual(await actions.travel('event'), { status: 'no-such-moment' });
+  assert.equal(await session.travel('event'), '');
+  assert.equal(await session.travel('event', 0, 'No more events.'), 'No more events.');
+
+  const panicked = new Session(createFakeWasm().wasm, {});
+  assert.equal(panicked.apply('panic'), undefined);
+  assert.deepEqual(await Session.withResults(panicked).travel('event'), { status: 'stopped' });
+  assert.equal(await panicked.travel('event'), undefined);
+});
+
 test('the report has exact moments and a command that repeats the run', () => {
   class Fragile extends wasm.Playground {
     apply(step) {

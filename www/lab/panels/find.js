@@ -1,7 +1,8 @@
 // The search of Break it, with the bugs of the Lab's run. What it finds from the current moment opens as a branch.
 
 import { html, nothing, render } from 'lit-html';
-import { openAsBranch } from '../../app/open-scenario.js';
+import { openAsBranch } from '../../app/open-as-branch.js';
+import { fromErrorText } from '../../app/result.js';
 import { scenarioOf, seekVerdict } from '../../break/counterexample.js';
 import { listRules, rulesOffIn } from '../../break/rules.js';
 import { METHODS, methodSelect, searchButton, searchOptions } from '../../break/search-form.js';
@@ -96,7 +97,8 @@ export class FindPanel {
   async #open(found) {
     const app = this.#app;
     const text = scenarioOf(app.session.wasm, found, this.#search.subject?.rules ?? []);
-    if (await app.open('find', text)) app.finish('find', app.player.travel(seekVerdict));
+    if (!(await app.open('find', text))) return;
+    app.finish('find', fromErrorText(await app.player.travel(seekVerdict)));
   }
 
   /** @param {Counterexample} found */

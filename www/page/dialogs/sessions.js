@@ -55,8 +55,8 @@ export function openSessions(host, app, autosave) {
       body,
     );
   const resume = async (/** @type {SavedSession} */ session) => {
-    const error = await autosave.open(session);
-    if (error) draw(error);
+    const result = await autosave.open(session);
+    if (result.status === 'refused') draw(result.message);
     else closeDialog(body);
   };
   draw();
