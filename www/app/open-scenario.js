@@ -89,7 +89,6 @@ export async function importBranches(wasm, runs, { travel, addBranch }) {
         core.free();
         return CANCELLED;
       }
-      if (firstRefusal) continue;
       const added = addBranch(core, name);
       if (added.status === 'refused') firstRefusal ??= added;
     } catch (error) {

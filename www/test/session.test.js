@@ -301,6 +301,19 @@ test('a change in the past starts a branch, and undo and redo work', () => {
   assert.notEqual(app.feedback('branches'), '');
 });
 
+test('a run that cannot be imported as a branch does not keep out the runs after it', async () => {
+  const session = new Session(wasm, {});
+  const good = new Session(wasm, {});
+  good.apply('crash n1');
+  const error = await session.importBranches([
+    { name: 'unreadable', text: 'script = "explode n1"' },
+    { name: 'other cluster', text: 'num_nodes = 3' },
+    { name: 'good', text: good.script() },
+  ]);
+  assert.match(String(error), /explode/);
+  assert.equal(session.branches().at(-1)?.name, 'good');
+});
+
 test('the script of a scenario plays line by line', async () => {
   const app = createApp();
   const { session, player } = app;
