@@ -14,6 +14,11 @@ import { whenReady } from './time-slice.js';
 /** @typedef {import('../model/types.js').NewRequest} NewRequest */
 /** @typedef {import('./result.js').ErrorText} ErrorText */
 /** @typedef {import('./result.js').Result} Result */
+/** @typedef {import('./commands.js').CommandName} CommandName */
+/** @typedef {import('./commands.js').CommandTable} CommandTable */
+/** @typedef {import('./panels.js').PanelName} PanelName */
+/** @typedef {import('./panels.js').PanelRequests} PanelRequests */
+/** @typedef {import('./panels.js').PlainPanelName} PlainPanelName */
 /** @typedef {import('./player.js').Player} Player */
 /** @typedef {import('../model/types.js').Settings} Settings */
 /** @typedef {import('../model/labels.js').Thing} Thing */
@@ -48,7 +53,7 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
-  /** What the visible view does with a command, in place of the usual. @type {typeof COMMANDS | undefined} */
+  /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;
   /** Closes something of the visible view. @type {(() => boolean) | undefined} returns whether anything was open */
   onClose;
@@ -64,7 +69,11 @@ export class App {
   defaultPlace = 'caption';
   /** @type {Map<FeedbackPlace, string>} */
   #feedback = new Map();
-  /** @type {Map<string, (request?: any) => unknown>} */
+  /**
+   * A map can't tie the type of a value to its key, so `addPanel` and `show` do that.
+   *
+   * @type {Map<PanelName, (request: any) => unknown>}
+   */
   #panels = new Map();
   /** @type {Set<() => void>} */
   #listeners = new Set();
@@ -162,10 +171,11 @@ export class App {
   // ------------------------------------------------------------------------------------------------ panels
 
   /**
-   * Adds a panel, a dialog or a menu.
+   * Adds a panel, a dialog or a menu. panels.js lists their names and requests.
    *
-   * @param {string} name
-   * @param {(request?: any) => unknown} open shows it, and puts the focus where the user continues
+   * @template {PanelName} Name
+   * @param {Name} name
+   * @param {(request: PanelRequests[Name]) => unknown} open shows it, and puts the focus where the user continues
    * @returns {() => void} removes it, and brings back the one that it has replaced
    */
   addPanel(name, open) {
@@ -181,16 +191,31 @@ export class App {
   /**
    * Whether this page has a panel.
    *
-   * @param {string} name
+   * @param {PanelName} name
    */
   canShow(name) {
     return this.#panels.has(name);
   }
 
   /**
-   * @param {string} name
-   * @param {object} [request] what the panel should be ready for
+   * Shows a panel that needs no request.
+   *
+   * @overload
+   * @param {PlainPanelName} name
    * @returns {boolean} whether this page has the panel
+   */
+  /**
+   * Shows a panel, and tells it what to be ready for.
+   *
+   * @template {PanelName} Name
+   * @overload
+   * @param {Name} name
+   * @param {PanelRequests[Name]} request
+   * @returns {boolean} whether this page has the panel
+   */
+  /**
+   * @param {PanelName} name
+   * @param {PanelRequests[PanelName]} [request]
    */
   show(name, request) {
     const open = this.#panels.get(name);
@@ -259,7 +284,7 @@ export class App {
   /**
    * Opens the form for a request. A page without that form sends a write at once.
    *
-   * @param {{ client?: string, to?: string, operation?: string }} [request]
+   * @param {import('./panels.js').ClientFormRequest} [request]
    * @returns {string | undefined} why the request was refused
    */
   writeRequest(request = {}) {
@@ -271,13 +296,16 @@ export class App {
   /**
    * Runs a command of the keyboard or of a button; see commands.js.
    *
-   * @param {string} command
+   * @param {CommandName} command
    * @param {string} [key] if several keys have this command
    * @returns {boolean} whether this page has the command
    */
   run(command, key = '') {
-    const run = this.viewCommands?.[command] ?? COMMANDS[command];
-    if (!run) return this.show(command);
+    /** @type {CommandTable} */
+    const usualCommands = COMMANDS;
+    const run = this.viewCommands?.[command] ?? usualCommands[command];
+    // Every other command is the name of a panel.
+    if (!run) return this.show(/** @type {PlainPanelName} */ (command));
     const error = /** @type {ErrorText | Promise<ErrorText>} */ (run(this, key));
     whenReady(error, (text) => this.finish('caption', fromErrorText(text)));
     return true;
@@ -315,10 +343,15 @@ export class App {
     } else if (form === 'request' && thing.kind !== 'link') {
       const target = thing.kind === 'client' ? { client: thing.id } : { to: thing.id };
       this.setFeedback(place, this.writeRequest({ ...target, operation }));
-    } else if (form === 'members') this.show('members');
-    else if (form === 'recovery') this.show('recovery-menu', { thing, place });
-    else if (form) this.show('inspector', { thing, action });
-    else if (step) this.apply(place, step);
+    } else if (form === 'members') {
+      this.show('members');
+    } else if (form === 'recovery' && thing.kind === 'node') {
+      this.show('recovery-menu', { thing, place });
+    } else if (form) {
+      this.show('inspector', { thing, action });
+    } else if (step) {
+      this.apply(place, step);
+    }
   }
 
   // ------------------------------------------------------------------------------------------------ runs

@@ -9,6 +9,11 @@ import { nextSpeed } from './clock.js';
 
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./result.js').ErrorText} ErrorText */
+/** @typedef {import('./panels.js').PlainPanelName} PlainPanelName */
+
+/** @typedef {(app: App, key: string) => ErrorText | Promise<ErrorText> | void} Command */
+/** @typedef {keyof typeof COMMANDS | PlainPanelName} CommandName */
+/** @typedef {Partial<Record<CommandName, Command>>} CommandTable */
 
 /**
  * @param {App} app
@@ -29,11 +34,11 @@ function changeSpeed({ player: { clock } }, direction) {
 
 /**
  * @param {App} app
- * @param {string} panel
+ * @param {PlainPanelName} panel
  */
 const showInLab = (app, panel) => (app.show(panel) ? undefined : 'This view has no form for it.');
 
-/** @type {Record<string, (app: App, key: string) => ErrorText | Promise<ErrorText> | void>} */
+/** @satisfies {Record<string, Command>} */
 export const COMMANDS = {
   play: ({ player }) => player.toggle(),
   'play-backwards': ({ player }) => player.toggleBackwards(),

@@ -4,7 +4,11 @@ import { actionsFor } from '../model/thing-actions.js';
 
 /** @typedef {import('./app.js').App} App */
 
-/** The panel that each form of an action needs; all others are in the inspector. @type {Record<string, string>} */
+/**
+ * The panel that each form of an action needs; all others are in the inspector.
+ *
+ * @type {Record<string, import('./panels.js').PanelName>}
+ */
 const FORM_PANELS = { request: 'clients', members: 'members', recovery: 'recovery-menu' };
 
 /**

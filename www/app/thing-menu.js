@@ -6,7 +6,6 @@ import { openMenu } from '../ui/menu.js';
 import { stageMenuOf } from './menus.js';
 
 /** @typedef {import('./app.js').App} App */
-/** @typedef {import('../model/labels.js').Thing} Thing */
 
 /**
  * Opens the menu of a thing on the stage, and does what the user chooses. Time must rest meanwhile, or the thing may
@@ -14,7 +13,7 @@ import { stageMenuOf } from './menus.js';
  *
  * @param {App} app
  * @param {HTMLElement} host
- * @param {{ thing: Thing, at: { x: number, y: number } }} request
+ * @param {import('./panels.js').ThingMenuRequest} request
  * @param {import('../texts/languages.js').Language} [language]
  */
 export async function openThingMenu(app, host, { thing, at }, { tag, translate } = ENGLISH) {

@@ -91,7 +91,7 @@ class BreakView {
   /**
    * Continues what the visitor has asked for in the Lab.
    *
-   * @param {import('./search.js').SearchRequest} request
+   * @param {import('../app/panels.js').SearchRequest} request
    */
   #takeRequest({ mode, bug, invariant }) {
     const search = this.#search;

@@ -1,14 +1,6 @@
 // Each bug that can be injected, as the rule that it breaks.
 
-/**
- * @typedef {object} Wording
- * @property {string} protocol
- * @property {string} group
- * @property {string} rule what holds without the bug
- * @property {boolean} isFirst whether the short list has it
- */
-
-/** @typedef {import('../model/types.js').Bug & Wording} Rule */
+/** @typedef {import('../model/types.js').BugRule} Rule */
 
 /**
  * The groups of each protocol, with their rules by the name of the bug.

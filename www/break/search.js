@@ -21,12 +21,6 @@ import { SwarmJob } from './job-swarm.js';
  * @typedef {{ method: Method, rules: Rule[], protocol: string, bounds: Bounds, runId: number }} Subject
  */
 
-/**
- * What the Lab asks for. With a bug the search starts at once.
- *
- * @typedef {{ mode?: 'fuzz' | 'explore', bug?: Rule, invariant?: string }} SearchRequest
- */
-
 export const MAX_SEED = 0xffffffff;
 
 /**

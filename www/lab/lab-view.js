@@ -122,12 +122,13 @@ export class LabView {
   /** Keys and menus lead to the sections. */
   #addPanels() {
     const app = this.#app;
-    const open = (/** @type {Section} */ section) => (/** @type {object} */ request) => {
-      this.tabs.choose(section.info.tab);
-      return section.focus(request);
-    };
+    const addSection = (/** @type {Section} */ section) =>
+      app.addPanel(section.info.id, (request) => {
+        this.tabs.choose(section.info.tab);
+        return section.focus(request);
+      });
     return [
-      ...this.#sections.map((section) => app.addPanel(section.info.id, open(section))),
+      ...this.#sections.map(addSection),
       // The columns tell whole scenes, and move the run to cut them.
       app.addPanel('single-steps', () => this.picture === 'columns' && this.choosePicture('ring')),
       app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
@@ -182,13 +183,24 @@ export class LabView {
     );
   }
 
+  /**
+   * The columns are the stage of the page. An element has none, and offers a choice only if it shows all panels.
+   *
+   * @returns {Picture[]}
+   */
+  get #offeredPictures() {
+    const { page, panels, areNamed } = this.#options;
+    if (page) return ['columns', 'ring', 'diagram'];
+    const showsAllPanels = !areNamed && panels.length > 0;
+    return showsAllPanels ? ['ring', 'diagram'] : [];
+  }
+
   #renderTop() {
     const app = this.#app;
-    const { page, panels, areNamed } = this.#options;
+    const { page } = this.#options;
     const isComparing = app.compared.length > 0;
     this.element.classList.toggle('is-comparing', isComparing);
-    /** @type {Picture[]} */
-    const pictures = page ? ['columns', 'ring', 'diagram'] : !areNamed && panels.length > 0 ? ['ring', 'diagram'] : [];
+    const pictures = this.#offeredPictures;
     const button = (/** @type {Picture} */ picture) =>
       html`<button
         type="button"

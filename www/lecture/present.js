@@ -22,6 +22,17 @@ export { isNewerLecture } from './load-lecture.js';
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
 
+/**
+ * A lecture file, or the ID of a lecture in another window. With both, the file opens only if there is no other window.
+ *
+ * @typedef {object} LectureSource
+ * @property {string | null} [name] of a shipped lecture
+ * @property {string} [text] of the file
+ * @property {string} [warning] about the file
+ * @property {string | null} [presenter] the ID of a lecture to join as its presenter's window
+ * @property {string | null} [projector] the ID of a lecture to join as its projector
+ */
+
 /** The lecture of this window. Another one takes its place, in all windows. @type {Lecture | undefined} */
 let current;
 
@@ -193,9 +204,7 @@ function markAddress(name, window) {
  * @param {App} app
  * @param {StoryPlayer} stage
  * @param {HTMLElement} page
- * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string | null
- *   }} source a lecture file with its name if it is a shipped one, or the ID of a lecture in another window. With both,
- *   the file opens only if there is no other window.
+ * @param {LectureSource} source
  */
 export async function openLecture(app, stage, page, { name, text, warning, presenter, projector }) {
   const isPresenter = Boolean(presenter);

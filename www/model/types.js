@@ -108,6 +108,16 @@
 
 // Bugs, and the search for them.
 /** @typedef {import('../../src/wasm/wasm.js').Bug} Bug */
+/**
+ * How Break it presents a bug: as a rule that can be switched off.
+ *
+ * @typedef {object} BugWording
+ * @property {string} protocol
+ * @property {string} group
+ * @property {string} rule what holds without the bug
+ * @property {boolean} isFirst whether the short list has it
+ */
+/** @typedef {Bug & BugWording} BugRule */
 /** @typedef {import('../../src/wasm/wasm.js').FuzzerStatus} FuzzerStatus */
 /** @typedef {import('../../src/wasm/wasm.js').FoundFailure} FoundFailure */
 /** @typedef {import('../../src/wasm/wasm.js').ExploreStatus} ExploreStatus */

@@ -16,9 +16,12 @@ import { loadLateStyles } from '../ui/styles.js';
 import { toggleDark, toggleLargeText } from '../ui/theme.js';
 import { Views } from './views.js';
 
+/** @typedef {import('../app/panels.js').DialogRequests} DialogRequests */
+/** @typedef {import('../app/panels.js').PanelRequests} PanelRequests */
+/** @typedef {import('../app/panels.js').PlainPanelName} PlainPanelName */
 /** @typedef {import('../app/wasm.js').Wasm} Wasm */
 
-/** The dialogs to which other pages link, with `?show=`. @type {Map<string | null, string>} */
+/** The dialogs to which other pages link, with `?show=`. @type {Map<string | null, PlainPanelName>} */
 const DIALOG_LINKS = new Map([
   ['sessions', 'sessions'],
   ['open', 'open-file'],
@@ -152,7 +155,12 @@ class Dialogs {
    */
   constructor(app, place) {
     const host = this.#host;
-    const add = (/** @type {string} */ name, /** @type {(request?: any) => Promise<unknown>} */ open) =>
+    /**
+     * @template {keyof DialogRequests} Name
+     * @param {Name} name
+     * @param {(request: PanelRequests[Name]) => Promise<unknown>} open
+     */
+    const add = (name, open) =>
       app.addPanel(name, (request) =>
         app.load(async () => {
           await loadLateStyles();

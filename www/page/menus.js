@@ -14,7 +14,7 @@ const root = document.documentElement;
 /**
  * @param {App} app
  * @param {string} label
- * @param {string} name of a command
+ * @param {import('../app/commands.js').CommandName} name
  * @param {boolean} [startsGroup]
  * @returns {Command}
  */

@@ -22,24 +22,38 @@ export const LECTURE_OPTIONS = ['lecture', 'presenter', 'projector'];
  */
 export function createStage(root, language, goLive) {
   const { why, whyHint } = pageTexts(language.tag);
-  /**
-   * @param {string} panel
-   * @returns {(button?: Element) => void}
-   */
-  const show = (panel) => (button) => stage.whenLive(({ app }) => app.show(panel, { button }), false, panel);
+  // Panels belong to the app, so a click that comes before the simulation has loaded waits for it.
+  const show = (/** @type {import('../app/panels.js').PlainPanelName} */ panel) =>
+    stage.whenLive(({ app }) => app.show(panel), false, panel);
+  /** @type {(menu: 'more' | 'share-menu', button: HTMLElement) => void} */
+  const showMenu = (menu, button) => stage.whenLive(({ app }) => app.show(menu, { button }), false, menu);
   const tools = () => [
-    { name: 'why', label: why, hint: whyHint, isExpanded: root.dataset.panel === 'rules', run: show('stage-rules') },
+    {
+      name: 'why',
+      label: why,
+      hint: whyHint,
+      isExpanded: root.dataset.panel === 'rules',
+      run: () => show('stage-rules'),
+    },
   ];
   const { signal } = new AbortController();
   /** @type {StoryPlayer} */
-  const stage = new StoryPlayer(root, { language, signal, isInteractive: true, goLive, tools, openMenu: show('more') });
+  const stage = new StoryPlayer(root, {
+    language,
+    signal,
+    isInteractive: true,
+    goLive,
+    tools,
+    openMenu: (button) => showMenu('more', button),
+  });
   findHeader().addEventListener('click', (event) => {
     const target = /** @type {Element} */ (event.target).closest('[data-do="share"], [data-place="lab"]');
     if (!target || document.querySelector('.recorder') || event.ctrlKey || event.metaKey || event.shiftKey) return;
     // The Lab opens with the run on screen.
     event.preventDefault();
     target.closest('details')?.removeAttribute('open');
-    show(target.matches('a') ? 'lab' : 'share-menu')(target);
+    if (target.matches('a')) show('lab');
+    else showMenu('share-menu', /** @type {HTMLElement} */ (target));
   });
   return stage;
 }

@@ -65,8 +65,16 @@ export class Views {
     this.place = new Place(app, () => this.#describe(hasUnreadLink()));
     stage.subscribe(() => this.place.update());
     for (const source of [app, stage]) source.subscribe(() => showTitle(this.#title));
-    for (const view of /** @type {const} */ (['stage', 'lab']))
-      app.addPanel(view, () => app.load(() => this.#show(view)));
+    this.#addViewPanels();
+    this.#addMenus();
+    this.#addPresentingPanels();
+  }
+
+  /** Lets keys, menus and other views switch the view, and open what belongs to one. */
+  #addViewPanels() {
+    const app = this.#app;
+    app.addPanel('stage', () => app.load(() => this.#show('stage')));
+    app.addPanel('lab', () => app.load(() => this.#show('lab')));
     // Unless the Lab has this panel itself, Break it searches from its moment.
     app.addPanel('find', (request) => app.load(() => this.#show('break').then(() => app.show('search', request))));
     // The Lab has this panel itself while it is visible.
@@ -79,31 +87,31 @@ export class Views {
       /** @type {HTMLElement} */ (findHeader().querySelector('[data-place="stories"]')).click(),
     );
     app.addPanel('start-over', () => app.load(() => this.#startOver()));
+    app.addPanel('stage-rules', () => app.load(() => this.#toggleRules()));
+    app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
+  }
+
+  #addMenus() {
+    const app = this.#app;
     app.addPanel('more', ({ button }) => app.load(() => this.#openMenu(button, moreMenu(app))));
     app.addPanel('share-menu', ({ button }) => app.load(() => this.#openShareMenu(button)));
+    app.addPanel('stage-menu', (request) => app.load(() => this.#openThingMenu(request)));
+  }
+
+  /** Adds what shows a run to other people: lectures, recordings, figures and links. */
+  #addPresentingPanels() {
+    const app = this.#app;
     app.addPanel('lecture', (source) => app.load(() => this.#openLecture(source)));
     app.addPanel('embed', () => app.load(() => this.#embed()));
     app.addPanel('edit-lecture', (request) => app.load(() => this.#editLecture(request?.text)));
     app.addPanel('record', () => app.load(() => this.#record()));
     app.addPanel('questions', () => app.load(async () => (await this.#loadQuestions()).open(this.#stage.entry)));
     app.addPanel('ask-audience', () => app.load(() => this.#askAudience()));
-    app.addPanel('stage-rules', () =>
-      app.load(async () => {
-        const [rules] = await Promise.all([import('../rules/beside-stage.js').then(withTexts), loadLateStyles()]);
-        rules.toggleRules(this.#page, stage);
-      }),
-    );
-    app.addPanel('stage-diagram', () => app.load(() => this.#toggleDiagram()));
     app.addPanel('black-screen', () => toggleBlackScreen());
     app.addPanel('full-screen', () =>
       toggleFullScreen().catch(() => app.setFeedback(app.defaultPlace, 'This browser offers no full screen here.')),
     );
     app.addPanel('qr-code', () => app.load(() => this.#showQrCode()));
-    const openMenu = async (/** @type {any} */ request) => {
-      const [{ openThingMenu }] = await Promise.all([import('../app/thing-menu.js'), loadLateStyles()]);
-      await openThingMenu(app, find('menus'), request, stage.language);
-    };
-    app.addPanel('stage-menu', (request) => app.load(() => openMenu(request)));
   }
 
   /**
@@ -185,8 +193,7 @@ export class Views {
   /**
    * Opens a shipped lecture, a lecture file, or the lecture of another window.
    *
-   * @param {{ name?: string | null, text?: string, warning?: string, presenter?: string | null, projector?: string |
-   *   null }} source
+   * @param {import('../lecture/present.js').LectureSource} source
    */
   async #openLecture({ name, text, warning, presenter, projector } = { name: 'ten_minutes' }) {
     const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
@@ -231,6 +238,11 @@ export class Views {
     return (this.#questions ??= new Questions(this.#app, find('dialogs'), openStory, showAnswer, language));
   }
 
+  async #toggleRules() {
+    const [{ toggleRules }] = await Promise.all([import('../rules/beside-stage.js').then(withTexts), loadLateStyles()]);
+    toggleRules(this.#page, this.#stage);
+  }
+
   async #toggleDiagram() {
     const [{ toggleDiagram }] = await Promise.all([
       import('../diagram/beside-stage.js').then(withTexts),
@@ -271,8 +283,9 @@ export class Views {
   /** The scene on screen, if a link to a shipped story shows the same. */
   get #shippedScene() {
     if (this.#current !== 'stage') return undefined;
+    if (this.#lecture) return this.#lecture.shippedScene;
     const story = this.#visibleStory;
-    return this.#lecture ? this.#lecture.shippedScene : story ? { story, scene: this.#scenes.id } : undefined;
+    return story ? { story, scene: this.#scenes.id } : undefined;
   }
 
   async #showQrCode() {
@@ -287,6 +300,12 @@ export class Views {
   async #openMenu(button, commands) {
     const [{ openButtonMenu }] = await Promise.all([import('../ui/menu.js'), loadLateStyles()]);
     await openButtonMenu(button, commands);
+  }
+
+  /** @param {import('../app/panels.js').ThingMenuRequest} request */
+  async #openThingMenu(request) {
+    const [{ openThingMenu }] = await Promise.all([import('../app/thing-menu.js'), loadLateStyles()]);
+    await openThingMenu(this.#app, find('menus'), request, this.#stage.language);
   }
 
   /**

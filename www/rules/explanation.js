@@ -23,7 +23,6 @@ import { prefersStillness } from '../ui/motion.js';
 /** @typedef {import('../model/types.js').Answer} Answer */
 /** @typedef {import('../model/types.js').AnswerClaim} AnswerClaim */
 /** @typedef {import('../model/types.js').ChainLink} ChainLink */
-/** @typedef {{ answer: Answer & { origin: Origin }, claim: AnswerClaim }} WantedFuture */
 
 /**
  * The questions about a thing, or about the whole cluster.

@@ -4,10 +4,16 @@
 // no control has the focus, and the user can switch such shortcuts off (WCAG 2.1.4): speech input types characters.
 
 /**
+ * keyboard.js handles `close` itself, and passes all other commands to `App.run`.
+ *
+ * @typedef {import('../app/commands.js').CommandName | 'close'} KeyCommand
+ */
+
+/**
  * @typedef {object} KeyBinding
  * @property {string[]} keys as in `KeyboardEvent.key`, in lower case
  * @property {string} [label] by default the key in upper case
- * @property {string} command see app/commands.js
+ * @property {KeyCommand} command
  * @property {boolean} [shift] whether Shift must be held
  * @property {'usesArrows' | 'usesPages'} [unless] the focused element may use the key itself; see `FocusContext`
  */
@@ -71,8 +77,8 @@ export const KEYS = [
  */
 
 /**
- * @typedef {Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey' | 'metaKey'> & { shiftKey?: boolean, isComposing?: boolean
- *   }} KeyPress
+ * @typedef {Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey' | 'metaKey'>
+ *   & { shiftKey?: boolean, isComposing?: boolean }} KeyPress
  */
 
 /**
@@ -96,7 +102,7 @@ export function shortcutKey(press, focus, allowsCharacters = true) {
  * @param {KeyPress} press
  * @param {FocusContext} focus
  * @param {boolean} [allowsCharacters]
- * @returns {{ command: string, key: string } | undefined}
+ * @returns {{ command: KeyCommand, key: string } | undefined}
  */
 export function commandFor(press, focus, allowsCharacters) {
   const key = shortcutKey(press, focus, allowsCharacters);
@@ -104,7 +110,9 @@ export function commandFor(press, focus, allowsCharacters) {
   const bindings = KEYS.filter(({ keys }) => keys.includes(key));
   const withSameShift = bindings.find(({ shift = false }) => shift === (press.shiftKey ?? false));
   const binding = withSameShift ?? bindings.find(({ shift }) => !shift);
-  return binding && !(binding.unless && focus[binding.unless]) ? { command: binding.command, key } : undefined;
+  if (!binding) return undefined;
+  const isUsedByFocus = binding.unless !== undefined && focus[binding.unless];
+  return isUsedByFocus ? undefined : { command: binding.command, key };
 }
 
 /**

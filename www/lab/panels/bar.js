@@ -14,6 +14,7 @@ import { closeMenu, openButtonMenu } from '../../ui/menu.js';
 import { headFrame } from '../ring/scene.js';
 import { Timeline } from './timeline.js';
 
+/** @typedef {import('../../app/commands.js').CommandName} CommandName */
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../ui/action-bar.js').BarButton} BarButton */
 /** @typedef {import('../../ui/menu.js').Command} Command */
@@ -145,8 +146,11 @@ export class Bar {
   #tools() {
     if (!this.#timeline) return [];
     const { undo, branches } = this.#app.session.view.timeline;
-    const tool = (/** @type {string} */ name, /** @type {string} */ label, /** @type {string} */ hint) => ({
-      ...{ name, label, hint: `${hint} (${keyLabel(name)})` },
+    /** @type {(name: CommandName, label: string, hint: string) => BarButton} */
+    const tool = (name, label, hint) => ({
+      name,
+      label,
+      hint: `${hint} (${keyLabel(name)})`,
       run: () => this.#app.run(name),
     });
     return [
@@ -158,7 +162,7 @@ export class Bar {
   /** The ways through time that have no button, and then the entries of the page. */
   #openMenu = (/** @type {HTMLElement} */ button) => {
     const app = this.#app;
-    /** @type {(label: string, name: string) => Command} */
+    /** @type {(label: string, name: CommandName) => Command} */
     const command = (label, name) => ({ label, key: keyLabel(name), run: () => app.run(name) });
     const ofClock = [
       command('Play backwards', 'play-backwards'),

@@ -24,7 +24,7 @@ export class CausesPanel {
     if (!app.session.isTravelling) this.#explanation.ask(first);
   }
 
-  /** @param {{ question: string, future?: import('../../rules/explanation.js').WantedFuture }} [request] */
+  /** @param {import('../../app/panels.js').WhyRequest} [request] */
   focus(request) {
     if (request?.future) this.#play(request.question, request.future);
     else if (request) this.#ask(request.question);
@@ -34,7 +34,7 @@ export class CausesPanel {
    * Takes over an answer of the stage.
    *
    * @param {string} question
-   * @param {import('../../rules/explanation.js').WantedFuture} future
+   * @param {import('../../app/panels.js').WantedFuture} future
    */
   #play(question, { answer, claim }) {
     this.#explanation.ask(question, undefined, answer);

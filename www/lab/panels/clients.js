@@ -26,7 +26,7 @@ export class ClientsPanel {
   /**
    * Prepares the form for a request.
    *
-   * @param {{ client?: string, to?: string, operation?: string }} [request]
+   * @param {import('../../app/panels.js').ClientFormRequest} [request]
    */
   focus({ client, to, operation } = {}) {
     const { elements } = /** @type {HTMLFormElement} */ (this.#host.querySelector('form'));

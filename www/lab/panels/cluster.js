@@ -139,7 +139,7 @@ export class ClusterPanel {
     if (this.#isBrowsing || !select.form) return;
     const { session, compared } = this.#app;
     if (select.name === 'beside') {
-      const protocols = new FormData(select.form).getAll('beside').filter(Boolean);
+      const protocols = new FormData(select.form).getAll('beside').filter(Boolean).map(String);
       if (String(protocols) !== String(compared)) this.#app.show('comparison', { protocols });
     } else if (select.value !== session.vocabulary.protocol) {
       await this.#app.start({ protocol: select.value, seed: session.view.seed, ...keptSettings(session) });

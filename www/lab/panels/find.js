@@ -37,7 +37,7 @@ export class FindPanel {
     loadBreakStyles();
   }
 
-  /** @param {import('../../break/search.js').SearchRequest} [request] */
+  /** @param {import('../../app/panels.js').SearchRequest} [request] */
   focus({ mode, bug, invariant } = {}) {
     const search = this.#search;
     if (mode) this.#choose(mode === 'explore' ? 'here' : mode);

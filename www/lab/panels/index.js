@@ -6,25 +6,35 @@ import { loadPlotStyles } from '../../ui/styles.js';
 import * as summaries from '../model/summaries.js';
 
 /** @typedef {import('../../app/app.js').App} App */
-/**
- * `focus` moves the focus to where the user continues.
- *
- * @typedef {{ render(): void, focus?(request?: any): unknown }} Panel
- */
-/** @typedef {new (host: HTMLElement, app: App) => Panel} PanelClass */
+/** @typedef {import('../../app/panels.js').SectionRequests} SectionRequests */
+/** @typedef {keyof SectionRequests} SectionName */
 
 /**
- * @typedef {object} SectionInfo
- * @property {string} id the name in `App.show`
+ * The content of a section. `focus` moves the focus to where the user continues.
+ *
+ * @template Request
+ * @typedef {{ render(): void, focus?: (request: Request) => unknown }} Panel
+ */
+
+/**
+ * @template {SectionName} Name
+ * @typedef {object} NamedSectionInfo
+ * @property {Name} id the name in `App.show`
  * @property {string} [panel] the name in the option `panels`, if that is not the ID
  * @property {keyof typeof TABS} tab
  * @property {string | ((app: App) => string)} title
  * @property {(session: App['session']) => string} [summary] what it says while it is folded
- * @property {() => Promise<PanelClass>} load
+ * @property {() => Promise<new (host: HTMLElement, app: App) => Panel<SectionRequests[Name]>>} load
  * @property {boolean} [isOpen] whether it starts unfolded
  * @property {boolean} [isExtra] whether it appears only if `panels` names it, because the site has it in another place
  * @property {boolean} [loadsEarly] whether a key leads into its form: otherwise what the user types next would get lost
  * @property {(session: App['session']) => boolean} [applies] whether the protocol has such a thing
+ */
+
+/**
+ * Any section. Its panel must accept the request that app/panels.js declares for its ID.
+ *
+ * @typedef {{ [Name in SectionName]: NamedSectionInfo<Name> }[SectionName]} SectionInfo
  */
 
 /** The label of each tab, by its name in the address. */

@@ -25,7 +25,7 @@ export class InspectorPanel {
   /**
    * Opens the form of an action.
    *
-   * @param {import('./selection.js').ActionRequest} [request]
+   * @param {import('../../app/panels.js').ActionRequest} [request]
    */
   focus(request) {
     if (request) this.#selection.openForm(request);

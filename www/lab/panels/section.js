@@ -3,7 +3,11 @@
 import { html, render } from 'lit-html';
 import { errorMessage } from '../../model/format.js';
 
-/** @typedef {import('./index.js').Panel} Panel */
+/**
+ * `SECTIONS` and `App.show` check the type of the request, which a section only passes on.
+ *
+ * @typedef {import('./index.js').Panel<any>} Panel
+ */
 
 export class Section {
   #app;
@@ -56,7 +60,7 @@ export class Section {
   /**
    * Unfolds, and moves the focus to where the user continues.
    *
-   * @param {object} [request]
+   * @param {import('./index.js').SectionRequests[import('./index.js').SectionName]} request
    */
   async focus(request) {
     this.element.open = true;

@@ -12,7 +12,7 @@ import { describeClient, describeLink, describeMessage, describeNode } from './i
 /** @typedef {import('../../model/types.js').MessageCard} MessageCard */
 /** @typedef {import('../../model/types.js').Fact} Fact */
 /** @typedef {import('./inspector-facts.js').Description} Description */
-/** @typedef {{ thing: Thing, action: Action }} ActionRequest */
+/** @typedef {import('../../app/panels.js').ActionRequest} ActionRequest */
 
 export class SelectionView {
   #app;

@@ -180,7 +180,10 @@ function openForm(app, body, draw, showsDraft) {
     if (draft.trim() === '') fail('Paste a scenario or a link first.');
     else open(await readPastedText(draft));
   };
-  const check = (/** @type {object} */ request) => (closeDialog(body), app.show('check', request));
+  const check = (/** @type {import('../../app/panels.js').CheckRequest} */ request) => {
+    closeDialog(body);
+    return app.show('check', request);
+  };
   const readChosenFile = async (/** @type {Event} */ event) => {
     const input = /** @type {HTMLInputElement} */ (event.currentTarget);
     const file = input.files?.[0];
