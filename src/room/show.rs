@@ -40,7 +40,8 @@ pub(super) struct Scene {
     /// Without a sentence, the `Narration` of [`crate::story`] as the pages get it.
     #[serde(default)]
     pub(super) narration: Option<Value>,
-    /// A scene from before release 0.1.3 has no narration. It tells the events after the one with this number.
+    /// Set only in scenes that release 0.1.2 saved, which have no narration. Such a scene describes the events after
+    /// the one with this number.
     pub(super) told: Option<u64>,
     pub(super) notes: Vec<String>,
     ask: Option<String>,
