@@ -80,7 +80,7 @@ impl Reader {
         let line = format_line(name);
         match folder.read(name) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(format!("{path} cannot be read ({error}): repair that, and start the node again")),
+            Err(error) => Err(cannot_read(folder, name, &error)),
             Ok(bytes) if bytes.starts_with(line.as_bytes()) => Ok(Some(Reader { path, bytes, position: line.len() })),
             Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is cut off")),
             Ok(_) => Err(format!(
@@ -134,6 +134,10 @@ impl Reader {
 
 pub(super) fn lost(path: &str, what: &str) -> String {
     format!("{path} {what}: {REPLACE}")
+}
+
+pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
+    format!("{} cannot be read ({error}): repair that, and start the node again", folder.path(name))
 }
 
 /// After a failed fsync, nobody knows what is on the disk, so the node must not try again.

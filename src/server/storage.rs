@@ -12,7 +12,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Instant;
 
-use super::files::{Folder, REPLACE, Reader, Writer, cannot_write, lost};
+use super::files::{Folder, REPLACE, Reader, Writer, cannot_read, cannot_write, lost};
 use super::identity::{Facts, Identity};
 use super::record;
 use super::synced::{self, Mark, Marker};
@@ -24,6 +24,8 @@ const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
 /// An empty file. It tells a folder whose log was deleted from a new one.
 const HAS_WAL: &str = "has-wal";
+/// Stands in for a file name in errors about the directory itself.
+const DIRECTORY: &str = "";
 /// The end of the name of a file that is not in use yet.
 const PARTIAL: &str = ".raft-partial";
 /// A large file is written and synced in parts. Otherwise an fsync of the log could have to wait for all of it.
@@ -140,8 +142,8 @@ impl Storage {
         let mut files = Files { folder: folder.clone(), identity };
         let mut disk = Disk::default();
         let mut warning = None;
-        let failed = |error| cannot_write(&*folder, WAL, &error);
-        let names = folder.names().map_err(failed)?;
+        let failed = |name: &str, error: io::Error| cannot_write(&*folder, name, &error);
+        let names = folder.names().map_err(|error| cannot_read(&*folder, DIRECTORY, &error))?;
         let mut announced = None;
         let mark = synced::read(&*folder);
         let mut generation = 0;
@@ -193,14 +195,18 @@ impl Storage {
         if !disk.is_possible() || files.identity.founders > MAX_NODES {
             return Err(lost(&folder.path(WAL), "is damaged: no node writes such a log"));
         }
-        names.iter().filter(|name| name.ends_with(PARTIAL)).try_for_each(|name| folder.remove(name)).map_err(failed)?;
+        for name in names.iter().filter(|name| name.ends_with(PARTIAL)) {
+            folder.remove(name).map_err(|error| failed(name, error))?;
+        }
         // What a killed process has written can be read, but need not be on the disk yet.
         let generation = generation.max(mark.generation).wrapping_add(1);
-        let wal = folder.sync().and_then(|()| files.prepare_log(&disk, generation, facts)).map_err(failed)?;
-        files.replace_log().map_err(failed)?;
-        folder.create(HAS_WAL).map_err(failed)?;
-        let marker = Marker::create(&*folder, Mark { generation, length: wal.position }).map_err(failed)?;
-        folder.sync().map_err(failed)?;
+        folder.sync().map_err(|error| failed(DIRECTORY, error))?;
+        let wal = files.prepare_log(&disk, generation, facts).map_err(|error| failed(WAL, error))?;
+        files.replace_log().map_err(|error| failed(WAL, error))?;
+        folder.create(HAS_WAL).map_err(|error| failed(HAS_WAL, error))?;
+        let mark = Mark { generation, length: wal.position };
+        let marker = Marker::create(&*folder, mark).map_err(|error| failed(synced::NAME, error))?;
+        folder.sync().map_err(|error| failed(DIRECTORY, error))?;
         Ok((Storage { files, disk, facts, wal, generation, marker, is_sealed: true }, warning))
     }
 

@@ -31,6 +31,8 @@ pub(super) struct State {
     renamed: Option<String>,
     /// So many operations succeed before one fails. A storage stops there, so that is also the moment of a crash.
     pub fails_after: Option<usize>,
+    /// Whether listing the directory fails.
+    pub is_unlistable: bool,
     /// This kind of fsync does nothing, as if its line was removed.
     ignored: &'static str,
     /// The files that `size` still finds, as if its callers did not ask.
@@ -145,7 +147,11 @@ impl Folder for Memory {
     }
 
     fn names(&self) -> io::Result<Vec<String>> {
-        Ok(self.state().names.keys().cloned().collect())
+        let state = self.state();
+        if state.is_unlistable {
+            return Err(ErrorKind::PermissionDenied.into());
+        }
+        Ok(state.names.keys().cloned().collect())
     }
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {

@@ -200,6 +200,20 @@ fn the_warning_about_a_torn_write_says_if_it_could_be_damage() {
 }
 
 #[test]
+fn a_failed_start_names_the_file_that_failed() {
+    let unused = Memory::new("", usize::MAX).with("snapshot-1.raft-partial", Some(b"left over"));
+    // Fails each operation of a start in turn.
+    let errors = (0..).map_while(|successes| unused.after_kill(Some(successes)).open(NodeId(1), 3).err());
+    let mut blamed: Vec<_> = errors.map(|why| why.split_once(" cannot be written").unwrap().0.to_string()).collect();
+    blamed.dedup();
+    assert_eq!(blamed, ["data/snapshot-1.raft-partial", "data/", "data/wal", "data/has-wal", "data/synced", "data/"]);
+
+    unused.state().is_unlistable = true;
+    let why = unused.open(NodeId(1), 3).err().unwrap();
+    assert!(why.starts_with("data/ cannot be read (permission denied)"), "{why}");
+}
+
+#[test]
 fn a_storage_stops_when_its_files_are_gone() {
     for name in ["wal", "snapshot"] {
         let memory = folder(6);
