@@ -5,6 +5,7 @@
 //! receives the key of a local master.
 
 use std::collections::VecDeque;
+use std::fmt;
 use std::io::{self, ErrorKind, Read};
 use std::net::{TcpStream, ToSocketAddrs};
 use std::path::{Path, PathBuf};
@@ -58,9 +59,42 @@ pub(super) struct Connection {
     waiting: VecDeque<Received>,
 }
 
+/// Why talking to a master failed. Its `Display` form only states the problem, which suits `steer` while it reconnects
+/// by itself. A command that gives up converts it to [`Refused`], which adds the advice to try again.
+pub(super) enum ConnectionError {
+    /// The socket to the master at `url` broke.
+    Lost { url: String },
+    /// Any other problem, as a complete message.
+    Other(Refused),
+}
+
+impl fmt::Display for ConnectionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ConnectionError::Lost { url } => write!(f, "the connection to the master at {url} was lost"),
+            ConnectionError::Other(Refused(why)) => f.write_str(why),
+        }
+    }
+}
+
+impl From<Refused> for ConnectionError {
+    fn from(refused: Refused) -> ConnectionError {
+        ConnectionError::Other(refused)
+    }
+}
+
+impl From<ConnectionError> for Refused {
+    fn from(error: ConnectionError) -> Refused {
+        match error {
+            ConnectionError::Lost { .. } => Refused(format!("{error}: try again when it is back")),
+            ConnectionError::Other(refused) => refused,
+        }
+    }
+}
+
 impl MasterArgs {
     /// Looks for the master anew, since it may have another port after a restart.
-    pub(super) fn connect(&self) -> Result<Connection, Refused> {
+    pub(super) fn connect(&self) -> Result<Connection, ConnectionError> {
         let (url, folder) = self.find()?;
         let variable = std::env::var(KEY_VARIABLE).ok().filter(|key| !key.is_empty());
         let (key, origin) = match (&self.key_file, variable, folder) {
@@ -69,22 +103,22 @@ impl MasterArgs {
             (.., Some(folder)) => read_key(&folder.join(KEY_FILE))?,
             _ => {
                 let how = format!("name a copy of its {KEY_FILE} with --key-file, or put the key into {KEY_VARIABLE}");
-                return Err(Refused(format!("the master at {url} needs the presenter's key: {how}")));
+                return Err(Refused(format!("the master at {url} needs the presenter's key: {how}")).into());
             }
         };
         let wrong_key =
             || Refused(format!("the key in {origin} is wrong for the master at {url}: expected its {KEY_FILE}"));
         let key = key.trim();
         if !(1..=256).contains(&key.len()) || !key.chars().all(|c| c.is_ascii_alphanumeric()) {
-            return Err(wrong_key());
+            return Err(wrong_key().into());
         }
         let mut connection = Connection::open(&url, key)?;
         match connection.receive(NETWORK_TIME)? {
             Some(Received::Hello) => Ok(connection),
-            Some(Received::Bye(Bye { reason: ByeReason::WrongKey, .. })) => Err(wrong_key()),
-            Some(Received::Bye(Bye { reason: ByeReason::Version, .. })) => Err(other_version(&url)),
-            Some(Received::Bye(bye)) => Err(connection.bye(bye)),
-            _ => Err(no_master(&url, "it does not greet")),
+            Some(Received::Bye(Bye { reason: ByeReason::WrongKey, .. })) => Err(wrong_key().into()),
+            Some(Received::Bye(Bye { reason: ByeReason::Version, .. })) => Err(other_version(&url).into()),
+            Some(Received::Bye(bye)) => Err(connection.bye(bye).into()),
+            _ => Err(no_master(&url, "it does not greet").into()),
         }
     }
 
@@ -198,7 +232,7 @@ impl Connection {
     }
 
     /// Returns the ID that the reply will have.
-    pub(super) fn send(&mut self, request: Request) -> Result<u64, Refused> {
+    pub(super) fn send(&mut self, request: Request) -> Result<u64, ConnectionError> {
         self.last_id += 1;
         let text = serde_json::to_string(&Request { id: Some(self.last_id), ..request }).expect("it is plain data");
         self.socket.send(Message::text(text)).map_err(|_| self.lost())?;
@@ -206,8 +240,11 @@ impl Connection {
     }
 
     /// The next message of any type, or none within this time.
-    pub(super) fn receive(&mut self, time: Duration) -> Result<Option<Received>, Refused> {
-        self.waiting.pop_front().map_or_else(|| self.read(Instant::now() + time), |message| Ok(Some(message)))
+    pub(super) fn receive(&mut self, time: Duration) -> Result<Option<Received>, ConnectionError> {
+        match self.waiting.pop_front() {
+            Some(message) => Ok(Some(message)),
+            None => self.read(Instant::now() + time),
+        }
     }
 
     /// The result of a command, or its error. What arrives in the meantime is left for `receive`.
@@ -227,7 +264,7 @@ impl Connection {
         Err(Refused(format!("the master at {} has not answered in {} s: try again", self.url, REPLY_TIME.as_secs())))
     }
 
-    fn read(&mut self, end: Instant) -> Result<Option<Received>, Refused> {
+    fn read(&mut self, end: Instant) -> Result<Option<Received>, ConnectionError> {
         loop {
             // A time of 0 would mean no limit.
             let time = end.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
@@ -246,18 +283,19 @@ impl Connection {
                 }
                 Err(_) => return Err(self.lost()),
             };
-            return message.map(Some).map_err(|why| {
-                if why.is_data() {
+            let problem = match message {
+                Ok(message) => return Ok(Some(message)),
+                Err(why) if why.is_data() => {
                     Refused(format!("the master at {} has sent a message of another version ({why})", self.url))
-                } else {
-                    no_master(&self.url, "it does not send JSON")
                 }
-            });
+                Err(_) => no_master(&self.url, "it does not send JSON"),
+            };
+            return Err(problem.into());
         }
     }
 
-    fn lost(&self) -> Refused {
-        Refused(format!("the connection to the master at {} was lost: try again when it is back", self.url))
+    fn lost(&self) -> ConnectionError {
+        ConnectionError::Lost { url: self.url.clone() }
     }
 
     fn bye(&self, Bye { text, .. }: Bye) -> Refused {
@@ -268,6 +306,14 @@ impl Connection {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_a_command_that_gives_up_advises_trying_again() {
+        let error = ConnectionError::Lost { url: "http://a/".to_string() };
+        let problem = "the connection to the master at http://a/ was lost";
+        assert_eq!(error.to_string(), problem);
+        assert_eq!(Refused::from(error).0, format!("{problem}: try again when it is back"));
+    }
 
     #[test]
     fn an_address_can_be_typed_in_many_ways() {

@@ -5,7 +5,7 @@ use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
 use super::app::News;
-use crate::room::client::{Connection, MasterArgs};
+use crate::room::client::{Connection, ConnectionError, MasterArgs};
 use crate::room::wire::{Command, Received, Request};
 use crate::sim::Refused;
 
@@ -22,22 +22,22 @@ fn backoff() -> impl Iterator<Item = Duration> {
     [250, 500, 1_000, 2_000].into_iter().chain(std::iter::repeat(4_000)).map(Duration::from_millis)
 }
 
-/// Runs until nobody reads the news.
+/// Passes commands to the master and its messages back, and reconnects whenever the master is lost. Runs until nobody
+/// reads the news.
 pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &Receiver<Request>, news: &Sender<News>) {
     let mut waits = backoff();
     loop {
         let mut unanswered = BTreeMap::new();
         let start = Instant::now();
-        let Err(Refused(mut why)) = exchange(connection, commands, news, &mut unanswered) else { return };
+        let Err(mut error) = exchange(connection, commands, news, &mut unanswered) else { return };
         // A master that accepts a connection only to end it must not be asked ever faster.
         if start.elapsed() > SILENCE {
             waits = backoff();
         }
         connection = loop {
             let wait = waits.next().unwrap_or_default();
-            // The advice in these sentences is for a command that has ended.
-            let reason = why.split(": ").filter(|part| !part.starts_with("try again")).collect::<Vec<_>>().join(": ");
-            if news.send(News::Lost(format!("No master; reconnecting by itself. Reason: {reason}"))).is_err() {
+            
+            if news.send(News::Lost(format!("No master; reconnecting by itself. Reason: {error}"))).is_err() {
                 return;
             }
             std::thread::sleep(wait);
@@ -47,7 +47,7 @@ pub(super) fn keep(master: &MasterArgs, mut connection: Connection, commands: &R
             }
             match master.connect() {
                 Ok(connection) => break connection,
-                Err(Refused(text)) => why = text,
+                Err(latest) => error = latest,
             }
         };
     }
@@ -59,18 +59,19 @@ fn exchange(
     commands: &Receiver<Request>,
     news: &Sender<News>,
     unanswered: &mut BTreeMap<u64, Request>,
-) -> Result<(), Refused> {
+) -> Result<(), ConnectionError> {
     let mut heard = Instant::now();
     let mut pinged = None::<Instant>;
     loop {
         for command in commands.try_iter() {
             let sent = connection.send(command.clone());
+            // A command that couldn't be sent is recorded too, under the unused ID 0, so that it gets its error reply.
             unanswered.insert(*sent.as_ref().unwrap_or(&0), command);
             sent?;
         }
         let Some(message) = connection.receive(POLL)? else {
             if pinged.is_some_and(|pinged| pinged.elapsed() > PING_TIME) {
-                return Err(Refused(format!("the master at {} does not answer", connection.url)));
+                return Err(Refused(format!("the master at {} does not answer", connection.url)).into());
             } else if pinged.is_none() && heard.elapsed() > SILENCE {
                 connection.send(Request::new(Command::Ping))?;
                 pinged = Some(Instant::now());
@@ -85,7 +86,7 @@ fn exchange(
                 let Some(request) = unanswered.remove(&reply.id) else { continue };
                 News::Reply(request, reply.outcome())
             }
-            Received::Bye(bye) => return Err(Refused(bye.text)),
+            Received::Bye(bye) => return Err(Refused(bye.text).into()),
             Received::Hello | Received::Other => continue,
         };
         if news.send(update).is_err() {
