@@ -13,60 +13,88 @@ use crate::types::NodeId;
 
 /// A wait for the disk that the operator should know of: it comes close to the default election timeout.
 const SLOW_TIME: Duration = Duration::from_millis(250);
-/// The time between two such warnings, since a slow disk would cause one with every write.
-const NOTICE_TIME: Duration = Duration::from_secs(10);
+/// A write that has waited this long may never finish, so it is reported while it is still waiting.
+const STUCK_TIME: Duration = Duration::from_secs(1);
+/// The minimum time between two warnings, since a slow disk would cause one with every write.
+const WARNING_INTERVAL: Duration = Duration::from_secs(10);
+
+struct PendingWrite {
+    began: Instant,
+    /// The size of its entries. Other kinds of writes count as zero.
+    bytes: u64,
+}
+
+struct HeldMessage {
+    /// The number of the write that it waits for.
+    write: u64,
+    to: NodeId,
+    message: Message,
+}
 
 #[derive(Default)]
 pub(super) struct Backlog {
-    /// When each write began, and its size.
-    writes: VecDeque<(Instant, u64)>,
+    /// The writes that aren't durable yet, oldest first.
+    pending: VecDeque<PendingWrite>,
+    /// Their total size.
     pub bytes: u64,
-    /// The core counts its writes from one.
+    /// How many writes are durable. The core numbers writes from 1, so this is also the number of the last of them.
     flushed: u64,
-    /// Messages with the number of the write that they wait for.
-    held: Vec<(u64, NodeId, Message)>,
-    /// How long the last flushed write has waited.
+    held: Vec<HeldMessage>,
+    /// How long the oldest write of the last flush waited.
     last_wait: Duration,
-    /// That time, if it was long and no warning has told of it.
-    untold: Option<Duration>,
-    told: Option<Instant>,
+    /// The longest slow wait since the last warning.
+    unreported_wait: Option<Duration>,
+    last_warning: Option<Instant>,
 }
 
 impl Backlog {
+    /// Records a write that is being handed to the storage.
     pub(super) fn begin(&mut self, write: &Write, now: Instant) {
-        let bytes = if let Write::Entries { entries, .. } = write { entries.iter().map(Entry::bytes).sum() } else { 0 };
-        self.writes.push_back((now, bytes));
+        let bytes = match write {
+            Write::Entries { entries, .. } => entries.iter().map(Entry::bytes).sum(),
+            _ => 0,
+        };
+        self.pending.push_back(PendingWrite { began: now, bytes });
         self.bytes += bytes;
     }
 
-    /// The oldest `count` writes are on the disk.
+    /// Records that the oldest `count` writes are now durable.
     pub(super) fn flush(&mut self, count: usize, now: Instant) {
         if count > 0 {
             self.last_wait = self.wait(now);
-            self.untold = Some(self.last_wait).filter(|wait| *wait >= SLOW_TIME).max(self.untold);
+            if self.last_wait >= SLOW_TIME {
+                self.unreported_wait = self.unreported_wait.max(Some(self.last_wait));
+            }
         }
-        self.bytes -= self.writes.drain(..count).map(|(_, bytes)| bytes).sum::<u64>();
+        for write in self.pending.drain(..count) {
+            self.bytes -= write.bytes;
+        }
         self.flushed += count as u64;
     }
 
-    /// Returns the message if it need not wait.
+    /// Holds a message until the writes that it depends on are durable. If they already are, returns the message for
+    /// the caller to send.
     pub(super) fn hold(&mut self, to: NodeId, message: Message, after: After) -> Option<Message> {
-        let write = if let After::Write(write) = after { write } else { self.flushed + self.writes.len() as u64 };
+        let write = match after {
+            After::Write(write) => write,
+            After::Everything => self.flushed + self.pending.len() as u64,
+        };
         if write <= self.flushed {
             return Some(message);
         }
-        self.held.push((write, to, message));
+        self.held.push(HeldMessage { write, to, message });
         None
     }
 
-    /// The held messages whose writes are on the disk.
+    /// Removes and returns the held messages whose writes are now durable.
     pub(super) fn release(&mut self) -> Vec<(NodeId, Message)> {
-        self.held.extract_if(.., |(write, ..)| *write <= self.flushed).map(|(_, to, message)| (to, message)).collect()
+        let ready = self.held.extract_if(.., |held| held.write <= self.flushed);
+        ready.map(|held| (held.to, held.message)).collect()
     }
 
     /// How long the oldest write has waited so far.
     pub(super) fn wait(&self, now: Instant) -> Duration {
-        self.writes.front().map_or(Duration::ZERO, |(began, _)| now - *began)
+        self.pending.front().map_or(Duration::ZERO, |oldest| now - oldest.began)
     }
 
     /// How long a write takes at present.
@@ -74,17 +102,21 @@ impl Backlog {
         self.last_wait.max(self.wait(now))
     }
 
-    /// A warning about a slow write that has ended, or about one that takes so long that it may never end.
-    pub(super) fn news(&mut self, id: NodeId, now: Instant) -> Option<String> {
-        if self.told.is_some_and(|told| now < told + NOTICE_TIME) {
+    /// Returns a warning about a write that is stuck or was slow, at most once per [`WARNING_INTERVAL`].
+    pub(super) fn take_warning(&mut self, id: NodeId, now: Instant) -> Option<String> {
+        if self.last_warning.is_some_and(|last| now < last + WARNING_INTERVAL) {
             return None;
         }
-        let news = match (self.untold.take(), self.wait(now)) {
-            (_, wait) if wait >= 4 * SLOW_TIME => format!("{id} has been waiting for its disk for {wait:.1?}"),
-            (Some(wait), _) => format!("{id} has a slow disk: a write has taken {wait:.1?}"),
-            (None, _) => return None,
+        let finished_wait = self.unreported_wait.take();
+        let current_wait = self.wait(now);
+        let warning = if current_wait >= STUCK_TIME {
+            format!("{id} has been waiting for its disk for {current_wait:.1?}")
+        } else if let Some(wait) = finished_wait {
+            format!("{id} has a slow disk: a write has taken {wait:.1?}")
+        } else {
+            return None;
         };
-        self.told = Some(now);
-        Some(news)
+        self.last_warning = Some(now);
+        Some(warning)
     }
 }

@@ -18,7 +18,7 @@ pub(super) const REPLACE: &str = "remove this node from the cluster, and add it 
 
 /// The files of one node. Tests put in a folder that loses what was not synced.
 pub(crate) trait Folder: Send + Sync {
-    /// For sentences.
+    /// The path of a file, for error messages.
     fn path(&self, name: &str) -> String;
     fn names(&self) -> io::Result<Vec<String>>;
     fn read(&self, name: &str) -> io::Result<Vec<u8>>;
@@ -26,7 +26,7 @@ pub(crate) trait Folder: Send + Sync {
     fn create(&self, name: &str) -> io::Result<Box<dyn File>>;
     fn rename(&self, from: &str, to: &str) -> io::Result<()>;
     fn remove(&self, name: &str) -> io::Result<()>;
-    /// Makes the names of the files last.
+    /// Syncs the directory itself, which makes earlier creations, renames and removals durable.
     fn sync(&self) -> io::Result<()>;
 }
 
@@ -48,17 +48,22 @@ pub(super) struct Writer {
 }
 
 impl Writer {
-    pub(super) fn create(folder: &dyn Folder, name: &str, kind: &str, first: &impl Serialize) -> io::Result<Writer> {
+    /// Creates the file `name`, and writes its format line and its first record. `kind` is the name that the file will
+    /// have once it is in use, which is what the format line states.
+    pub(super) fn create(folder: &dyn Folder, name: &str, kind: &str, header: &impl Serialize) -> io::Result<Writer> {
         let mut writer = Writer { file: folder.create(name)?, position: 0 };
         writer.write(format_line(kind).as_bytes())?;
-        writer.push(first).map(|()| writer)
+        writer.push(header)?;
+        Ok(writer)
     }
 
+    /// Appends raw bytes.
     pub(super) fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.position += bytes.len() as u64;
         self.file.write_all(bytes)
     }
 
+    /// Appends a value as one record.
     pub(super) fn push(&mut self, value: &impl Serialize) -> io::Result<()> {
         let mut bytes = Vec::with_capacity(1 << 10);
         record::push(&mut bytes, self.position, value);
@@ -74,7 +79,7 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    /// None if the file does not exist.
+    /// Reads a file and checks its format line. Returns `None` if the file doesn't exist.
     pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
         let path = folder.path(name);
         let line = format_line(name);
@@ -90,48 +95,62 @@ impl Reader {
         }
     }
 
-    /// The next record, if it is intact.
+    /// Returns the content of the next record and moves past it. Returns `None`, and stays put, if that record is
+    /// missing or damaged.
     pub(super) fn content(&mut self) -> Option<&[u8]> {
         let content = record::content(&self.bytes[self.position..], self.position as u64)?;
         self.position += HEADER_BYTES + content.len();
         Some(content)
     }
 
+    /// Decodes the next record.
     pub(super) fn value<T: DeserializeOwned>(&mut self) -> Result<T, String> {
-        self.content().and_then(|content| postcard::from_bytes(content).ok()).ok_or_else(|| self.damage())
+        let Some(content) = self.content() else { return Err(self.damage()) };
+        postcard::from_bytes(content).map_err(|_| self.damage())
     }
 
-    /// A value, and what later releases write behind it in the same record. Earlier ones ignore that.
+    /// Decodes the next record as a value followed by an optional extension. Newer releases add fields this way,
+    /// because older ones ignore the rest of a record.
     pub(super) fn extended_value<T, U>(&mut self) -> Result<(T, Option<U>), String>
     where
         T: DeserializeOwned,
         U: DeserializeOwned,
     {
-        let read = |content| postcard::take_from_bytes(content).ok();
-        let values = self.content().and_then(read).map(|(value, rest)| (value, postcard::from_bytes(rest).ok()));
-        values.ok_or_else(|| self.damage())
+        let Some(content) = self.content() else { return Err(self.damage()) };
+        let Ok((value, rest)) = postcard::take_from_bytes(content) else { return Err(self.damage()) };
+        let extension = postcard::from_bytes(rest).ok();
+        Ok((value, extension))
     }
 
     pub(super) fn unread_bytes(&self) -> usize {
         self.bytes.len() - self.position
     }
 
-    /// Whether the next record is incomplete or missing, and no other begins behind it.
+    /// Whether the rest of the file is empty or could be a torn write. A crash can tear only the last record, so a bad
+    /// record with another one after it doesn't count as the end.
     pub(super) fn is_at_end(&self) -> bool {
-        let is_header = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
         let rest = &self.bytes[self.position..];
         let position = self.position as u64;
         match record::length(rest, position) {
-            Some(length) => rest.len() - HEADER_BYTES <= length && record::content(rest, position).is_none(),
-            None => !(self.position + 1..self.bytes.len()).any(is_header),
+            Some(length) => {
+                let is_last_record = rest.len() - HEADER_BYTES <= length;
+                is_last_record && record::content(rest, position).is_none()
+            }
+            None => {
+                // Without an intact header the record's length is unknown, so another could start at any later byte.
+                let starts_record = |at: usize| record::length(&self.bytes[at..], at as u64).is_some();
+                !(self.position + 1..self.bytes.len()).any(starts_record)
+            }
         }
     }
 
+    /// The error message for damage at the current position.
     pub(super) fn damage(&self) -> String {
         lost(&self.path, &format!("is damaged near byte {}", self.position))
     }
 }
 
+/// The error message for a file whose content is lost, so that the node has to be replaced.
 pub(super) fn lost(path: &str, what: &str) -> String {
     format!("{path} {what}: {REPLACE}")
 }
@@ -140,7 +159,8 @@ pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) ->
     format!("{} cannot be read ({error}): repair that, and start the node again", folder.path(name))
 }
 
-/// After a failed fsync, nobody knows what is on the disk, so the node must not try again.
+/// The error message for a failed write. After a failed fsync nobody knows what is on the disk, so the node stops
+/// instead of retrying.
 pub(super) fn cannot_write(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
     let remedy = match error.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => "make room",

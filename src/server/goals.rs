@@ -12,8 +12,9 @@ use crate::types::{NodeId, NodeSet};
 
 /// Longer than for a request, since a new voter has to catch up first. After it, the operator can ask again.
 pub(super) const GOAL_TIME: Duration = Duration::from_secs(10);
-/// A learner that lacks more committed entries would hold up the cluster as a voter (dissertation, §4.2.1).
-const CAUGHT_UP: u64 = 1000;
+/// A node has caught up once it lacks fewer committed entries than this. One that is further behind would hold up the
+/// cluster as a voter (dissertation, §4.2.1).
+const MAX_LAG: u64 = 1000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) enum Goal {
@@ -24,12 +25,14 @@ pub(crate) enum Goal {
 }
 
 impl Goal {
-    /// None while the goal is possible and not reached.
+    /// The response for the operator, judged by the committed membership: success if the goal is reached, and an error
+    /// if it is impossible. Returns `None` while it is still in progress.
     pub(super) fn answer(self, core: &Hosted) -> Option<ClientResult> {
         let members = core.committed_members();
+        let is_last_voter = |id| members.voters == NodeSet::EMPTY.with(id);
         let refused = |why| Some(Err(Failure::Refused(why)));
         let is_reached = match self {
-            Goal::Learner(id) | Goal::Removed(id) if members.voters == NodeSet::EMPTY.with(id) => {
+            Goal::Learner(id) | Goal::Removed(id) if is_last_voter(id) => {
                 return refused(format!("{id} is the last voter: add another one first"));
             }
             Goal::Leader(id) if !members.voters.contains(id) => {
@@ -43,23 +46,32 @@ impl Goal {
         is_reached.then_some(Ok(None))
     }
 
-    /// The leader's next step. It takes none that would leave the cluster without a majority of `responsive` voters.
+    /// The leader's next command toward the goal, or `None` if it has to wait. `responsive` holds the nodes that are
+    /// known to be running. No command leaves the cluster without a responsive majority of voters.
     pub(super) fn step(self, core: &Hosted, responsive: NodeSet) -> Option<AdminCommand> {
         let voters = core.members().voters;
         let learners = core.members().learners;
-        let can_spare = |id| 2 * voters.without(id).and(responsive).len() > voters.without(id).len();
-        let has_caught_up =
-            |id| core.matched(id).0 > core.commit().0.saturating_sub(CAUGHT_UP) && responsive.contains(id);
+        let has_majority_without = |id| {
+            let remaining = voters.without(id);
+            2 * remaining.and(responsive).len() > remaining.len()
+        };
+        let has_caught_up = |id| {
+            let is_close = core.matched(id).0 > core.commit().0.saturating_sub(MAX_LAG);
+            is_close && responsive.contains(id)
+        };
         match self {
+            // A new voter first becomes a learner, and is promoted once it has caught up.
             Goal::Voter(id) if learners.contains(id) => has_caught_up(id).then_some(AdminCommand::Add(id)),
-            Goal::Voter(id) => (!voters.contains(id)).then_some(AdminCommand::Learn(id)),
-            Goal::Learner(id) => can_spare(id).then_some(AdminCommand::Learn(id)),
-            Goal::Removed(id) => can_spare(id).then_some(AdminCommand::Remove(id)),
-            // The leader holds writes back during a transfer.
+            Goal::Voter(id) if voters.contains(id) => None,
+            Goal::Voter(id) => Some(AdminCommand::Learn(id)),
+            Goal::Learner(id) => has_majority_without(id).then_some(AdminCommand::Learn(id)),
+            Goal::Removed(id) => has_majority_without(id).then_some(AdminCommand::Remove(id)),
+            // The leader holds back writes during a transfer, so it only starts one that can finish quickly.
             Goal::Leader(id) => (has_caught_up(id) && !core.is_transferring()).then_some(AdminCommand::Transfer(id)),
         }
     }
 
+    /// The error for a goal that wasn't reached within [`GOAL_TIME`].
     pub(super) fn unfinished(self) -> Failure {
         let (id, state, need) = match self {
             Goal::Voter(id) => (id, "a voter", "it must run and catch up with the log"),

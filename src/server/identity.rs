@@ -25,7 +25,8 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Why this node takes no frames from a caller that wants to reach `to`.
+    /// Checks the greeting of a peer `from` that believes it is calling the node `to`. The error tells that peer's
+    /// operator why this node won't take its frames.
     pub(crate) fn admit(&self, from: &Identity, to: NodeId) -> Result<(), String> {
         let Identity { node, cluster, founders } = self;
         if from.cluster != *cluster {
@@ -35,7 +36,8 @@ impl Identity {
         if to != *node || from.node == *node {
             return Err(format!("that is the address of {node}: check --peers"));
         }
-        if from.founders != *founders && from.founders.min(*founders) > 0 {
+        let are_both_founders = *founders > 0 && from.founders > 0;
+        if are_both_founders && from.founders != *founders {
             let remedy = "a node that is added later needs --join, and another folder if it has begun without";
             return Err(format!(
                 "{node} began in a cluster of {founders}, and {} in one of {}: {remedy}",
@@ -57,13 +59,15 @@ pub(crate) struct Facts {
 pub(crate) struct ClusterId(#[serde(with = "postcard::fixint::le")] pub u64);
 
 impl ClusterId {
+    /// The write that proposes this ID. A put fails if its key exists, so the first proposal to be committed wins.
     pub(super) fn proposal(self) -> Arc<Request> {
         Request::without_client(Command::Put { key: ID_KEY.into(), value: self.to_string().into() })
     }
 
+    /// The committed ID, if the state machine has applied a proposal.
     pub(super) fn of(machine: &Machine) -> Option<ClusterId> {
-        let text = machine.get(&ID_KEY.into()).ok()??;
-        Some(ClusterId(u64::from_str_radix(&text, 16).unwrap_or_default()))
+        let Ok(Some(hex)) = machine.get(&ID_KEY.into()) else { return None };
+        Some(ClusterId(u64::from_str_radix(&hex, 16).unwrap_or_default()))
     }
 }
 

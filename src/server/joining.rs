@@ -13,53 +13,63 @@ use super::JOINING;
 use crate::raft::{Log, Message};
 use crate::types::{LogIndex, Term};
 
-/// An entry. The order is that of logs that end with it (paper, §5.4.1).
+/// The term and index of the entry that a joined node requires of every candidate and leader. The derived order, term
+/// first, is Raft's "at least as up-to-date" comparison (paper, §5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Floor(Term, LogIndex);
 
 impl Floor {
+    /// Whether `log` is at least as up-to-date as a log that ends with this entry.
     pub(super) fn is_reached_by(self, log: &Log) -> bool {
         Floor(log.last_term(), log.last_index()) >= self
     }
 
+    /// Whether this entry comes after the commit index `commit`.
     pub(super) fn is_above(self, commit: LogIndex) -> bool {
-        self.1 > commit
+        let Floor(_, index) = self;
+        index > commit
     }
 
-    /// Whether a node with this floor and this log may take the message.
+    /// Whether a node with this floor and this log may pass the message on to its core.
     pub(super) fn admits(self, message: &Message, log: &Log) -> bool {
+        let Floor(floor_term, _) = self;
         match message {
             Message::RequestVote(request) => Floor(request.last_term, request.last_index) >= self,
+            // This would make the node itself a candidate.
             Message::TimeoutNow { .. } => self.is_reached_by(log),
-            // Another node may be asking for its floor, and knows no term.
+            // Another joining node may be asking for its floor, and it doesn't know the term yet.
             Message::ReadIndex { .. } => true,
-            _ => message.term() >= self.0,
+            // A leader of an earlier term has been deposed, and must not count this node's responses.
+            _ => message.term() >= floor_term,
         }
     }
 }
 
-/// The questions of a node that has no floor yet. Each has its own number, since a leader would drop the earlier one of
-/// two that are equal.
-pub(super) struct Questions {
-    /// A random number, so that an answer to the former member does not fit.
+/// The read index requests with which a joining node asks for its floor. Each gets its own number, since a leader would
+/// drop the earlier of two equal requests.
+pub(super) struct FloorRequests {
+    /// The number of the first request. It is random, so that a response meant for a former member won't match.
     first: u64,
+    /// How many requests were made.
     count: u64,
 }
 
-impl Questions {
-    pub(super) fn new(first: u64) -> Questions {
-        Questions { first, count: 0 }
+impl FloorRequests {
+    pub(super) fn new(first: u64) -> FloorRequests {
+        FloorRequests { first, count: 0 }
     }
 
-    pub(super) fn ask(&mut self) -> Message {
+    pub(super) fn next_request(&mut self) -> Message {
         let number = self.first.wrapping_add(self.count);
         self.count += 1;
         Message::ReadIndex { term: Term::default(), request: (JOINING, number) }
     }
 
-    /// A leader answers only once it has committed an entry of its own term, so the read index is of that term.
+    /// The floor, if `message` responds to one of these requests. A leader responds only after it has committed an
+    /// entry of its own term, so the entry at the read index has the response's term.
     pub(super) fn floor_in(&self, message: &Message) -> Option<Floor> {
         let Message::ReadIndexReply { term, request: (JOINING, number), index } = message else { return None };
-        (number.wrapping_sub(self.first) < self.count).then_some(Floor(*term, *index))
+        let is_own_request = number.wrapping_sub(self.first) < self.count;
+        is_own_request.then_some(Floor(*term, *index))
     }
 }

@@ -32,12 +32,25 @@ pub(super) struct Machine {
     outcomes: Vec<Arc<VecDeque<Remembered>>>,
     /// How many writes with a request ID were executed.
     writes_with_id: u64,
-    /// With the one of the cluster ID.
+    /// How many keys the store has, including [`ID_KEY`].
     keys: usize,
 }
 
-/// The hash of a key, the key and its value. A shard is sorted by hash first, so a search reads no other key's text.
-type Pair = (u64, Text, Text);
+/// A key with its value. A shard is sorted by hash and then by key, so a search rarely reads another key's text.
+#[derive(Clone)]
+struct Pair {
+    hash: u64,
+    key: Text,
+    value: Text,
+}
+
+/// Where a key is in the store, or where it would be inserted.
+struct Lookup {
+    hash: u64,
+    /// The position within the shard of `hash`.
+    position: usize,
+    exists: bool,
+}
 
 /// The data of a snapshot: `writes_with_id`, the keys with their values, and the outcomes.
 type Encoded<'a> = (u64, Vec<(&'a str, &'a str)>, Vec<Remembered>);
@@ -45,12 +58,12 @@ type Encoded<'a> = (u64, Vec<(&'a str, &'a str)>, Vec<Remembered>);
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Remembered {
     id: u64,
-    /// The value of `writes_with_id` before it.
+    /// The value of `writes_with_id` when it was executed, which gives its age.
     number: u64,
     outcome: Executed,
 }
 
-/// The request that was executed under an ID.
+/// The outcome of a write, in a form that is small enough to remember for retries.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub(super) struct Executed {
     digest: u64,
@@ -58,10 +71,13 @@ pub(super) struct Executed {
 }
 
 impl Executed {
-    /// The answer to a write with the same ID.
+    /// The response to `request`, which is either the executed write or another one with the same request ID.
     pub(super) fn answer(self, request: &Request) -> ClientResult {
+        if digest(request) != self.digest {
+            return Err(Failure::IdReused);
+        }
+        // Each command can fail in only one way, so the error doesn't have to be stored.
         match &request.command {
-            _ if digest(request) != self.digest => Err(Failure::IdReused),
             Command::Put { key, .. } if !self.is_ok => Err(Failure::Store(KvError::KeyExists(key.clone()))),
             Command::Delete { key } if !self.is_ok => Err(Failure::Store(KvError::KeyNotFound(key.clone()))),
             _ => Ok(None),
@@ -69,7 +85,7 @@ impl Executed {
     }
 }
 
-/// A put that overwrites is another write than one that does not.
+/// Identifies the content of a write. A put that overwrites differs from one that doesn't.
 fn digest(request: &Request) -> u64 {
     request.digest() ^ u64::from(request.overwrites())
 }
@@ -80,10 +96,12 @@ fn shard(hash: u64) -> usize {
 
 impl Default for Machine {
     fn default() -> Self {
-        let (stores, outcomes) = Default::default();
+        // All shards share one empty allocation until they are first written.
+        let empty_store = Arc::default();
+        let no_outcomes = Arc::default();
         Machine {
-            stores: vec![stores; SHARDS.into()],
-            outcomes: vec![outcomes; SHARDS.into()],
+            stores: vec![empty_store; SHARDS.into()],
+            outcomes: vec![no_outcomes; SHARDS.into()],
             writes_with_id: 0,
             keys: 0,
         }
@@ -92,79 +110,103 @@ impl Default for Machine {
 
 impl Machine {
     pub(super) fn get(&self, key: &Text) -> ClientResult {
-        let (hash, place) = self.find(key);
-        let place = place.map_err(|_| Failure::Store(KvError::KeyNotFound(key.clone())))?;
-        Ok(Some(self.stores[shard(hash)][place].2.clone()))
+        let Lookup { hash, position, exists } = self.find(key);
+        if !exists {
+            return Err(Failure::Store(KvError::KeyNotFound(key.clone())));
+        }
+        Ok(Some(self.stores[shard(hash)][position].value.clone()))
     }
 
-    /// The hash of a key, and where it is or belongs in its shard.
-    fn find(&self, key: &Text) -> (u64, Result<usize, usize>) {
+    /// Searches the key's shard by interpolation: it guesses the position from the hash, and walks from there. A binary
+    /// search would miss the cache at each step.
+    fn find(&self, key: &Text) -> Lookup {
         let hash = StableHasher::of(key);
         let store = &self.stores[shard(hash)];
-        // Hashes are spread evenly, so this is near. A binary search would miss the cache at each step.
-        let mut place = usize::try_from(((hash >> 32) * store.len() as u64) >> 32).unwrap_or_default();
-        let order = |place: usize| store.get(place).map(|pair| (pair.0, &pair.1).cmp(&(hash, key)));
-        while place > 0 && order(place - 1) != Some(Ordering::Less) {
-            place -= 1;
+        // `None` past the end of the shard.
+        let compare_at = |position: usize| store.get(position).map(|pair| (pair.hash, &pair.key).cmp(&(hash, key)));
+
+        // Hashes are spread evenly, so `hash / 2^64 * len` is close. Using only the top 32 bits avoids an overflow.
+        let guess = ((hash >> 32) * store.len() as u64) >> 32;
+        let mut position = usize::try_from(guess).unwrap_or_default();
+        // Walk to the first pair that isn't less than the key. The guess can be on either side of it.
+        while position > 0 && compare_at(position - 1) != Some(Ordering::Less) {
+            position -= 1;
         }
-        while order(place) == Some(Ordering::Less) {
-            place += 1;
+        while compare_at(position) == Some(Ordering::Less) {
+            position += 1;
         }
-        (hash, if order(place) == Some(Ordering::Equal) { Ok(place) } else { Err(place) })
+        Lookup { hash, position, exists: compare_at(position) == Some(Ordering::Equal) }
     }
 
     /// How many keys the clients have written.
     pub(super) fn keys(&self) -> usize {
-        self.keys - usize::from(self.find(&ID_KEY.into()).1.is_ok())
+        let has_cluster_id = self.find(&ID_KEY.into()).exists;
+        self.keys - usize::from(has_cluster_id)
     }
 
     pub(super) fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {
-        self.stores.iter().flat_map(|store| store.iter()).map(|(_, key, value)| (key, value))
+        self.stores.iter().flat_map(|store| store.iter()).map(|pair| (&pair.key, &pair.value))
     }
 
-    /// Executes a request, unless its ID is remembered.
+    /// Executes a committed request. If its request ID was seen before, returns the earlier outcome instead.
     pub(super) fn apply(&mut self, request: &Request) -> Executed {
-        let id = request.origin.and_then(|(kind, id)| (kind == WITH_ID).then_some(id));
-        if let Some(earlier) = id.and_then(|id| self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)) {
+        let id = match request.origin {
+            Some((WITH_ID, id)) => Some(id),
+            _ => None,
+        };
+        if let Some(id) = id
+            && let Some(earlier) = self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)
+        {
             return earlier.outcome;
         }
         let is_ok = self.execute(&request.command, IfExists::from_overwrites(request.overwrites()));
         let outcome = Executed { digest: digest(request), is_ok };
         if let Some(id) = id {
-            let outcomes = Arc::make_mut(&mut self.outcomes[shard(id)]);
-            let number = self.writes_with_id;
-            while outcomes.front().is_some_and(|oldest| number.saturating_sub(oldest.number) > REMEMBERED_IDS) {
-                outcomes.pop_front();
-            }
-            outcomes.push_back(Remembered { id, number, outcome });
-            self.writes_with_id = number.saturating_add(1);
+            self.remember(id, outcome);
         }
         outcome
     }
 
-    /// Follows the table in [`crate::kv`]. Returns whether the command has succeeded.
+    /// Stores the outcome for a request ID, and drops the expired outcomes of the same shard.
+    fn remember(&mut self, id: u64, outcome: Executed) {
+        let outcomes = Arc::make_mut(&mut self.outcomes[shard(id)]);
+        let number = self.writes_with_id;
+        let is_expired = |earlier: &Remembered| number.saturating_sub(earlier.number) > REMEMBERED_IDS;
+        while outcomes.front().is_some_and(is_expired) {
+            outcomes.pop_front();
+        }
+        outcomes.push_back(Remembered { id, number, outcome });
+        self.writes_with_id = number.saturating_add(1);
+    }
+
+    /// Applies a put or a delete according to the table in [`crate::kv`]. Returns whether it succeeded.
     fn execute(&mut self, command: &Command, if_exists: IfExists) -> bool {
-        let Some((hash, place)) = command.key().map(|key| self.find(key)) else { return true };
+        // A no-op has no key, and always succeeds.
+        let Some(key) = command.key() else { return true };
+        let Lookup { hash, position, exists } = self.find(key);
+        // This copies the shard if a snapshot in progress still shares it.
         let store = Arc::make_mut(&mut self.stores[shard(hash)]);
-        let others = self.keys - store.len();
-        match (command, place) {
-            (Command::Put { key, value }, Err(place)) => store.insert(place, (hash, key.clone(), value.clone())),
-            (Command::Put { value, .. }, Ok(place)) if if_exists == IfExists::Overwrite => {
-                store[place].2 = value.clone();
+        match command {
+            Command::Put { value, .. } if !exists => {
+                store.insert(position, Pair { hash, key: key.clone(), value: value.clone() });
+                self.keys += 1;
             }
-            (Command::Delete { .. }, Ok(place)) => drop(store.remove(place)),
+            Command::Put { value, .. } if if_exists == IfExists::Overwrite => store[position].value = value.clone(),
+            Command::Delete { .. } if exists => {
+                store.remove(position);
+                self.keys -= 1;
+            }
             _ => return false,
         }
-        self.keys = others + store.len();
         true
     }
 
-    /// Equal logs give equal bytes, which a new leader needs to continue the transfer of a snapshot.
+    /// The data of a snapshot. Equal logs give equal bytes, which lets a new leader continue a snapshot transfer.
     pub(super) fn encode(&self) -> Arc<[u8]> {
         let pairs: Vec<_> = self.pairs().collect();
         let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
-        // A vector that grows and is then copied would need three times the memory.
         let state = (self.writes_with_id, pairs, outcomes);
+        // Measure first and encode in place. Growing a vector and copying it would take three times the memory.
         let size = postcard::serialize_with_flavor(&state, Size::default()).expect("all lengths are known");
         let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
         postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");

@@ -16,7 +16,8 @@ pub(super) struct Histogram {
 
 impl Histogram {
     pub(super) fn add(&mut self, time: Duration) {
-        self.buckets[BOUNDS.partition_point(|bound| Duration::from_micros(*bound) < time)] += 1;
+        let bucket = BOUNDS.partition_point(|bound| Duration::from_micros(*bound) < time);
+        self.buckets[bucket] += 1;
         self.sum += time;
     }
 
@@ -25,31 +26,37 @@ impl Histogram {
     }
 }
 
+/// A response in Prometheus's text format. All names get the prefix `raft_`.
 #[derive(Default)]
-pub(super) struct Metrics(pub String);
+pub(super) struct Metrics {
+    pub text: String,
+}
 
 impl Metrics {
     /// Begins the lines of a metric.
     pub(super) fn describe(&mut self, name: &str, kind: &str, help: &str) {
-        let _ = writeln!(self.0, "# HELP raft_{name} {help}\n# TYPE raft_{name} {kind}");
+        let _ = writeln!(self.text, "# HELP raft_{name} {help}\n# TYPE raft_{name} {kind}");
     }
 
     /// `name` may end in labels.
     pub(super) fn sample(&mut self, name: &str, value: impl Display) {
-        let _ = writeln!(self.0, "raft_{name} {value}");
+        let _ = writeln!(self.text, "raft_{name} {value}");
     }
 
+    /// Adds a metric with a single value. By Prometheus's convention, a name that ends in `_total` is a counter.
     pub(super) fn number(&mut self, name: &str, help: &str, value: impl Display) {
-        self.describe(name, if name.ends_with("_total") { "counter" } else { "gauge" }, help);
+        let kind = if name.ends_with("_total") { "counter" } else { "gauge" };
+        self.describe(name, kind, help);
         self.sample(name, value);
     }
 
     pub(super) fn histogram(&mut self, name: &str, help: &str, histogram: &Histogram) {
         self.describe(name, "histogram", help);
         let bounds = BOUNDS.map(|bound| Duration::from_micros(bound).as_secs_f64().to_string());
+        // Prometheus's buckets are cumulative: each counts all times up to its bound.
         let mut count = 0;
-        for (bound, own) in bounds.iter().map(String::as_str).chain(["+Inf"]).zip(histogram.buckets) {
-            count += own;
+        for (bound, in_bucket) in bounds.iter().map(String::as_str).chain(["+Inf"]).zip(histogram.buckets) {
+            count += in_bucket;
             self.sample(&format!("{name}_bucket{{le=\"{bound}\"}}"), count);
         }
         self.sample(&format!("{name}_sum"), histogram.sum.as_secs_f64());

@@ -45,7 +45,7 @@
 //! | `machine.rs` | the store, and the outcomes of writes with an ID |
 //! | `backlog.rs` | writes on their way to the disk, and the messages that wait for them |
 //! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
-//! | `storage.rs`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
+//! | `storage/`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
 //! | `identity.rs`, `joining.rs`, `synced.rs` | the three guards |
 //! | `wire.rs` | the frames between nodes |
 //! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
@@ -94,13 +94,13 @@ use crate::types::{ClientId, Text};
 /// docs/limits.md states these numbers. An entry cannot be split, so the largest key and value must fit into one frame.
 pub(crate) const KEY_BYTES: usize = 4 << 10;
 pub(crate) const VALUE_BYTES: usize = 256 << 10;
-/// After so long without a write, the log is sealed. That costs two fsyncs, so it waits for a pause.
+/// The log is sealed after this long without a write. Sealing costs two fsyncs, so it waits for a pause.
 pub(crate) const QUIET_TIME: Duration = Duration::from_millis(100);
 /// How long a node tries to serve a read or a write. With the default timeouts, that outlasts several elections.
 pub(crate) const REQUEST_TIME: Duration = Duration::from_secs(5);
 
-// The core knows a request by a client and a number. Here the "client" is a kind of request, and the number has 64
-// bits.
+// The core identifies a request by a client ID and a sequence number. A server has no client sessions, so it uses the
+// client ID to mark the kind of request.
 /// A write with a request ID. The number is a hash of the ID.
 const WITH_ID: ClientId = ClientId(1);
 /// A write without one. The number is unique.

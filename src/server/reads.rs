@@ -27,32 +27,48 @@ pub(super) struct Waiting {
 
 #[derive(Default)]
 pub(super) struct Reads {
-    pub next: Vec<Waiting>,
+    /// The reads that wait for the next request. They can't share the current one, whose read index may be older than
+    /// they are.
+    next: Vec<Waiting>,
+    /// The reads that share the request in flight.
     current: Vec<Waiting>,
-    /// The number of the request for `current`. It must differ from those before a restart, whose answers may still
-    /// arrive.
+    /// The number of that request. It must differ from those before a restart, whose responses may still arrive.
     number: u64,
-    sent: Option<(Term, Instant)>,
+    /// When that request was last handed to the core.
+    last_attempt: Option<Attempt>,
+}
+
+#[derive(Clone, Copy)]
+struct Attempt {
+    term: Term,
+    time: Instant,
 }
 
 impl Reads {
-    /// The request to hand to the core now: for new reads, or again for a new leader, or after `patience`.
+    pub(super) fn add(&mut self, query: Query, reply: Reply, now: Instant) {
+        self.next.push(Waiting { query, reply, arrived: now });
+    }
+
+    /// The request to hand to the core now, if any. Only one is in flight at a time, and it is repeated when the term
+    /// changes or `retry_after` has passed. A new request gets `unused_number`.
     pub(super) fn take_due(
         &mut self,
-        unused: u64,
+        unused_number: u64,
         term: Term,
         now: Instant,
-        patience: Duration,
+        retry_after: Duration,
     ) -> Option<Arc<Request>> {
         if self.current.is_empty() {
             std::mem::swap(&mut self.current, &mut self.next);
-            self.number = unused;
-            self.sent = None;
+            self.number = unused_number;
+            self.last_attempt = None;
         }
-        if self.current.is_empty() || self.sent.is_some_and(|sent| sent.0 == term && now < sent.1 + patience) {
+        let is_in_flight = self.last_attempt.is_some_and(|last| last.term == term && now < last.time + retry_after);
+        if self.current.is_empty() || is_in_flight {
             return None;
         }
-        self.sent = Some((term, now));
+        self.last_attempt = Some(Attempt { term, time: now });
+        // The key doesn't matter. The replica only waits for the response, and then reads its own state machine.
         Some(Request::with_read(READS, self.number, Command::Get { key: "".into() }, Read::Follower))
     }
 
@@ -61,11 +77,13 @@ impl Reads {
         if number == self.number { std::mem::take(&mut self.current) } else { Vec::new() }
     }
 
-    /// Gives up on old reads.
+    /// Fails the reads that have timed out, and drops those whose client is gone.
     pub(super) fn review(&mut self, now: Instant) {
+        let is_over = |read: &mut Waiting| now >= read.arrived + REQUEST_TIME || read.reply.is_closed();
         for reads in [&mut self.current, &mut self.next] {
-            let old = reads.extract_if(.., |read| now >= read.arrived + REQUEST_TIME || read.reply.is_closed());
-            old.for_each(|read| drop(read.reply.send(Err(Failure::Unavailable))));
+            for read in reads.extract_if(.., is_over) {
+                drop(read.reply.send(Err(Failure::Unavailable)));
+            }
         }
     }
 }

@@ -5,19 +5,23 @@
 
 use serde::Serialize;
 
-/// The three numbers.
+/// The size of the three numbers in front of the content.
 pub(crate) const HEADER_BYTES: usize = 12;
 
-fn header(position: u64, length: u32, checksum: u32) -> [u8; HEADER_BYTES] {
-    let mut bytes = [0; HEADER_BYTES + 4];
-    bytes[..4].copy_from_slice(&length.to_le_bytes());
-    bytes[4..8].copy_from_slice(&checksum.to_le_bytes());
-    bytes[8..].copy_from_slice(&position.to_le_bytes());
-    let own = crc32fast::hash(&bytes);
-    bytes[8..HEADER_BYTES].copy_from_slice(&own.to_le_bytes());
-    *bytes.first_chunk().expect("it is longer")
+fn header(position: u64, length: u32, content_checksum: u32) -> [u8; HEADER_BYTES] {
+    // The header's own checksum covers the position, although the position isn't stored.
+    let mut covered = [0; 16];
+    covered[..4].copy_from_slice(&length.to_le_bytes());
+    covered[4..8].copy_from_slice(&content_checksum.to_le_bytes());
+    covered[8..].copy_from_slice(&position.to_le_bytes());
+
+    let mut header = [0; HEADER_BYTES];
+    header[..8].copy_from_slice(&covered[..8]);
+    header[8..].copy_from_slice(&crc32fast::hash(&covered).to_le_bytes());
+    header
 }
 
+/// The header for a record with this content. `position` is the record's offset in its file, or 0 on the wire.
 pub(crate) fn header_of(position: u64, content: &[u8]) -> [u8; HEADER_BYTES] {
     header(position, content.len().try_into().expect("a record is far below 4 GB"), crc32fast::hash(content))
 }
@@ -25,6 +29,7 @@ pub(crate) fn header_of(position: u64, content: &[u8]) -> [u8; HEADER_BYTES] {
 /// Adds the record of a value to `bytes`.
 pub(crate) fn push(bytes: &mut Vec<u8>, position: u64, value: &impl Serialize) {
     let start = bytes.len();
+    // The header depends on the content, so leave room for it and fill it in afterward.
     bytes.extend_from_slice(&[0; HEADER_BYTES]);
     *bytes = postcard::to_extend(value, std::mem::take(bytes)).expect("all lengths are known");
     let (header, content) = bytes[start..].split_at_mut(HEADER_BYTES);
@@ -41,6 +46,7 @@ pub(crate) fn length(bytes: &[u8], position: u64) -> Option<usize> {
 
 /// The content, if the bytes begin with an intact record.
 pub(crate) fn content(bytes: &[u8], position: u64) -> Option<&[u8]> {
-    let content = bytes.get(HEADER_BYTES..)?.get(..length(bytes, position)?)?;
+    let length = length(bytes, position)?;
+    let content = bytes[HEADER_BYTES..].get(..length)?;
     bytes.starts_with(&header_of(position, content)).then_some(content)
 }

@@ -15,8 +15,7 @@ pub(crate) struct Settings {
 }
 
 impl Settings {
-    /// The options of `preset = "practice"`, with sizes for a real network. `election` is the shortest election
-    /// timeout.
+    /// The options of `preset = "practice"`, sized for a real network. `election` is the minimum election timeout.
     pub(crate) fn new(election: Span, snapshot_every: Option<u64>) -> Settings {
         let config = Config {
             // The default gives elections after 300 to 450 ms, and a heartbeat every 50 ms. So several heartbeats can
@@ -44,6 +43,7 @@ impl Settings {
 
 /// docs/limits.md states these.
 impl Config {
+    /// The minimum election timeout.
     pub(super) fn election_time(&self) -> Duration {
         Duration::from_micros(self.election.min.0)
     }

@@ -28,9 +28,13 @@ pub(crate) struct SnapshotJob {
 pub(crate) struct TakenSnapshot(Arc<Snapshot>);
 
 impl SnapshotJob {
+    /// Encodes the state machine and writes it to disk. This is slow, so run it on another thread.
     pub(crate) fn run(self) -> Result<TakenSnapshot, String> {
-        let snapshot = Snapshot::new(self.base, self.members, { self.machine }.encode());
-        self.files.prepare_snapshot(&snapshot).map(|()| TakenSnapshot(Arc::new(snapshot)))
+        let snapshot = Snapshot::new(self.base, self.members, self.machine.encode());
+        // Release the copy before the slow part. While it exists, the node has to copy each shard that it changes.
+        drop(self.machine);
+        self.files.prepare_snapshot(&snapshot)?;
+        Ok(TakenSnapshot(Arc::new(snapshot)))
     }
 }
 
@@ -38,38 +42,59 @@ pub(super) struct Snapshots {
     files: Files,
     /// Entries between two snapshots, in place of the default.
     every: Option<u64>,
-    /// The entries that were applied since the last snapshot began.
+    /// The size of the entries that were applied since the last snapshot began.
     bytes: u64,
     is_running: bool,
-    /// Operators wait for a snapshot that includes these entries.
-    pub wanted: Vec<(LogIndex, Reply)>,
+    wanted: Vec<WantedSnapshot>,
     /// The last entry of the snapshot on the disk.
     pub stored: LogIndex,
 }
 
-fn last_index(core: &Hosted) -> LogIndex {
+/// An operator's request for a snapshot.
+struct WantedSnapshot {
+    /// The snapshot must include this entry.
+    index: LogIndex,
+    reply: Reply,
+}
+
+/// The last entry that the core's current snapshot includes.
+fn snapshot_index(core: &Hosted) -> LogIndex {
     core.snapshot().map_or(LogIndex::ZERO, |snapshot| snapshot.index)
 }
 
 impl Snapshots {
     pub(super) fn new(core: &Hosted, files: Files, every: Option<u64>) -> Snapshots {
-        Snapshots { files, every, bytes: 0, is_running: false, wanted: Vec::new(), stored: last_index(core) }
+        Snapshots { files, every, bytes: 0, is_running: false, wanted: Vec::new(), stored: snapshot_index(core) }
     }
 
+    /// Counts an applied entry toward the next snapshot.
     pub(super) fn count(&mut self, applied: &Entry) {
         self.bytes += applied.bytes();
     }
 
-    /// `machine` must have applied all committed entries.
+    /// Asks for a snapshot that includes the entry at `index`. `reply` succeeds once one is on disk.
+    pub(super) fn request(&mut self, index: LogIndex, reply: Reply) {
+        self.wanted.push(WantedSnapshot { index, reply });
+    }
+
+    /// Responds to operators whose snapshot is on disk, and returns a job if it is time for another snapshot. Only one
+    /// job runs at a time. `machine` must have applied all committed entries.
     pub(super) fn start_if_due(&mut self, core: &Hosted, machine: &Machine) -> Option<SnapshotJob> {
-        self.wanted
-            .extract_if(.., |(index, _)| *index <= self.stored)
-            .for_each(|(_, reply)| drop(reply.send(Ok(None))));
-        let last = last_index(core);
-        let size = core.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64);
-        let entries = core.commit().0 - last.0;
-        let is_due = self.every.map_or(self.bytes >= LOG_BYTES.max(size), |every| entries >= every);
-        if self.is_running || entries == 0 || !is_due && self.wanted.iter().all(|(index, _)| *index <= last) {
+        for fulfilled in self.wanted.extract_if(.., |wanted| wanted.index <= self.stored) {
+            drop(fulfilled.reply.send(Ok(None)));
+        }
+        let last = snapshot_index(core);
+        let new_entries = core.commit().0 - last.0;
+        if self.is_running || new_entries == 0 {
+            return None;
+        }
+        let last_size = core.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64);
+        let is_due = match self.every {
+            Some(every) => new_entries >= every,
+            None => self.bytes >= LOG_BYTES.max(last_size),
+        };
+        let is_wanted = self.wanted.iter().any(|wanted| wanted.index > last);
+        if !is_due && !is_wanted {
             return None;
         }
         let base = core.log().base_at(core.commit())?;
@@ -83,27 +108,40 @@ impl Snapshots {
         })
     }
 
-    /// `running` has the followers that may still catch up with the log.
+    /// Hands a finished snapshot to the core, which compacts its log. `running` holds the followers that may still
+    /// catch up from the log.
     pub(super) fn finish(&mut self, core: &mut Hosted, TakenSnapshot(snapshot): TakenSnapshot, running: NodeSet) {
         self.is_running = false;
-        // A quarter of its new entries stays in memory, for followers that are a little behind.
         let index = snapshot.index;
-        let keep = snapshot.index.0.saturating_sub(last_index(core).0) / 4;
-        // So does what a follower needs next, or it would have to begin again with this snapshot. If the link is faster
-        // than the clients, it is never behind by more than a snapshot's worth of log, and what is written during its
-        // transfer.
-        let limit = 2 * snapshot.data.len() as u64 + core.config.backlog_bytes();
-        let is_within_limit = |after: &LogIndex| {
-            let sizes = (after.0 + 1..=index.0).map(|index| core.log().get(LogIndex(index)).map(Entry::bytes));
-            sizes.sum::<Option<u64>>().is_some_and(|bytes| bytes <= limit)
-        };
-        let needed = running.iter().filter_map(|id| core.needs_after(id)).filter(is_within_limit).min();
-        let keep = keep.min(KEPT_ENTRIES).max(needed.map_or(0, |after| index.0.saturating_sub(after.0)));
-        let old = (core.log().clone(), core.snapshot().cloned());
-        if !core.compact(snapshot, keep) {
+        let keep = entries_to_keep(core, &snapshot, running);
+        // Freeing a million entries takes about as long as an election timeout. These clones keep the old data alive
+        // through the compaction, so that another thread can free it.
+        let old_data = (core.log().clone(), core.snapshot().cloned());
+        let is_adopted = core.compact(snapshot, keep);
+        if !is_adopted {
+            // A snapshot from the leader overtook this one while it was being written.
             self.files.discard_snapshot(index);
         }
-        // To free a million entries takes about as long as an election timeout.
-        drop(std::thread::Builder::new().spawn(move || drop(old)));
+        drop(std::thread::Builder::new().spawn(move || drop(old_data)));
     }
+}
+
+/// How many of the entries that a new snapshot covers should stay in the log, so that followers can do without it.
+fn entries_to_keep(core: &Hosted, snapshot: &Snapshot, running: NodeSet) -> u64 {
+    // A quarter of the newly covered entries stays in any case, for followers that are slightly behind.
+    let newly_covered = snapshot.index.0.saturating_sub(snapshot_index(core).0);
+    let margin = (newly_covered / 4).min(KEPT_ENTRIES);
+
+    // So do the entries that a running follower needs next, or it would have to start over with this snapshot. If its
+    // link is faster than the clients, it is never behind by more than a snapshot's worth of log plus what is written
+    // during a transfer. One that is further behind doesn't get to hold entries in memory.
+    let max_bytes = 2 * snapshot.data.len() as u64 + core.config.backlog_bytes();
+    let can_keep_entries_after = |after: &LogIndex| {
+        let sizes = (after.0 + 1..=snapshot.index.0).map(|index| core.log().get(LogIndex(index)).map(Entry::bytes));
+        // The sum is `None` if one of the entries is already gone.
+        sizes.sum::<Option<u64>>().is_some_and(|bytes| bytes <= max_bytes)
+    };
+    let furthest_behind = running.iter().filter_map(|id| core.needs_after(id)).filter(can_keep_entries_after).min();
+    let needed = furthest_behind.map_or(0, |after| snapshot.index.0.saturating_sub(after.0));
+    margin.max(needed)
 }

@@ -25,38 +25,56 @@ pub(super) struct Status {
     pub reads: Histogram,
     pub writes: Histogram,
     leader_changes: u64,
-    /// What the terminal was last told.
-    leader: Option<(NodeId, Term)>,
-    members: Option<Members>,
+    /// The leader and the members as of the last call of [`Status::take_notices`].
+    reported_leader: Option<(NodeId, Term)>,
+    reported_members: Option<Members>,
 }
 
 impl Status {
     pub(super) fn new(identity: Identity) -> Status {
-        let (silent, foreign, syncs, reads, writes, leader_changes, leader, members) = Default::default();
-        Status { identity, silent, foreign, syncs, reads, writes, leader_changes, leader, members }
+        Status {
+            identity,
+            silent: None,
+            foreign: NodeSet::EMPTY,
+            syncs: Histogram::default(),
+            reads: Histogram::default(),
+            writes: Histogram::default(),
+            leader_changes: 0,
+            reported_leader: None,
+            reported_members: None,
+        }
     }
 
+    /// The leader that the core knows, unless it has gone silent.
     pub(super) fn leader(&self, core: &Hosted) -> Option<NodeId> {
         core.leader().filter(|leader| self.silent != Some(*leader))
     }
 
-    pub(super) fn news(&mut self, core: &Hosted) -> Vec<String> {
+    /// Returns a line for the terminal for each change of leader or committed membership since the last call.
+    pub(super) fn take_notices(&mut self, core: &Hosted) -> Vec<String> {
         let id = self.identity.node;
-        let mut news = Vec::new();
-        let members = core.committed_members();
+        let mut notices = Vec::new();
+
         let leader = self.leader(core).map(|leader| (leader, core.term()));
-        if std::mem::replace(&mut self.leader, leader) != leader {
-            self.leader_changes += u64::from(leader.is_some());
-            news.push(match leader {
+        if leader != self.reported_leader {
+            self.reported_leader = leader;
+            if leader.is_some() {
+                self.leader_changes += 1;
+            }
+            notices.push(match leader {
                 Some((leader, term)) if leader == id => format!("{id} leads term {term}"),
                 Some((leader, term)) => format!("{id} follows {leader} in term {term}"),
                 None => format!("{id} knows no leader"),
             });
         }
-        if self.members.replace(members).is_some_and(|old| old != members) {
-            news.push(format!("{id} has committed the members {members}"));
+
+        // The membership that the node starts with isn't a change, so the first call only records it.
+        let members = core.committed_members();
+        if self.reported_members.is_some_and(|reported| reported != members) {
+            notices.push(format!("{id} has committed the members {members}"));
         }
-        news
+        self.reported_members = Some(members);
+        notices
     }
 
     pub(super) fn json(&self, core: &Hosted, machine: &Machine) -> Value {
@@ -95,37 +113,42 @@ impl Status {
             ("disk_wait_seconds", "How long the oldest write has waited.", backlog.wait(now).as_secs_f64().into()),
         ];
         let mut metrics = Metrics::default();
-        numbers.into_iter().for_each(|(name, help, value)| metrics.number(name, help, value));
+        for (name, help, value) in numbers {
+            metrics.number(name, help, value);
+        }
         metrics.describe(
             "follower_lag_entries",
             "gauge",
             "On the leader, the entries that a member has not confirmed.",
         );
-        for follower in core.members().all().without(id).iter().filter(|_| leader == Some(id)) {
-            let lag = core.log().last_index().0.saturating_sub(core.matched(follower).0);
-            metrics.sample(&format!("follower_lag_entries{{follower=\"{follower}\"}}"), lag);
+        if leader == Some(id) {
+            for follower in core.members().all().without(id).iter() {
+                let lag = core.log().last_index().0.saturating_sub(core.matched(follower).0);
+                metrics.sample(&format!("follower_lag_entries{{follower=\"{follower}\"}}"), lag);
+            }
         }
         metrics.histogram("sync_duration_seconds", "The time to write and sync a batch.", &self.syncs);
         metrics.histogram("read_duration_seconds", "The time to answer a client's read.", &self.reads);
         metrics.histogram("write_duration_seconds", "The time to answer a client's write.", &self.writes);
-        metrics.0
+        metrics.text
     }
 
-    /// Why the node cannot serve clients, if it knows without asking the others.
+    /// Why the node cannot serve clients, if it can tell without asking the others.
     pub(super) fn obstacle(&self, core: &Hosted, backlog: &Backlog, now: Instant) -> Option<String> {
         let id = self.identity.node;
         let members = core.members().all();
         let wait = backlog.wait(now);
-        Some(if wait >= core.config.patience() || backlog.bytes >= core.config.backlog_bytes() {
-            format!("{id} has been waiting for its disk for {wait:.1?}")
+        let is_blocked_by_disk = wait >= core.config.patience() || backlog.bytes >= core.config.backlog_bytes();
+        if is_blocked_by_disk {
+            Some(format!("{id} has been waiting for its disk for {wait:.1?}"))
         } else if !self.foreign.is_empty() && self.leader(core).is_none() {
-            format!("{id} and {} have folders of different clusters", self.foreign)
+            Some(format!("{id} and {} have folders of different clusters", self.foreign))
         } else if members.is_empty() {
-            format!("{id} is no member until you add it with PUT /v1/members/{id} at another node")
+            Some(format!("{id} is no member until you add it with PUT /v1/members/{id} at another node"))
         } else if !members.contains(id) {
-            format!("{id} is no member of the cluster, whose members are {members}")
+            Some(format!("{id} is no member of the cluster, whose members are {members}"))
         } else {
-            return None;
-        })
+            None
+        }
     }
 }

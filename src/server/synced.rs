@@ -17,7 +17,7 @@ const FORMAT: u8 = 1;
 /// How far the mark on the disk lags under load. docs/real-cluster.md states it.
 const LAG: Duration = Duration::from_secs(1);
 
-/// A length of one generation of the log.
+/// A position in the log: the first `length` bytes of this generation are durable.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
 pub(super) struct Mark {
     pub generation: u64,
@@ -25,7 +25,7 @@ pub(super) struct Mark {
 }
 
 impl Mark {
-    /// What is wrong with a log that is intact up to `found`.
+    /// Checks a log that is intact up to `found` against this mark. The error completes a sentence about the log.
     pub(super) fn check(self, found: Mark) -> Result<(), String> {
         if found.generation < self.generation {
             Err("is an old copy".to_string())
@@ -37,7 +37,8 @@ impl Mark {
     }
 }
 
-/// A file that is missing or unreadable demands nothing: an earlier release has none, and a power cut can tear it.
+/// Returns the stored mark. If the file is missing or unreadable, returns the default mark, which every log satisfies:
+/// release 0.1.2 writes no such file, and a power cut can tear it.
 pub(super) fn read(folder: &dyn Folder) -> Mark {
     let bytes = folder.read(NAME).unwrap_or_default();
     match record::content(&bytes, 0).and_then(|content| postcard::from_bytes(content).ok()) {
@@ -46,6 +47,7 @@ pub(super) fn read(folder: &dyn Folder) -> Mark {
     }
 }
 
+/// Keeps the file up to date.
 pub(super) struct Marker {
     file: Box<dyn File>,
     /// When the first mark was written that is not synced yet.
@@ -55,17 +57,26 @@ pub(super) struct Marker {
 impl Marker {
     pub(super) fn create(folder: &dyn Folder, mark: Mark) -> io::Result<Marker> {
         let mut marker = Marker { file: folder.create(NAME)?, unsynced_since: None };
-        marker.write(mark).and_then(|()| marker.sync()).map(|()| marker)
+        marker.write(mark)?;
+        // Creating the file emptied it, and an empty file would let an old copy of the log pass.
+        marker.sync()?;
+        Ok(marker)
     }
 
+    /// Replaces the mark, without syncing it.
     pub(super) fn write(&mut self, mark: Mark) -> io::Result<()> {
         let mut bytes = Vec::with_capacity(64);
         record::push(&mut bytes, 0, &(FORMAT, mark));
         self.file.overwrite(&bytes)
     }
 
+    /// Call this after writing a mark. It syncs once the oldest unsynced mark is [`LAG`] old.
     pub(super) fn sync_if_due(&mut self, now: Instant) -> io::Result<()> {
-        if now >= *self.unsynced_since.get_or_insert(now) + LAG { self.sync() } else { Ok(()) }
+        let unsynced_since = *self.unsynced_since.get_or_insert(now);
+        if now >= unsynced_since + LAG {
+            self.sync()?;
+        }
+        Ok(())
     }
 
     pub(super) fn sync(&mut self) -> io::Result<()> {

@@ -9,18 +9,23 @@ use std::time::Instant;
 use crate::raft::{Config, InstallSnapshot};
 use crate::types::{LogIndex, Term};
 
+/// The progress of sending one snapshot to one follower.
 #[derive(Clone, Copy)]
 pub(super) struct Transfer {
-    /// The leader's term, and the last entry of the snapshot.
-    subject: (Term, LogIndex),
-    /// How many bytes the follower has, and how many were sent.
+    /// The leader's term.
+    term: Term,
+    /// The last entry of the snapshot.
+    index: LogIndex,
+    /// How many bytes the follower has acknowledged.
     received: u64,
+    /// How many bytes were sent.
     sent: u64,
-    /// When `received` last changed, or its part was sent again.
+    /// When `received` last changed, or the part at that offset was sent again.
     since: Instant,
 }
 
-/// What to send in place of the core's part of the snapshot `data`.
+/// Returns the parts of the snapshot `data` to send in place of `next`, the one part that the core wants to send, and
+/// records them in the follower's `transfer`.
 pub(super) fn parts(
     transfer: &mut Option<Transfer>,
     next: &InstallSnapshot,
@@ -28,24 +33,30 @@ pub(super) fn parts(
     config: &Config,
     now: Instant,
 ) -> Vec<InstallSnapshot> {
-    let subject = (next.term, next.base.index);
+    // The core always sends the first part that the follower lacks.
     let received = next.offset;
-    let is_window_under_way =
+    let ongoing = transfer.filter(|old| old.term == next.term && old.index == next.base.index);
+    let is_window_in_flight =
         |old: Transfer| old.sent > received + config.chunk && now < old.since + config.election_time();
-    let (from, to) = match transfer.filter(|old| old.subject == subject) {
-        Some(old) if received > old.received => (old.sent.max(received), received + config.window_bytes),
-        Some(old) if received == old.received && is_window_under_way(old) => return Vec::new(),
-        // A part was lost, or the follower is down. Only an answer shows that a window would be of use.
-        _ => (received, received + 1),
+    // Parts are sent as long as they start within this range.
+    let offsets = match ongoing {
+        // The follower has made progress, so refill the window.
+        Some(old) if received > old.received => old.sent.max(received)..received + config.window_bytes,
+        // The core is repeating a part that is probably still on its way.
+        Some(old) if received == old.received && is_window_in_flight(old) => return Vec::new(),
+        // The transfer is new, a part was lost, or the follower is down. Send a single part, since only a response
+        // shows that a whole window would be of use.
+        _ => received..received + 1,
     };
-    let place = |offset: u64| usize::try_from(offset).unwrap_or(usize::MAX).min(data.len());
+
+    let clamp = |offset: u64| usize::try_from(offset).unwrap_or(usize::MAX).min(data.len());
     let mut parts = Vec::new();
-    let mut sent = from;
-    while sent < to.min(next.total) {
-        let part = &data[place(sent)..place(sent + config.chunk)];
+    let mut sent = offsets.start;
+    while sent < offsets.end.min(next.total) {
+        let part = &data[clamp(sent)..clamp(sent + config.chunk)];
         parts.push(InstallSnapshot { offset: sent, part: part.into(), ..*next });
         sent += part.len() as u64;
     }
-    *transfer = Some(Transfer { subject, received, sent, since: now });
+    *transfer = Some(Transfer { term: next.term, index: next.base.index, received, sent, since: now });
     parts
 }

@@ -17,7 +17,7 @@ use crate::raft::{AppendEntries, Entry, Hosted, Message};
 use crate::rng::StableHasher;
 use crate::types::{LogIndex, NodeId, Term, Text};
 
-/// Without a question for so long, the node stops recording.
+/// The node stops recording if no page has asked for a report for this long.
 const PATIENCE: Duration = Duration::from_secs(3);
 /// The record keeps so many steps. A page that comes later than that learns that there is a gap.
 const STEPS: usize = 256;
@@ -47,22 +47,34 @@ struct Sent {
 
 pub(super) struct Watch {
     id: NodeId,
+    /// When a page last asked for a report.
     asked: Instant,
     steps: VecDeque<Step>,
-    /// The last time that was given out. Each is later than the one before, so that a page can ask for what follows it.
+    /// The latest timestamp. Timestamps strictly increase, so that a page can ask for everything after one.
     time: u64,
-    /// When the record began, and when a step was last left out.
+    /// The timestamp at which recording began.
     began: u64,
+    /// The timestamp of the latest step that was skipped or dropped.
     skipped: u64,
-    period: (Instant, u32),
-    last: Option<NodeView>,
+    /// When the current [`PERIOD`] began, and how many steps have followed its first one.
+    period_start: Instant,
+    steps_in_period: u32,
+    /// The node as of the last recorded step.
+    last_view: Option<NodeView>,
 }
 
-/// One short word, since the stage cuts the text of a command at spaces.
+/// Shortens a key or a value to one word of at most [`SHOWN`] characters and an ellipsis, because the stage splits the
+/// text of a command at spaces.
 fn word(text: &str) -> Text {
+    if text.is_empty() {
+        return "\"\"".into();
+    }
     let mut chars = text.chars().map(|c| if c.is_whitespace() || c.is_control() { '␣' } else { c });
-    let start: String = chars.by_ref().take(SHOWN.into()).collect();
-    (if text.is_empty() { "\"\"".to_string() } else { start + chars.next().map_or("", |_| "…") }).into()
+    let mut word: String = chars.by_ref().take(SHOWN.into()).collect();
+    if chars.next().is_some() {
+        word.push('…');
+    }
+    word.into()
 }
 
 fn short_request(request: &Request) -> Arc<Request> {
@@ -74,22 +86,28 @@ fn short_request(request: &Request) -> Arc<Request> {
 }
 
 fn short_entry(entry: &Entry) -> Entry {
-    entry.request().map_or_else(|| entry.clone(), |request| Entry::plain(entry.term, short_request(request)))
+    match entry.request() {
+        Some(request) => Entry::plain(entry.term, short_request(request)),
+        None => entry.clone(),
+    }
 }
 
-/// The views of the core would copy whole values.
+/// A view of the node with its last [`SHOWN`] entries, shortened, and without a store.
 pub(super) fn node_view(core: &Hosted) -> NodeView {
+    // Ask the core for no entries, since its views of them would copy whole values.
     let mut view = core.node.observe(&core.config, Window { from: 1, count: 0 });
     let slot = |index| {
         let entry = core.log().get(LogIndex(index))?;
         Some(Slot { committed: index <= core.commit().0, ..entry.slot(index, short_entry(entry).text()) })
     };
-    view.slots = ((view.last_slot + 1).saturating_sub(SHOWN.into())..=view.last_slot).filter_map(slot).collect();
-    // These describe the state machine of the core, which is not in use.
+    let first_shown = (view.last_slot + 1).saturating_sub(SHOWN.into());
+    view.slots = (first_shown..=view.last_slot).filter_map(slot).collect();
+    // Sessions and store describe the core's own state machine, which a server doesn't use.
     view.facts.retain(|fact| fact.name != "sessions");
     NodeView { store: None, ..view }
 }
 
+/// A view of a message whose cost doesn't depend on the number or the size of its entries.
 fn message_view(message: &Message) -> MessageView {
     let view = match message {
         Message::AppendEntries(append) => {
@@ -116,13 +134,15 @@ impl Watch {
             time: 0,
             began: 0,
             skipped: 0,
-            period: (now, 0),
-            last: None,
+            period_start: now,
+            steps_in_period: 0,
+            last_view: None,
         };
-        Watch { began: watch.next_time(), ..watch }
+        watch.began = watch.next_time();
+        watch
     }
 
-    /// Sender and receiver find the same one, so the wire needs no numbers for messages.
+    /// An ID that sender and receiver both derive from the message, so that none has to be sent along.
     pub(super) fn message_id(from: NodeId, to: NodeId, message: &Message) -> String {
         format!("{from}->{to}#{:x}", StableHasher::of(message))
     }
@@ -131,39 +151,61 @@ impl Watch {
         now >= self.asked + PATIENCE
     }
 
-    /// Microseconds since 1970.
+    /// A new timestamp in microseconds since 1970. It is later than the previous one even if the clock has gone back.
     fn next_time(&mut self) -> u64 {
         let since_1970 = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros();
         self.time = u64::try_from(since_1970).unwrap_or_default().max(self.time + 1);
         self.time
     }
 
+    /// Records one step of the node: the ID of the message that it `received`, if any, the `frames` that it sent in
+    /// response, and its new state. A step without any of these is left out, as are steps beyond the rate limit.
     pub(super) fn record(&mut self, core: &Hosted, received: Option<String>, frames: &[(NodeId, Frame)], now: Instant) {
-        let term_and_leader =
-            |view: &NodeView| (Term(view.epoch.as_ref().map_or(0, |epoch| epoch.number)), view.leader);
-        let is_election =
-            core.leader().is_none() || self.last.as_ref().map(term_and_leader) != Some((core.term(), core.leader()));
-        let (began, count) = self.period;
-        self.period = if is_election || now >= began + PERIOD { (now, 0) } else { (began, count + 1) };
+        // An election restarts the period, so its steps are never skipped.
+        if self.is_election(core) || now >= self.period_start + PERIOD {
+            self.period_start = now;
+            self.steps_in_period = 0;
+        } else {
+            self.steps_in_period += 1;
+        }
         let time = self.next_time();
-        if self.period.1 >= BURST {
+        if self.steps_in_period >= BURST {
             self.skipped = time;
             return;
         }
-        let sent = frames.iter().take(BURST as usize).filter_map(|(to, frame)| {
-            let Frame::Raft(message) = frame else { return None };
-            Some(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view: message_view(message) })
-        });
-        let (sent, view): (Vec<_>, _) = (sent.collect(), node_view(core));
-        let node = (self.last.as_ref() != Some(&view)).then(|| self.last.insert(view).clone());
-        if node.is_some() || received.is_some() || !sent.is_empty() {
-            self.steps.push_back(Step { time, received, sent, node });
+
+        let mut sent = Vec::new();
+        for (to, frame) in frames.iter().take(BURST as usize) {
+            if let Frame::Raft(message) = frame {
+                sent.push(Sent { id: Watch::message_id(self.id, *to, message), to: *to, view: message_view(message) });
+            }
         }
-        if self.steps.len() > STEPS {
-            self.skipped = self.steps.pop_front().map_or(0, |step| step.time).max(self.skipped);
+        let view = node_view(core);
+        let mut changed_view = None;
+        if self.last_view.as_ref() != Some(&view) {
+            self.last_view = Some(view.clone());
+            changed_view = Some(view);
+        }
+        if changed_view.is_some() || received.is_some() || !sent.is_empty() {
+            self.steps.push_back(Step { time, received, sent, node: changed_view });
+        }
+
+        if self.steps.len() > STEPS
+            && let Some(oldest) = self.steps.pop_front()
+        {
+            self.skipped = self.skipped.max(oldest.time);
         }
     }
 
+    /// Whether the node knows no leader, or its term or leader has changed since the last recorded step.
+    fn is_election(&self, core: &Hosted) -> bool {
+        let Some(last) = &self.last_view else { return true };
+        let last_term = Term(last.epoch.as_ref().map_or(0, |epoch| epoch.number));
+        core.leader().is_none() || core.term() != last_term || core.leader() != last.leader
+    }
+
+    /// The node's current state and its steps after the timestamp `after`, which is 0 in a page's first request. The
+    /// store is included only while it is small.
     pub(super) fn report(&mut self, core: &Hosted, machine: &Machine, after: u64, now: Instant) -> Value {
         self.asked = now;
         let mut node = node_view(core);
@@ -177,7 +219,9 @@ impl Watch {
         }
         let time = self.next_time();
         let steps: Vec<_> = self.steps.iter().filter(|step| step.time > after).collect();
-        let has_gaps = self.skipped > after || (1..self.began).contains(&after);
+        // If the page's previous report is older than this recording, it has missed the steps in between.
+        let was_interrupted = after != 0 && after < self.began;
+        let has_gaps = self.skipped > after || was_interrupted;
         json!({ "id": self.id, "time": time, "node": node, "keys": keys, "steps": steps, "has_gaps": has_gaps })
     }
 }

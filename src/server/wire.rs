@@ -10,8 +10,9 @@ use crate::types::{LogIndex, Term};
 
 /// The byte before a trailer, which is also its version.
 const TRAILER_TAG: u8 = 0xc1;
-/// How a frame with a part of a snapshot begins: the places of `Frame::Raft` and `Message::InstallSnapshot` in their
-/// enums. Such frames bypass the derived code, which gives the same bytes but handles them one by one.
+/// The first bytes of a frame that carries part of a snapshot: the variant indexes of `Frame::Raft` and
+/// `Message::InstallSnapshot`. These frames bypass the derived serde code, which produces the same encoding but handles
+/// the data one byte at a time.
 const PART_TAGS: [u8; 2] = [0, 4];
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -38,7 +39,7 @@ pub(crate) struct Packet {
 }
 
 impl Packet {
-    /// Adds its record to `bytes`.
+    /// Appends this packet to `bytes`, as one record.
     pub(crate) fn push_to(&self, bytes: &mut Vec<u8>) {
         match &self.frame {
             Frame::Raft(Message::InstallSnapshot(message)) => {
@@ -49,6 +50,7 @@ impl Packet {
         }
     }
 
+    /// Appends a record with `frame`, which must encode like `self.frame`, and the trailer.
     fn push_as(&self, frame: &impl Serialize, bytes: &mut Vec<u8>) {
         match self.trailer {
             Some(trailer) => record::push(bytes, 0, &(frame, TRAILER_TAG, trailer)),

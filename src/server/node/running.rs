@@ -26,65 +26,77 @@ impl Node {
         self.replica.lock().expect("a node does not go on after a panic")
     }
 
-    /// The replica advances after all connections that are ready have had their turn, which makes batches.
+    /// Gives the replica an input, and wakes the loop in [`Node::run`]. That loop gets its turn only after all
+    /// connections that are ready have had theirs, so inputs that arrive together form one batch.
     pub(super) fn input(&self, give: impl FnOnce(&mut Replica, Instant)) {
         give(&mut self.replica(), Instant::now());
         self.has_input.notify_one();
     }
 
-    /// Returns why the node must stop.
+    /// Drives the replica until the node must stop, and returns the reason.
     pub(super) async fn run(&self, storage: Storage) -> String {
-        let (to_disk, writes) = std::sync::mpsc::channel();
-        let (from_disk, mut flushed) = mpsc::unbounded_channel();
-        let mut disk = tokio::task::spawn_blocking(move || write_log(storage, &writes, &from_disk));
-        let mut snapshots = JoinSet::new();
-        let mut sleep = std::pin::pin!(tokio::time::sleep(Duration::ZERO));
+        let (batch_sender, batches) = std::sync::mpsc::channel();
+        let (flush_sender, mut flushes) = mpsc::unbounded_channel();
+        let mut log_thread = tokio::task::spawn_blocking(move || write_log(storage, &batches, &flush_sender));
+        let mut snapshot_jobs = JoinSet::new();
+        let mut timer = std::pin::pin!(tokio::time::sleep(Duration::ZERO));
         loop {
-            let (output, next) = self.replica().advance(Instant::now());
+            let (output, deadline) = self.replica().advance(Instant::now());
             if let Some(why) = output.stop {
                 return why;
             }
             if !output.batch.is_empty() {
-                drop(to_disk.send(output.batch));
+                // This fails only if the log thread has ended, which the `select!` below reports.
+                drop(batch_sender.send(output.batch));
             }
             self.peers.send(output.packets);
             if let Some(job) = output.snapshot {
-                snapshots.spawn_blocking(|| job.run());
+                snapshot_jobs.spawn_blocking(|| job.run());
             }
             output.notices.iter().for_each(log::notice);
             output.warnings.iter().for_each(log::warn);
-            if sleep.deadline() != next.into() {
-                sleep.as_mut().reset(next.into());
+
+            if timer.deadline() != deadline.into() {
+                timer.as_mut().reset(deadline.into());
             }
             tokio::select! {
                 biased;
-                Some(flushed) = flushed.recv() => self.replica().flushed(flushed, Instant::now()),
-                Some(taken) = snapshots.join_next() => match taken.unwrap_or_else(|panic| Err(panic.to_string())) {
-                    Ok(snapshot) => self.replica().snapshot_taken(snapshot, Instant::now()),
-                    Err(why) => return why,
+                Some(flushed) = flushes.recv() => self.replica().flushed(flushed, Instant::now()),
+                Some(finished) = snapshot_jobs.join_next() => match finished {
+                    Ok(Ok(snapshot)) => self.replica().snapshot_taken(snapshot, Instant::now()),
+                    Ok(Err(why)) => return why,
+                    Err(panic) => return panic.to_string(),
                 },
-                why = &mut disk => return why.unwrap_or_else(|panic| panic.to_string()),
+                why = &mut log_thread => return why.unwrap_or_else(|panic| panic.to_string()),
                 () = self.has_input.notified() => {}
-                () = &mut sleep => {}
+                () = &mut timer => {}
             }
         }
     }
 }
 
-/// Group commit: all writes that arrive during one fsync share the next. Returns the first error.
-fn write_log(mut storage: Storage, writes: &Receiver<Batch>, flushed: &mpsc::UnboundedSender<Flushed>) -> String {
+/// The body of the log thread: stores batches, and seals the log when none arrives for a while. Runs until the first
+/// error, and returns it.
+fn write_log(mut storage: Storage, batches: &Receiver<Batch>, flushes: &mpsc::UnboundedSender<Flushed>) -> String {
     loop {
-        let written = match writes.recv_timeout(QUIET_TIME) {
+        match batches.recv_timeout(QUIET_TIME) {
             Ok(mut batch) => {
-                writes.try_iter().for_each(|later| batch.append(later));
+                // Group commit: all batches that arrived during the previous fsync share the next one.
+                for later in batches.try_iter() {
+                    batch.append(later);
+                }
                 let began = Instant::now();
-                storage.store(&batch, began).map(|receipts| drop(flushed.send(Flushed(receipts, began.elapsed()))))
+                match storage.store(&batch, began) {
+                    Ok(receipts) => drop(flushes.send(Flushed { receipts, took: began.elapsed() })),
+                    Err(why) => return why,
+                }
             }
-            Err(RecvTimeoutError::Timeout) => storage.seal(),
-            Err(RecvTimeoutError::Disconnected) => Err("the node has stopped".to_string()),
-        };
-        if let Err(why) = written {
-            return why;
+            Err(RecvTimeoutError::Timeout) => {
+                if let Err(why) = storage.seal() {
+                    return why;
+                }
+            }
+            Err(RecvTimeoutError::Disconnected) => return "the node has stopped".to_string(),
         }
     }
 }

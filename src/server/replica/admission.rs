@@ -5,78 +5,96 @@ use super::Replica;
 use crate::protocol::Input;
 use crate::rng::{Purpose, Rng};
 use crate::server::identity::{ClusterId, Facts};
-use crate::server::joining::Questions;
+
 use crate::server::wire::{Frame, Trailer};
 use crate::types::{MAX_NODES, NodeId};
 
 impl Replica {
+    /// Whether the replica may process a frame. `cluster_id` is the sender's, if the sender knows it. This also updates
+    /// the set of foreign peers, and learns the floor from the frame that brings it.
     pub(super) fn admit(&mut self, from: NodeId, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
-        !self.is_foreign(from, cluster_id) && self.passes_floor(frame, cluster_id)
+        self.check_cluster_id(from, cluster_id) && self.check_floor(frame, cluster_id)
     }
 
-    /// Whether a leader has sent a frame before this node joined, and so to a former member of its name.
+    /// Whether a leader sent a frame before this node joined, which means that it was meant for a former member with
+    /// the same name.
     pub(super) fn is_for_former_member(&self, trailer: Option<Trailer>) -> bool {
-        self.facts.floor.zip(trailer).is_some_and(|(floor, trailer)| floor.is_above(trailer.commit))
+        let (Some(floor), Some(trailer)) = (self.facts.floor, trailer) else { return false };
+        floor.is_above(trailer.commit)
     }
 
+    /// A node that joined later must not become a candidate before its log has reached its floor.
     pub(super) fn may_campaign(&self) -> bool {
         self.facts.floor.is_none_or(|floor| floor.is_reached_by(self.core.log()))
     }
 
-    /// The node knows no members yet, so it asks all that it can reach.
+    /// Sends another request for the floor, if the node still lacks one. It knows no members yet, so it asks every
+    /// possible node.
     pub(super) fn ask_for_floor(&mut self) {
-        if let Some(question) = self.questions.as_mut().map(Questions::ask) {
-            let others = NodeId::all(MAX_NODES).filter(|id| *id != self.id);
-            self.frames.extend(others.map(|to| (to, Frame::Raft(question.clone()))));
+        let Some(floor_requests) = &mut self.floor_requests else { return };
+        let request = floor_requests.next_request();
+        for to in NodeId::all(MAX_NODES).filter(|id| *id != self.id) {
+            self.frames.push((to, Frame::Raft(request.clone())));
         }
     }
 
-    /// Once in each term that this node leads.
+    /// Proposes a random cluster ID, at most once per term. Only a leader calls this.
     pub(super) fn propose_cluster_id(&mut self) {
-        if self.proposed_id < self.core.term() {
-            self.proposed_id = self.core.term();
+        if self.id_proposal_term < self.core.term() {
+            self.id_proposal_term = self.core.term();
             let id = ClusterId(Rng::new(self.unused_number()).draw(Purpose::Timer, [0, 0]));
             self.handle(Input::Request(id.proposal()));
         }
     }
 
+    /// Adopts the cluster ID as soon as the state machine has applied one.
     pub(super) fn learn_cluster_id(&mut self) {
         if self.facts.cluster_id.is_none()
-            && let cluster_id @ Some(_) = ClusterId::of(&self.machine)
+            && let Some(cluster_id) = ClusterId::of(&self.machine)
         {
-            self.learn(Facts { cluster_id, ..self.facts });
+            self.learn(Facts { cluster_id: Some(cluster_id), ..self.facts });
         }
     }
 
+    /// Adopts new facts, and has them stored with the next batch.
     fn learn(&mut self, facts: Facts) {
         self.facts = facts;
         self.output.batch.facts = Some(facts);
     }
 
-    fn is_foreign(&mut self, from: NodeId, theirs: Option<ClusterId>) -> bool {
-        let Some((own, theirs)) = self.facts.cluster_id.zip(theirs).filter(|(own, theirs)| own != theirs) else {
-            self.status.foreign = self.status.foreign.without(from);
-            return false;
-        };
-        if self.status.foreign.insert(from) {
-            let remedy =
-                "check --data and --peers, or remove the wrong node and add it again with --join and an empty folder";
-            let id = self.id;
-            let warning = format!("{id} ignores {from}, whose folder has the cluster ID {theirs}, not {own}: {remedy}");
-            self.output.warnings.push(warning);
+    /// Returns false if the sender belongs to another cluster, and warns when that first happens. While either side
+    /// doesn't know its cluster ID, the sender passes.
+    fn check_cluster_id(&mut self, from: NodeId, theirs: Option<ClusterId>) -> bool {
+        match (self.facts.cluster_id, theirs) {
+            (Some(own), Some(theirs)) if own != theirs => {
+                let is_newly_foreign = self.status.foreign.insert(from);
+                if is_newly_foreign {
+                    let id = self.id;
+                    self.output.warnings.push(format!(
+                        "{id} ignores {from}, whose folder has the cluster ID {theirs}, not {own}: check --data and \
+                         --peers, or remove the wrong node and add it again with --join and an empty folder"
+                    ));
+                }
+                false
+            }
+            _ => {
+                self.status.foreign = self.status.foreign.without(from);
+                true
+            }
         }
-        true
     }
 
-    fn passes_floor(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
+    /// Returns false if the floor rules out the frame. A node that is still asking for its floor takes no Raft message
+    /// at all, and only looks for the response among them.
+    fn check_floor(&mut self, frame: &Frame, cluster_id: Option<ClusterId>) -> bool {
         let Frame::Raft(message) = frame else { return true };
-        let Some(questions) = &self.questions else {
-            return self.facts.floor.is_none_or(|floor| floor.admits(message, self.core.log()));
-        };
-        if let floor @ Some(_) = questions.floor_in(message) {
-            self.questions = None;
-            self.learn(Facts { floor, cluster_id });
+        if let Some(floor_requests) = &self.floor_requests {
+            if let Some(floor) = floor_requests.floor_in(message) {
+                self.floor_requests = None;
+                self.learn(Facts { floor: Some(floor), cluster_id });
+            }
+            return false;
         }
-        false
+        self.facts.floor.is_none_or(|floor| floor.admits(message, self.core.log()))
     }
 }

@@ -10,9 +10,11 @@
 //! | file | content |
 //! | --- | --- |
 //! | `admission.rs` | whose frames it takes |
+//! | `effects.rs` | carries out the core's effects, and applies committed entries |
 //! | `reports.rs` | what it tells those who ask |
 
 mod admission;
+mod effects;
 mod reports;
 
 pub(crate) use reports::RequestKind;
@@ -26,22 +28,22 @@ use sha2::{Digest, Sha256};
 use super::backlog::Backlog;
 use super::goals::{GOAL_TIME, Goal};
 use super::identity::Facts;
-use super::joining::Questions;
+use super::joining::FloorRequests;
 use super::machine::Machine;
-use super::reads::{self, Query, Reads};
+use super::reads::{Query, Reads};
 use super::settings::Settings;
 use super::snapshots::{SnapshotJob, Snapshots, TakenSnapshot};
 use super::status::Status;
 use super::storage::{Batch, Storage};
-use super::transfers::{self, Transfer};
+use super::transfers::Transfer;
 use super::watch::Watch;
 use super::wire::{Frame, Packet, Trailer};
 use super::writes::Writes;
 use super::{IfExists, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
-use crate::protocol::{Answer, Effect, Input, Protocol, TimerName};
-use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer, Write};
-use crate::rng::{Purpose, Rng};
+use crate::protocol::{Input, Protocol, TimerName};
+use crate::raft::{Config, Hosted, Message, Raft, Receipt, Timer};
+
 use crate::types::{LogIndex, MAX_NODES, NodeId, NodeSet, Term, Text};
 
 /// How often a node looks for requests to send again, or to give up. A review visits all that wait, so it cannot follow
@@ -61,18 +63,38 @@ pub(crate) struct Output {
     pub stop: Option<String>,
 }
 
-/// What [`Storage::store`] has returned, and how long it took.
-pub(crate) struct Flushed(pub Vec<Receipt>, pub Duration);
+/// The result of storing a batch.
+pub(crate) struct Flushed {
+    /// What [`Storage::store`] returned.
+    pub receipts: Vec<Receipt>,
+    pub took: Duration,
+}
 
-/// What this node knows of another one, beyond what the core does.
+/// What this node tracks about another one, beyond what the core does.
 #[derive(Clone, Copy, Default)]
 struct Peer {
+    /// When its last frame was admitted.
     heard: Option<Instant>,
-    /// A client of this follower waits until the follower knows this entry to be committed.
-    awaits: LogIndex,
-    /// The commit index that it was last sent.
-    told: LogIndex,
+    /// A client of this follower is waiting until the follower learns that this entry is committed.
+    awaited_commit: LogIndex,
+    /// The commit index that the follower was last sent.
+    announced_commit: LogIndex,
     transfer: Option<Transfer>,
+}
+
+/// A write that a follower has passed on to this node as its leader.
+struct ForwardedWrite {
+    from: NodeId,
+    /// The term in which the follower sent it.
+    term: Term,
+    request: Arc<Request>,
+}
+
+/// A goal that an operator is waiting for at this node.
+struct PendingGoal {
+    goal: Goal,
+    reply: Reply,
+    arrived: Instant,
 }
 
 /// One node, without its sockets and its disk.
@@ -80,8 +102,8 @@ pub(crate) struct Replica {
     id: NodeId,
     pub(super) core: Hosted,
     facts: Facts,
-    /// While a joining node has no floor.
-    questions: Option<Questions>,
+    /// Set while this node is joining and doesn't know its floor yet.
+    floor_requests: Option<FloorRequests>,
     pub(super) machine: Machine,
     /// The last entry that `machine` has applied.
     applied: LogIndex,
@@ -90,41 +112,44 @@ pub(crate) struct Replica {
     /// When each timer of the core is due.
     timers: Vec<Option<Instant>>,
     next_review: Instant,
-    /// Begins at a random number, so that no two nodes and no two starts use the same one.
+    /// The source of request numbers and of seeds for random draws. It starts at a random value, so that no two nodes
+    /// and no two restarts use the same numbers.
     counter: u64,
     backlog: Backlog,
     /// The last term in which this node has proposed a cluster ID.
-    proposed_id: Term,
+    id_proposal_term: Term,
     peers: [Peer; MAX_NODES as usize],
-    /// Writes from followers, with the term in which they were sent.
-    forwarded: Vec<(NodeId, Term, Arc<Request>)>,
+    forwarded: Vec<ForwardedWrite>,
     writes: Writes,
     reads: Reads,
-    /// What operators wait for, and since when.
-    goals: Vec<(Goal, Reply, Instant)>,
-    /// Since when the leader has listened for the nodes that a goal needs.
+    goals: Vec<PendingGoal>,
+    /// For each goal, the time after which a peer must have been heard from to count as running.
     goals_seen: BTreeMap<Goal, Instant>,
     snapshots: Snapshots,
     watch: Option<Watch>,
     status: Status,
-    /// They get their trailer when `advance` hands them out.
+    /// Outgoing frames. They get their trailer when `advance` hands them out.
     frames: Vec<(NodeId, Frame)>,
     output: Output,
 }
 
 impl Replica {
-    /// `seed` is a random number. None if the snapshot is unreadable.
+    /// Starts a node from what `storage` holds. `seed` must be random. Returns `None` if the snapshot is unreadable.
     pub(crate) fn new(storage: &Storage, settings: Settings, seed: u64, now: Instant) -> Option<Replica> {
         let identity = &storage.files.identity;
         let facts = storage.facts;
         let core = Hosted::start(identity.node, Config { nodes: identity.founders, ..settings.config }, &storage.disk);
         // A node that has joined with an earlier release has a log, but no floor.
         let is_joining = identity.founders == 0 && facts.floor.is_none() && core.log().last_index() == LogIndex::ZERO;
+        let machine = match core.snapshot() {
+            Some(snapshot) => Machine::decode(&snapshot.data)?,
+            None => Machine::default(),
+        };
         let mut replica = Replica {
             id: identity.node,
             facts,
-            questions: is_joining.then(|| Questions::new(seed)),
-            machine: core.snapshot().map_or(Some(Machine::default()), |snapshot| Machine::decode(&snapshot.data))?,
+            floor_requests: is_joining.then(|| FloorRequests::new(seed)),
+            machine,
             applied: core.commit(),
             applied_term: Term::default(),
             now,
@@ -132,7 +157,7 @@ impl Replica {
             next_review: now,
             counter: seed,
             backlog: Backlog::default(),
-            proposed_id: Term::default(),
+            id_proposal_term: Term::default(),
             peers: Default::default(),
             forwarded: Vec::new(),
             writes: Writes::default(),
@@ -150,7 +175,7 @@ impl Replica {
         Some(replica)
     }
 
-    /// A put or a delete, with its request ID if it has one.
+    /// Queues a put or a delete. `id` is the client's request ID, if it gave one.
     pub(crate) fn write(
         &mut self,
         command: Command,
@@ -160,74 +185,95 @@ impl Replica {
         now: Instant,
     ) {
         let number = self.unused_number();
-        let hash = |id| u64::from_le_bytes(*Sha256::digest(id).first_chunk().expect("it has 32 bytes"));
-        let (kind, seq) = id.map_or((WITHOUT_ID, number), |id| (WITH_ID, hash(id)));
-        self.writes.add(
-            Request::new(kind, seq, command).for_store(if_exists == IfExists::Overwrite),
-            number,
-            reply,
-            now,
-        );
+        let request = match id {
+            Some(id) => {
+                // Every node derives the same number from the ID, so a retry is recognized wherever it arrives.
+                let hash = u64::from_le_bytes(*Sha256::digest(id).first_chunk().expect("it has 32 bytes"));
+                Request::new(WITH_ID, hash, command)
+            }
+            None => Request::new(WITHOUT_ID, number, command),
+        };
+        self.writes.add(request.for_store(if_exists == IfExists::Overwrite), number, reply, now);
     }
 
+    /// Queues a linearizable read.
     pub(crate) fn get(&mut self, key: Text, reply: Reply, now: Instant) {
-        self.reads.next.push(reads::Waiting { query: Query::Get(key), reply, arrived: now });
+        self.reads.add(Query::Get(key), reply, now);
     }
 
-    /// Answers if a read would be answered.
+    /// Queues a health check, which succeeds if a read would.
     pub(crate) fn probe(&mut self, reply: Reply, now: Instant) {
-        self.reads.next.push(reads::Waiting { query: Query::Probe, reply, arrived: now });
+        self.reads.add(Query::Probe, reply, now);
     }
 
     /// Works towards a goal of the operator, once a read has brought the members up to date.
     pub(crate) fn pursue(&mut self, goal: Goal, reply: Reply, now: Instant) {
-        self.reads.next.push(reads::Waiting { query: Query::Goal(goal), reply, arrived: now });
+        self.reads.add(Query::Goal(goal), reply, now);
     }
 
+    /// Responds once a snapshot of everything applied so far is on disk.
     pub(crate) fn take_snapshot(&mut self, reply: Reply) {
-        self.snapshots.wanted.push((self.applied, reply));
+        self.snapshots.request(self.applied, reply);
     }
 
-    /// A frame from a peer. What only servers send is handled here, and the core gets the rest.
+    /// Processes a packet from a peer.
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer }: Packet, now: Instant) {
         self.now = now;
-        if self.is_stalled() || !self.admit(from, &frame, trailer.and_then(|trailer| trailer.cluster_id)) {
+        let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
+        if self.is_stalled() || !self.admit(from, &frame, cluster_id) {
             return;
         }
         self.peers[from.index()].heard = Some(now);
-        let message = match frame {
-            Frame::Raft(message) => message,
-            // The goal may have been reached and undone since. To take it up again could bring back a removed node.
-            Frame::Goal(..) if trailer.is_some_and(|trailer| trailer.commit < self.core.members_index()) => return,
-            Frame::Goal(term, goal) if term == self.core.term() => return self.step_towards(goal),
-            Frame::LogLost(..) if self.is_for_former_member(trailer) => return,
-            Frame::LogLost(term, index) if self.core.lacks_acknowledged(from, term, index) => {
-                let remedy = "start it with its old folder, or remove it from the cluster and add it again with --join";
-                self.output.stop =
-                    Some(format!("{} has acknowledged entries that its folder lacks: {remedy}", self.id));
-                return;
+        match frame {
+            Frame::Raft(message) => self.deliver_message(from, message),
+            Frame::Goal(term, goal) => {
+                // If the sender hadn't seen the latest membership change, the goal may have been reached and undone
+                // since. Pursuing it again could bring back a removed node.
+                let is_outdated = trailer.is_some_and(|trailer| trailer.commit < self.core.members_index());
+                if !is_outdated && term == self.core.term() {
+                    self.step_towards(goal);
+                }
             }
-            Frame::Goal(..) | Frame::LogLost(..) => return,
-        };
-        let received = self.watch.as_ref().map(|_| Watch::message_id(from, self.id, &message));
+            Frame::LogLost(term, index) => {
+                // A node that has broken its promise to keep entries must not go on voting.
+                if !self.is_for_former_member(trailer) && self.core.lacks_acknowledged(from, term, index) {
+                    let id = self.id;
+                    let remedy =
+                        "start it with its old folder, or remove it from the cluster and add it again with --join";
+                    self.output.stop = Some(format!("{id} has acknowledged entries that its folder lacks: {remedy}"));
+                }
+            }
+        }
+    }
+
+    /// Passes a Raft message to the core, except in three cases that the server handles itself.
+    fn deliver_message(&mut self, from: NodeId, message: Message) {
+        let received = self.watch.is_some().then(|| Watch::message_id(from, self.id, &message));
         match &message {
+            // A forwarded write waits for `advance`, where it joins the batch of this node's own writes.
             Message::Forward { term, request } => {
-                self.forwarded.extend(is_valid_write(request).then(|| (from, *term, request.clone())));
-                return self.carry_out(received);
+                if is_valid_write(request) {
+                    self.forwarded.push(ForwardedWrite { from, term: *term, request: request.clone() });
+                }
+                self.carry_out(received);
             }
-            Message::InstallSnapshot(part) if !self.core.can_take_part(part, Machine::is_readable) => return,
+            // The core can't decode snapshot data, so it would install a snapshot that the state machine can't load.
+            Message::InstallSnapshot(part) if !self.core.can_take_part(part, Machine::is_readable) => {}
+            // The follower has lost entries that it acknowledged. The core would never resend them, so tell it to stop.
             Message::AppendEntriesReply { term, round, last, .. }
                 if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
             {
-                return self.frames.push((from, Frame::LogLost(*term, self.core.matched(from))));
+                self.frames.push((from, Frame::LogLost(*term, self.core.matched(from))));
             }
-            _ => {}
+            _ => {
+                self.core.handle(Input::Deliver { from, message });
+                self.carry_out(received);
+            }
         }
-        self.core.handle(Input::Deliver { from, message });
-        self.carry_out(received);
     }
 
-    pub(crate) fn flushed(&mut self, Flushed(receipts, took): Flushed, now: Instant) {
+    /// Tells the replica that its oldest writes are durable, which releases the messages that waited for them.
+    pub(crate) fn flushed(&mut self, Flushed { receipts, took }: Flushed, now: Instant) {
         self.now = now;
         self.backlog.flush(receipts.len(), now);
         self.status.syncs.add(took);
@@ -240,6 +286,7 @@ impl Replica {
         self.carry_out(None);
     }
 
+    /// Takes the result of a [`SnapshotJob`], and compacts the log.
     pub(crate) fn snapshot_taken(&mut self, snapshot: TakenSnapshot, now: Instant) {
         self.now = now;
         let running = self.heard_within(self.core.config.patience());
@@ -247,41 +294,62 @@ impl Replica {
         self.carry_out(None);
     }
 
-    /// Does what is due, with all requests that have arrived as one batch. Call it after any other input, and at the
-    /// time that it returns.
+    /// Does whatever is due, and submits all requests that have arrived as one batch. Returns what the server must do,
+    /// and a deadline. Call it again after any other input, and at that deadline.
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
         self.now = now;
-        for timer in Timer::ALL {
-            if self.due(*timer).is_some_and(|due| due <= now) {
-                self.timers[timer.index()] = None;
-                if *timer != Timer::Election || self.may_campaign() {
-                    self.handle(Input::Timeout(*timer));
-                }
-            }
-        }
+        self.fire_due_timers();
         if now >= self.next_review {
             self.review();
         }
         self.submit_requests();
-        // A follower whose client waits learns of the commit at once, and not with the next heartbeat.
+        self.announce_commits();
+        self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
+
+        self.status.silent = self.silent_leader();
+        self.output.notices.extend(self.status.take_notices(&self.core));
+        self.output.warnings.extend(self.backlog.take_warning(self.id, now));
+
+        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
+        self.output.packets = self.frames.drain(..).map(|(to, frame)| (to, Packet { frame, trailer })).collect();
+        let timer_deadlines = Timer::ALL.iter().filter_map(|timer| self.deadline(*timer));
+        let next_deadline = timer_deadlines.fold(self.next_review, Instant::min);
+        (std::mem::take(&mut self.output), next_deadline)
+    }
+
+    fn fire_due_timers(&mut self) {
+        for &timer in Timer::ALL {
+            if self.deadline(timer).is_some_and(|deadline| deadline <= self.now) {
+                self.timers[timer.index()] = None;
+                let is_suppressed = timer == Timer::Election && !self.may_campaign();
+                if !is_suppressed {
+                    self.handle(Input::Timeout(timer));
+                }
+            }
+        }
+    }
+
+    /// Sends the commit index to followers whose clients are waiting for it, instead of leaving that to the next
+    /// heartbeat.
+    fn announce_commits(&mut self) {
         for id in NodeId::all(MAX_NODES) {
-            let Peer { awaits, told, .. } = self.peers[id.index()];
-            if told < awaits && told < self.core.commit().min(self.core.matched(id)) {
+            let Peer { awaited_commit, announced_commit, .. } = self.peers[id.index()];
+            let is_waiting = announced_commit < awaited_commit;
+            // A follower can only commit entries that it has. `matched` is zero unless this node leads.
+            if is_waiting && announced_commit < self.core.commit().min(self.core.matched(id)) {
                 self.core.announce_commit(id);
                 self.carry_out(None);
             }
         }
-        self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
-        // That is longer than any election timeout, so a voter would have given this leader up by now.
-        let silence = 2 * self.core.config.election_time();
-        let is_silent = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|at| now > at + silence);
-        self.status.silent = self.core.leader().filter(is_silent);
-        self.output.notices.extend(self.status.news(&self.core));
-        self.output.warnings.extend(self.backlog.news(self.id, now));
-        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
-        self.output.packets = self.frames.drain(..).map(|(to, frame)| (to, Packet { frame, trailer })).collect();
-        let next = Timer::ALL.iter().filter_map(|timer| self.due(*timer)).fold(self.next_review, Instant::min);
-        (std::mem::take(&mut self.output), next)
+    }
+
+    /// The leader that the core names, if it has been silent for so long that a voter would have given up on it.
+    fn silent_leader(&self) -> Option<NodeId> {
+        let leader = self.core.leader()?;
+        let last_heard = self.peers[leader.index()].heard?;
+        // Election timeouts are at most 1.5 times the minimum.
+        let is_silent = self.now > last_heard + 2 * self.core.config.election_time();
+        is_silent.then_some(leader)
     }
 
     fn unused_number(&mut self) -> u64 {
@@ -299,44 +367,62 @@ impl Replica {
         self.backlog.wait(self.now) >= self.core.config.patience()
     }
 
-    /// Each step of an election waits for a disk: the candidate's, the voter's, and that of the first entry. With slow
-    /// disks, a node that gave up at the usual time would only begin the next term.
-    fn due(&self, timer: Timer) -> Option<Instant> {
-        let due = self.timers[timer.index()].filter(|_| !self.is_stalled())?;
-        let awaits_disks = matches!(timer, Timer::Election | Timer::Quorum) && !self.core.has_committed_in_term();
-        Some(if awaits_disks { due + 3 * self.backlog.latency(self.now) } else { due })
+    /// When a timer fires, or `None` if it isn't armed or the node is stalled.
+    fn deadline(&self, timer: Timer) -> Option<Instant> {
+        let armed_for = self.timers[timer.index()]?;
+        if self.is_stalled() {
+            return None;
+        }
+        // An election waits for three disk writes in a row: the candidate's vote, the voter's, and the new leader's
+        // first entry. With slow disks, giving up at the usual time would only start one term after another.
+        let is_election_unfinished =
+            matches!(timer, Timer::Election | Timer::Quorum) && !self.core.has_committed_in_term();
+        if is_election_unfinished { Some(armed_for + 3 * self.backlog.latency(self.now)) } else { Some(armed_for) }
     }
 
-    /// Retries or ends what clients and operators wait for.
+    /// Retries or ends whatever clients and operators are waiting for.
     fn review(&mut self) {
         let now = self.now;
         self.next_review = now + REVIEW_TIME;
         self.writes.review(self.applied_term, now);
         self.reads.review(now);
-        self.watch.take_if(|watch| watch.is_abandoned(now));
+        if self.watch.as_ref().is_some_and(|watch| watch.is_abandoned(now)) {
+            self.watch = None;
+        }
         self.ask_for_floor();
-        for (goal, reply, arrived) in std::mem::take(&mut self.goals) {
-            let is_late = now >= arrived + GOAL_TIME;
-            if let Some(answer) = goal.answer(&self.core).or_else(|| is_late.then(|| Err(goal.unfinished()))) {
-                drop(reply.send(answer));
-            } else if !reply.is_closed() {
-                match self.core.leader().filter(|leader| *leader != self.id) {
-                    Some(leader) => self.frames.push((leader, Frame::Goal(self.core.term(), goal))),
-                    None => self.step_towards(goal),
+        self.review_goals();
+    }
+
+    /// Responds to the goals that are reached, impossible or out of time, and repeats the others to the leader.
+    fn review_goals(&mut self) {
+        for pending in std::mem::take(&mut self.goals) {
+            let goal = pending.goal;
+            if let Some(answer) = goal.answer(&self.core) {
+                drop(pending.reply.send(answer));
+            } else if self.now >= pending.arrived + GOAL_TIME {
+                drop(pending.reply.send(Err(goal.unfinished())));
+            } else if !pending.reply.is_closed() {
+                match self.core.leader() {
+                    Some(leader) if leader != self.id => {
+                        self.frames.push((leader, Frame::Goal(self.core.term(), goal)));
+                    }
+                    _ => self.step_towards(goal),
                 }
-                self.goals.push((goal, reply, arrived));
+                self.goals.push(pending);
             }
         }
     }
 
-    /// The core ignores a command that it cannot carry out now, such as a second change of members.
+    /// Gives the core the next command for a goal. This is safe to repeat: the core ignores a command that it can't
+    /// carry out now, such as a second membership change.
     fn step_towards(&mut self, goal: Goal) {
-        // A node that was killed a moment before the goal arrived must not count as running.
+        // A node that was killed just before the goal arrived must not count as running, so only peers that were heard
+        // from since then count. That starting point expires, so that the evidence stays recent.
         let now = self.now;
-        let patience = self.core.config.election_time() + 2 * REVIEW_TIME;
-        self.goals_seen.retain(|_, since| now < *since + patience);
+        let max_age = self.core.config.election_time() + 2 * REVIEW_TIME;
+        self.goals_seen.retain(|_, since| now < *since + max_age);
         let since = *self.goals_seen.entry(goal).or_insert(now);
-        let was_heard = |id: &NodeId| self.peers[id.index()].heard > Some(since);
+        let was_heard = |id: &NodeId| self.peers[id.index()].heard.is_some_and(|heard| heard > since);
         let responsive = NodeId::all(MAX_NODES).filter(was_heard).collect::<NodeSet>().with(self.id);
         if let Some(command) = goal.step(&self.core, responsive) {
             self.handle(Input::AdminCommand(command));
@@ -346,32 +432,40 @@ impl Replica {
     /// Hands the waiting writes and reads to the core, if there is a leader to take them.
     fn submit_requests(&mut self) {
         let term = self.core.term();
-        let leads = self.core.node.is_leader();
-        self.forwarded.retain(|(_, sent, _)| leads && *sent == term);
+        let is_leader = self.core.node.is_leader();
+        // A follower resends a write once its term is over, so appending it in a later term could apply it twice.
+        self.forwarded.retain(|write| is_leader && write.term == term);
         if self.core.leader().is_none() || self.is_stalled() {
             return;
         }
-        if leads && self.facts.cluster_id.is_none() {
+
+        let is_backlog_full = is_leader && self.backlog.bytes >= self.core.config.backlog_bytes();
+        if is_leader && self.facts.cluster_id.is_none() {
+            // Writes wait until the ID is committed, so that followers learn it with the first write at the latest.
             self.propose_cluster_id();
-        } else if !leads || self.backlog.bytes < self.core.config.backlog_bytes() {
+        } else if !is_backlog_full {
             self.submit_writes(term);
         }
-        // The only voter of a cluster answers at once.
+
+        // A cluster's only voter confirms a read immediately, and then the next one can follow.
         loop {
             let number = self.unused_number();
-            let patience = self.core.config.election_time();
-            let Some(read) = self.reads.take_due(number, term, self.now, patience) else { break };
+            let retry_after = self.core.config.election_time();
+            let Some(read) = self.reads.take_due(number, term, self.now, retry_after) else { break };
             self.handle(Input::Request(read));
         }
     }
 
+    /// Hands this node's due writes, and those forwarded by followers, to the core as one batch.
     fn submit_writes(&mut self, term: Term) {
-        // A removed node would never learn what has become of a write.
+        // A removed node gets no more entries, so it would never learn what became of a write.
         let is_member = self.core.members().all().contains(self.id);
         let mut requests = if is_member { self.writes.take_due(term, self.now) } else { Vec::new() };
-        for (from, _, request) in self.forwarded.drain(..) {
+        for ForwardedWrite { from, request, .. } in self.forwarded.drain(..) {
             requests.push(request);
-            self.peers[from.index()].awaits = LogIndex(self.core.log().last_index().0 + requests.len() as u64);
+            // The follower responds to its client once it learns that this entry is committed.
+            let expected_index = LogIndex(self.core.log().last_index().0 + requests.len() as u64);
+            self.peers[from.index()].awaited_commit = expected_index;
         }
         if !requests.is_empty() {
             self.handle(Input::Requests(requests));
@@ -382,97 +476,9 @@ impl Replica {
         self.core.handle(input);
         self.carry_out(None);
     }
-
-    /// `received` names the message that has caused the effects, for those who watch.
-    fn carry_out(&mut self, received: Option<String>) {
-        let first_frame = self.frames.len();
-        let mut confirmed = Vec::new();
-        for (to, message) in self.backlog.release() {
-            self.send(to, message);
-        }
-        for effect in self.core.take_effects() {
-            match effect {
-                Effect::Persist(write) => {
-                    if let Write::Install { snapshot, .. } = &write {
-                        self.machine = Machine::decode(&snapshot.data).expect("it was checked with its last part");
-                        self.applied = snapshot.index;
-                        self.writes.lose_track();
-                        self.output.notices.push(format!("{} installs a snapshot up to {}", self.id, snapshot.index));
-                    }
-                    self.backlog.begin(&write, self.now);
-                    self.output.batch.writes.push(write);
-                }
-                Effect::Send { to, message, after } => {
-                    if let Some(message) = self.backlog.hold(to, message, after) {
-                        self.send(to, message);
-                    }
-                }
-                Effect::Arm { timer, within } => {
-                    let time = Rng::new(self.unused_number()).within(Purpose::Timer, [0, 0], within);
-                    self.timers[timer.index()] = Some(self.now + Duration::from_micros(time.0));
-                }
-                Effect::Disarm(timer) => self.timers[timer.index()] = None,
-                Effect::Reply { client: READS, seq, answer: Answer::Done(_), .. } => {
-                    confirmed.append(&mut self.reads.confirm(seq));
-                }
-                // A request that the core has turned away is sent again, or runs out of time.
-                Effect::Reply { .. } | Effect::Note(_) => {}
-            }
-        }
-        self.apply_committed();
-        self.learn_cluster_id();
-        for reads::Waiting { query, reply, arrived } in confirmed {
-            match query {
-                Query::Get(key) => drop(reply.send(self.machine.get(&key))),
-                Query::Probe => drop(reply.send(Ok(None))),
-                Query::Goal(goal) => self.goals.push((goal, reply, arrived)),
-            }
-        }
-        if let Some(watch) = &mut self.watch {
-            watch.record(&self.core, received, &self.frames[first_frame..], self.now);
-        }
-    }
-
-    /// Notes what the message tells the peer, and widens one part of a snapshot to a window.
-    fn send(&mut self, to: NodeId, message: Message) {
-        let peer = &mut self.peers[to.index()];
-        match &message {
-            Message::AppendEntries(append) => {
-                // A follower that needs a snapshot cannot be told, but one attempt is enough.
-                let last = LogIndex(append.prev_index.0 + append.entries.len() as u64);
-                peer.told = if last == LogIndex::ZERO { append.commit } else { append.commit.min(last) };
-            }
-            Message::ReadIndexReply { index, .. } => peer.awaits = peer.awaits.max(*index),
-            Message::InstallSnapshot(next) => {
-                if let Some(snapshot) = self.core.snapshot_for(to).filter(|snapshot| snapshot.base() == next.base) {
-                    let parts = transfers::parts(&mut peer.transfer, next, &snapshot.data, &self.core.config, self.now);
-                    let messages = parts.into_iter().map(|part| Message::InstallSnapshot(Box::new(part)));
-                    return self.frames.extend(messages.map(|message| (to, Frame::Raft(message))));
-                }
-            }
-            _ => {}
-        }
-        self.frames.push((to, Frame::Raft(message)));
-    }
-
-    fn apply_committed(&mut self) {
-        while self.applied < self.core.commit() {
-            self.applied = self.applied.next();
-            let entry = self.core.log().get(self.applied).expect("a snapshot has only applied entries");
-            if let Some(request) = entry.request() {
-                self.writes.answer(request, self.machine.apply(request));
-            }
-            self.snapshots.count(entry);
-            if entry.term > self.applied_term {
-                (self.applied_term, self.next_review) = (entry.term, self.now);
-                // A follower sends its clients' writes to a new leader once it has applied this entry.
-                self.peers.iter_mut().for_each(|peer| peer.awaits = peer.awaits.max(self.applied));
-            }
-        }
-    }
 }
 
-/// Whether a node could have taken this request from a client.
+/// Whether a forwarded request is a write that a node could have accepted from a client.
 fn is_valid_write(request: &Request) -> bool {
     let fits = match &request.command {
         Command::Put { key, value } => key.len() <= KEY_BYTES && value.len() <= VALUE_BYTES,

@@ -30,7 +30,7 @@ impl Replica {
         self.status.metrics(&self.core, &self.machine, &self.backlog, now)
     }
 
-    /// A client has got its answer.
+    /// Records how long a client waited for its response.
     pub(crate) fn count_request(&mut self, kind: RequestKind, took: Duration) {
         match kind {
             RequestKind::Read => self.status.reads.add(took),
@@ -38,18 +38,22 @@ impl Replica {
         }
     }
 
+    /// Why the node cannot serve clients, if it can tell without asking the others.
     pub(crate) fn obstacle(&self, now: Instant) -> Option<String> {
         self.status.obstacle(&self.core, &self.backlog, now)
     }
 
-    /// An obstacle, or the lack of a leader, for which a request would still wait.
+    /// Like [`Replica::obstacle`], but also reports a missing leader, which a request would simply wait for.
     pub(crate) fn why_unfit(&self, now: Instant) -> Option<String> {
-        self.obstacle(now)
-            .or_else(|| self.status.leader(&self.core).is_none().then(|| format!("{} knows no leader", self.id)))
+        if let Some(obstacle) = self.obstacle(now) {
+            return Some(obstacle);
+        }
+        self.status.leader(&self.core).is_none().then(|| format!("{} knows no leader", self.id))
     }
 
     /// The state of the node and its steps after this time. It records steps only while somebody keeps asking.
     pub(crate) fn watch(&mut self, after: u64, now: Instant) -> serde_json::Value {
-        self.watch.get_or_insert_with(|| Watch::new(self.id, now)).report(&self.core, &self.machine, after, now)
+        let watch = self.watch.get_or_insert_with(|| Watch::new(self.id, now));
+        watch.report(&self.core, &self.machine, after, now)
     }
 }

@@ -21,13 +21,47 @@ struct Content {
     old: Option<Vec<u8>>,
 }
 
+impl Content {
+    /// An unsynced overwrite is lost, torn or kept. Of unsynced appended bytes, none, all or a prefix survive, possibly
+    /// with a hole of garbage.
+    fn cut_power(&mut self, dice: &Dice) {
+        let Content { bytes, synced, old } = self;
+        if let Some(old) = old.take() {
+            let middle = bytes.len() / 2;
+            let torn = [&bytes[..middle], old.get(middle..).unwrap_or_default()].concat();
+            *bytes = dice.pick(&[old, torn, bytes.clone()]);
+            *synced = bytes.len();
+        }
+        if *synced == bytes.len() {
+            return;
+        }
+        let offset_from = |from: usize| from + dice.below(bytes.len() - from + 1);
+        let hole_edge = offset_from(*synced);
+        let length = dice.pick(&[*synced, bytes.len(), offset_from(*synced)]);
+        let hole = dice.pick(&[0..0, *synced..hole_edge, hole_edge..offset_from(hole_edge)]);
+        bytes[hole].fill(dice.pick(&[0, 0xa5]));
+        bytes.truncate(length);
+        *synced = length;
+    }
+}
+
+/// A creation, rename or removal. `file` is an index into [`State::files`].
+#[derive(Clone)]
+struct NameChange {
+    file: usize,
+    from: Option<String>,
+    to: Option<String>,
+}
+
 #[derive(Clone, Default)]
 pub(super) struct State {
+    /// Like inodes: a file keeps its index when it is renamed or removed.
     files: Vec<Content>,
     names: BTreeMap<String, usize>,
     synced_names: BTreeMap<String, usize>,
-    /// Since the last sync of the folder: a file, the name that it has lost, and the one that it has got.
-    changes: Vec<(usize, Option<String>, Option<String>)>,
+    /// The changes since the directory was last synced.
+    changes: Vec<NameChange>,
+    /// The target of the last rename, which tells the kind of the next directory sync in [`SYNCS`].
     renamed: Option<String>,
     /// So many operations succeed before one fails. A storage stops there, so that is also the moment of a crash.
     pub fails_after: Option<usize>,
@@ -41,15 +75,28 @@ pub(super) struct State {
 }
 
 impl State {
+    /// Counts one operation, and fails it if its turn has come. Only that one fails.
     fn operate(&mut self) -> io::Result<()> {
-        let fails = self.fails_after.take().inspect(|count| self.fails_after = count.checked_sub(1)) == Some(0);
-        if fails { Err(ErrorKind::StorageFull.into()) } else { Ok(()) }
+        match self.fails_after {
+            Some(0) => {
+                self.fails_after = None;
+                return Err(ErrorKind::StorageFull.into());
+            }
+            Some(count) => self.fails_after = Some(count - 1),
+            None => {}
+        }
+        Ok(())
     }
 
-    fn sync(&mut self, kind: String, make_last: impl FnOnce(&mut State)) -> io::Result<()> {
+    /// Performs an fsync by calling `make_durable`, unless it fails or is of the ignored kind.
+    fn sync(&mut self, kind: String, make_durable: impl FnOnce(&mut State)) -> io::Result<()> {
         assert!(SYNCS.contains(&&*kind) || kind == "synced", "{kind}");
         self.syncs += 1;
-        self.operate().map(|()| _ = (kind != self.ignored).then(|| make_last(self)))
+        self.operate()?;
+        if kind != self.ignored {
+            make_durable(self);
+        }
+        Ok(())
     }
 
     fn keep_names(&mut self) {
@@ -58,9 +105,13 @@ impl State {
     }
 
     fn change(&mut self, file: usize, from: Option<&str>, to: Option<&str>) {
-        self.names.retain(|name, _| Some(&**name) != from);
-        self.names.extend(to.map(|to| (to.into(), file)));
-        self.changes.push((file, from.map(Into::into), to.map(Into::into)));
+        if let Some(from) = from {
+            self.names.remove(from);
+        }
+        if let Some(to) = to {
+            self.names.insert(to.into(), file);
+        }
+        self.changes.push(NameChange { file, from: from.map(Into::into), to: to.map(Into::into) });
     }
 
     fn find(&self, name: &str) -> io::Result<usize> {
@@ -72,6 +123,8 @@ impl State {
 pub(super) struct Memory(Arc<Mutex<State>>);
 
 impl Memory {
+    /// An empty directory. `ignored` is one of [`SYNCS`], or empty if every fsync should work. The operation after the
+    /// first `fails_after` fails.
     pub(super) fn new(ignored: &'static str, fails_after: usize) -> Memory {
         Memory(Arc::new(Mutex::new(State { ignored, fails_after: Some(fails_after), ..State::default() })))
     }
@@ -84,36 +137,22 @@ impl Memory {
         Storage::open(Arc::new(self.clone()), Identity { node, cluster: "test".into(), founders })
     }
 
-    /// The system still has all that was written.
+    /// A copy as the next process finds it after a kill: the operating system still has everything that was written.
     pub(super) fn after_kill(&self, fails_after: Option<usize>) -> Memory {
         Memory(Arc::new(Mutex::new(State { fails_after, renamed: None, ..self.state().clone() })))
     }
 
-    /// Of what was not synced, any changes of names stay, and of each file nothing, all, a beginning, or parts.
+    /// A copy as it might look after a power cut, which keeps a random part of what wasn't synced.
     pub(super) fn after_power_cut(&self, dice: &Dice) -> Memory {
         let memory = self.after_kill(None);
         let mut state = memory.state();
         state.names = state.synced_names.clone();
-        for (file, from, to) in std::mem::take(&mut state.changes).into_iter().filter(|_| dice.below(2) == 0) {
+        for NameChange { file, from, to } in dice.sample(std::mem::take(&mut state.changes), 2) {
             state.change(file, from.as_deref(), to.as_deref());
         }
         state.keep_names();
-        for Content { bytes, synced, old } in &mut state.files {
-            if let Some(old) = old.take() {
-                let torn = [&bytes[..bytes.len() / 2], old.get(bytes.len() / 2..).unwrap_or_default()].concat();
-                *bytes = dice.pick(&[old, torn, bytes.clone()]);
-                *synced = bytes.len();
-            }
-            if *synced == bytes.len() {
-                continue;
-            }
-            let place = |from: usize| from + dice.below(bytes.len() - from + 1);
-            let hole = place(*synced);
-            let length = dice.pick(&[*synced, bytes.len(), place(*synced)]);
-            let hole = dice.pick(&[0..0, *synced..hole, hole..place(hole)]);
-            bytes[hole].fill(dice.pick(&[0, 0xa5]));
-            bytes.truncate(length);
-            *synced = length;
+        for file in &mut state.files {
+            file.cut_power(dice);
         }
         memory.clone()
     }
@@ -167,22 +206,30 @@ impl Folder for Memory {
 
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
         let mut state = self.state();
-        let file = state.operate().map(|()| state.find(name).unwrap_or(state.files.len()))?;
+        state.operate()?;
+        // Creating an existing file truncates it.
+        let file = state.find(name).unwrap_or(state.files.len());
         state.files.push(Default::default());
         state.files[file] = Default::default();
         state.change(file, None, Some(name));
-        Ok(Box::new(Open(self.clone(), file)))
+        Ok(Box::new(OpenFile { memory: self.clone(), index: file }))
     }
 
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {
         let mut state = self.state();
         state.renamed = Some(to.into());
-        state.operate().and_then(|()| state.find(from)).map(|file| state.change(file, Some(from), Some(to)))
+        state.operate()?;
+        let file = state.find(from)?;
+        state.change(file, Some(from), Some(to));
+        Ok(())
     }
 
     fn remove(&self, name: &str) -> io::Result<()> {
         let mut state = self.state();
-        state.operate().and_then(|()| state.find(name)).map(|file| state.change(file, Some(name), None))
+        state.operate()?;
+        let file = state.find(name)?;
+        state.change(file, Some(name), None);
+        Ok(())
     }
 
     fn sync(&self) -> io::Result<()> {
@@ -191,14 +238,19 @@ impl Folder for Memory {
     }
 }
 
-struct Open(Memory, usize);
+struct OpenFile {
+    memory: Memory,
+    index: usize,
+}
 
-impl io::Write for Open {
+impl io::Write for OpenFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let mut state = self.0.state();
-        let written = state.operate().map(|()| bytes.len());
-        state.files[self.1].bytes.extend(&bytes[..*written.as_ref().unwrap_or(&(bytes.len() / 2))]);
-        written
+        let mut state = self.memory.state();
+        let result = state.operate();
+        // A failed write leaves half of its bytes behind.
+        let written = if result.is_ok() { bytes.len() } else { bytes.len() / 2 };
+        state.files[self.index].bytes.extend(&bytes[..written]);
+        result.map(|()| written)
     }
 
     fn flush(&mut self) -> io::Result<()> {
@@ -206,22 +258,23 @@ impl io::Write for Open {
     }
 }
 
-impl File for Open {
+impl File for OpenFile {
     fn overwrite(&mut self, bytes: &[u8]) -> io::Result<()> {
-        let mut state = self.0.state();
+        let mut state = self.memory.state();
         state.operate()?;
-        let file = &mut state.files[self.1];
+        let file = &mut state.files[self.index];
         file.old.get_or_insert_with(|| file.bytes.clone());
         file.bytes.splice(..bytes.len().min(file.bytes.len()), bytes.iter().copied());
         Ok(())
     }
 
     fn sync(&mut self) -> io::Result<()> {
-        let mut state = self.0.state();
-        let Some((name, _)) = state.names.iter().find(|(_, file)| **file == self.1) else { return Ok(()) };
+        let mut state = self.memory.state();
+        let Some((name, _)) = state.names.iter().find(|(_, file)| **file == self.index) else { return Ok(()) };
+        // `wal.raft-partial` is a "new wal", and `snapshot-7.raft-partial` a "new snapshot".
         let kind = name.split_once(['.', '-']).map_or(name.clone(), |(kind, _)| format!("new {kind}"));
         state.sync(kind, |state| {
-            let file = &mut state.files[self.1];
+            let file = &mut state.files[self.index];
             file.synced = file.bytes.len();
             file.old = None;
         })

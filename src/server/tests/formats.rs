@@ -24,7 +24,7 @@ pub(super) fn frames(term: Term, dice: &Dice, n: &dyn Fn() -> u64) -> Vec<Frame>
     let node = NodeId(dice.pick(&[1, 2, 3, 4, 16]));
     let old = || dice.pick(&[term, term, Term(n())]);
     let origin = (ClientId(dice.pick(&[0, 1, 2, 3, 255])), n());
-    let set = |one_in| NodeId::all(4).chain([node]).filter(|_| dice.below(one_in) == 0).collect::<NodeSet>();
+    let set = |one_in| dice.sample(NodeId::all(4).chain([node]), one_in).into_iter().collect::<NodeSet>();
     let members = Members { voters: set(2), outgoing: set(9), learners: set(9), demoted: set(30), stays: flag() };
     let get = Request::with_read(origin.0, n(), Command::Get { key: "k".into() }, dice.pick(&Read::ALL).1);
     let delete = Request::new(origin.0, n(), Command::Delete { key: "k".into() });
@@ -103,7 +103,9 @@ fn wire_format_1_has_these_bytes() {
         assert_eq!([bytes, longer].map(|it| Packet::from_record(&it).unwrap().trailer), [None, packet.trailer]);
     }
     // A new leader continues the transfer of a snapshot, so the order in it counts, too.
-    [(9, "a"), (1 << 14, "b"), (3, "c"), (4, "a")].iter().for_each(|(id, key)| _ = machine.apply(&put(*id, key, "1")));
+    for (id, key) in [(9, "a"), (1 << 14, "b"), (3, "c"), (4, "a")] {
+        machine.apply(&put(id, key, "1"));
+    }
     text += &hex(&machine.encode());
     assert!(text == include_str!("wire-1.txt"), "\n{text}");
 }

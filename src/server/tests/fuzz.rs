@@ -40,8 +40,10 @@ impl Node {
             self.now += Duration::from_millis(100);
             let output = self.replica.advance(self.now).0;
             let receipts = self.storage.store(&output.batch, self.now).unwrap();
-            self.replica.flushed(Flushed(receipts, Duration::ZERO), self.now);
-            output.snapshot.into_iter().for_each(|job| self.replica.snapshot_taken(job.run().unwrap(), self.now));
+            self.replica.flushed(Flushed { receipts, took: Duration::ZERO }, self.now);
+            if let Some(job) = output.snapshot {
+                self.replica.snapshot_taken(job.run().unwrap(), self.now);
+            }
         }
     }
 
@@ -104,10 +106,15 @@ fn check_frames(variant: u8, input: &[u8]) -> bool {
     let folder = Memory::new("", usize::MAX);
     let mut node = Node::start(&folder).unwrap();
     node.serve(false);
-    let are_readable = input.split(|byte| *byte == SEPARATOR).all(|content| {
-        let packet = Packet::from_record(&[&record::header_of(0, content), content].concat());
-        packet.map(|packet| (node.replica.deliver(NodeId(2), packet, node.now), node.run(1))).is_some()
-    });
+    let mut are_readable = true;
+    for content in input.split(|byte| *byte == SEPARATOR) {
+        let Some(packet) = Packet::from_record(&[&record::header_of(0, content), content].concat()) else {
+            are_readable = false;
+            break;
+        };
+        node.replica.deliver(NodeId(2), packet, node.now);
+        node.run(1);
+    }
     node.serve(variant & HAS_SNAPSHOT != 0);
     assert!(Node::start(&folder).is_some(), "a frame has spoilt the folder");
     are_readable
@@ -127,10 +134,12 @@ pub(crate) fn check(target: &str, input: &[u8]) -> bool {
 
 /// The contents of the records in `bytes`, from `position` on.
 fn contents(bytes: &[u8], mut position: usize) -> Vec<&[u8]> {
-    let next = || {
-        record::content(&bytes[position..], position as u64).inspect(|it| position += record::HEADER_BYTES + it.len())
-    };
-    std::iter::from_fn(next).collect()
+    let mut contents = Vec::new();
+    while let Some(content) = record::content(&bytes[position..], position as u64) {
+        position += record::HEADER_BYTES + content.len();
+        contents.push(content);
+    }
+    contents
 }
 
 /// Inputs that the target accepts.
@@ -169,13 +178,17 @@ fn each_target_accepts_its_seeds_and_survives_changes_of_their_bytes() {
     for target in ["log", "snapshots", "frames"] {
         let seeds = seeds(target);
         seeds.iter().for_each(|seed| assert!(check(target, seed), "{target}: {seed:?}"));
-        let accepted = (0..super::variable("SEEDS").unwrap_or(400)).filter(|_| {
+        let mut accepted = 0;
+        for _ in 0..super::variable("SEEDS").unwrap_or(400) {
             let mut input = dice.pick(&seeds);
             let at = 1 + dice.below(input.len() - 1);
+            // `u64::MAX` as a varint.
             let largest = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1];
             input.splice(at..=at, dice.pick(&[&[0][..], &[1], &[2], &[9], &[0x7f], &[], &largest]).iter().copied());
-            check(target, &input)
-        });
-        assert!(accepted.count() > 20, "{target}");
+            if check(target, &input) {
+                accepted += 1;
+            }
+        }
+        assert!(accepted > 20, "{target}");
     }
 }

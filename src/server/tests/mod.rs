@@ -24,11 +24,12 @@ use crate::rng::{Purpose, Rng};
 struct Dice(Cell<u64>);
 
 impl Dice {
+    /// A number in `0..bound`.
     fn below(&self, bound: usize) -> usize {
-        Rng::new(self.0.replace(self.0.get() + (1 << 20)))
-            .below(Purpose::Fault, [0, 0], bound as u64)
-            .try_into()
-            .unwrap()
+        let seed = self.0.get();
+        // Consecutive seeds start different runs, so a large stride keeps one run from replaying the draws of the next.
+        self.0.set(seed + (1 << 20));
+        Rng::new(seed).below(Purpose::Fault, [0, 0], bound as u64).try_into().unwrap()
     }
 
     fn pick<T: Clone>(&self, choices: &[T]) -> T {
@@ -39,7 +40,18 @@ impl Dice {
         self.below(count) == 0
     }
 
-    /// From a half of this time to all of it.
+    /// Keeps each item with a probability of one in `count`.
+    fn sample<T>(&self, items: impl IntoIterator<Item = T>, count: usize) -> Vec<T> {
+        let mut kept = Vec::new();
+        for item in items {
+            if self.one_in(count) {
+                kept.push(item);
+            }
+        }
+        kept
+    }
+
+    /// A random time between half of `time` and all of it.
     fn about(&self, time: Duration) -> Duration {
         time / 2 + time * u32::try_from(self.below(501)).unwrap() / 1000
     }
@@ -50,6 +62,7 @@ impl Dice {
     }
 }
 
+/// The number in an environment variable, if it is set.
 fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|text| text.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
 }

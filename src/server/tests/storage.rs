@@ -32,9 +32,12 @@ fn workload() -> Vec<Vec<Write>> {
     [&[first, second, third, vec![]][..], &own, &conflict, &last].concat()
 }
 
+/// A copy of `disk` with these writes applied.
 fn after(disk: &Disk, writes: &[Write]) -> Disk {
     let mut disk = disk.clone();
-    writes.iter().for_each(|write| _ = disk.write(write));
+    for write in writes {
+        disk.write(write);
+    }
     disk
 }
 
@@ -42,28 +45,41 @@ fn store(storage: &mut Storage, writes: &[Write], now: Instant) -> Result<(), St
     storage.store(&Batch { facts: None, writes: writes.to_vec() }, now).map(drop)
 }
 
-/// Writes until an operation fails. Returns what the folder may contain then: all that was acknowledged, and perhaps
-/// more.
+/// Stores a batch as a node would: its own snapshots are prepared first, and an empty batch seals the log.
+fn store_or_seal(storage: &mut Storage, batch: &[Write]) -> Result<(), String> {
+    for write in batch {
+        if let Write::Compact { snapshot, .. } = write {
+            storage.files.prepare_snapshot(snapshot)?;
+        }
+    }
+    if batch.is_empty() { storage.seal() } else { store(storage, batch, Instant::now()) }
+}
+
+/// Stores batches until an operation fails. Returns the states that the directory may hold then: everything that was
+/// acknowledged, followed by any prefix of the unfinished batch.
 fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
     let mut disk = Disk::default();
     let mut unfinished = &[][..];
     let result = memory.open(NodeId(1), 3).and_then(|(mut storage, _)| {
-        batches.iter().try_for_each(|batch| {
+        for batch in batches {
             unfinished = batch;
-            batch.iter().try_for_each(|write| match write {
-                Write::Compact { snapshot, .. } => storage.files.prepare_snapshot(snapshot),
-                _ => Ok(()),
-            })?;
-            if batch.is_empty() { storage.seal() } else { store(&mut storage, batch, Instant::now()) }
-                .map(|()| (disk, unfinished) = (after(&disk, batch), &[]))
-        })
+            store_or_seal(&mut storage, batch)?;
+            disk = after(&disk, batch);
+            unfinished = &[];
+        }
+        Ok(())
     });
     let sentence = " cannot be written (no storage space), so the node stops: make room, and start it again";
-    assert_eq!(result.is_err_and(|why| why.ends_with(sentence)), memory.state().fails_after.is_none());
+    let has_failed = memory.state().fails_after.is_none();
+    assert_eq!(result.is_err_and(|why| why.ends_with(sentence)), has_failed);
+
     let mut allowed = vec![disk.clone()];
     for write in unfinished {
         let next = after(&disk, std::slice::from_ref(write));
-        allowed.extend(matches!(write, Write::Install { .. }).then(|| after(&disk, &[next.term_and_vote()])));
+        // The term of an installed snapshot reaches the log before the snapshot is in place.
+        if let Write::Install { .. } = write {
+            allowed.push(after(&disk, &[next.term_and_vote()]));
+        }
         allowed.push(next.clone());
         disk = next;
     }
@@ -72,24 +88,48 @@ fn run(memory: &Memory, batches: &[Vec<Write>]) -> Vec<Disk> {
     allowed.iter().map(|disk| after(disk, disk.snapshot().map(install).as_slice())).collect()
 }
 
-/// A crash at each operation. After a kill, the power also fails at each operation of the next start, and after it.
+/// Whether any of `tries` random power cuts leaves a directory that doesn't open, or whose state isn't `allowed`.
+fn power_cut_loses(memory: &Memory, allowed: &[Disk], tries: usize, dice: &Dice) -> bool {
+    (0..tries).any(|_| match memory.after_power_cut(dice).open(NodeId(1), 3) {
+        Ok((storage, _)) => !allowed.contains(&storage.disk),
+        Err(_) => true,
+    })
+}
+
+/// Whether a restart after a kill can lose a write, if the power fails at any of its operations or after the last.
+fn restart_loses(memory: &Memory, allowed: &[Disk], dice: &Dice) -> bool {
+    let mut successes = 0;
+    loop {
+        let restarted = memory.after_kill(Some(successes));
+        match restarted.open(NodeId(1), 3) {
+            // A node makes promises about everything it finds, so from here on exactly that must survive.
+            Ok((storage, _)) => {
+                return !allowed.contains(&storage.disk) || power_cut_loses(&restarted, &[storage.disk], 4, dice);
+            }
+            Err(_) if power_cut_loses(&restarted, allowed, 3, dice) => return true,
+            Err(_) => successes += 1,
+        }
+    }
+}
+
+/// Crashes the workload at each operation in turn, with the fsync `ignored` left out. Returns whether any crash loses
+/// an acknowledged write.
 fn loses_a_write(ignored: &'static str) -> bool {
     let dice = Dice(1.into());
     let batches = workload();
-    let loses = |memory: &Memory, allowed: &[Disk], times| {
-        (0..times)
-            .any(|_| !memory.after_power_cut(&dice).open(NodeId(1), 3).is_ok_and(|it| allowed.contains(&it.0.disk)))
-    };
-    let memories = (0..).map(|first| Memory::new(ignored, first)).map(|memory| (run(&memory, &batches), memory));
-    memories.take_while(|(_, memory)| memory.state().fails_after.is_none()).any(|(allowed, memory)| {
-        let mut starts = (0..).map(|second| memory.after_kill(Some(second)));
-        let lost = starts.find_map(|again| match again.open(NodeId(1), 3) {
-            // A node makes promises about all that it finds.
-            Ok((storage, _)) => Some(!allowed.contains(&storage.disk) || loses(&again, &[storage.disk], 4)),
-            Err(_) => loses(&again, &allowed, 3).then_some(true),
-        });
-        lost == Some(true) || loses(&memory, &allowed, 12)
-    })
+    let mut successes = 0;
+    loop {
+        let memory = Memory::new(ignored, successes);
+        let allowed = run(&memory, &batches);
+        let has_finished = memory.state().fails_after.is_some();
+        if has_finished {
+            return false;
+        }
+        if restart_loses(&memory, &allowed, &dice) || power_cut_loses(&memory, &allowed, 12, &dice) {
+            return true;
+        }
+        successes += 1;
+    }
 }
 
 #[test]
@@ -105,7 +145,8 @@ fn folder(count: usize) -> Memory {
     memory
 }
 
-/// With this file: the content, and whether there was a warning. None after a refusal.
+/// Opens a copy of the directory in which the file `name` has these bytes, or is missing. Returns the recovered state
+/// and whether there was a warning, or `None` if the directory is rejected.
 fn opened(memory: &Memory, name: &str, bytes: Option<&[u8]>) -> Option<(Disk, bool)> {
     let is_clear = |why: &String| why.starts_with("data/") && (why.contains("--join") || why.contains("it is damaged"));
     let opened = memory.with(name, bytes).open(NodeId(1), 3).inspect_err(|why| assert!(is_clear(why), "{why}"));
@@ -126,7 +167,8 @@ fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
             let expected = earlier.map(|wal| (opened(&memory, name, Some(wal)).unwrap().0, wal.len() < at));
             assert_eq!(opened(&memory, name, Some(&bytes[..at])), expected, "{at} bytes of {name}");
             let flipped = [&bytes[..at], &[bytes[at] ^ 1 << (at % 8)], &bytes[at + 1..]].concat();
-            let expected = expected.filter(|_| at >= intact).map(|(disk, _)| (disk, true));
+            // Only a flipped bit in the last record looks like a torn write.
+            let expected = if at >= intact { expected.map(|(disk, _)| (disk, true)) } else { None };
             assert_eq!(opened(&memory, name, Some(&flipped)), expected, "byte {at} of {name}");
         }
         let old = [1, 5, 6, 8].map(|count| folder(count).read(name).ok());

@@ -42,12 +42,17 @@ pub(super) fn check_size(frame: &Frame, config: &Config) -> Checked {
 impl Checker {
     pub(super) fn storing(&mut self, id: NodeId, writes: &[Write]) {
         let mut disk = self.disks[id.index()].clone();
-        let states = writes.iter().map(|write| (disk.write(write), disk.clone()).1);
-        self.unfinished[id.index()] = states.collect();
+        let mut states = Vec::new();
+        for write in writes {
+            disk.write(write);
+            states.push(disk.clone());
+        }
+        self.unfinished[id.index()] = states;
     }
 
     pub(super) fn stored(&mut self, id: NodeId, disk: &Disk) {
-        (self.disks[id.index()], self.unfinished[id.index()]) = (disk.clone(), Vec::new());
+        self.disks[id.index()] = disk.clone();
+        self.unfinished[id.index()].clear();
     }
 
     /// A node finds what it has stored, unless it `may_forget`.
@@ -56,7 +61,8 @@ impl Checker {
         let has_vote = allowed().any(|disk| disk.term_and_vote() == found.term_and_vote());
         let has_log = allowed().any(|disk| disk.log().last_digest() == found.log().last_digest());
         self.stored(id, found);
-        require(has_vote && has_log || may_forget, || format!("{id} starts without something that it has stored"))
+        let has_everything = has_vote && has_log;
+        require(has_everything || may_forget, || format!("{id} starts without something that it has stored"))
     }
 
     /// A node's disk has what its frame promises, or a later term.
@@ -68,9 +74,8 @@ impl Checker {
             Frame::LogLost(..) => "LogLost",
         });
         let disk = &self.disks[from.index()];
-        let (Write::TermAndVote { term, vote }, Frame::Raft(message)) = (disk.term_and_vote(), frame) else {
-            return Ok(());
-        };
+        let Frame::Raft(message) = frame else { return Ok(()) };
+        let Write::TermAndVote { term, vote } = disk.term_and_vote() else { return Ok(()) };
         let is_stored = match message {
             Message::RequestVote(request) if !request.pre => vote == Some(from),
             Message::AppendEntries(_) | Message::InstallSnapshot(_) => vote == Some(from),
@@ -80,10 +85,13 @@ impl Checker {
             }
             _ => return Ok(()),
         };
-        let is_backed = term > message.term() || term == message.term() && is_stored;
+        let is_stored_in_term = term == message.term() && is_stored;
+        let is_backed = is_stored_in_term || term > message.term();
         require(is_backed, || format!("{from} sends {message:?}, which its disk does not back"))
     }
 
+    /// Checks Leader Completeness, Election Safety and State Machine Safety, and that each newly committed entry is on
+    /// the disks of a majority.
     pub(super) fn observe(&mut self, id: NodeId, core: &Hosted) -> Checked {
         let term = core.term();
         let commit = core.commit();
@@ -107,8 +115,9 @@ impl Checker {
             let entry =
                 log.get(index).ok_or_else(|| format!("{id} has a snapshot of the uncommitted entry {index}"))?;
             self.committed.extend(log.digest_at(index).map(|digest| (index, digest)));
-            let value = entry.request().and_then(|request| request.command.value());
-            value.into_iter().for_each(|value| *self.puts.entry(value.clone()).or_default() += 1);
+            if let Some(value) = entry.request().and_then(|request| request.command.value()) {
+                *self.puts.entry(value.clone()).or_default() += 1;
+            }
         }
         let voters = core.members().voters;
         let copies = voters.iter().filter(|voter| self.is_in(self.disks[voter.index()].log(), commit)).count();

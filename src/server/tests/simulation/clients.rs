@@ -172,7 +172,10 @@ impl Clients {
         for request in &self.history {
             let count = request.command.value().and_then(|value| puts.get(value)).copied().unwrap_or(0);
             let is_refused = request.returned.is_none() && !request.may_apply;
-            if count > 0 && is_refused || count > 1 && request.id.is_none() {
+            let is_applied_despite_refusal = count > 0 && is_refused;
+            // A retry with an ID may be in the log again, because the state machine skips it.
+            let is_applied_twice = count > 1 && request.id.is_none();
+            if is_applied_despite_refusal || is_applied_twice {
                 return Err(format!("{request:?} is in the log {count} times"));
             }
         }

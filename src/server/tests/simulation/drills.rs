@@ -180,7 +180,9 @@ fn old_folder(drill: &mut Drill<'_>) -> Checked {
     drill.expect_put(follower, PROMPT_TIME)?;
     let world = &mut *drill.world;
     world.run_for(SECOND)?;
-    (world.node(follower).folder, world.node(follower).is_lost, world.checks_starts) = (old, true, false);
+    world.node(follower).folder = old;
+    world.node(follower).is_lost = true;
+    world.checks_starts = false;
     world.start(follower)?;
     world.run_for(SECOND)?;
     require(world.replica(follower).is_none(), || "the leader lets it run".into())

@@ -88,7 +88,10 @@ fn inject(world: &mut World, fault: Fault) {
     let dice = &world.dice;
     let now = world.now;
     let any = || dice.pick(&NodeId::all(NODES).collect::<Vec<_>>());
-    let id = world.leader().filter(|_| dice.one_in(3)).unwrap_or_else(any);
+    let id = match world.leader() {
+        Some(leader) if dice.one_in(3) => leader,
+        _ => any(),
+    };
     let other = any();
     let time = dice.millis(&[100, 500, 2000, 12_000]);
     let link = dice.pick(&[(id, other), (other, id)]);
@@ -100,11 +103,14 @@ fn inject(world: &mut World, fault: Fault) {
         Fault::FailedWrite => node.folder.state().fails_after = Some(dice.below(40)),
         Fault::Pause | Fault::FrozenClock if node.paused_until > now => {}
         Fault::Pause => node.paused_until = now + time,
-        Fault::FrozenClock => (node.paused_until, node.clock) = (now + time, node.clock - time),
+        Fault::FrozenClock => {
+            node.paused_until = now + time;
+            node.clock -= time;
+        }
         Fault::ClockJump => node.clock += time,
         Fault::SlowDisk => node.sync_time = time,
         Fault::Partition => {
-            let side = NodeId::all(NODES).filter(|_| dice.one_in(3)).collect::<NodeSet>().with(id);
+            let side = dice.sample(NodeId::all(NODES), 3).into_iter().collect::<NodeSet>().with(id);
             world.network.split(side);
         }
         Fault::OneWayCut => _ = world.network.cuts.insert(link),
@@ -123,6 +129,7 @@ fn inject(world: &mut World, fault: Fault) {
 pub(super) fn repair(world: &mut World) {
     world.network = Network { busy_until: std::mem::take(&mut world.network.busy_until), ..Network::default() };
     for node in &mut world.nodes {
-        (node.sync_time, node.folder.state().fails_after) = (MILLISECOND, None);
+        node.sync_time = MILLISECOND;
+        node.folder.state().fails_after = None;
     }
 }

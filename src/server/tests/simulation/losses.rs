@@ -55,7 +55,9 @@ impl Loss {
                 let is_unnoticed = world.without == Without::PresenceCheck;
                 let node = world.node(id);
                 let names = node.folder.delete();
-                node.folder.state().unnoticed.extend(names.into_iter().filter(|_| is_unnoticed));
+                if is_unnoticed {
+                    node.folder.state().unnoticed.extend(names);
+                }
                 node.is_lost = true;
                 world.reach("DeletedFolder");
                 return Ok(());

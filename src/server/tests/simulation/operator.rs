@@ -47,25 +47,38 @@ impl Operator {
     pub(super) fn new(dice: &Dice, founders: u8) -> Operator {
         let voters = NodeSet::first(founders);
         let pause = dice.millis(&[5, 100, 100, 500, 5000]);
-        let losses = LOSSES.into_iter().chain([Loss::DamagedFile; 3]).filter(|_| dice.one_in(2)).collect();
-        let (learners, tasks, answer) = Default::default();
-        Operator { voters, learners, wanted: voters, tasks, losses, answer, pause, due: dice.about(pause) }
+        let losses = dice.sample(LOSSES.into_iter().chain([Loss::DamagedFile; 3]), 2);
+        Operator {
+            voters,
+            learners: NodeSet::EMPTY,
+            wanted: voters,
+            tasks: VecDeque::new(),
+            losses,
+            answer: None,
+            pause,
+            due: dice.about(pause),
+        }
     }
 
     pub(super) fn is_idle(&self) -> bool {
         self.tasks.is_empty()
     }
 
-    /// Without `has_ideas`, it only finishes what it has begun.
-    pub(super) fn act(&mut self, world: &mut World, has_ideas: bool) -> Checked {
+    /// Without `may_start_tasks`, it only finishes what it has begun.
+    pub(super) fn act(&mut self, world: &mut World, may_start_tasks: bool) -> Checked {
         let is_due = world.now >= self.due;
         match self.answer.as_mut().map(oneshot::Receiver::try_recv) {
             None | Some(Err(TryRecvError::Empty)) if !is_due => return Ok(()),
             Some(answer) => self.finish(world, &answer.unwrap_or(Err(Failure::Unknown)))?,
-            None if self.tasks.is_empty() => self.tasks.extend(self.plan(world).into_iter().filter(|_| has_ideas)),
+            None if self.tasks.is_empty() => {
+                let tasks = self.plan(world);
+                if may_start_tasks {
+                    self.tasks.extend(tasks);
+                }
+            }
             None => self.begin(world)?,
         }
-        let pause = if has_ideas { self.pause } else { Duration::from_millis(100) };
+        let pause = if may_start_tasks { self.pause } else { Duration::from_millis(100) };
         self.due =
             world.now + self.answer.as_ref().map_or(world.dice.about(pause), |_| world.dice.millis(&[1000, 20_000]));
         Ok(())

@@ -151,7 +151,8 @@ fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
         stage.reach(N2, Goal::Leader(N2));
         let now = stage.world.now;
         let node = stage.world.node(N2);
-        (node.paused_until, node.clock) = (now + 20 * SECOND, node.clock - 20 * SECOND);
+        node.paused_until = now + 20 * SECOND;
+        node.clock -= 20 * SECOND;
         stage.world.network.split(set(&[N2]));
         stage.world.run_for(SECOND)?;
         stage.reach(N1, Goal::Leader(N1));
@@ -187,7 +188,8 @@ fn a_follower_that_has_lost_the_end_of_its_log_stops() {
     let old = stage.world.node(N2).folder.after_kill(None);
     stage.put(N2, "x", "new");
     stage.world.run_for(SECOND).unwrap();
-    (stage.world.node(N2).folder, stage.world.node(N2).is_lost) = (old, true);
+    stage.world.node(N2).folder = old;
+    stage.world.node(N2).is_lost = true;
     stage.world.start(N2).unwrap();
     stage.run_until(|world| world.replica(N2).is_none());
     assert!(stage.world.node(N2).stopped.take().unwrap().starts_with("n2 has acknowledged entries that its folder"));

@@ -61,6 +61,7 @@ pub(super) struct Node {
     pub stopped: Option<String>,
     /// Whether its folder is damaged, deleted, old or foreign. Only then may the node refuse to go on.
     pub is_lost: bool,
+    /// Whether its folder comes from another cluster. The checker ignores such a node.
     pub is_foreign: bool,
     /// What its clock shows at the time zero.
     pub clock: Instant,
@@ -82,6 +83,13 @@ enum Event {
     Taken(TakenSnapshot),
 }
 
+struct Scheduled {
+    node: NodeId,
+    /// The value of [`Node::starts`] for which the event is meant, or `None` if any process of the node may get it.
+    start: Option<u64>,
+    event: Event,
+}
+
 pub(super) struct World {
     pub dice: Dice,
     pub without: Without,
@@ -93,8 +101,8 @@ pub(super) struct World {
     pub checker: Option<Checker>,
     /// False if a node may start with an old folder.
     pub checks_starts: bool,
-    /// By time and number: the node, its start unless any will do, and what happens.
-    events: BTreeMap<(Duration, u64), (NodeId, Option<u64>, Event)>,
+    /// Ordered by time, and then by the order in which they were scheduled.
+    events: BTreeMap<(Duration, u64), Scheduled>,
     scheduled: u64,
     /// A hash of all frames with their times.
     pub hash: StableHasher,
@@ -125,21 +133,21 @@ impl World {
         };
         let nodes = NodeId::all(NODES).map(node).collect();
         let checker = Some(Checker::default());
-        let (now, network, events, scheduled, hash, printed, reached) = Default::default();
+
         let mut world = World {
             dice,
             without,
             settings,
-            now,
+            now: Duration::ZERO,
             nodes,
-            network,
+            network: Network::default(),
             checker,
             checks_starts: without != Without::Care,
-            events,
-            scheduled,
-            hash,
-            printed,
-            reached,
+            events: BTreeMap::new(),
+            scheduled: 0,
+            hash: StableHasher::default(),
+            printed: Vec::new(),
+            reached: BTreeSet::new(),
         };
         NodeId::all(founders).for_each(|id| world.start(id).unwrap());
         world
@@ -179,19 +187,32 @@ impl World {
             storage.facts = Facts { floor: Some(Floor::default()), ..storage.facts };
         }
         let replica = Replica::new(&storage, self.settings.clone(), seed, node.clock + self.now).unwrap();
-        if let Some(checker) = self.checker.as_mut().filter(|_| !node.is_foreign) {
+        if !node.is_foreign
+            && let Some(checker) = &mut self.checker
+        {
             checker.started(id, &storage.disk, !self.checks_starts)?;
         }
-        let (queue, is_writing, last_write, wake) = Default::default();
-        node.process = Some(Process { storage, replica, queue, is_writing, last_write, is_sealed: true, wake });
+        node.process = Some(Process {
+            storage,
+            replica,
+            queue: Batch::default(),
+            is_writing: false,
+            last_write: Duration::ZERO,
+            is_sealed: true,
+            wake: None,
+        });
         node.stopped = None;
-        self.reached.extend(warning.map(|_| "torn write".to_string()));
+        if warning.is_some() {
+            self.reach("torn write");
+        }
         self.advance(id)
     }
 
     pub(super) fn kill(&mut self, id: NodeId) {
         let node = &mut self.nodes[id.index()];
-        (node.process, node.starts, node.paused_until) = (None, node.starts + 1, Duration::ZERO);
+        node.process = None;
+        node.starts += 1;
+        node.paused_until = Duration::ZERO;
     }
 
     pub(super) fn cut_power(&mut self, id: NodeId) {
@@ -206,7 +227,9 @@ impl World {
         node.founders = 0;
         node.is_lost = false;
         node.is_foreign = false;
-        self.checker.iter_mut().for_each(|checker| checker.stored(id, &Disk::default()));
+        if let Some(checker) = &mut self.checker {
+            checker.stored(id, &Disk::default());
+        }
         self.start(id)
     }
 
@@ -250,12 +273,13 @@ impl World {
         // A frame can outlive both processes, which is more than TCP allows.
         let start = (!matches!(event, Event::Frame(..))).then_some(self.nodes[id.index()].starts);
         self.scheduled += 1;
-        self.events.insert((self.now + after, self.scheduled), (id, start, event));
+        self.events.insert((self.now + after, self.scheduled), Scheduled { node: id, start, event });
     }
 
     /// Whether a frame is still delayed. One that has waited for a suspended process can arrive long after its restart.
     pub(super) fn has_late_frames(&self) -> bool {
-        self.events.range((self.now + 2 * MILLISECOND, 0)..).any(|(_, (.., event))| matches!(event, Event::Frame(..)))
+        let mut later = self.events.range((self.now + 2 * MILLISECOND, 0)..);
+        later.any(|(_, scheduled)| matches!(scheduled.event, Event::Frame(..)))
     }
 
     pub(super) fn run_for(&mut self, time: Duration) -> Checked {
@@ -272,7 +296,7 @@ impl World {
             self.now += limit;
             return Ok(());
         };
-        let ((time, _), (id, start, event)) = next.remove_entry();
+        let ((time, _), Scheduled { node: id, start, event }) = next.remove_entry();
         self.now = time;
         let node = &self.nodes[id.index()];
         if node.process.is_none() || start.is_some_and(|start| start != node.starts) {
@@ -314,12 +338,15 @@ impl World {
             Event::Input(give) => give(&mut process.replica, now),
             Event::Wake => _ = process.wake.take_if(|wake| *wake <= self.now),
             Event::Store(batch, began) => {
-                let mut checker = self.checker.as_mut().filter(|_| !node.is_foreign);
-                checker.iter_mut().for_each(|checker| checker.storing(id, &batch.writes));
-                let flushed = Flushed(process.storage.store(&batch, now)?, now - began);
+                let mut checker = if node.is_foreign { None } else { self.checker.as_mut() };
+                if let Some(checker) = &mut checker {
+                    checker.storing(id, &batch.writes);
+                }
+                let flushed = Flushed { receipts: process.storage.store(&batch, now)?, took: now - began };
                 // What goes to a deleted file is not stored.
-                if node.folder.names().unwrap().iter().any(|name| name == "wal") {
-                    checker.iter_mut().for_each(|checker| checker.stored(id, &process.storage.disk));
+                let has_log = node.folder.names().unwrap().iter().any(|name| name == "wal");
+                if has_log && let Some(checker) = checker {
+                    checker.stored(id, &process.storage.disk);
                 }
                 process.is_writing = false;
                 process.last_write = self.now;
@@ -329,7 +356,10 @@ impl World {
             }
             Event::Flushed(flushed) => process.replica.flushed(flushed, now),
             Event::Seal if process.is_writing || self.now < process.last_write + QUIET_TIME => {}
-            Event::Seal => process.is_sealed = process.storage.seal().map(|()| true)?,
+            Event::Seal => {
+                process.storage.seal()?;
+                process.is_sealed = true;
+            }
             Event::Snapshot(job) => self.schedule(id, self.dice.millis(&[1, 20]), Event::Taken(job.run()?)),
             Event::Taken(snapshot) => process.replica.snapshot_taken(snapshot, now),
         }
@@ -338,8 +368,12 @@ impl World {
 
     fn observe(&mut self, id: NodeId) -> Checked {
         let node = &self.nodes[id.index()];
-        let checker = self.checker.as_mut().filter(|_| !node.is_foreign);
-        checker.map_or(Ok(()), |checker| checker.observe(id, &node.process.as_ref().unwrap().replica.core))
+        if !node.is_foreign
+            && let Some(checker) = &mut self.checker
+        {
+            checker.observe(id, &node.process.as_ref().unwrap().replica.core)?;
+        }
+        Ok(())
     }
 
     fn advance(&mut self, id: NodeId) -> Checked {
@@ -364,12 +398,14 @@ impl World {
             process.wake = Some(wake);
             self.schedule(id, next - now, Event::Wake);
         }
-        batch.into_iter().for_each(|batch| self.schedule(id, sync_time, Event::Store(batch, now)));
+        if let Some(batch) = batch {
+            self.schedule(id, sync_time, Event::Store(batch, now));
+        }
         if let Some(job) = output.snapshot {
             self.schedule(id, self.dice.millis(&[1, 20, 300]), Event::Snapshot(job));
         }
         for (to, packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
-            if let Some(checker) = self.checker.as_mut().filter(|_| !is_foreign) {
+            if !is_foreign && let Some(checker) = &mut self.checker {
                 checker.sent(id, to, &packet.frame)?;
                 check_size(&packet.frame, &self.settings.config)?;
             }
