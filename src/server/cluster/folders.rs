@@ -13,12 +13,29 @@ use crate::types::{MAX_NODES, NodeId};
 const FOUNDING: &str = "founding.json";
 const FORMAT: u32 = 1;
 
+/// The content of [`FOUNDING`].
 #[derive(Serialize, Deserialize)]
 struct Founding {
     format: u32,
     nodes: u8,
     /// The nodes from n1 to this number have had a log.
     started: u8,
+}
+
+impl Founding {
+    /// Reads the file in the directory `path`, where `last` is the highest node that has a log. If the file is
+    /// unusable, assumes that the nodes up to `last` are the cluster, and have all been started.
+    fn read_or_infer(path: &Path, last: u8) -> Founding {
+        // Earlier releases wrote no such file, and somebody may have put the directory of an added node here.
+        if let Ok(bytes) = std::fs::read(path.join(FOUNDING))
+            && let Ok(stored) = serde_json::from_slice::<Founding>(&bytes)
+            && stored.format == FORMAT
+            && stored.nodes >= last
+        {
+            return stored;
+        }
+        Founding { format: FORMAT, nodes: last, started: last }
+    }
 }
 
 pub(super) struct Folders {
@@ -31,16 +48,14 @@ fn has_log(path: &Path, id: NodeId) -> bool {
 }
 
 impl Folders {
-    /// With more nodes than before, the new ones would found a second cluster. With fewer, a majority may be missing.
+    /// Opens or creates the directory for a cluster of `nodes`. If it was used before, the number must fit: with more
+    /// nodes, the new ones would found a second cluster, and with fewer, a majority may be missing.
     pub(super) fn open(path: &Path, nodes: u8) -> Result<Folders, Refused> {
-        let founding = match NodeId::all(MAX_NODES).rfind(|id| has_log(path, *id)) {
+        let last_with_log = NodeId::all(MAX_NODES).rfind(|id| has_log(path, *id));
+        let founding = match last_with_log {
             None => Founding { format: FORMAT, nodes, started: 0 },
             Some(NodeId(last)) => {
-                let stored = std::fs::read(path.join(FOUNDING)).ok();
-                let stored = stored.and_then(|bytes| serde_json::from_slice::<Founding>(&bytes).ok());
-                // Earlier releases wrote no such file, and somebody may have put the folder of an added node here.
-                let founding = stored.filter(|stored| stored.format == FORMAT && stored.nodes >= last);
-                let founding = founding.unwrap_or(Founding { format: FORMAT, nodes: last, started: last });
+                let founding = Founding::read_or_infer(path, last);
                 if nodes != founding.nodes && nodes != last {
                     let path = path.display();
                     let count = founding.nodes;
@@ -52,27 +67,31 @@ impl Folders {
             }
         };
         let folders = Folders { path: path.into(), founding };
-        folders.save().map(|()| folders)
+        folders.save()?;
+        Ok(folders)
     }
 
     pub(super) fn of(&self, id: NodeId) -> PathBuf {
         self.path.join(id.to_string())
     }
 
+    /// Whether the node once had a log that is now gone.
     pub(super) fn is_lost(&self, id: NodeId) -> bool {
         id.0 <= self.founding.started && !has_log(&self.path, id)
     }
 
-    /// Nodes start in the order of their numbers.
+    /// Records that a node has a log. Nodes start in order, so the highest number is enough.
     pub(super) fn note_start(&mut self, id: NodeId) -> Result<(), Refused> {
         self.founding.started = self.founding.started.max(id.0);
         self.save()
     }
 
     fn save(&self) -> Result<(), Refused> {
-        let write = || private_files::replace(&self.path.join(FOUNDING), json!(self.founding).to_string().as_bytes());
-        std::fs::create_dir_all(&self.path).and_then(|()| write()).map(drop).map_err(|error| {
+        let unusable = |error: std::io::Error| {
             Refused(format!("{} cannot be used ({error}): choose another folder with --data", self.path.display()))
-        })
+        };
+        std::fs::create_dir_all(&self.path).map_err(unusable)?;
+        let content = json!(self.founding).to_string();
+        private_files::replace(&self.path.join(FOUNDING), content.as_bytes()).map(drop).map_err(unusable)
     }
 }

@@ -14,6 +14,7 @@ mod folders;
 mod processes;
 mod relay;
 
+use std::ffi::OsString;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -74,25 +75,28 @@ impl Cluster {
     async fn serve(&self) -> Result<(), Refused> {
         let secret = self.secret.read()?;
         let listener = node::listen(loopback(self.port), "--port")?;
-        let (addresses, _reserved) =
-            self.watch.clone().map_or_else(|| self.reserve_ports(), |given| Ok((given, Vec::new())))?;
+        // The ports stay reserved until these sockets are dropped at the end.
+        let (addresses, _reserved_ports) = match &self.watch {
+            Some(given) => (given.clone(), Vec::new()),
+            None => self.reserve_ports()?,
+        };
         let given_site = self.site.as_deref().map(read_site).transpose()?;
         let signal = net::signal().map_err(failed)?;
-        // In this order, the processes end before their folder is removed.
-        let (_temporary, mut processes);
-        processes = Processes::default();
+        // Locals are dropped in reverse order, so the processes end before their temporary directory is removed.
+        let temporary;
+        let mut processes = Processes::default();
         if self.watch.is_none() {
             let folder = match &self.data {
                 Some(folder) => folder,
                 None => {
-                    _temporary = tempfile::Builder::new().prefix("raft-").tempdir().map_err(failed)?;
-                    _temporary.path()
+                    temporary = tempfile::Builder::new().prefix("raft-").tempdir().map_err(failed)?;
+                    temporary.path()
                 }
             };
             self.start_nodes(&mut processes, folder, &addresses, &secret)?;
         }
         tokio::select! {
-            // Ctrl-C also ends a build of the page, which is no failure.
+            // Ctrl-C also makes a running build of the page fail. The signal goes first so that this isn't reported.
             biased;
             () = signal => Ok(()),
             never = processes.report() => match never {},
@@ -100,6 +104,7 @@ impl Cluster {
         }
     }
 
+    /// Starts one process per node, with its directory inside `folder`, and prints how to use the cluster.
     fn start_nodes(
         &self,
         processes: &mut Processes,
@@ -109,16 +114,24 @@ impl Cluster {
     ) -> Result<(), Refused> {
         let shared = self.shared_arguments(addresses)?;
         let mut folders = Folders::open(folder, self.nodes)?;
+        // Decide this up front, because starting a lost node gives it a log again.
         let (lost, members): (Vec<_>, Vec<_>) = NodeId::all(self.nodes).partition(|id| folders.is_lost(*id));
         for id in NodeId::all(self.nodes) {
             let mut arguments = shared.clone();
-            arguments.extend(lost.contains(&id).then(|| "--join".into()));
+            // A node that has forgotten its votes must not come back as a member.
+            if lost.contains(&id) {
+                arguments.push("--join".into());
+            }
             processes.start(id, &folders.of(id), &arguments)?;
             folders.note_start(id)?;
         }
+
         let member = &addresses[members.first().unwrap_or(&NodeId(1))];
-        let [header, body] = ["Authorization: Bearer SECRET", r#"{"value":"7"}"#].map(output::quoted);
-        let curl = if secret.exists() { &format!("curl -H {header}") } else { "curl" };
+        let curl = if secret.exists() {
+            format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
+        } else {
+            "curl".to_string()
+        };
         for id in lost {
             let folder = folders.of(id);
             let route = format!("{member}/v1/members/{id}");
@@ -128,12 +141,14 @@ impl Cluster {
                 folder.display()
             ));
         }
+        let body = output::quoted(r#"{"value":"7"}"#);
         log::plain(format!("Write with: {curl} -X PUT {member}/v1/keys/x -d {body}"));
         log::plain(format!("Read with:  {curl} {member}/v1/keys/x"));
         Ok(())
     }
 
-    /// Building the page can take minutes, or fail. The nodes do not depend on it.
+    /// Loads or builds the page, and serves it. Building can take minutes or fail, but the nodes don't depend on it, so
+    /// a failure ends the command only with `--watch`.
     async fn serve_page(
         &self,
         listener: TcpListener,
@@ -150,19 +165,19 @@ impl Cluster {
         let ended = if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" };
         log::plain(format!("Ctrl-C ends {ended}."));
         log::flush();
-        // Nobody has learned the addresses. `main` turns the lost line into the status.
+        // If that output was lost, nobody knows the addresses, so stop. `main` turns the loss into the exit code.
         if output::is_stdout_lost() {
             return Ok(());
         }
         let Ok(files) = files else {
-            // A browser would wait there for ever.
+            // Close the port, where a browser would otherwise wait forever, and let the nodes run on.
             drop(listener);
             return std::future::pending().await;
         };
         relay::serve(listener, Site::new(files), addresses, secret).await.map_err(failed)
     }
 
-    /// Linux lets a node listen at a port that is still bound here, so no other program gets it by chance.
+    /// Chooses an address for each node, and checks that it is free. Also returns the sockets that reserve the ports.
     fn reserve_ports(&self) -> Result<(Addresses, Vec<TcpSocket>), Refused> {
         let mut addresses = Addresses::new();
         let mut sockets = Vec::new();
@@ -172,24 +187,32 @@ impl Cluster {
             addresses.insert(id, socket.local_addr().map_err(failed)?.to_string());
             sockets.push(socket);
         }
-        sockets.retain(|_| cfg!(target_os = "linux"));
+        // Linux lets a node listen at a port that is still bound here, which keeps other programs from getting it by
+        // chance. Elsewhere the ports are released for the nodes.
+        if !cfg!(target_os = "linux") {
+            sockets.clear();
+        }
         Ok((addresses, sockets))
     }
 
-    fn shared_arguments(&self, addresses: &Addresses) -> Result<Vec<std::ffi::OsString>, Refused> {
-        // Each node reads the file itself, also one that is started again in another folder.
-        let find = |file: &Path| {
-            let why =
-                "each node must read --secret-file again: expected a file, not a pipe; or set RAFT_PLAYGROUND_SECRET";
-            file.canonicalize().ok().filter(|file| file.is_file()).ok_or_else(|| Refused(why.into()))
-        };
+    /// The command-line options that all nodes get.
+    fn shared_arguments(&self, addresses: &Addresses) -> Result<Vec<OsString>, Refused> {
         let peers: Vec<_> = addresses.iter().map(|(id, address)| format!("{id}={address}")).collect();
-        let options = [
-            ("--peers", Some(peers.join(",").into())),
-            ("--secret-file", self.secret.secret_file.as_deref().map(find).transpose()?.map(Into::into)),
-            ("--election-timeout", self.tuning.election_timeout.map(|time| time.to_string().into())),
-            ("--snapshot-every", self.tuning.snapshot_every.map(|count| count.to_string().into())),
-        ];
-        Ok(options.into_iter().filter_map(|(name, value)| Some([name.into(), value?])).flatten().collect())
+        let mut arguments: Vec<OsString> = vec!["--peers".into(), peers.join(",").into()];
+        if let Some(file) = &self.secret.secret_file {
+            // Each node reads the file itself, and a user may restart one from another working directory.
+            let Some(absolute) = file.canonicalize().ok().filter(|file| file.is_file()) else {
+                let why = "each node must read --secret-file again: expected a file, not a pipe; or set RAFT_PLAYGROUND_SECRET";
+                return Err(Refused(why.into()));
+            };
+            arguments.extend(["--secret-file".into(), absolute.into()]);
+        }
+        if let Some(timeout) = self.tuning.election_timeout {
+            arguments.extend(["--election-timeout".into(), timeout.to_string().into()]);
+        }
+        if let Some(count) = self.tuning.snapshot_every {
+            arguments.extend(["--snapshot-every".into(), count.to_string().into()]);
+        }
+        Ok(arguments)
     }
 }

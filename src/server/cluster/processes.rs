@@ -14,24 +14,31 @@ use crate::server::node::{failed, log};
 use crate::sim::Refused;
 use crate::types::NodeId;
 
+struct NodeProcess {
+    child: Child,
+    /// The shell command with which a user can start the node again.
+    restart_command: String,
+}
+
 #[derive(Default)]
 pub(super) struct Processes {
-    /// With the command that starts it again.
-    children: BTreeMap<NodeId, (Child, String)>,
-    /// Each passes on what a node prints, until the node ends.
+    children: BTreeMap<NodeId, NodeProcess>,
+    /// One task per node, which passes on what the node prints and finishes when the node ends.
     printers: JoinSet<NodeId>,
 }
 
 impl Processes {
-    /// Returns when the node listens.
+    /// Starts a node with the options `shared`, and blocks until it is listening.
     pub(super) fn start(&mut self, id: NodeId, folder: &Path, shared: &[OsString]) -> Result<(), Refused> {
         let folder = std::path::absolute(folder).map_err(failed)?;
         let own = ["node".into(), "--id".into(), id.to_string().into(), "--data".into(), folder.into_os_string()];
         let program = std::env::current_exe().map_err(failed)?;
         let arguments = [&own, shared].concat();
+        // The node ends when this pipe closes, which happens even if `cluster` is killed. The option is kept out of
+        // `arguments`, because a node that the user restarts has no such pipe.
         let mut command = Command::new(&program);
         command.args(&arguments).arg("--end-with-stdin").stdin(Stdio::piped()).stdout(Stdio::piped());
-        // Ctrl-C must not look like the crash of a node.
+        // In its own process group the node doesn't receive Ctrl-C, which would look like a crash.
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         #[cfg(windows)]
@@ -42,8 +49,13 @@ impl Processes {
         let mut child = command.spawn().map_err(failed)?;
         let mut lines = BufReader::new(child.stdout.take().expect("it is piped")).lines().map_while(Result::ok);
         let words: Vec<_> = [program.into_os_string()].iter().chain(&arguments).map(output::quoted).collect();
-        self.children.insert(id, (child, words.join(" ")));
-        log::plain(lines.next().ok_or_else(|| Refused(format!("{id} could not start: see the message above")))?);
+        self.children.insert(id, NodeProcess { child, restart_command: words.join(" ") });
+
+        // A node prints its first line once it is listening. Its errors go straight to the shared standard error.
+        let Some(first_line) = lines.next() else {
+            return Err(Refused(format!("{id} could not start: see the message above")));
+        };
+        log::plain(first_line);
         self.printers.spawn_blocking(move || {
             lines.for_each(log::plain);
             id
@@ -51,11 +63,12 @@ impl Processes {
         Ok(())
     }
 
+    /// Whenever a node ends, prints how to start it again. Never returns, even after the last node has ended.
     pub(super) async fn report(&mut self) -> Infallible {
         while let Some(Ok(id)) = self.printers.join_next().await {
-            if let Some((mut child, command)) = self.children.remove(&id) {
+            if let Some(NodeProcess { mut child, restart_command }) = self.children.remove(&id) {
                 let status = child.wait().map_or_else(|error| error.to_string(), |status| status.to_string());
-                log::notice(format!("{id} has ended ({status}). Start it again with: {command}"));
+                log::notice(format!("{id} has ended ({status}). Start it again with: {restart_command}"));
             }
         }
         std::future::pending().await
@@ -64,8 +77,12 @@ impl Processes {
 
 impl Drop for Processes {
     fn drop(&mut self) {
-        // A suspended node would not notice the end of its pipe.
-        self.children.values_mut().for_each(|(child, _)| drop(child.kill()));
-        self.children.values_mut().for_each(|(child, _)| drop(child.wait()));
+        // Closing the pipes isn't enough, because a suspended node wouldn't notice.
+        for process in self.children.values_mut() {
+            drop(process.child.kill());
+        }
+        for process in self.children.values_mut() {
+            drop(process.child.wait());
+        }
     }
 }

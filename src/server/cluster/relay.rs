@@ -28,8 +28,9 @@ const REPORT_BYTES: u64 = 8 << 20;
 
 struct Relay {
     site: Site,
+    /// The addresses from the command line, which no node can override.
     given: Addresses,
-    /// With those that the nodes have named.
+    /// Those addresses, and the others that nodes have reported.
     known: Mutex<Addresses>,
     secret: Secret,
 }
@@ -55,44 +56,56 @@ async fn respond(State(relay): State<Arc<Relay>>, uri: Uri, headers: HeaderMap) 
     }
 }
 
-/// The query has the time of the last report for each node: `n1=17…&n2=17…`.
+/// Asks all known nodes concurrently, and returns their reports in the order of their IDs. The `query` holds the
+/// timestamp of the page's previous report from each node: `n1=17…&n2=17…`.
 async fn reports(relay: &Arc<Relay>, query: &str) -> Vec<Value> {
-    let mut asked = JoinSet::new();
+    let mut requests = JoinSet::new();
     for (id, address) in lock(&relay.known).clone() {
-        let after = query.split('&').find_map(|pair| pair.strip_prefix(&format!("{id}="))?.parse().ok());
+        let prefix = format!("{id}=");
+        let after = query.split('&').find_map(|pair| pair.strip_prefix(&prefix)?.parse().ok()).unwrap_or(0);
         let relay = relay.clone();
-        asked.spawn(async move {
-            let (state, detail) =
-                match tokio::time::timeout(ANSWER_TIME, relay.ask(id, &address, after.unwrap_or(0))).await {
-                    Ok(Ok(report)) => ("up", report),
-                    Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
-                    Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => {
-                        ("down", Value::Null)
-                    }
-                    _ => ("silent", Value::Null),
-                };
-            (id, json!({ "id": id, "address": address, "state": state, "detail": detail }))
-        });
+        requests.spawn(async move { (id, relay.report(id, &address, after).await) });
     }
-    let mut reports: Vec<(NodeId, Value)> = asked.join_all().await;
+    let mut reports: Vec<(NodeId, Value)> = requests.join_all().await;
     reports.sort_by_key(|(id, _)| *id);
     reports.into_iter().map(|(_, report)| report).collect()
 }
 
 impl Relay {
+    /// What the page gets for one node: its report, or why there is none.
+    async fn report(&self, id: NodeId, address: &str, after: u64) -> Value {
+        let (state, detail) = match tokio::time::timeout(ANSWER_TIME, self.ask(id, address, after)).await {
+            Ok(Ok(report)) => ("up", report),
+            Ok(Err(Unreachable::Refused(why))) => ("refused", why.into()),
+            Ok(Err(Unreachable::Io(error))) if error.kind() == ErrorKind::ConnectionRefused => ("down", Value::Null),
+            _ => ("silent", Value::Null),
+        };
+        json!({ "id": id, "address": address, "state": state, "detail": detail })
+    }
+
+    /// Fetches a node's steps after the timestamp `after`, checks that the expected node responded, and learns the
+    /// addresses that it knows.
     async fn ask(&self, id: NodeId, address: &str, after: u64) -> Result<Value, Unreachable> {
         let path = format!("/v1/watch?after={after}");
-        let mut body = Vec::new();
+        // With `connection: close`, the body ends where the stream does.
         let response = self.secret.request(address, &path, "connection: close\r\n").await?;
+        let mut body = Vec::new();
         response.take(REPORT_BYTES).read_to_end(&mut body).await?;
         let report: Value = serde_json::from_slice(&body).map_err(std::io::Error::from)?;
-        let named = serde_json::from_value::<Addresses>(report["addresses"].clone());
-        let named = named.map_err(|_| Unreachable::Refused("it is not a node".to_string()))?;
-        if let Some(other) = report["id"].as_str().filter(|other| *other != id.to_string()) {
-            return Err(Unreachable::Refused(format!("{other} listens at its address")));
+
+        let Ok(reported_addresses) = serde_json::from_value::<Addresses>(report["addresses"].clone()) else {
+            return Err(Unreachable::Refused("it is not a node".to_string()));
+        };
+        if let Some(responder) = report["id"].as_str()
+            && responder != id.to_string()
+        {
+            return Err(Unreachable::Refused(format!("{responder} listens at its address")));
         }
-        lock(&self.known)
-            .extend(named.into_iter().filter(|(id, address)| !self.given.contains_key(id) && is_address(address)));
+        for (peer, peer_address) in reported_addresses {
+            if !self.given.contains_key(&peer) && is_address(&peer_address) {
+                lock(&self.known).insert(peer, peer_address);
+            }
+        }
         Ok(report)
     }
 }

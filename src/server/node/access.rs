@@ -22,33 +22,42 @@ use crate::types::{NodeId, excerpt};
 const SECRET_VARIABLE: &str = "RAFT_PLAYGROUND_SECRET";
 pub(super) const NEEDS_SECRET: &str =
     "is not on loopback, so all nodes need a shared secret: give --secret-file, or set RAFT_PLAYGROUND_SECRET";
-/// For the head of a response.
+/// The limit on the status line and headers of a response.
 const HEAD_BYTES: u64 = 4 << 10;
 
 /// A host and a port for each node.
 pub(in crate::server) type Addresses = BTreeMap<NodeId, String>;
 
+/// Whether `text` has the form `HOST:PORT`.
 pub(in crate::server) fn is_address(text: &str) -> bool {
-    let has_port = |address: Authority| address.port_u16().is_some() && !address.host().is_empty();
-    // The name of a host has at most 253 characters.
-    text.len() < 300 && !text.contains('@') && text.parse().is_ok_and(has_port)
+    // A host name has at most 253 characters, and `Authority` would also accept `USER@HOST:PORT`.
+    if text.len() >= 300 || text.contains('@') {
+        return false;
+    }
+    text.parse::<Authority>().is_ok_and(|address| address.port_u16().is_some() && !address.host().is_empty())
 }
 
+/// Parses a list such as `n1=HOST:PORT,n2=HOST:PORT`. It must not be empty, or repeat a node or an address.
 pub(in crate::server) fn parse_addresses(text: &str) -> Result<Addresses, String> {
     let mut addresses = Addresses::new();
     for pair in text.split(',').map(str::trim).filter(|pair| !pair.is_empty()) {
-        let expected = || format!("`{}` is not a node with its address: expected n1=HOST:PORT", excerpt(pair));
-        let (id, address) = pair.split_once('=').ok_or_else(expected)?;
-        let (id, address): (NodeId, _) =
-            (id.trim().parse()?, address.trim().trim_start_matches("http://").trim_end_matches('/'));
+        let malformed = || format!("`{}` is not a node with its address: expected n1=HOST:PORT", excerpt(pair));
+        let (id, address) = pair.split_once('=').ok_or_else(malformed)?;
+        let id: NodeId = id.trim().parse()?;
+        // Also accept the URL that a node prints when it starts.
+        let address = address.trim().trim_start_matches("http://").trim_end_matches('/');
         if !is_address(address) {
-            return Err(expected());
+            return Err(malformed());
         }
-        if addresses.values().any(|other| other == address) || addresses.insert(id, address.into()).is_some() {
+        if addresses.contains_key(&id) || addresses.values().any(|other| other == address) {
             return Err(format!("`{pair}` repeats a node or an address: expected each once"));
         }
+        addresses.insert(id, address.into());
     }
-    if addresses.is_empty() { Err("expected n1=HOST:PORT,n2=HOST:PORT,…".to_string()) } else { Ok(addresses) }
+    if addresses.is_empty() {
+        return Err("expected n1=HOST:PORT,n2=HOST:PORT,…".to_string());
+    }
+    Ok(addresses)
 }
 
 #[derive(Args)]
@@ -59,6 +68,7 @@ pub(in crate::server) struct SecretArgs {
 }
 
 impl SecretArgs {
+    /// Reads the secret from `--secret-file` or, without that option, from the environment.
     pub(in crate::server) fn read(&self) -> Result<Secret, Refused> {
         let (text, origin) = match (&self.secret_file, std::env::var_os(SECRET_VARIABLE)) {
             (Some(file), _) => (input::read_text(file, input::SECRET)?, input::name(file)),
@@ -73,7 +83,7 @@ impl SecretArgs {
     }
 }
 
-/// Without one, everything stays on loopback.
+/// The secret that nodes and clients share, if there is one. Without one, everything stays on loopback.
 pub(in crate::server) struct Secret(Option<String>);
 
 /// Why there is no connection to a node.
@@ -89,7 +99,8 @@ impl From<std::io::Error> for Unreachable {
     }
 }
 
-/// Another site can point its own name to this computer (DNS rebinding), but it cannot be a loopback name.
+/// Whether the `Host` header names the loopback interface. Another site can point its own name at this computer (DNS
+/// rebinding), but its requests then still carry that name.
 pub(in crate::server) fn names_loopback(headers: &HeaderMap) -> bool {
     let name = host_name(headers);
     is_loopback_name(&name) || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
@@ -100,72 +111,95 @@ impl Secret {
         self.0.is_some()
     }
 
+    /// Whether the node may listen at or connect to this address.
     pub(super) fn allows(&self, ip: IpAddr) -> bool {
         self.exists() || ip.to_canonical().is_loopback()
     }
 
-    /// Why a request is not admitted.
+    /// Admits a request, or returns the status and the message with which to reject it.
     pub(super) fn check(&self, headers: &HeaderMap) -> Result<(), (StatusCode, &'static str)> {
         let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
-        // A browser names the site with every request that can write, and a current one with all others, too.
-        if headers.contains_key(ORIGIN) || header("sec-fetch-site").is_some_and(|site| site != "none") {
+        // Browsers send `Origin` with every request that can write. Current ones also send `Sec-Fetch-Site`, which is
+        // `none` only if the user opened the URL directly.
+        let is_from_web_page =
+            headers.contains_key(ORIGIN) || header("sec-fetch-site").is_some_and(|site| site != "none");
+        if is_from_web_page {
             return Err((StatusCode::FORBIDDEN, "a node does not serve web pages: use a program such as curl"));
         }
-        let given = header(AUTHORIZATION.as_str()).and_then(|value| value.split_once(' '));
-        match &self.0 {
-            None if names_loopback(headers) => Ok(()),
-            None => {
-                Err((StatusCode::FORBIDDEN, "this node has no secret, so it answers only to 127.0.0.1 and localhost"))
+
+        let Some(secret) = &self.0 else {
+            if names_loopback(headers) {
+                return Ok(());
             }
-            Some(secret) => given
-                .filter(|(scheme, given)| {
-                    scheme.eq_ignore_ascii_case("bearer") && net::is_same_secret(given.trim(), secret)
-                })
-                .map(drop)
-                .ok_or((
-                    StatusCode::UNAUTHORIZED,
-                    "the secret is missing or wrong: expected `Authorization: Bearer SECRET`",
-                )),
+            let why = "this node has no secret, so it answers only to 127.0.0.1 and localhost";
+            return Err((StatusCode::FORBIDDEN, why));
+        };
+        let credentials = header(AUTHORIZATION.as_str()).and_then(|value| value.split_once(' '));
+        let has_secret = credentials.is_some_and(|(scheme, token)| {
+            scheme.eq_ignore_ascii_case("bearer") && net::is_same_secret(token.trim(), secret)
+        });
+        if !has_secret {
+            let why = "the secret is missing or wrong: expected `Authorization: Bearer SECRET`";
+            return Err((StatusCode::UNAUTHORIZED, why));
         }
+        Ok(())
     }
 
-    /// Sends a GET to a node. If the node agrees, returns the connection at the end of the response's head. Each of
-    /// `headers` ends its line.
+    /// Sends a GET request to a node. If the node accepts it, returns the connection, positioned after the response
+    /// headers. Each line in `headers` must end in CRLF.
     pub(in crate::server) async fn request(
         &self,
         address: &str,
         path: &str,
         headers: &str,
     ) -> Result<BufReader<TcpStream>, Unreachable> {
-        let found = tokio::net::lookup_host(address).await;
-        let found = found.map_err(|_| Unreachable::Refused(format!("the host of {address} is unknown")))?;
-        let allowed: Vec<_> = found.filter(|found| self.allows(found.ip())).collect();
+        let mut stream = self.connect(address).await?;
+        // Send the resolved address as `Host`, because a node without a secret accepts only loopback names.
+        let host = stream.peer_addr()?;
+        let authorization = match &self.0 {
+            Some(secret) => format!("authorization: Bearer {secret}\r\n"),
+            None => String::new(),
+        };
+        let request = format!("GET {path} HTTP/1.1\r\nhost: {host}\r\n{authorization}{headers}\r\n");
+        stream.write_all(request.as_bytes()).await?;
+        read_response_head(stream).await
+    }
+
+    /// Resolves `address` and connects to it, leaving out the IP addresses that [`Secret::allows`] forbids.
+    async fn connect(&self, address: &str) -> Result<TcpStream, Unreachable> {
+        let Ok(resolved) = tokio::net::lookup_host(address).await else {
+            return Err(Unreachable::Refused(format!("the host of {address} is unknown")));
+        };
+        let allowed: Vec<_> = resolved.filter(|candidate| self.allows(candidate.ip())).collect();
         if allowed.is_empty() {
             return Err(Unreachable::Refused(format!("{address} {NEEDS_SECRET}")));
         }
-        let mut stream = TcpStream::connect(&allowed[..]).await?;
+        let stream = TcpStream::connect(&allowed[..]).await?;
         stream.set_nodelay(true)?;
-        let host = stream.peer_addr()?;
-        let secret = self.0.as_ref().map(|secret| format!("authorization: Bearer {secret}\r\n")).unwrap_or_default();
-        stream.write_all(format!("GET {path} HTTP/1.1\r\nhost: {host}\r\n{secret}{headers}\r\n").as_bytes()).await?;
-        let mut stream = BufReader::new(stream).take(HEAD_BYTES);
-        let mut head = Vec::new();
-        while !head.ends_with(b"\r\n\r\n") {
-            if stream.read_until(b'\n', &mut head).await? == 0 {
-                return Err(Unreachable::Io(std::io::ErrorKind::UnexpectedEof.into()));
-            }
-        }
-        if head.starts_with(b"HTTP/1.1 101") || head.starts_with(b"HTTP/1.1 200") {
-            return Ok(stream.into_inner());
-        }
-        if head.starts_with(b"HTTP/1.1 401") {
-            let why =
-                format!("the secret is missing or wrong: give the same --secret-file or {SECRET_VARIABLE} to all");
-            return Err(Unreachable::Refused(why));
-        }
-        let mut body = Vec::new();
-        stream.read_until(b'\n', &mut body).await?;
-        let answer = serde_json::from_slice::<serde_json::Value>(&body).unwrap_or_default();
-        Err(Unreachable::Refused(answer["error"].as_str().unwrap_or("it is not a node").to_string()))
+        Ok(stream)
     }
+}
+
+/// Reads the status line and the headers. Returns the rest of the stream after a success or a protocol upgrade, and
+/// otherwise the node's reason for rejecting the request.
+async fn read_response_head(stream: TcpStream) -> Result<BufReader<TcpStream>, Unreachable> {
+    let mut stream = BufReader::new(stream).take(HEAD_BYTES);
+    let mut head = Vec::new();
+    while !head.ends_with(b"\r\n\r\n") {
+        if stream.read_until(b'\n', &mut head).await? == 0 {
+            return Err(Unreachable::Io(std::io::ErrorKind::UnexpectedEof.into()));
+        }
+    }
+    if head.starts_with(b"HTTP/1.1 101") || head.starts_with(b"HTTP/1.1 200") {
+        return Ok(stream.into_inner());
+    }
+    if head.starts_with(b"HTTP/1.1 401") {
+        let why = format!("the secret is missing or wrong: give the same --secret-file or {SECRET_VARIABLE} to all");
+        return Err(Unreachable::Refused(why));
+    }
+    // A node's error response is one line of JSON.
+    let mut body = Vec::new();
+    stream.read_until(b'\n', &mut body).await?;
+    let response = serde_json::from_slice::<serde_json::Value>(&body).unwrap_or_default();
+    Err(Unreachable::Refused(response["error"].as_str().unwrap_or("it is not a node").to_string()))
 }

@@ -13,14 +13,17 @@ pub(super) struct LockedFolder {
 }
 
 impl LockedFolder {
+    /// Creates the directory if necessary, and locks it until this value is dropped.
     pub(super) fn open(path: &Path) -> Result<LockedFolder, String> {
-        let lock = private_files::create_folder(path).and_then(|()| Lock::exclusive(&path.join("lock")));
-        lock.map(|_lock| LockedFolder { path: path.into(), _lock }).map_err(|error| match error.kind() {
+        let explain = |error: io::Error| match error.kind() {
             ErrorKind::WouldBlock => {
                 format!("another node runs in {}: stop it, or choose another --data", path.display())
             }
             _ => format!("{} cannot be used ({error}): choose another folder with --data", path.display()),
-        })
+        };
+        private_files::create_folder(path).map_err(explain)?;
+        let lock = Lock::exclusive(&path.join("lock")).map_err(explain)?;
+        Ok(LockedFolder { path: path.into(), _lock: lock })
     }
 }
 
@@ -43,7 +46,7 @@ impl Folder for LockedFolder {
 
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
         let file = fs::File::create(self.path.join(name))?;
-        // Some file systems have no permissions.
+        // Ignore a failure, since some file systems have no permissions.
         drop(private_files::keep_private(&self.path.join(name), 0o600));
         Ok(Box::new(file))
     }
@@ -57,6 +60,7 @@ impl Folder for LockedFolder {
     }
 
     fn sync(&self) -> io::Result<()> {
+        // The parent of any file in it is the directory itself.
         private_files::sync_parent(&self.path.join("lock"))
     }
 }

@@ -33,9 +33,11 @@ pub(in crate::server) fn plain(text: impl Display) {
     STDOUT.push(format!("{text}\n"));
 }
 
-/// Prints why the process ends. If it has not even begun, that reads like the refusal of any other command.
-pub(super) fn last(why: impl Display) {
-    if STDOUT.thread.is_completed() { warn(why) } else { STDERR.push(format!("raft-playground: {why}\n")) }
+/// Prints why the process ends. If it hasn't printed anything yet, it failed to start, so the line has no timestamp and
+/// looks like the error of any other command.
+pub(super) fn fatal(why: impl Display) {
+    let has_printed = STDOUT.thread.is_completed();
+    if has_printed { warn(why) } else { STDERR.push(format!("raft-playground: {why}\n")) }
 }
 
 /// Waits until all lines are written, but not for long.
@@ -59,6 +61,7 @@ struct Stream {
     write: fn(&str),
     queue: Mutex<Queue>,
     changed: Condvar,
+    /// Starts the writing thread when the first line arrives.
     thread: Once,
 }
 
@@ -66,6 +69,7 @@ struct Queue {
     lines: VecDeque<String>,
     /// Lines that are missing before the first of `lines`.
     dropped: u64,
+    /// Whether a line has left the queue but isn't written yet, in which case [`flush`] still has to wait.
     is_writing: bool,
 }
 

@@ -42,15 +42,21 @@ use crate::host::net;
 use crate::server::{Identity, Replica, Settings, Storage};
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
-use access::{Addresses, NEEDS_SECRET, SecretArgs};
+use access::{Addresses, NEEDS_SECRET, Secret, SecretArgs};
 use folder::LockedFolder;
 use peers::Peers;
 use running::Node;
 
-/// Of clients. Beyond that the oldest is closed. Each costs an open file and a buffer.
+/// The most client connections. Beyond that the oldest is closed, since each costs a file descriptor and a buffer.
 const CONNECTIONS: u64 = 4096;
-/// Open files for peers and for the disk.
+/// A node allows this many client connections however low the limit on open files is.
+const MIN_CONNECTIONS: u64 = 16;
+/// File descriptors that are set aside for peers and for the disk.
 const RESERVED_FILES: u64 = 96;
+const DEFAULT_ELECTION_TIMEOUT: Span = Span::millis(300);
+/// The signal for a write beyond the file size limit.
+#[cfg(unix)]
+const SIGXFSZ: i32 = 25;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -100,6 +106,7 @@ pub(super) struct Tuning {
     pub snapshot_every: Option<u64>,
 }
 
+/// A parser for a command-line option that takes an integer in this range.
 pub(super) fn number_in<T>(range: RangeInclusive<T>) -> impl Fn(&str) -> Result<T, String> + Clone
 where
     T: FromStr + PartialOrd + Display + Clone,
@@ -129,18 +136,24 @@ pub(super) fn failed(error: impl Display) -> Refused {
     Refused(format!("the server cannot start: {error}"))
 }
 
-/// Runs a server on this thread, and then waits for no other.
+/// Runs a server on this thread, and returns the exit code without waiting for any blocking task.
 pub(super) fn block_on(server: impl Future<Output = Result<(), Refused>>) -> Result<ExitCode, Refused> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
     let result = runtime.block_on(server);
     runtime.shutdown_background();
-    // `main` would print the error itself, and wait for ever if standard error is full.
-    let status = result.map_err(log::last).map_or(ExitCode::from(2), |()| ExitCode::SUCCESS);
+    let status = match result {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(why) => {
+            // Don't leave the error to `main`, which would block forever if standard error is a full pipe.
+            log::fatal(why);
+            ExitCode::from(2)
+        }
+    };
     log::flush();
     Ok(status)
 }
 
-/// `option` is the one that chooses another address.
+/// The error for an address that can't be bound. `option` is the command-line option that chooses the address.
 pub(super) fn unusable(address: SocketAddr, option: &str, error: &std::io::Error) -> Refused {
     Refused(match error.kind() {
         ErrorKind::AddrInUse => format!("{address} is taken: stop the program that uses it, or change {option}"),
@@ -166,79 +179,131 @@ impl NodeCommand {
         block_on(self.serve())
     }
 
-    /// Who this node is, if its folder is new.
+    /// The identity that this node gets if its directory is new.
     fn identity(&self) -> Identity {
-        let founders = if self.join { 0 } else { self.peers.keys().last().map_or(0, |last| last.0) };
+        let highest_peer = self.peers.keys().last().map_or(0, |last| last.0);
+        let founders = if self.join { 0 } else { highest_peer };
         Identity { node: self.id, cluster: self.cluster.clone(), founders }
     }
 
-    /// The first start decides the members, so the options of a later one must not seem to mean another cluster.
+    /// Rejects options that seem to describe another cluster than the one in the directory, since only a node's first
+    /// start decides the membership. `founders` is the stored number, and `first_members` is `None` if the membership
+    /// may have changed since.
     fn check_founders(&self, founders: u8, first_members: Option<NodeSet>) -> Result<(), Refused> {
+        let is_founder = founders > 0;
+        if !is_founder {
+            return Ok(());
+        }
         let folder = self.data.display();
-        let peers = self.peers.keys().copied().collect::<NodeSet>();
-        if founders > 0 && self.join {
+        if self.join {
             let remedy = "leave out --join, or give an empty folder with --data if the node was removed";
             return Err(Refused(format!("{folder} has founded a cluster: {remedy}")));
         }
-        // With more founders, or after a change, the other peers may have become members while this node was down.
+        // A cluster of one or two can't change its membership without this node. In a larger one, or after a change,
+        // the extra peers may have become members while this node was down.
         let Some(members) = first_members.filter(|members| (1..=2).contains(&members.len())) else { return Ok(()) };
+        let peers = self.peers.keys().copied().collect::<NodeSet>();
         let others = peers.minus(members);
-        // They could elect a leader of their own.
-        if founders > 0 && 2 * others.len() > peers.len() {
+        let could_elect_own_leader = 2 * others.len() > peers.len();
+        if could_elect_own_leader {
             let remedy = format!("leave {others} out of --peers and add them with --join, or choose another --data");
             return Err(Refused(format!("{folder} has founded a cluster whose members are {members}: {remedy}")));
         }
         Ok(())
     }
 
-    async fn serve(&self) -> Result<(), Refused> {
-        let id = self.id;
-        let secret = self.secret.read()?;
-        let identity = self.identity();
-        let own = self.peers.get(&id).ok_or_else(|| Refused(format!("--peers lacks this node: add {id}=HOST:PORT")))?;
+    /// The founders of a cluster are always n1 to some last node, so a new directory needs all of them in `--peers`.
+    fn check_no_gaps(&self, founders: u8) -> Result<(), Refused> {
         let is_new = !self.data.join("wal").exists();
-        if let Some(missing) = NodeId::all(identity.founders).find(|id| is_new && !self.peers.contains_key(id)) {
+        if is_new && let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id)) {
             return Err(Refused(format!(
                 "--peers lacks {missing}: a new cluster has no gaps, and a later node needs --join"
             )));
         }
-        let address = self.listen.or_else(|| own.to_socket_addrs().ok()?.next());
-        let address = address.ok_or_else(|| Refused(format!("the host of {own} is unknown: check --peers")))?;
-        let mut addresses = self.peers.values().filter_map(|address| address.parse().ok()).chain([address]);
-        if let Some(remote) = addresses.find(|address: &SocketAddr| !secret.allows(address.ip())) {
+        Ok(())
+    }
+
+    /// Where to listen, given this node's `own` entry in `--peers`. Fails if that address, or the IP address of a peer,
+    /// needs a secret and there is none. Peers given by host name are checked when the node connects to them.
+    fn listen_address(&self, own: &str, secret: &Secret) -> Result<SocketAddr, Refused> {
+        let address = match self.listen {
+            Some(address) => address,
+            None => {
+                let resolved = own.to_socket_addrs().ok().and_then(|mut addresses| addresses.next());
+                resolved.ok_or_else(|| Refused(format!("the host of {own} is unknown: check --peers")))?
+            }
+        };
+        let peer_addresses = self.peers.values().filter_map(|peer| peer.parse::<SocketAddr>().ok());
+        if let Some(remote) = peer_addresses.chain([address]).find(|address| !secret.allows(address.ip())) {
             return Err(Refused(format!("{remote} {NEEDS_SECRET}")));
         }
-        let signal = net::signal().map_err(failed)?;
-        // Otherwise a limit on the size of files (SIGXFSZ) would end the node without a word.
-        #[cfg(unix)]
-        drop(tokio::signal::unix::signal(tokio::signal::unix::SignalKind::from_raw(25)));
-        let folder = LockedFolder::open(&self.data).map_err(Refused)?;
-        let listener = listen(address, if self.listen.is_some() { "--listen" } else { "--peers" })?;
-        let address = listener.local_addr().map_err(failed)?;
+        Ok(address)
+    }
+
+    /// Recovers the node's state from its directory, and checks the options against it.
+    fn recover(&self, folder: LockedFolder, identity: Identity) -> Result<(Storage, Replica), Refused> {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
-        warning.into_iter().for_each(|warning| log::warn(format!("warning: {warning}")));
-        let election = self.tuning.election_timeout.unwrap_or(Span::millis(300));
-        let settings = Settings::new(election, self.tuning.snapshot_every);
+        if let Some(warning) = warning {
+            log::warn(format!("warning: {warning}"));
+        }
+        let election_timeout = self.tuning.election_timeout.unwrap_or(DEFAULT_ELECTION_TIMEOUT);
+        let settings = Settings::new(election_timeout, self.tuning.snapshot_every);
         let seed = getrandom::u64().map_err(failed)?;
-        let replica = Replica::new(&storage, settings, seed, Instant::now());
-        let replica =
-            replica.ok_or_else(|| Refused(format!("the snapshot in {} is of another release", self.data.display())))?;
+        let Some(replica) = Replica::new(&storage, settings, seed, Instant::now()) else {
+            return Err(Refused(format!("the snapshot in {} is of another release", self.data.display())));
+        };
         self.check_founders(storage.files.identity.founders, replica.first_members())?;
-        let own = if own.ends_with(":0") { address.to_string() } else { own.clone() };
-        let node = Arc::new(Node::new(replica, Peers::start(storage.files.identity.clone(), own, &self.peers, secret)));
-        log::plain(format!("{id} listens at http://{address}/ as process {}", std::process::id()));
-        if !address.ip().is_loopback() {
+        Ok((storage, replica))
+    }
+
+    /// Starts the node, and runs it until a signal arrives or it has to stop.
+    async fn serve(&self) -> Result<(), Refused> {
+        let id = self.id;
+        let secret = self.secret.read()?;
+        let identity = self.identity();
+        let Some(own) = self.peers.get(&id) else {
+            return Err(Refused(format!("--peers lacks this node: add {id}=HOST:PORT")));
+        };
+        self.check_no_gaps(identity.founders)?;
+        let address = self.listen_address(own, &secret)?;
+
+        let signal = net::signal().map_err(failed)?;
+        // By default, reaching the file size limit kills the process without a message. With a handler installed, the
+        // write fails instead. Tokio keeps the handler after the listener is dropped.
+        #[cfg(unix)]
+        drop(tokio::signal::unix::signal(tokio::signal::unix::SignalKind::from_raw(SIGXFSZ)));
+
+        let folder = LockedFolder::open(&self.data).map_err(Refused)?;
+        let address_option = if self.listen.is_some() { "--listen" } else { "--peers" };
+        let listener = listen(address, address_option)?;
+        let bound = listener.local_addr().map_err(failed)?;
+        let (storage, replica) = self.recover(folder, identity)?;
+
+        // With port 0 the system chose the port, and peers need to be told the real one.
+        let advertised = if own.ends_with(":0") { bound.to_string() } else { own.clone() };
+        let peers = Peers::start(storage.files.identity.clone(), advertised, &self.peers, secret);
+        let node = Arc::new(Node::new(replica, peers));
+        log::plain(format!("{id} listens at http://{bound}/ as process {}", std::process::id()));
+        if !bound.ip().is_loopback() {
             log::notice("Nothing is encrypted: whoever can read the network gets the data and the secret.");
         }
-        let files = rlimit::increase_nofile_limit(CONNECTIONS + RESERVED_FILES).unwrap_or(u64::MAX);
-        let connections =
-            usize::try_from(files.saturating_sub(RESERVED_FILES).clamp(16, CONNECTIONS)).map_err(failed)?;
+
         let server = node.clone();
-        tokio::spawn(net::accept(listener, connections, move |stream| http::connection(stream, server.clone())));
-        // All that was acknowledged is on the disk, so a signal needs no more than a crash does.
+        tokio::spawn(net::accept(listener, connection_limit()?, move |stream| {
+            http::connection(stream, server.clone())
+        }));
+        let run = async move { node.run(storage).await };
+        // Everything that was acknowledged is on disk, so a signal can end the node as abruptly as a crash.
         tokio::select! {
             () = signal => Ok(()),
-            why = tokio::spawn(async move { node.run(storage).await }) => Err(Refused(why.unwrap_or_else(|panic| panic.to_string()))),
+            why = tokio::spawn(run) => Err(Refused(why.unwrap_or_else(|panic| panic.to_string()))),
         }
     }
+}
+
+/// Raises the limit on open files if it can, and returns how many client connections fit within it.
+fn connection_limit() -> Result<usize, Refused> {
+    let max_files = rlimit::increase_nofile_limit(CONNECTIONS + RESERVED_FILES).unwrap_or(u64::MAX);
+    let connections = max_files.saturating_sub(RESERVED_FILES).clamp(MIN_CONNECTIONS, CONNECTIONS);
+    usize::try_from(connections).map_err(failed)
 }
