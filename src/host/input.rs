@@ -101,13 +101,18 @@ fn read_bytes(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     read_up_to(&file, file.metadata()?.len(), limit)
 }
 
-/// `size`: what the source says about itself. Pipes and devices say 0, and may never end.
+/// Reads all of `source`, or fails if it has more than `limit` bytes. `size` is the length that the source claims.
+/// Pipes and devices claim 0, and may never end.
 fn read_up_to(source: impl Read, size: u64, limit: u64) -> io::Result<Vec<u8>> {
-    let size = usize::try_from(size).ok().filter(|_| size <= limit).ok_or(ErrorKind::FileTooLarge)?;
-    let mut bytes = Vec::with_capacity(size);
-    let mut source = source.take(limit);
-    source.read_to_end(&mut bytes)?;
-    if source.into_inner().read(&mut [0])? > 0 { Err(ErrorKind::FileTooLarge.into()) } else { Ok(bytes) }
+    if size > limit {
+        return Err(ErrorKind::FileTooLarge.into());
+    }
+    let capacity = usize::try_from(size).map_err(|_| ErrorKind::FileTooLarge)?;
+    let mut bytes = Vec::with_capacity(capacity);
+    let mut limited = source.take(limit);
+    limited.read_to_end(&mut bytes)?;
+    let has_more = limited.into_inner().read(&mut [0])? > 0;
+    if has_more { Err(ErrorKind::FileTooLarge.into()) } else { Ok(bytes) }
 }
 
 /// The text, and the number of the first line that was read as Windows-1252. None if the bytes are no text. The page

@@ -83,9 +83,13 @@ pub(crate) fn is_partial(path: &Path) -> bool {
     path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(PARTIAL))
 }
 
-/// Makes a new name last. Windows cannot open a folder, and some network file systems cannot sync one.
+/// Syncs the directory that contains `path`, which makes a new name in it durable. Does nothing on Windows, which can't
+/// open a directory, or on network file systems that can't sync one.
 pub(crate) fn sync_parent(path: &Path) -> io::Result<()> {
-    let Some(folder) = path.parent().filter(|_| cfg!(unix)) else { return Ok(()) };
+    if !cfg!(unix) {
+        return Ok(());
+    }
+    let Some(folder) = path.parent() else { return Ok(()) };
     match File::open(folder)?.sync_all() {
         Err(error) if matches!(error.kind(), ErrorKind::InvalidInput | ErrorKind::Unsupported) => Ok(()),
         synced => synced,

@@ -17,10 +17,13 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
     Ok(scenario)
 }
 
-/// The end of the error about a missing file, if a shipped scenario has a similar name.
+/// The end of the error about a missing file, if a shipped scenario has a similar name. Empty if the file exists, since
+/// its name can't be the problem then.
 fn suggest(file: &str) -> String {
+    if Path::new(file).exists() {
+        return String::new();
+    }
     let names = scenario::shipped().iter().map(|(name, _)| (*name).to_string()).chain(bug_runs::stored_run_names());
-    let names = names.filter(|_| !Path::new(file).exists());
     did_you_mean(file.trim_end_matches(".toml"), names)
 }
 
@@ -78,8 +81,10 @@ pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
 /// A file wins over a shipped scenario with the same name.
 fn read_with_warning(file: &str) -> Result<(String, Option<String>), Refused> {
     let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
-    match shipped.or_else(|| bug_runs::stored_run(file)).filter(|_| !Path::new(file).exists()) {
-        Some(text) => Ok((text.to_string(), None)),
-        None => input::read_with_warning(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file))),
+    if let Some(text) = shipped.or_else(|| bug_runs::stored_run(file))
+        && !Path::new(file).exists()
+    {
+        return Ok((text.to_string(), None));
     }
+    input::read_with_warning(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file)))
 }

@@ -83,53 +83,78 @@ impl Definitions {
         parse_all(files, &mut Vec::new()).map(drop)
     }
 
-    /// The definitions with these files. This plays their scripts, which can take seconds.
+    /// Returns these definitions with the files added, and a summary for the user. If any file is wrong, none is
+    /// applied. This plays the files' scripts, which can take seconds.
     pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), String> {
         let mut next = self.clone();
         let mut applied = Applied::default();
-        let mut parsed = parse_all(files, &mut applied.warnings)?;
-        parsed.sort_by_key(|(_, _, parsed)| matches!(parsed, Parsed::Lecture(_)));
+        let mut parsed_files = parse_all(files, &mut applied.warnings)?;
+        // Scenarios go first, so that a lecture can name one that is applied along with it.
+        parsed_files.sort_by_key(|(_, _, parsed)| matches!(parsed, Parsed::Lecture(_)));
+
+        // For each name that these files define: the file's name, and the ID of its content.
         let mut given = BTreeMap::new();
         let mut changed = Vec::new();
-        for (name, file, parsed) in parsed {
+        for (name, file, parsed) in parsed_files {
             let revision = next.revision_of(file, parsed, &mut applied.warnings)?;
-            if let Some((other, id)) = given.insert(name.clone(), (&file.name, revision.id.clone())) {
-                if id == revision.id {
+            if let Some((other_file, other_id)) = given.insert(name.clone(), (&file.name, revision.id.clone())) {
+                // The same content twice is harmless, and counts once.
+                if other_id == revision.id {
                     continue;
                 }
-                return Err(format!("{other} and {} differ, but both define `{name}`: rename one of them", file.name));
+                return Err(format!(
+                    "{other_file} and {} differ, but both define `{name}`: rename one of them",
+                    file.name
+                ));
             }
-            if next.add(&name, revision) {
-                *if self.0.contains_key(&name) { &mut applied.updated } else { &mut applied.created } += 1;
-                changed.push(Story::Named(name));
-            } else {
+            let is_new_revision = next.add(&name, revision);
+            if !is_new_revision {
                 applied.unchanged += 1;
+                continue;
+            }
+            if self.0.contains_key(&name) {
+                applied.updated += 1;
+            } else {
+                applied.created += 1;
+            }
+            changed.push(Story::Named(name));
+        }
+
+        // A lecture's revision contains copies of its scenarios, so it goes stale when one of them changes.
+        for (name, revisions) in &self.0 {
+            if !given.contains_key(name)
+                && let Some(latest) = revisions.last()
+                && latest.is_lecture_with_any(&changed)
+            {
+                next.refresh_lecture(name, &latest.text, &mut applied.warnings)?;
             }
         }
-        for (name, revisions) in self.0.iter().filter(|(name, _)| !given.contains_key(*name)) {
-            let lecture = revisions.last().filter(|last| last.kind == Kind::Lecture);
-            let is_affected = |lecture: Lecture| lecture.parts.iter().any(|part| changed.contains(&part.story));
-            if let Some(last) = lecture.filter(|last| Lecture::parse(&last.text).is_ok_and(is_affected)) {
-                let file = File { name: format!("the lecture `{name}`"), text: last.text.clone() };
-                let mut parsed = file.parse(&mut Vec::new())?;
-                // Only the warnings about its scenes can be news.
-                if let Parsed::Lecture(lecture) = &mut parsed {
-                    lecture.warnings.clear();
-                }
-                let revision = next.revision_of(&file, parsed, &mut applied.warnings)?;
-                if next.add(name, revision) {
-                    applied
-                        .warnings
-                        .push(format!("{} has a new revision, too, since it names a changed scenario", file.name));
-                }
-            }
-        }
-        let size: usize = next.0.values().flatten().map(|revision| revision.text.len() + revision.program.size()).sum();
-        if size > MAX_HISTORY_BYTES && !changed.is_empty() {
+
+        if !changed.is_empty() && next.size() > MAX_HISTORY_BYTES {
             let most = MAX_HISTORY_BYTES / MB;
             return Err(format!("all revisions would take more than {most} MB: remove a definition with `steer`"));
         }
         Ok((next, applied))
+    }
+
+    /// Applies the `text` of an existing lecture again, so that it picks up the latest revisions of its scenarios.
+    fn refresh_lecture(&mut self, name: &str, text: &str, warnings: &mut Vec<String>) -> Result<(), String> {
+        let file = File { name: format!("the lecture `{name}`"), text: text.to_string() };
+        // The user saw the warnings about the file itself when it was applied. Only those about its scenes can be new.
+        let mut parsed = file.parse(&mut Vec::new())?;
+        if let Parsed::Lecture(lecture) = &mut parsed {
+            lecture.warnings.clear();
+        }
+        let revision = self.revision_of(&file, parsed, warnings)?;
+        if self.add(name, revision) {
+            warnings.push(format!("{} has a new revision, too, since it names a changed scenario", file.name));
+        }
+        Ok(())
+    }
+
+    /// The bytes of all revisions.
+    fn size(&self) -> usize {
+        self.0.values().flatten().map(|revision| revision.text.len() + revision.program.size()).sum()
     }
 
     /// The definitions without this one. A lecture that names it could get no further revision, or would get one with
@@ -137,11 +162,8 @@ impl Definitions {
     pub(crate) fn without(&self, typed: &str) -> Result<Definitions, String> {
         let (Source { name, revision, .. }, found) = self.find(typed, None)?;
         revision.ok_or_else(|| format!("`{name}` is shipped, and only an applied definition can be removed"))?;
-        let story = Story::Named(name.clone());
-        let names_it = |last: &Arc<Revision>| {
-            let has_part = |lecture: Lecture| lecture.parts.iter().any(|part| part.story == story);
-            found.kind == Kind::Scenario && last.kind == Kind::Lecture && Lecture::parse(&last.text).is_ok_and(has_part)
-        };
+        let removed = [Story::Named(name.clone())];
+        let names_it = |latest: &Arc<Revision>| found.kind == Kind::Scenario && latest.is_lecture_with_any(&removed);
         if let Some((lecture, _)) = self.0.iter().find(|(_, revisions)| revisions.last().is_some_and(names_it)) {
             return Err(format!(
                 "the lecture `{lecture}` names `{name}`: remove that lecture first, or apply it without this part"
@@ -152,11 +174,13 @@ impl Definitions {
         Ok(next)
     }
 
-    /// Returns false if the latest revision has this content.
+    /// Adds a revision and returns true, unless the latest revision already has the same content.
     fn add(&mut self, name: &str, revision: Revision) -> bool {
         let revisions = self.0.entry(name.to_string()).or_default();
         let is_new = revisions.last().is_none_or(|last| last.id != revision.id && last.present_id() != revision.id);
-        revisions.extend(is_new.then(|| Arc::new(revision)));
+        if is_new {
+            revisions.push(Arc::new(revision));
+        }
         is_new
     }
 
@@ -189,7 +213,11 @@ impl Definitions {
                 Story::Named(name) => self.scenario(name).map_err(|why| (part.span.clone(), why))?,
             };
             let mut scenario = Scenario::parse(text).map_err(wrong)?;
-            let story = shipped_name.filter(|_| has_scenes(&scenario) && !part.has_own_scenes()).map(String::from);
+            // A shipped story's translations fit only as long as the lecture keeps its scenes.
+            let story = match shipped_name {
+                Some(name) if has_scenes(&scenario) && !part.has_own_scenes() => Some(name.to_string()),
+                _ => None,
+            };
             lecture.warnings.extend(part.edit(&mut scenario, &format!("part {number}")));
             if part.has_own_texts() {
                 // One of them can be too long for a line.
@@ -427,6 +455,14 @@ impl Program {
 }
 
 impl Revision {
+    /// Whether this is a lecture that has one of the `stories` as a part.
+    fn is_lecture_with_any(&self, stories: &[Story]) -> bool {
+        if self.kind != Kind::Lecture {
+            return false;
+        }
+        Lecture::parse(&self.text).is_ok_and(|lecture| lecture.parts.iter().any(|part| stories.contains(&part.story)))
+    }
+
     /// The ID that this version gives the content. It differs from the stored one if that was printed in an older
     /// format.
     fn present_id(&self) -> String {

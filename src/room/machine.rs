@@ -75,6 +75,7 @@ pub(crate) struct SavedRoom {
     pub(super) left: BTreeMap<usize, String>,
     /// The latest injected steps, with their numbers.
     pub(super) steps: Vec<(u64, String)>,
+    /// Autoplay: whether scenes follow one another without the presenter.
     pub(super) plays: bool,
     pub(super) takes_writes: bool,
     /// Whether a write may have other words than the listed ones. A room of a release without lists goes on as it was.
@@ -221,10 +222,11 @@ impl Room {
         match command {
             Command::Answer { poll, choices } => self.saved.polls.answer(token, poll, choices),
             Command::Write { key, value } => {
-                let class = self.class.as_ref().filter(|_| self.saved.takes_writes);
-                class
-                    .ok_or("the presenter has not opened the cluster for writes")?
-                    .check_limits(self.saved.writes.queued() + 1)?;
+                let class = match &self.class {
+                    Some(class) if self.saved.takes_writes => class,
+                    _ => return Err("the presenter has not opened the cluster for writes".to_string()),
+                };
+                class.check_limits(self.saved.writes.queued() + 1)?;
                 self.saved.writes.add(token, key, value, self.saved.free_text)
             }
             Command::Decide { round, yes } => {

@@ -12,7 +12,7 @@ use super::machine::{Entrance, Room, SavedRoom, Shown};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
 use super::requests;
-use super::show::Show;
+use super::show::{PlayedScene, Show};
 use super::teams::Teams;
 use crate::sim::Refused;
 use crate::types::ClientId;
@@ -28,31 +28,52 @@ const RECONNECTING: Duration = Duration::from_secs(20);
 const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
 
 impl Room {
-    /// How long after the start of the scene on screen [`Room::tick`] is due.
-    pub(crate) fn rest(&self) -> Option<Duration> {
-        let SavedRoom { plays, polls, teams, shown, .. } = &self.saved;
-        if let Some(teams) = teams.as_ref().filter(|teams| teams.is_open()) {
+    /// How long after the start of the scene on screen [`Room::tick`] is due, or `None` if the room is waiting for a
+    /// person.
+    pub(crate) fn tick_delay(&self) -> Option<Duration> {
+        let SavedRoom { plays: is_autoplay, polls, teams, .. } = &self.saved;
+        if let Some(teams) = teams
+            && teams.is_open()
+        {
+            // The last decision resolves a round at once. If it is complete but still open, the members who haven't
+            // decided have left, and they may yet come back.
             return teams.is_complete().then_some(RECONNECTING);
         }
-        if self.is_stopped() || matches!(polls.phase(), Some(Phase::Open | Phase::Closed)) {
+        let is_poll_unrevealed = matches!(polls.phase(), Some(Phase::Open | Phase::Closed));
+        if self.is_stopped() || is_poll_unrevealed {
             return None;
         }
-        let is_read = polls.current.is_some() || teams.as_ref().is_some_and(|teams| teams.round().is_some());
-        let (Some(show), Some(picture), false) = (self.show(), &self.picture, is_read) else {
-            return plays.then_some(READING);
-        };
-        let has_writes = self.saved.is_class && self.saved.writes.has_sent();
-        let is_unsettled = show.is_changed() && !show.is_settled() && show.check_limits(0).is_ok();
-        let has_consequences = is_unsettled && (has_writes || !shown.is_finished);
-        (*plays || has_consequences || !self.is_whole() || !self.free_clients().is_empty()).then_some(picture.length)
+
+        // Any poll or round that is left at this point is showing its result.
+        let shows_result = polls.current.is_some() || teams.as_ref().is_some_and(|teams| teams.round().is_some());
+        match (self.show(), &self.picture) {
+            (Some(show), Some(picture)) if !shows_result => {
+                (*is_autoplay || self.continues_without_autoplay(show)).then_some(picture.length)
+            }
+            // A result, the title page or the end is on screen, so there is something to read but no motion.
+            _ => is_autoplay.then_some(READING),
+        }
     }
 
-    /// Plays on by itself.
+    /// Whether the run on screen has something that plays even if autoplay is off: the consequences of a step or a
+    /// write, the rest of a scene, or a queued write that a client can take.
+    fn continues_without_autoplay(&self, show: &Show) -> bool {
+        let is_unsettled = show.is_changed() && !show.is_settled() && show.check_limits(0).is_ok();
+        let has_writes_in_flight = self.saved.is_class && self.saved.writes.has_sent();
+        // A scene that came on screen finished, as after `back`, stays there unless a participant awaits a response.
+        let has_consequences = is_unsettled && (has_writes_in_flight || !self.saved.shown.is_finished);
+        has_consequences || !self.is_whole() || !self.free_clients().is_empty()
+    }
+
+    /// Plays on by itself. If that fails, autoplay is turned off.
     pub(crate) fn tick(&mut self) {
-        if self.rest().is_some() {
-            self.saved.plays &= self.next().is_ok();
-            self.saved.version += 1;
+        if self.tick_delay().is_none() {
+            return;
         }
+        if self.next().is_err() {
+            self.saved.plays = false;
+        }
+        self.saved.version += 1;
     }
 
     /// The run on screen; none on the title page and at the end.
@@ -89,12 +110,23 @@ impl Room {
         self.questions.get(self.saved.polls.answered_after(self.saved.shown.id))
     }
 
-    /// Those of the lecturer come first, because the answer to the script's question may be the next scene.
+    /// The questions that follow the current scene of `show`. The lecturer's come first, because the answer to the
+    /// script's question may be the next scene.
     fn questions_after(&self, show: &Show) -> Vec<Value> {
-        let part = self.part().filter(|_| !show.is_changed()).map(|part| &self.saved.program.parts[part]);
-        let own = part.iter().flat_map(|part| &part.questions);
-        let due = own.filter(|question| question.after == show.scripted() || (question.after == 0 && show.is_over()));
-        due.map(|question| json!(question)).chain(show.question()).collect()
+        let mut questions = Vec::new();
+        if !show.is_changed()
+            && let Some(part) = self.part()
+        {
+            for question in &self.saved.program.parts[part].questions {
+                // Scenes count from 1, and 0 stands for the last one.
+                let is_due_at_end = question.after == 0 && show.is_over();
+                if question.after == show.scripted() || is_due_at_end {
+                    questions.push(json!(question));
+                }
+            }
+        }
+        questions.extend(show.question());
+        questions
     }
 
     pub(super) fn ask(&mut self) -> Result<(), String> {
@@ -201,6 +233,7 @@ impl Room {
         usize::try_from(self.saved.part).ok().filter(|part| *part < self.scenarios.len())
     }
 
+    /// Goes to a scene of a part. `part` is -1 for the title page, and the number of parts for the end.
     pub(super) fn open(&mut self, part: isize, scene: usize, entrance: Entrance) -> Result<(), String> {
         let end = self.scenarios.len().cast_signed();
         if !(-1..=end).contains(&part) {
@@ -208,11 +241,17 @@ impl Room {
         }
         let scenario = usize::try_from(part).ok().and_then(|part| self.scenarios.get(part));
         let show = scenario.map(|scenario| Show::open(scenario, scene)).transpose()?;
-        if let (Some(left), Some(show)) = (self.part(), std::mem::replace(&mut self.lecture, show)) {
-            self.saved.left.insert(left, show.run_to_take_home());
-            self.left_clients.insert(left, requests::clients(show.cluster()));
+        let previous_show = std::mem::replace(&mut self.lecture, show);
+        if let Some(previous_part) = self.part()
+            && let Some(previous_show) = previous_show
+        {
+            self.saved.left.insert(previous_part, previous_show.run_to_take_home());
+            self.left_clients.insert(previous_part, requests::clients(previous_show.cluster()));
         }
-        self.saved.teams.take_if(|_| self.saved.is_class);
+        // Leaving the cluster of the class ends its team play.
+        if self.saved.is_class {
+            self.saved.teams = None;
+        }
         self.saved.part = part;
         self.saved.is_class = false;
         self.saved.takes_writes = false;
@@ -263,16 +302,21 @@ impl Room {
     /// answers a poll, whose reasons are on all screens.
     fn present_until_decision(&mut self, from: u64) -> Result<(), String> {
         self.saved.teams.iter_mut().for_each(Teams::cancel);
+        // `self.show()` would borrow all of `self`, but the teams are changed below.
         let show = if self.saved.is_class { &self.class } else { &self.lecture };
-        let to = show.as_ref().map_or(0, |show| {
-            let id = self.saved.shown.id + 1;
-            let to = show.scene().to;
-            let teams = self.saved.teams.as_mut().filter(|_| self.saved.polls.current.is_none());
-            teams.and_then(|teams| teams.hold(id, show.cluster(), from, to, show.is_changed())).unwrap_or(to)
-        });
+        let Some(show) = show else { return self.present(from, 0, Entrance::Moving) };
+        let mut to = show.scene().to;
+        if self.saved.polls.current.is_none()
+            && let Some(teams) = &mut self.saved.teams
+        {
+            let next_picture_id = self.saved.shown.id + 1;
+            let before_decision = teams.hold(next_picture_id, show.cluster(), from, to, show.is_changed());
+            to = before_decision.unwrap_or(to);
+        }
         self.present(from, to, Entrance::Moving)
     }
 
+    /// Puts the steps after `from` and up to `to` on screen, as a new picture.
     fn present(&mut self, from: u64, to: u64, entrance: Entrance) -> Result<(), String> {
         let has_round = self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
         let is_finished = entrance == Entrance::Finished;
@@ -280,34 +324,50 @@ impl Room {
         self.draw()?;
         let Some(Picture { cluster, .. }) = &self.picture else { return Ok(()) };
         self.saved.teams.iter_mut().for_each(|teams| teams.follow(cluster));
-        // An answer that a participant has got must stay true.
-        if let Some(class) = self.class.as_mut().filter(|_| self.saved.is_class)
-            && self.saved.writes.collect(cluster)
+        if self.saved.is_class
+            && let Some(class) = &mut self.class
         {
-            class.forget_earlier();
+            // Once a participant has the response to a write, `back` must not be able to undo that write.
+            let has_new_responses = self.saved.writes.collect(cluster);
+            if has_new_responses {
+                class.forget_earlier();
+            }
         }
         Ok(())
     }
 
-    /// Computes what follows from the saved state.
+    /// Recomputes the parts of a room that aren't saved: the picture on screen, and the questions after it.
     pub(super) fn draw(&mut self) -> Result<(), String> {
-        let (Shown { from, to, is_finished, has_round, .. }, is_whole) = (self.saved.shown, self.is_whole());
-        // Only the cluster of the class gets long. Whatever leads to it, or back in it, shows a finished scene.
-        let last = self.picture.take().filter(|_| self.saved.is_class && !is_finished);
-        let picture = self.show().map(|show| {
-            let scene = show.scene();
-            let topic = match scene.told {
-                _ if is_whole && (scene.sentence.is_some() || scene.narration.is_some()) => {
-                    Topic::Scene(scene.narration.clone())
-                }
-                Some(number) if is_whole => Topic::EventsAfter(number),
-                _ if has_round => Topic::Piece,
-                _ => Topic::Situation,
-            };
-            Picture::new(show.cluster(), last, from, to, topic)
-        });
-        self.picture = picture.transpose().map_err(|Refused(why)| why)?;
-        self.questions = self.show().filter(|_| is_whole).map(|show| self.questions_after(show)).unwrap_or_default();
+        let Shown { from, to, is_finished, .. } = self.saved.shown;
+        // Continuing from the previous picture saves a replay, which matters only for the cluster of the class: no
+        // other run gets long. Switching to that run, or going back in it, always shows a finished scene. So a moving
+        // scene is sure to follow a picture of the same run.
+        let continues_previous = self.saved.is_class && !is_finished;
+        let previous = self.picture.take();
+        let reusable = if continues_previous { previous } else { None };
+
+        let Some(show) = self.show() else {
+            self.questions.clear();
+            return Ok(());
+        };
+        let topic = self.topic(show.scene());
+        let picture = Picture::new(show.cluster(), reusable, from, to, topic).map_err(|Refused(why)| why)?;
+        self.questions = if self.is_whole() { self.questions_after(show) } else { Vec::new() };
+        self.picture = Some(picture);
         Ok(())
+    }
+
+    /// What the picture's caption is about. The scene's own words are used only once the screens show its end, because
+    /// until then they would tell a team what to decide.
+    fn topic(&self, scene: &PlayedScene) -> Topic {
+        if self.is_whole() {
+            if scene.sentence.is_some() || scene.narration.is_some() {
+                return Topic::Scene(scene.narration.clone());
+            }
+            if let Some(event_number) = scene.told {
+                return Topic::EventsAfter(event_number);
+            }
+        }
+        if self.saved.shown.has_round { Topic::Piece } else { Topic::Situation }
     }
 }

@@ -9,21 +9,37 @@ use super::wire::{RequestMessage, RunSummary};
 use crate::playground::Playground;
 
 impl Room {
-    /// Only those with a request, and only their clients that have sent one, since every overview carries them.
+    /// The runs that aren't on screen. Every overview carries this list, so it leaves out clients that have sent no
+    /// request, and runs without any other clients.
     pub(super) fn other_runs(&self) -> Vec<RunSummary> {
         let mut parts = self.left_clients.clone();
-        if let (Some(part), Some(show)) = (self.part(), &self.lecture) {
+        // The current part replaces what an earlier visit to it has left. It is off screen only behind the cluster of
+        // the class.
+        if let Some(part) = self.part()
+            && let Some(show) = &self.lecture
+        {
             parts.insert(part, if self.saved.is_class { requests::clients(show.cluster()) } else { Vec::new() });
         }
-        let title = |part: usize| self.saved.program.parts[part].title.as_str();
-        let parts = parts.into_iter().map(|(part, clients)| (part_name(part), title(part), clients));
-        let class = self.class.iter().filter(|_| !self.saved.is_class);
-        let class = class.map(|class| (CLASS_NAME.to_string(), CLASS_TITLE, requests::clients(class.cluster())));
-        let runs = parts.chain(class).filter_map(|(name, title, mut clients)| {
-            clients.retain(|client| client.requests > 0);
-            (!clients.is_empty()).then(|| RunSummary { name, title: title.to_string(), clients })
-        });
-        runs.collect()
+
+        let mut runs = Vec::new();
+        for (part, clients) in parts {
+            runs.push(RunSummary {
+                name: part_name(part),
+                title: self.saved.program.parts[part].title.clone(),
+                clients,
+            });
+        }
+        if !self.saved.is_class
+            && let Some(class) = &self.class
+        {
+            let clients = requests::clients(class.cluster());
+            runs.push(RunSummary { name: CLASS_NAME.to_string(), title: CLASS_TITLE.to_string(), clients });
+        }
+        for run in &mut runs {
+            run.clients.retain(|client| client.requests > 0);
+        }
+        runs.retain(|run| !run.clients.is_empty());
+        runs
     }
 
     /// The messages of a request in the run with this name, or else in the one on screen.
@@ -35,12 +51,17 @@ impl Room {
     ) -> Result<Vec<RequestMessage>, String> {
         let find = |cluster: &Playground| requests::messages(cluster, client, request);
         let Some(name) = run else { return find(&self.on_screen()?.cluster) };
-        let is_named = |part: &usize| part_name(*part) == name;
-        let lecture = self.lecture.as_ref().filter(|_| self.part().as_ref().is_some_and(is_named));
-        if let Some(show) = lecture.or(self.class.as_ref().filter(|_| name == CLASS_NAME)) {
-            return find(show.cluster());
+        let is_current_part = self.part().is_some_and(|part| part_name(part) == name);
+        if is_current_part && let Some(lecture) = &self.lecture {
+            return find(lecture.cluster());
         }
-        let left = self.saved.left.iter().find(|(part, _)| is_named(part));
+        if name == CLASS_NAME
+            && let Some(class) = &self.class
+        {
+            return find(class.cluster());
+        }
+        // A part that was left exists only as a saved run, which has to be replayed.
+        let left = self.saved.left.iter().find(|(part, _)| part_name(**part) == name);
         let (_, text) =
             left.ok_or_else(|| format!("this room has shown no run `{name:.20}`: expected one such as `part-1`"))?;
         find(&replay(text)?)

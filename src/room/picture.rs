@@ -132,7 +132,9 @@ impl Tables {
         for mut card in view.nodes {
             let log = place_all(&mut self.slots, std::mem::take(&mut card.node.slots));
             card.node.facts.retain(|fact| FACTS.contains(&fact.name));
-            card.node.store.take_if(|_| !has_stores);
+            if !has_stores {
+                card.node.store = None;
+            }
             nodes.push(place(&mut self.nodes, (card, place(&mut self.logs, log))));
         }
         // Those that wait for a paused node come first.

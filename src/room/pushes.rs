@@ -9,7 +9,7 @@ use super::machine::{Room, SavedRoom};
 use super::picture::without_nulls;
 use super::poll::Poll;
 use super::requests;
-use super::show::{Scene, Show, count_scenes, outline};
+use super::show::{PlayedScene, Show, count_scenes, outline};
 use super::teams::Teams;
 use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, You};
 use super::writes;
@@ -32,14 +32,14 @@ impl Room {
             sentence: self.sentence(),
             narration: picture.narration.clone(),
             is_finished: self.saved.shown.is_finished,
-            rest: self.rest().map(|rest| rest.as_millis()),
+            rest: self.tick_delay().map(|delay| delay.as_millis()),
         };
         serde_json::to_vec(&Push::Scene(scene)).unwrap_or_default()
     }
 
     /// The scene, once the screens show its end. Before that, its words would tell a team what to decide.
-    fn scene(&self) -> Option<&Scene> {
-        self.show().filter(|_| self.is_whole()).map(Show::scene)
+    fn scene(&self) -> Option<&PlayedScene> {
+        if self.is_whole() { self.show().map(Show::scene) } else { None }
     }
 
     fn sentence(&self) -> Option<String> {
@@ -98,6 +98,7 @@ impl Room {
     pub(crate) fn room_message(&self) -> wire::Room {
         let saved = &self.saved;
         let number = |show: &Show| if saved.is_class { show.scene().number } else { show.scripted() };
+        let part_on_screen = if saved.is_class { None } else { self.part() };
         wire::Room {
             code: saved.code.clone(),
             name: saved.name.clone(),
@@ -105,7 +106,7 @@ impl Room {
             place: self.place(),
             part: saved.part,
             number: self.show().map_or(0, number),
-            total: self.part().filter(|_| !saved.is_class).and_then(|part| count_scenes(&self.scenarios[part])),
+            total: part_on_screen.and_then(|part| count_scenes(&self.scenarios[part])),
             scene: self.scene_id(),
             is_changed: self.can_return(),
             has_question: self.question().is_some() && !self.is_stopped(),

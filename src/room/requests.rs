@@ -66,7 +66,9 @@ pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<V
     let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(describe).collect();
     let is_open = row.ended.is_none_or(|ended| ended.steps > end)
         || traced.iter().any(|message| matches!(message.fate, Fate::InFlight | Fate::Held));
-    if traced.len() > MAX_MESSAGES || is_open && end < run.steps() {
+    let has_too_many_messages = traced.len() > MAX_MESSAGES;
+    let continues_past_end = is_open && end < run.steps();
+    if has_too_many_messages || continues_past_end {
         let text =
             format!("A history ends after {MAX_MESSAGES} messages or {MAX_STEPS} steps, so later ones are missing.");
         let at = messages.last().map_or(0, |last| last.at);

@@ -29,7 +29,7 @@ const CLASS: &str = "num_nodes = 5\nnum_clients = 9\noverwrite = true\ntraffic =
 
 /// Where a scene lies in its run, and what is said about it.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Scene {
+pub(super) struct PlayedScene {
     pub(super) number: usize,
     /// How many steps the run has had at the first picture, and at the last.
     pub(super) from: u64,
@@ -55,23 +55,23 @@ pub(super) struct Scene {
     committed: u64,
 }
 
-impl Scene {
+impl PlayedScene {
     fn memory(&self) -> Memory {
         let consequences = if self.ending.is_some() { 0 } else { self.place };
         Memory { told: self.known.clone(), committed: self.committed, consequences }
     }
 }
 
-impl From<story::Scene> for Scene {
-    fn from(story::Scene { first, narration, ending, place, memory, .. }: story::Scene) -> Scene {
-        Scene {
+impl From<story::Scene> for PlayedScene {
+    fn from(story::Scene { first, narration, ending, place, memory, .. }: story::Scene) -> PlayedScene {
+        PlayedScene {
             from: first,
             narration: Some(json!(narration)),
             ending,
             place: place.unwrap_or(0),
             known: memory.told,
             committed: memory.committed,
-            ..Scene::default()
+            ..PlayedScene::default()
         }
     }
 }
@@ -88,9 +88,9 @@ pub(super) struct SavedShow {
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 struct Progress {
-    scene: Scene,
+    scene: PlayedScene,
     /// The scenes before it since the run was changed. Those of the script can be played again.
-    earlier: Vec<Scene>,
+    earlier: Vec<PlayedScene>,
     /// The number of the last scene that the script has played.
     scripted: usize,
     is_changed: bool,
@@ -114,7 +114,10 @@ pub(super) fn outline(cluster: &Playground) -> View {
 /// The sentence of the scene that a line starts. A room has no other place for the text of a task, so that starts one,
 /// too.
 fn sentence_of(line: &Line) -> Option<&String> {
-    match line.action.as_ref().filter(|_| line.wait.is_none())? {
+    if line.wait.is_some() {
+        return None;
+    }
+    match line.action.as_ref()? {
         ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => Some(text),
         _ => None,
     }
@@ -181,7 +184,7 @@ impl Show {
     pub(super) fn restore(saved: &SavedShow) -> Result<Show, String> {
         let scenario = Scenario::parse(&saved.run).map_err(|error| format!("its run cannot be read: {error}"))?;
         let mut show = Show::new(&scenario, saved.progress.clone())?;
-        let Scene { to, now, .. } = saved.progress.scene;
+        let PlayedScene { to, now, .. } = saved.progress.scene;
         // `Run::open` would stop before the lines that took no step.
         while show.cluster().steps() < to.min(MAX_STEPS) || show.lines_left() > saved.lines_left {
             if matches!(show.run.step_until(Time(now), &mut |_| ()), Err(_) | Ok(StepOutcome::Nothing)) {
@@ -203,7 +206,7 @@ impl Show {
         outline(self.cluster()).clients
     }
 
-    pub(super) fn scene(&self) -> &Scene {
+    pub(super) fn scene(&self) -> &PlayedScene {
         &self.progress.scene
     }
 
@@ -269,7 +272,7 @@ impl Show {
 
     /// Plays the next scene.
     pub(super) fn next(&mut self) {
-        let mut scene = Scene { from: self.cluster().steps(), ..Scene::default() };
+        let mut scene = PlayedScene { from: self.cluster().steps(), ..PlayedScene::default() };
         let lines = self.coming_lines().to_vec();
         let result =
             if self.next_sentence().is_some() { self.play_lines(&mut scene) } else { self.play_on(&mut scene) };
@@ -286,7 +289,7 @@ impl Show {
         let action = (from < self.cluster().steps()).then(|| self.cut_action(&before));
         let has_writes = action.is_some();
         let memory = action.as_ref().map_or_else(|| self.scene().memory(), |action| action.memory.clone());
-        let mut scene = Scene { from, ..Scene::default() };
+        let mut scene = PlayedScene { from, ..PlayedScene::default() };
         let result = self.cut_future(memory, Extent::Batch).map(|mut cut| {
             // The scene shows the whole way of the writes, so it tells the request until the answer has arrived.
             if let Some(action) = action {
@@ -302,7 +305,7 @@ impl Show {
     }
 
     /// Adds a scene that ends now. `lines` are those that were still to come at its start.
-    fn finish(&mut self, mut scene: Scene, lines: &[Line], result: Result<(), String>) {
+    fn finish(&mut self, mut scene: PlayedScene, lines: &[Line], result: Result<(), String>) {
         for line in &lines[..lines.len() - self.coming_lines().len()] {
             match &line.action {
                 Some(ScriptAction::Note(text)) => scene.notes.push(text.clone()),
@@ -326,7 +329,7 @@ impl Show {
     }
 
     /// Plays a sentence of the script, and the lines up to the next. Those before the first only prepare it.
-    fn play_lines(&mut self, scene: &mut Scene) -> Result<(), String> {
+    fn play_lines(&mut self, scene: &mut PlayedScene) -> Result<(), String> {
         while let Some(line) = self.coming_lines().first() {
             if let Some(sentence) = sentence_of(line) {
                 if scene.sentence.is_some() {
@@ -342,7 +345,7 @@ impl Show {
     }
 
     /// Plays a scene for which the script has no sentence, or which comes after the script.
-    fn play_on(&mut self, scene: &mut Scene) -> Result<(), String> {
+    fn play_on(&mut self, scene: &mut PlayedScene) -> Result<(), String> {
         let from = self.cluster().steps();
         if !self.coming_lines().is_empty() {
             self.play_untold_lines(scene)?;
@@ -355,7 +358,7 @@ impl Show {
     }
 
     /// Plays a scene of a script without sentences. Where it ends depends on the steps after it, so a copy plays ahead.
-    fn play_untold_lines(&mut self, scene: &mut Scene) -> Result<(), String> {
+    fn play_untold_lines(&mut self, scene: &mut PlayedScene) -> Result<(), String> {
         let mut ahead = self.ahead.take().map_or_else(|| self.play_ahead(), Ok)?;
         let cluster = ahead.run.cluster_mut();
         let from = self.cluster().steps();
@@ -396,12 +399,12 @@ impl Show {
         story::Scene { ending: None, ..story::cut_action(&self.run, before, events) }
     }
 
-    fn push(&mut self, scene: Scene) {
+    fn push(&mut self, scene: PlayedScene) {
         let to = self.cluster().steps();
         let now = self.cluster().moment().at.0;
         let progress = &mut self.progress;
         let number = progress.scene.number + 1;
-        let last = std::mem::replace(&mut progress.scene, Scene { number, to, now, ..scene });
+        let last = std::mem::replace(&mut progress.scene, PlayedScene { number, to, now, ..scene });
         if !progress.is_changed {
             progress.scripted = number;
         } else if last.number > progress.scripted {

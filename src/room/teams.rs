@@ -176,7 +176,8 @@ impl Teams {
     pub(crate) fn is_complete(&self) -> bool {
         let has_decided =
             |decision: &Decision| self.members(decision.team).all(|token| decision.answers.contains_key(token));
-        let is_done = |decision: &Decision| decision.is_skipped || !self.online.is_empty() && has_decided(decision);
+        let is_anyone_online = !self.online.is_empty();
+        let is_done = |decision: &Decision| decision.is_skipped || (is_anyone_online && has_decided(decision));
         self.is_open() && self.decisions().iter().all(is_done)
     }
 

@@ -195,7 +195,8 @@ impl OutputFile {
 
     /// Whether further text would be dropped.
     pub(crate) fn is_lost(&self) -> bool {
-        self.error.is_some() || matches!(self.sink, Sink::Stdout) && is_stdout_lost()
+        let writes_to_stdout = matches!(self.sink, Sink::Stdout);
+        self.error.is_some() || (writes_to_stdout && is_stdout_lost())
     }
 
     fn try_append(&mut self, text: &str) -> io::Result<()> {

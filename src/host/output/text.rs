@@ -11,8 +11,12 @@ const KEPT: usize = 200;
 
 /// Whether a terminal would obey this character. Those that change the direction of text can disguise a line.
 fn is_command(letter: char) -> bool {
-    letter.is_control() && !matches!(letter, '\n' | '\t')
-        || matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    match letter {
+        '\n' | '\t' => false,
+        // Unicode's bidirectional controls.
+        '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => true,
+        _ => letter.is_control(),
+    }
 }
 
 /// Writes control characters as `\u001b`. In a string of JSON, or a basic string of TOML, that means the same.

@@ -24,7 +24,11 @@ pub(super) struct PublicUrl {
 impl PublicUrl {
     pub(super) fn parse(text: &str) -> Result<PublicUrl, &'static str> {
         let expected = "expected an address such as https://example.org/raft/";
-        let uri: Uri = text.parse().ok().filter(|_| !text.contains(['?', '#', '@'])).ok_or(expected)?;
+        let has_query_fragment_or_user = text.contains(['?', '#', '@']);
+        if has_query_fragment_or_user {
+            return Err(expected);
+        }
+        let uri: Uri = text.parse().map_err(|_| expected)?;
         let (scheme, usual_port) = match uri.scheme_str() {
             Some("http") => ("http", 80),
             Some("https") => ("https", 443),

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::Context;
 use super::address::Location;
-use super::room_thread::{Outcome, Role, RoomHandle};
+use super::room_thread::{CommandResult, Role, RoomHandle};
 use crate::room::Sender;
 use crate::room::wire::{Command, Reply, Request, Started};
 
@@ -33,7 +33,7 @@ fn id_in(message: &[u8]) -> u64 {
     serde_json::from_slice(message).map_or(0, |Numbered { id }| id)
 }
 
-async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>, request: Request) -> Outcome {
+async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>, request: Request) -> CommandResult {
     let Request { room: code, command, .. } = request;
     match command {
         Command::Ping => Ok(Value::Null),
@@ -51,16 +51,17 @@ async fn carry_out(master: &Arc<Context>, role: &Role, own: Option<&RoomHandle>,
         }
         Command::Link => at_master(master, role, |master| Ok(link(master).into())).await,
         command => {
-            let room = match code.filter(|_| *role == Role::Presenter) {
-                Some(code) => master.rooms.find(&code)?,
-                None => own.ok_or(NEEDS_ROOM)?.clone(),
+            // Only a presenter may address another room than the one that the connection has joined.
+            let room = match code {
+                Some(code) if *role == Role::Presenter => master.rooms.find(&code)?,
+                _ => own.ok_or(NEEDS_ROOM)?.clone(),
             };
             in_room(&room, role, command).await
         }
     }
 }
 
-async fn in_room(room: &RoomHandle, role: &Role, command: Command) -> Outcome {
+async fn in_room(room: &RoomHandle, role: &Role, command: Command) -> CommandResult {
     let sender = role.clone();
     room.ask(role.clone(), move |room| {
         let sender = match &sender {
@@ -81,14 +82,14 @@ fn check_presenter(role: &Role) -> Result<(), &'static str> {
 async fn at_master(
     master: &Arc<Context>,
     role: &Role,
-    work: impl FnOnce(&Context) -> Outcome + Send + 'static,
-) -> Outcome {
+    work: impl FnOnce(&Context) -> CommandResult + Send + 'static,
+) -> CommandResult {
     check_presenter(role)?;
     let master = master.clone();
     tokio::task::spawn_blocking(move || work(&master)).await.map_err(|panic| format!("internal error: {panic}"))?
 }
 
-async fn remove(master: &Arc<Context>, role: &Role, code: Option<String>) -> Outcome {
+async fn remove(master: &Arc<Context>, role: &Role, code: Option<String>) -> CommandResult {
     check_presenter(role)?;
     let code = code.ok_or(NEEDS_ROOM)?;
     if master.rooms.find(&code)?.ask(Role::Presenter, |room| Ok(room.is_stopped().into())).await? != true {

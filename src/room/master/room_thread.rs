@@ -31,7 +31,7 @@ const RETRY: Duration = Duration::from_secs(5);
 /// As much as the main thread has, so that a room can play whatever `run` can.
 const STACK_BYTES: usize = 8 << 20;
 
-pub(super) type Outcome = Result<Value, String>;
+pub(super) type CommandResult = Result<Value, String>;
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Role {
@@ -48,7 +48,7 @@ pub(super) enum Origin {
     Restored,
 }
 
-type Work = Box<dyn Fn(&mut Room) -> Outcome + Send>;
+type Work = Box<dyn Fn(&mut Room) -> CommandResult + Send>;
 
 struct Job {
     role: Role,
@@ -56,12 +56,12 @@ struct Job {
     work: Work,
     /// The connection that is in the room once the work is saved.
     joins: Option<watch::Sender<Latest>>,
-    reply: oneshot::Sender<Outcome>,
+    reply: oneshot::Sender<CommandResult>,
 }
 
 impl Job {
     /// The cause can name the lecturer's folders, so guests do not learn it.
-    fn failure(&self, cause: &str) -> Outcome {
+    fn failure(&self, cause: &str) -> CommandResult {
         Err(if self.role == Role::Presenter { cause } else { "the master cannot save this now: try again later" }
             .into())
     }
@@ -110,7 +110,11 @@ impl RoomHandle {
     }
 
     /// Returns when the effect is on disk and has been published.
-    pub(super) async fn ask(&self, role: Role, work: impl Fn(&mut Room) -> Outcome + Send + 'static) -> Outcome {
+    pub(super) async fn ask(
+        &self,
+        role: Role,
+        work: impl Fn(&mut Room) -> CommandResult + Send + 'static,
+    ) -> CommandResult {
         self.submit(role, Box::new(work), None).await
     }
 
@@ -132,7 +136,7 @@ impl RoomHandle {
         ended.recv().unwrap_or_default();
     }
 
-    async fn submit(&self, role: Role, work: Work, joins: Option<watch::Sender<Latest>>) -> Outcome {
+    async fn submit(&self, role: Role, work: Work, joins: Option<watch::Sender<Latest>>) -> CommandResult {
         let (reply, outcome) = oneshot::channel();
         let job = Input::Job(Job { role, work, joins, reply });
         self.0.try_send(job).map_err(|_| "the room takes no commands now: try again")?;
@@ -142,7 +146,7 @@ impl RoomHandle {
     }
 }
 
-fn join(room: &mut Room, role: &Role) -> Outcome {
+fn join(room: &mut Room, role: &Role) -> CommandResult {
     if let Role::Participant(token) = role {
         room.join(token)?;
     }
@@ -164,8 +168,8 @@ struct RoomThread {
     save_warning: Option<String>,
     members: Vec<Member>,
     scene_id: Option<u64>,
-    /// From when the room's rest counts.
-    rests_since: Instant,
+    /// When the room's [tick delay](Room::tick_delay) began.
+    tick_delay_start: Instant,
     /// Once the room has stopped.
     runs: Shared,
     program: Shared,
@@ -196,7 +200,7 @@ impl RoomThread {
             save_warning: None,
             members: Vec::new(),
             scene_id: None,
-            rests_since: Instant::now(),
+            tick_delay_start: Instant::now(),
             runs: None,
             scene: None,
             public: None,
@@ -239,15 +243,15 @@ impl RoomThread {
     }
 
     fn tick_due(&self) -> Option<Instant> {
-        self.room.rest().map(|rest| self.rests_since + rest)
+        self.room.tick_delay().map(|delay| self.tick_delay_start + delay)
     }
 
     fn turn(&mut self, mut jobs: Vec<Job>) {
         self.remove_members(|_, member| member.latest.is_closed());
         let mut outcomes = Vec::new();
-        // Before the jobs, since they could start a scene whose rest has not begun.
+        // Before the jobs, since they could start a scene whose delay has not begun.
         if self.tick_due().is_some_and(|due| due <= Instant::now()) {
-            self.rests_since = Instant::now();
+            self.tick_delay_start = Instant::now();
             let work = Box::new(|room: &mut Room| {
                 room.tick();
                 Ok(Value::Null)
@@ -270,7 +274,9 @@ impl RoomThread {
             self.roll_back();
         }
         for (job, outcome) in jobs.iter_mut().zip(&outcomes) {
-            if let (Some(latest), Ok(_)) = (job.joins.take(), outcome) {
+            if let Some(latest) = job.joins.take()
+                && outcome.is_ok()
+            {
                 self.admit(Member { role: job.role.clone(), latest, you: None });
             }
         }
@@ -298,7 +304,8 @@ impl RoomThread {
         if let Some(warning) = self.save_warning.take() {
             self.overview.withdraw(&warning);
         }
-        (self.saved, self.saved_version) = (saved, self.room.version());
+        self.saved = saved;
+        self.saved_version = self.room.version();
         Ok(())
     }
 
@@ -308,12 +315,14 @@ impl RoomThread {
             drop(join(&mut self.room, &member.role));
         }
         self.saved_version = self.room.version();
-        self.rests_since = Instant::now() + RETRY;
+        self.tick_delay_start = Instant::now() + RETRY;
     }
 
+    /// Adds a connection. If a participant already has [`TABS`] of them, it replaces the oldest.
     fn admit(&mut self, member: Member) {
-        let mut tabs = (0..self.members.len()).rev().filter(|index| self.members[*index].role == member.role);
-        if let (Role::Participant(_), Some(oldest)) = (&member.role, tabs.nth(TABS - 1)) {
+        let is_participant = matches!(member.role, Role::Participant(_));
+        let mut newest_first = (0..self.members.len()).rev().filter(|index| self.members[*index].role == member.role);
+        if is_participant && let Some(oldest) = newest_first.nth(TABS - 1) {
             self.members[oldest].latest.send_modify(|latest| latest.is_replaced = true);
             self.remove_members(|index, _| index == oldest);
         }
@@ -339,7 +348,7 @@ impl RoomThread {
         if room.scene_id() != self.scene_id {
             self.scene = room.scene_id().map(|_| Arc::new(compressed(&room.scene_json())));
             self.scene_id = room.scene_id();
-            self.rests_since = Instant::now();
+            self.tick_delay_start = Instant::now();
         }
         push::update(&mut self.public, &Push::Room(room.room_message().into()));
         push::update(&mut self.notes, &Push::Notes(room.notes_message()));

@@ -12,7 +12,7 @@ use super::store::Store;
 use crate::host::net::random_hex;
 use crate::room::Room;
 use crate::room::definitions::{Definitions, Program};
-use crate::room::wire::{Applied, File, RoomState, Source};
+use crate::room::wire::{Applied, File, RoomState, RoomSummary, Source};
 
 /// No vowels, which could form words, and nothing that looks alike: 0 and O, 1 and L, 2 and Z, 5 and S, 6 and G, 8 and
 /// B.
@@ -97,45 +97,49 @@ impl Rooms {
         Ok(rooms.into_iter().map(|room| (room.code, room.definition == newest)).collect())
     }
 
-    /// Returns the code.
+    /// Starts a room and returns its code. Without a `definition`, it has only the cluster of the class. Without a
+    /// `name`, it is named after its definition.
     pub(super) fn start(
         &self,
         definition: Option<&str>,
         revision: Option<u64>,
         name: Option<&str>,
     ) -> Result<String, String> {
+        // Held until the end, so that two rooms that start at once can't get the same name or code.
         let definitions = lock(&self.definitions);
-        let program = definition.map_or_else(|| Ok(Program::default()), |name| definitions.program(name, revision))?;
+        let program = match definition {
+            Some(definition) => definitions.program(definition, revision)?,
+            None => Program::default(),
+        };
         let rooms = self.overview.rooms();
         if rooms.len() >= ROOMS {
             return Err(format!("a master keeps at most {ROOMS} rooms: remove one that has stopped, with `steer`"));
         }
-        let owner = |name: &str| rooms.iter().find(|room| room.name == name).map(|room| &room.code);
-        let name = match name.map(str::trim).filter(|name| !name.is_empty()) {
-            Some(name) if name.chars().count() > NAME_LENGTH || name.contains(char::is_control) => {
-                return Err(format!(
-                    "this is no name for a room: expected one line of at most {NAME_LENGTH} characters"
-                ));
-            }
-            Some(name) => match owner(name) {
-                Some(code) => return Err(format!("the name `{name}` is taken by room {code}: choose another one")),
-                None => name.to_string(),
-            },
-            None => {
-                let base = program.source.as_ref().map_or("class", |source| &source.name);
-                let mut names =
-                    (1..).map(|count| if count == 1 { base.to_string() } else { format!("{base}-{count}") });
-                names.find(|name| owner(name).is_none()).expect("there are more numbers than rooms")
+        let name = match name.map(str::trim) {
+            None | Some("") => default_name(&program, &rooms),
+            Some(name) => {
+                check_name(name, &rooms)?;
+                name.to_string()
             }
         };
-        let code = std::iter::repeat_with(random_code)
-            .find(|code| !self.store.has_room(code) && self.find(code).is_err())
-            .expect("it never ends");
-        let own_code = code.clone();
-        let make = move || Room::new(&own_code, &name, program);
-        let handle = RoomHandle::spawn(&code, Origin::New, make, self.store.clone(), self.overview.clone())?;
+
+        let code = self.unused_code();
+        let room_code = code.clone();
+        let make_room = move || Room::new(&room_code, &name, program);
+        let handle = RoomHandle::spawn(&code, Origin::New, make_room, self.store.clone(), self.overview.clone())?;
         lock(&self.handles).insert(code.clone(), handle);
         Ok(code)
+    }
+
+    fn unused_code(&self) -> String {
+        loop {
+            let code = random_code();
+            // A room that couldn't be restored has a file but no handle, and that file must not be overwritten.
+            let is_taken = self.store.has_room(&code) || self.find(&code).is_ok();
+            if !is_taken {
+                return code;
+            }
+        }
     }
 
     /// The file goes last, because the room saves it again if somebody joins.
@@ -148,6 +152,29 @@ impl Rooms {
         self.overview.remove_room(&code);
         self.store.remove_room(&code)
     }
+}
+
+/// Checks that `name` is one short line, and that none of the `rooms` has it.
+fn check_name(name: &str, rooms: &[RoomSummary]) -> Result<(), String> {
+    if name.chars().count() > NAME_LENGTH || name.contains(char::is_control) {
+        return Err(format!("this is no name for a room: expected one line of at most {NAME_LENGTH} characters"));
+    }
+    if let Some(owner) = rooms.iter().find(|room| room.name == name) {
+        return Err(format!("the name `{name}` is taken by room {}: choose another one", owner.code));
+    }
+    Ok(())
+}
+
+/// The first of `NAME`, `NAME-2`, `NAME-3` and so on that none of the `rooms` has, where `NAME` is the definition's.
+fn default_name(program: &Program, rooms: &[RoomSummary]) -> String {
+    let base = program.source.as_ref().map_or("class", |source| &source.name);
+    let mut name = base.to_string();
+    let mut number = 1;
+    while rooms.iter().any(|room| room.name == name) {
+        number += 1;
+        name = format!("{base}-{number}");
+    }
+    name
 }
 
 fn random_code() -> String {

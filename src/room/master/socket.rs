@@ -190,7 +190,9 @@ async fn catch_up(
         return Err(Some(Bye::new(ByeReason::Replaced, "this room is open in too many other tabs")));
     }
     for (old, new) in old.messages.iter().zip(&sent.messages) {
-        if let Some(message) = new.as_deref().filter(|_| !push::is_same(old, new)) {
+        if let Some(message) = new.as_deref()
+            && !push::is_same(old, new)
+        {
             send(master, socket, message.clone()).await?;
         }
     }

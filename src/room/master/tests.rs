@@ -10,7 +10,7 @@ use tokio::sync::oneshot;
 use tungstenite::{ClientRequestBuilder, Message, WebSocket};
 
 use super::limits::{TIMES, Times};
-use super::room_thread::{Outcome, Role, RoomHandle};
+use super::room_thread::{CommandResult, Role, RoomHandle};
 use super::*;
 use crate::host::site::Files;
 use crate::room::definitions::Definitions;
@@ -77,7 +77,7 @@ fn wait_for(socket: &mut WebSocket<TcpStream>, kind: &str) -> Value {
     messages.find_map(|message| message.ok().filter(|message: &Value| message["type"] == kind)).unwrap()
 }
 
-fn open(room: &mut Room, part: i32) -> Outcome {
+fn open(room: &mut Room, part: i32) -> CommandResult {
     room.command(Sender::Presenter, serde_json::from_value(json!({ "do": "open", "part": part })).unwrap())
 }
 

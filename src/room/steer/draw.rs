@@ -12,9 +12,20 @@ use super::detail::detail;
 use super::tree::Item;
 use crate::host::output::printable;
 
-/// Columns and rows. A narrower terminal shows either the tree or the detail view, and a lower one only the box that is
-/// in use.
-const ROOMY: (u16, u16) = (70, 16);
+/// A terminal with fewer columns shows either the tree or the detail view.
+const WIDE_COLUMNS: u16 = 70;
+/// A terminal that isn't wide, or has fewer rows, shows only the input box that is in use.
+const ROOMY_ROWS: u16 = 16;
+const MAX_TREE_COLUMNS: u16 = 48;
+
+fn is_roomy(screen: Rect) -> bool {
+    screen.width >= WIDE_COLUMNS && screen.height >= ROOMY_ROWS
+}
+
+/// Whether the keyboard goes to the command box.
+fn is_typing_command(app: &App) -> bool {
+    matches!(app.focus, Focus::Inject(_) | Focus::Start)
+}
 
 /// All text passes through here.
 fn safe(text: &str) -> String {
@@ -42,69 +53,145 @@ fn wrap(text: &Span<'_>, width: u16) -> Vec<Line<'static>> {
     lines.iter().map(|line| Line::styled(format!("{indent}{}", line.replace('\u{a0}', " ")), text.style)).collect()
 }
 
-/// `list` keeps how far the tree is scrolled.
+/// Draws the whole screen. From top to bottom, that is the banner, the tree beside the detail view, the search box
+/// beside the command box, the notice, and the key help. `list` remembers how far the tree is scrolled.
 pub(super) fn draw(frame: &mut Frame<'_>, app: &mut App, list: &mut ListState, has_colors: bool) {
-    let Rect { width, height, .. } = frame.area();
-    let is_wide = width >= ROOMY.0;
-    let is_roomy = width >= ROOMY.0 && height >= ROOMY.1;
-    let notice = match (&app.focus, &app.notice) {
-        (Focus::Confirm(_, question), _) => Some(question.clone().yellow().bold()),
-        (_, Some(Ok(text))) => Some(text.clone().green()),
-        (_, Some(Err(text))) => Some(text.clone().red().bold()),
-        (_, None) => is_roomy.then(Span::default),
+    let screen = frame.area();
+    let banner = banner_lines(app, screen);
+    let notice = notice_lines(app, screen);
+    let keys = wrap(&keys(app).dim(), screen.width);
+
+    // None of the three texts may take more than a third of the screen.
+    let text_height = |lines: &[Line<'_>]| {
+        let rows = u16::try_from(lines.len()).unwrap_or(screen.height);
+        Length(rows.min(screen.height.div_ceil(3)))
     };
-    let texts = [app.banner.clone().map(|text| text.red().reversed().bold()), notice, Some(keys(app).dim())];
-    let [banner, notice, keys] = texts.map(|text| text.map_or_else(Vec::new, |text| wrap(&text, width)));
-    // In a small terminal, the reason for the banner gives way to the room.
-    let banner = if is_roomy { banner } else { banner.into_iter().take(2).collect() };
-    let rows = |lines: &[Line<'_>]| Length(u16::try_from(lines.len()).unwrap_or(height).min(height.div_ceil(3)));
-    let is_typing = matches!(app.focus, Focus::Inject(_) | Focus::Start);
-    let has_box = is_typing || app.focus == Focus::Search || !app.tree.filter.is_empty();
-    let box_rows = if is_roomy { 3 } else { 2 * u16::from(has_box) };
-    let parts = [rows(&banner), Fill(1), Length(box_rows), rows(&notice), rows(&keys)];
-    let [banner_area, body, boxes, notice_area, keys_area] = Layout::vertical(parts).areas(frame.area());
-    for (lines, area) in [(banner, banner_area), (notice, notice_area), (keys, keys_area)] {
-        frame.render_widget(Text::from(lines), area);
-    }
-    // The rows of the tree are short, so it gets the smaller half. Without room for both, one gets all of it.
-    let halves = |area, has_both, prefers_right| match (has_both, prefers_right) {
-        (true, _) => Layout::horizontal([Length((width / 5 * 2).min(48)), Fill(1)]).areas(area),
-        (false, true) => [Rect::ZERO, area],
-        (false, false) => [area, Rect::ZERO],
-    };
-    let [tree_area, detail_area] = halves(body, is_wide, matches!(app.focus, Focus::Detail | Focus::Inject(_)));
-    let [search_area, command_area] = halves(boxes, is_roomy, is_typing);
-    let borders = if is_roomy { Borders::ALL } else { Borders::TOP };
-    let block = |title: &str, has_focus: bool| {
-        let style = if has_focus { Style::new().cyan().bold() } else { Style::new().dim() };
-        let title = Span::styled(format!(" {} ", safe(title)), Style::new().not_dim());
-        Block::new().borders(borders).border_style(style).title(title)
-    };
-    draw_tree(frame, tree_area, app, list, block("Rooms", app.focus == Focus::Tree));
-    if !detail_area.is_empty() {
-        let (title, text) = detail(app);
-        let block = block(&title, app.focus == Focus::Detail);
-        draw_detail(frame, detail_area, app, &text, block);
-    }
-    let is_searching = app.focus == Focus::Search;
-    draw_box(frame, search_area, &app.tree.filter, is_searching, block("Search (/)", is_searching));
-    let room = app.selected().and_then(Item::room);
-    let title = match (&app.focus, room.map(|room| &room.code)) {
-        (Focus::Inject(code), _) | (Focus::Tree | Focus::Detail | Focus::Search | Focus::Confirm(..), Some(code)) => {
-            format!("Inject a step into {code} (i)")
-        }
-        _ => "Start a room of a definition (s)".to_string(),
-    };
-    let mut command = block(&title, is_typing);
-    if let Some(step) = room.and_then(|room| room.steps.last()).filter(|_| is_roomy && app.focus != Focus::Start) {
-        command = command.title_bottom(format!(" Step {}: {} ", step.number, safe(&step.text)).not_dim());
-    }
-    draw_box(frame, command_area, if is_typing { &app.input } else { "" }, is_typing, command);
+    let heights =
+        [text_height(&banner), Fill(1), Length(box_height(app, screen)), text_height(&notice), text_height(&keys)];
+    let [banner_area, body_area, boxes_area, notice_area, keys_area] = Layout::vertical(heights).areas(screen);
+
+    frame.render_widget(Text::from(banner), banner_area);
+    frame.render_widget(Text::from(notice), notice_area);
+    frame.render_widget(Text::from(keys), keys_area);
+    draw_body(frame, body_area, app, list);
+    draw_boxes(frame, boxes_area, app);
+
+    // Only the colors go. Bold and reversed text stay, since they mark the focus and the selection.
     if !has_colors {
-        frame.buffer_mut().content.iter_mut().for_each(|cell| cell.fg = Color::Reset);
+        for cell in &mut frame.buffer_mut().content {
+            cell.fg = Color::Reset;
+        }
     }
 }
 
+fn banner_lines(app: &App, screen: Rect) -> Vec<Line<'static>> {
+    let Some(banner) = &app.banner else { return Vec::new() };
+    let mut lines = wrap(&banner.clone().red().reversed().bold(), screen.width);
+    // In a small terminal, seeing the room matters more than the full reason for the banner.
+    if !is_roomy(screen) {
+        lines.truncate(2);
+    }
+    lines
+}
+
+/// A question that waits for confirmation, or else the result of the last command.
+fn notice_lines(app: &App, screen: Rect) -> Vec<Line<'static>> {
+    let notice = match (&app.focus, &app.notice) {
+        (Focus::Confirm(_, question), _) => question.clone().yellow().bold(),
+        (_, Some(Ok(text))) => text.clone().green(),
+        (_, Some(Err(text))) => text.clone().red().bold(),
+        // An empty line keeps the layout from jumping when a notice appears.
+        (_, None) if is_roomy(screen) => Span::default(),
+        (_, None) => return Vec::new(),
+    };
+    wrap(&notice, screen.width)
+}
+
+/// The height of the input boxes: one line of text, and the borders that [`panel`] gives them.
+fn box_height(app: &App, screen: Rect) -> u16 {
+    let is_box_in_use = is_typing_command(app) || app.focus == Focus::Search || !app.tree.filter.is_empty();
+    if is_roomy(screen) {
+        3
+    } else if is_box_in_use {
+        2
+    } else {
+        0
+    }
+}
+
+/// Splits an area into two columns. The tree's rows are short, so the left column is the narrower one.
+fn side_by_side(area: Rect, screen: Rect) -> [Rect; 2] {
+    let left_width = (screen.width / 5 * 2).min(MAX_TREE_COLUMNS);
+    Layout::horizontal([Length(left_width), Fill(1)]).areas(area)
+}
+
+/// The title and the borders of a panel. In a small terminal it has only a top border.
+fn panel(title: &str, has_focus: bool, screen: Rect) -> Block<'static> {
+    let borders = if is_roomy(screen) { Borders::ALL } else { Borders::TOP };
+    let style = if has_focus { Style::new().cyan().bold() } else { Style::new().dim() };
+    let title = Span::styled(format!(" {} ", safe(title)), Style::new().not_dim());
+    Block::new().borders(borders).border_style(style).title(title)
+}
+
+/// Draws the tree and the detail view or, in a narrow terminal, whichever of them is in use.
+fn draw_body(frame: &mut Frame<'_>, area: Rect, app: &mut App, list: &mut ListState) {
+    let screen = frame.area();
+    let [tree_area, detail_area] = if screen.width >= WIDE_COLUMNS {
+        side_by_side(area, screen)
+    } else if matches!(app.focus, Focus::Detail | Focus::Inject(_)) {
+        [Rect::ZERO, area]
+    } else {
+        [area, Rect::ZERO]
+    };
+    draw_tree(frame, tree_area, app, list, panel("Rooms", app.focus == Focus::Tree, screen));
+    if !detail_area.is_empty() {
+        let (title, text) = detail(app);
+        let block = panel(&title, app.focus == Focus::Detail, screen);
+        draw_detail(frame, detail_area, app, &text, block);
+    }
+}
+
+/// Draws the search box and the command box or, in a small terminal, whichever of them is in use.
+fn draw_boxes(frame: &mut Frame<'_>, area: Rect, app: &App) {
+    let screen = frame.area();
+    let is_typing = is_typing_command(app);
+    let [search_area, command_area] = if is_roomy(screen) {
+        side_by_side(area, screen)
+    } else if is_typing {
+        [Rect::ZERO, area]
+    } else {
+        [area, Rect::ZERO]
+    };
+    let is_searching = app.focus == Focus::Search;
+    draw_box(frame, search_area, &app.tree.filter, is_searching, panel("Search (/)", is_searching, screen));
+    let command = if is_typing { app.input.as_str() } else { "" };
+    draw_box(frame, command_area, command, is_typing, command_panel(app, screen));
+}
+
+/// The frame of the command box. Its title says what the box would do, and its bottom border shows the last step that
+/// was injected into the selected room.
+fn command_panel(app: &App, screen: Rect) -> Block<'static> {
+    let selected_room = app.selected().and_then(Item::room);
+    let target_code = match &app.focus {
+        Focus::Inject(code) => Some(code),
+        Focus::Start => None,
+        Focus::Tree | Focus::Detail | Focus::Search | Focus::Confirm(..) => selected_room.map(|room| &room.code),
+    };
+    let title = match target_code {
+        Some(code) => format!("Inject a step into {code} (i)"),
+        None => "Start a room of a definition (s)".to_string(),
+    };
+    let mut block = panel(&title, is_typing_command(app), screen);
+    if is_roomy(screen)
+        && app.focus != Focus::Start
+        && let Some(step) = selected_room.and_then(|room| room.steps.last())
+    {
+        block = block.title_bottom(format!(" Step {}: {} ", step.number, safe(&step.text)).not_dim());
+    }
+    block
+}
+
+/// The help line, which lists the keys that work at the moment.
 fn keys(app: &App) -> String {
     let own = match app.selected() {
         Some(Item::Definition(_)) => "x remove,",

@@ -227,7 +227,8 @@ fn every_size_can_be_drawn_and_text_stays_text() {
     let mut app = App::default();
     let mut odd = room("KQ7M", 6);
     let text = "a\x1b[2J\n\u{202e}日本語👩‍👩‍👧 ".repeat(9);
-    (odd["name"], odd["steps"][0]["text"]) = (json!(text), json!(text));
+    odd["name"] = json!(text);
+    odd["steps"][0]["text"] = json!(text);
     app.hear(overview(&[odd], &[]));
     assert!(app.screen(80, 24).contains("a\\u001b[2J \\u202e日"));
     app.hear(News::Lost(text.clone()));

@@ -379,7 +379,8 @@ fn count_rounds(story: Option<&str>, participants: usize) -> [usize; 3] {
         if public["round"]["phase"] == "open" {
             sizes.extend(public["round"]["decisions"].as_array().map(Vec::len));
         }
-        if public["place"] == "end" || story.is_none() && public.get("round").is_none() && room.rest().is_none() {
+        let is_idle_class = story.is_none() && public.get("round").is_none() && room.tick_delay().is_none();
+        if public["place"] == "end" || is_idle_class {
             break;
         }
         steer(room, json!({ "do": "next" }));
@@ -431,7 +432,7 @@ fn a_round_ends_by_itself_when_the_last_undecided_member_has_left() {
     let nodes = round["decisions"].as_array().expect("decisions").iter().map(|it| it["node"].as_str().expect("a node"));
     let nodes: Vec<&str> = nodes.collect();
     nodes[1..].iter().for_each(|node| drop(steer(&mut room, json!({ "do": "skip", "node": node }))));
-    assert_eq!(room.rest(), None);
+    assert_eq!(room.tick_delay(), None);
     room.leave(PHONES[nodes[0].parse::<NodeId>().expect("a node").index()]);
     room.tick();
     assert_eq!(room.public()["round"]["phase"], "resolved");

@@ -168,7 +168,10 @@ fn writes_wait_while_the_lecture_goes_on_and_back_undoes_none() {
     assert!(send(&mut room, Sender::Presenter, json!({ "do": "back" })).is_err_and(|why| why.contains("to undo")));
     steer(&mut room, json!({ "do": "set", "teams": true }));
     press(&mut room, "return");
-    assert_eq!((&room.public()["place"], &room.public()["teams"], room.rest()), (&json!("title"), &json!(false), None));
+    assert_eq!(
+        (&room.public()["place"], &room.public()["teams"], room.tick_delay()),
+        (&json!("title"), &json!(false), None)
+    );
     assert!(write(&mut room, "late", "a", "b").is_err_and(|why| why.contains("not opened")));
     assert_eq!((count_ok(&room, 12), store(&room).len()), (9, 9));
     press(&mut room, "class");
@@ -211,7 +214,7 @@ fn a_team_sees_the_entry_whatever_its_words_are() {
 fn a_scene_of_nine_writes_stays_small_however_long_the_logs_are() {
     let mut room = open_for_writes();
     write_all(&mut room, 63);
-    while room.rest().is_some() {
+    while room.tick_delay().is_some() {
         room.tick();
         let mut zlib = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::default());
         std::io::Write::write_all(&mut zlib, &room.scene_json()).expect("memory");
@@ -247,7 +250,7 @@ fn a_scene_waits_for_the_teams_and_tells_its_sentence_after_them() {
     steer(&mut room, json!({ "do": "set", "teams": true }));
     press(&mut room, "next");
     let round = room.public()["round"].clone();
-    assert_eq!((&round["phase"], scene(&room).get("sentence"), room.rest()), (&json!("open"), None, None));
+    assert_eq!((&round["phase"], scene(&room).get("sentence"), room.tick_delay()), (&json!("open"), None, None));
     assert!(!room.sees_scenes("b"));
     send(&mut room, Sender::Participant("b"), json!({ "do": "decide", "round": round["id"], "yes": false }))
         .expect("n2");

@@ -28,7 +28,7 @@ fn the_lectures_play_to_their_end_and_can_be_taken_home() {
         let mut count = 0;
         assert_eq!((&room.public()["state"], room.scene_id()), (&json!("pending"), None));
         steer(&mut room, json!({ "do": "set", "plays": true }));
-        while room.rest().is_some() {
+        while room.tick_delay().is_some() {
             room.tick();
             assert_eq!(room.public().get("failure"), None);
             count += usize::from(scene(&room)["sentence"].is_string());
@@ -67,7 +67,7 @@ fn back_retraces_the_scenes_across_parts() {
 #[test]
 fn the_consequences_of_a_step_play_one_idea_at_a_time_until_the_cluster_is_calm() {
     let mut room = Room::new("KQ7M", "", Program::default()).expect("a room");
-    assert_eq!(room.rest(), None);
+    assert_eq!(room.tick_delay(), None);
     inject(&mut room, "crash leader");
     assert_eq!(scene(&room)["narration"]["saying"]["kind"], "leader-crashed");
     assert!(room.public()["steps"][0]["text"].as_str().is_some_and(|text| text.starts_with("crash n")));
@@ -101,7 +101,7 @@ fn back_and_return_undo_steps_and_leave_no_branch() {
     for _ in 0..3 {
         inject(&mut room, "crash n1");
         press(&mut room, "back");
-        assert_eq!((hash(&room), room.rest()), (restarted, None));
+        assert_eq!((hash(&room), room.tick_delay()), (restarted, None));
     }
     assert_eq!(room.show().expect("a run").cluster().branches().len(), 1);
     let run = replayed_runs(&mut room).remove(0);
@@ -129,7 +129,7 @@ fn a_step_can_name_messages_as_a_script_does() {
 #[test]
 fn a_script_without_sentences_is_cut_at_its_news() {
     let mut room = playing("num_nodes = 3\nscript = '''\nwhen leader\nat 60s crash follower\n'''");
-    assert_eq!((room.public().get("total"), room.rest()), (None, None));
+    assert_eq!((room.public().get("total"), room.tick_delay()), (None, None));
     steer(&mut room, json!({ "do": "set", "plays": true }));
     let told = play_on(&mut room);
     assert_eq!(

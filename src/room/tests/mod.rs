@@ -83,7 +83,7 @@ fn scene(room: &Room) -> Value {
 /// The kind of the sentence of each scene that follows by itself; empty if the script has one.
 fn play_on(room: &mut Room) -> Vec<String> {
     let mut told = Vec::new();
-    while room.rest().is_some() {
+    while room.tick_delay().is_some() {
         assert!(told.len() < 100, "the room never rests: {told:?}");
         room.tick();
         told.push(scene(room)["narration"]["saying"]["kind"].as_str().unwrap_or_default().to_string());

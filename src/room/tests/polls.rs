@@ -95,7 +95,8 @@ fn the_class_votes_twice_and_then_sees_both_results() {
         json!([{ "counts": [1, 1, 1], "none": 0, "answered": 3 }, { "counts": [0, 2, 0], "none": 0, "answered": 2 }]);
     assert_eq!(room.public()["poll"]["votes"], votes, "the number of right answers would tell the solution");
     press(&mut room, "next");
-    (votes[0]["right"], votes[1]["right"]) = (json!(1), json!(2));
+    votes[0]["right"] = json!(1);
+    votes[1]["right"] = json!(2);
     assert_eq!((&room.public()["poll"]["votes"], &scene(&room)["sentence"]), (&votes, &json!("One.")));
     let csv = press(&mut room, "results");
     let rows: Vec<&str> = csv.as_str().expect("a text").lines().collect();

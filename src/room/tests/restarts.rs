@@ -25,7 +25,7 @@ fn restore(text: &str) -> Result<Room, String> {
 
 fn messages(room: &Room) -> String {
     let all = json!([room.public(), room.tally(), room.notes(), room.summary(), TOKENS.map(|token| room.you(token))]);
-    format!("{all} {:?} {} {}", room.rest(), room.version(), String::from_utf8_lossy(&room.scene_json()))
+    format!("{all} {:?} {} {}", room.tick_delay(), room.version(), String::from_utf8_lossy(&room.scene_json()))
 }
 
 /// None stands for a tick.

@@ -12,7 +12,7 @@ use crate::scenario::{self, Scenario, ScriptAction};
 use crate::story::lecture::{Lecture, LectureQuestion, Story};
 
 #[derive(Clone, PartialEq, Debug)]
-struct Scene {
+struct ScriptedScene {
     /// How many lines before it are no texts.
     start: usize,
     sentence: String,
@@ -20,7 +20,7 @@ struct Scene {
 }
 
 /// The scenes with their IDs.
-fn scenes_of(text: &str) -> Vec<(String, Scene)> {
+fn scenes_of(text: &str) -> Vec<(String, ScriptedScene)> {
     let mut scenes = Vec::new();
     let mut start = 0;
     let mut number = 0;
@@ -30,7 +30,7 @@ fn scenes_of(text: &str) -> Vec<(String, Scene)> {
                 let inserted = name.filter(|name| name.starts_with(char::is_numeric));
                 number += usize::from(inserted.is_none());
                 let id = inserted.unwrap_or_else(|| number.to_string());
-                scenes.push((id, Scene { start, sentence: text, notes: Vec::new() }));
+                scenes.push((id, ScriptedScene { start, sentence: text, notes: Vec::new() }));
             }
             Some(ScriptAction::Note(note)) => scenes.last_mut().unwrap().1.notes.push(note),
             _ => start += 1,
@@ -40,7 +40,7 @@ fn scenes_of(text: &str) -> Vec<(String, Scene)> {
 }
 
 /// `split` has the scenes of the release that were split later.
-fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<Scene> {
+fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<ScriptedScene> {
     let (name, text) = match story {
         Story::Named(name) => *scenario::shipped().iter().find(|(known, _)| known == name).unwrap(),
         Story::Text(text) => ("", text.as_str()),
@@ -57,7 +57,7 @@ fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<Scene> {
         for piece in pieces {
             let (_, ours) = today.iter().find(|(id, _)| piece == *id).expect("a story keeps its scenes").clone();
             let sentence = say.map_or(ours.sentence, String::from);
-            expected.push(Scene { sentence, notes: note.map_or(ours.notes, |note| vec![note.into()]), ..ours });
+            expected.push(ScriptedScene { sentence, notes: note.map_or(ours.notes, |note| vec![note.into()]), ..ours });
         }
     }
     expected
@@ -97,7 +97,8 @@ fn the_lectures_of_each_release_show_what_they_showed() {
             for (at, part) in Lecture::parse(&text).unwrap().parts.iter().enumerate() {
                 let shown = &shown["parts"][at];
                 let place = format!("part {} of {}", at + 1, path.display());
-                let scenes: Vec<Scene> = scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
+                let scenes: Vec<ScriptedScene> =
+                    scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
                 assert_eq!(scenes, expected_scenes(split, &part.story, &shown["scenes"]), "{place}");
                 assert!(shown.get("title").is_none_or(|title| *title == parts[at].title), "{place}");
                 let questions: Vec<Value> = parts[at].questions.iter().map(describe_question).collect();
