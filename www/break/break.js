@@ -8,7 +8,7 @@ import { continueWithout, restartWithout } from './bug-runs.js';
 import { hasRecordedRun } from './counterexample.js';
 import { RuleList } from './rule-list.js';
 import { listRules, rulesOffIn } from './rules.js';
-import { Screening } from './screening.js';
+import { RunChooser } from './run-chooser.js';
 import { METHODS, methodSelect, searchButton, searchOptions } from './search-form.js';
 import { searchProgress } from './search-progress.js';
 import { Search } from './search.js';
@@ -35,7 +35,7 @@ class BreakView {
   #rules;
   #list = new RuleList(() => this.#render());
   #search;
-  #screening;
+  #runChooser;
   /** @type {keyof typeof MODES} */
   #mode = 'fuzz';
   /** Whether a rule stays off when the next one is switched off. */
@@ -50,10 +50,10 @@ class BreakView {
     this.#page = page;
     this.#rules = listRules(app.session.wasm);
     this.#search = new Search(app, () => {
-      this.#screening.update();
+      this.#runChooser.update();
       this.#render();
     });
-    this.#screening = new Screening(app, page.stage, this.#search, () => this.#render());
+    this.#runChooser = new RunChooser(app, page.stage, this.#search, () => this.#render());
     this.#root.hidden = true;
     document.querySelector('.stage-page')?.before(this.#root);
     app.subscribe(() => this.#follow());
@@ -64,7 +64,8 @@ class BreakView {
 
   /** @param {boolean} isVisible */
   setVisible(isVisible) {
-    if (this.#root.hidden !== isVisible) return;
+    const wasVisible = !this.#root.hidden;
+    if (isVisible === wasVisible) return;
     this.#root.hidden = !isVisible;
     this.#page.stage.keepsRunning = false;
     if (!isVisible) return this.#end();
@@ -79,6 +80,7 @@ class BreakView {
     const query = new URLSearchParams(document.documentElement.dataset.ready ? '' : location.search);
     const names = (query.get('bug') ?? '').split(' ').filter(Boolean);
     const named = this.#rules.filter(({ name }) => names.includes(name));
+    // A cluster runs one protocol, so bugs of other protocols than the first one's are left out.
     const off = named.filter(({ protocol }) => protocol === named[0].protocol);
     const hasRun = session.scenario.lines.length > 0 || session.view.timeline.undo !== undefined;
     const isOfAddress = location.hash.startsWith('#v') || off.every(({ name }) => session.activeBugs.includes(name));
@@ -98,7 +100,7 @@ class BreakView {
     this.#choose(mode === 'explore' ? 'here' : 'fuzz');
     if (invariant !== undefined) search.chooseBound('invariant', invariant);
     if (!bug) /** @type {HTMLDetailsElement} */ (this.#root.querySelector('details')).open = true;
-    else if (mode === 'explore') this.#screening.seek(() => search.start());
+    else if (mode === 'explore') this.#runChooser.playWhenFound(() => search.start());
     else this.#switchTo(search.rules);
     /** @type {HTMLElement} */ (this.#root.querySelector('.search-button')).focus({ preventScroll: true });
   }
@@ -107,7 +109,7 @@ class BreakView {
   #follow() {
     const { session } = this.#app;
     if (this.#root.hidden || session.isTravelling) return;
-    if (this.#screening.isForeignRun) return this.#adoptRun();
+    if (this.#runChooser.isForeignRun) return this.#adoptRun();
     if (this.#changesRun) this.#setOff(rulesOffIn(this.#rules, session));
     this.#render();
   }
@@ -115,7 +117,7 @@ class BreakView {
   #adoptRun() {
     this.#search.end();
     this.#setOff(rulesOffIn(this.#rules, this.#app.session));
-    this.#screening.adopt();
+    this.#runChooser.adopt();
   }
 
   /** Whether the switches act on the run on the stage, which then stays. */
@@ -137,8 +139,9 @@ class BreakView {
    */
   #switch(rule, isOff) {
     const others = this.#search.rules.filter((other) => other !== rule && other.protocol === rule.protocol);
-    this.#switchTo(isOff ? [...(this.#allowsSeveral ? others : []), rule] : others);
-    if (isOff) this.#showStage();
+    if (!isOff) return this.#switchTo(others);
+    this.#switchTo(this.#allowsSeveral ? [...others, rule] : [rule]);
+    this.#showStage();
   }
 
   /** @param {Rule[]} off */
@@ -148,9 +151,10 @@ class BreakView {
     this.#app.setFeedback('bugs');
     this.#setOff(off);
     if (off.length > 0) search.suggestBounds(off[off.length - 1]);
-    if (!this.#changesRun) return void this.#screening.begin();
+    if (!this.#changesRun) return void this.#runChooser.begin();
     const isExplored = this.#mode === 'here' && off.length > 0;
-    if (continueWithout(this.#app, off, { isExplored }) && isExplored) this.#screening.seek(() => search.start());
+    const isApplied = continueWithout(this.#app, off, { isExplored });
+    if (isApplied && isExplored) this.#runChooser.playWhenFound(() => search.start());
   }
 
   /** @param {keyof typeof MODES} mode */
@@ -165,7 +169,7 @@ class BreakView {
 
   #end() {
     this.#search.end();
-    this.#screening.cancel();
+    this.#runChooser.cancel();
     this.#render();
   }
 
@@ -179,11 +183,9 @@ class BreakView {
   #render() {
     const search = this.#search;
     const root = this.#root;
-    root.toggleAttribute(
-      'data-unbroken',
-      search.rules.length === 0 && !search.subject && !search.error && !this.#changesRun,
-    );
-    root.toggleAttribute('data-waits', this.#screening.isWaiting);
+    const isUnbroken = search.rules.length === 0 && !search.subject && !search.error && !this.#changesRun;
+    root.toggleAttribute('data-unbroken', isUnbroken);
+    root.toggleAttribute('data-waits', this.#runChooser.isWaiting);
     render(
       html`<section class="break-strip break-row search-progress" aria-label="Search">${this.#strip()}</section>
         <section class="break-side" aria-label="Rules">
@@ -196,22 +198,23 @@ class BreakView {
 
   #strip() {
     const search = this.#search;
-    const screening = this.#screening;
+    const runChooser = this.#runChooser;
     const error = this.#app.feedback('bugs');
     if (error) return html`<span class="error" role="alert">${error}</span>`;
     const label = hasRecordedRun(this.#app.session)
       ? html`<strong class="recorded" role="status">Recorded run</strong>`
       : nothing;
     if (!search.subject && !search.error) return html`${label}<span>${this.#hint()}</span>`;
-    const offer = html`<button type="button" class="primary" @click=${() => screening.playFound()}>Play it</button>`;
-    return html`${label}${searchProgress(search)}${screening.hasOffer ? offer : nothing}`;
+    const offer = html`<button type="button" class="primary" @click=${() => runChooser.playFound()}>Play it</button>`;
+    return html`${label}${searchProgress(search)}${runChooser.hasOffer ? offer : nothing}`;
   }
 
   #hint() {
     const { length } = this.#search.rules;
     if (this.#mode === 'hand') return 'The switches change this run. Cause the faults yourself.';
     if (this.#mode === 'here') return 'The search tries all schedules from the moment on the stage.';
-    return length === 0 ? 'All rules are on.' : `${length === 1 ? 'One rule is' : `${length} rules are`} off.`;
+    if (length === 0) return 'All rules are on.';
+    return length === 1 ? 'One rule is off.' : `${length} rules are off.`;
   }
 
   #switches() {
@@ -246,8 +249,8 @@ class BreakView {
   #button() {
     const restart = () => restartWithout(this.#app, this.#search.rules);
     if (this.#mode === 'hand') return html`<button type="button" @click=${restart}>Restart</button>`;
-    return searchButton(this.#search, (go) => {
-      this.#screening.seek(go);
+    return searchButton(this.#search, (startSearch) => {
+      this.#runChooser.playWhenFound(startSearch);
       this.#showStage();
     });
   }

@@ -55,7 +55,12 @@ export function searchOptions(search, idPrefix) {
   const form =
     search.method === 'fuzz'
       ? seedField(search)
-      : boundsForm(options, bounds, isRunning, idPrefix, (name, value) => search.chooseBound(name, value));
+      : boundsForm(options, {
+          bounds,
+          isDisabled: isRunning,
+          idPrefix,
+          onChange: (name, value) => search.chooseBound(name, value),
+        });
   return html`${factList(searchFigures(search))}${form}`;
 }
 

@@ -8,29 +8,34 @@ import { smallCluster } from './search.js';
 
 /** @typedef {import('./counterexample.js').Counterexample} Counterexample */
 
-/** How long the visitor waits for a run to be found and shrunk, in milliseconds. */
-const PATIENCE = 2000;
+/** How long the search may take to find and shrink a run before the recorded one plays, in milliseconds. */
+const RECORDED_RUN_DELAY = 2000;
 
-export class Screening {
+export class RunChooser {
   #app;
   #stage;
   #search;
   #onChange;
-  /** Counts what was asked of the stage: only the last request takes effect. */
-  #turn = 0;
+  /** Counts the requests to the stage. After an `await`, a request continues only if it is still the last one. */
+  #requestId = 0;
   /** The run that was opened or adopted last. @type {number | undefined} */
   #runId;
+  /** How many runs are being opened. */
   #openingCount = 0;
-  #tellingCount = 0;
+  /** How many runs are being cut into scenes. */
+  #cuttingCount = 0;
   /** Whether the cluster on the stage only holds the place of a run to come. */
   #isPlaceholder = false;
   /**
-   * What becomes of a find. `play`: it plays at once. `yield`: only if the recorded run has ended. `offer`: a button
-   * plays it.
+   * What happens when the search finds a run.
    *
-   * @type {'play' | 'yield' | 'offer' | undefined}
+   * - `play`: it plays at once.
+   * - `play-if-ended`: the recorded run is on the stage. The found one plays if that has ended, and is offered if not.
+   * - `offer`: a button plays it.
+   *
+   * @type {'play' | 'play-if-ended' | 'offer' | undefined}
    */
-  #plan;
+  #whenFound;
 
   /**
    * @param {import('../app/app.js').App} app
@@ -52,11 +57,11 @@ export class Screening {
 
   /** Whether the stage has nothing to show yet. */
   get isWaiting() {
-    return this.#tellingCount > 0 || (this.#isPlaceholder && this.#search.isRunning);
+    return this.#cuttingCount > 0 || (this.#isPlaceholder && this.#search.isRunning);
   }
 
   get hasOffer() {
-    return this.#plan === 'offer' && this.#search.found !== undefined;
+    return this.#whenFound === 'offer' && this.#search.found !== undefined;
   }
 
   /** Shows a new cluster without the rules that are off, and searches if there are any. */
@@ -67,10 +72,13 @@ export class Screening {
     this.#isPlaceholder = rules.length > 0;
     // The cluster comes first, so that a fast find replaces it.
     const opened = this.#open(clusterWithout(wasm, rules, smallCluster(rules[0]?.protocol ?? vocabulary.protocol)));
-    if (rules.length === 0) return (await opened) && this.#keepRunning();
-    this.#plan = 'play';
+    if (rules.length === 0) {
+      if (await opened) this.#keepRunning();
+      return;
+    }
+    this.#whenFound = 'play';
     search.start();
-    if (rules.length === 1) await this.#fallBack(rules[0]);
+    if (rules.length === 1) await this.#playRecordedIfSlow(rules[0]);
   }
 
   /** A cluster that nobody has touched elects a leader and sends heartbeats, as on the front page. */
@@ -80,34 +88,34 @@ export class Screening {
   }
 
   /** @param {import('./rules.js').Rule} rule */
-  async #fallBack(rule) {
-    const turn = this.#turn;
+  async #playRecordedIfSlow(rule) {
+    const requestId = this.#requestId;
     // A user's own bug has no recorded run. Without one, the search still goes on.
     const fetched = fetchRecorded(rule).catch(() => undefined);
-    const [run] = await Promise.all([fetched, new Promise((done) => setTimeout(done, PATIENCE))]);
-    if (!run || turn !== this.#turn) return;
-    this.#plan = 'yield';
+    const [run] = await Promise.all([fetched, new Promise((done) => setTimeout(done, RECORDED_RUN_DELAY))]);
+    if (!run || requestId !== this.#requestId) return;
+    this.#whenFound = 'play-if-ended';
     await this.#play(run);
   }
 
   /**
    * Plays what a search finds, and leaves the stage as it is until then.
    *
-   * @param {() => void} go starts or continues it
+   * @param {() => void} startSearch starts or continues it
    */
-  seek(go) {
-    this.#turn += 1;
+  playWhenFound(startSearch) {
+    this.#requestId += 1;
     // Otherwise the stage would leave the moment at which the search begins.
     if (this.#search.method === 'here') this.#stage.pause();
-    this.#plan = 'play';
-    go();
+    this.#whenFound = 'play';
+    startSearch();
   }
 
   /** To be called when the search has changed. */
   update() {
     if (!this.#search.found) return;
-    if (this.#plan === 'yield' && !this.#hasEnded) this.#plan = 'offer';
-    if (this.#plan === 'play' || this.#plan === 'yield') this.playFound();
+    if (this.#whenFound === 'play-if-ended' && !this.#hasEnded) this.#whenFound = 'offer';
+    if (this.#whenFound === 'play' || this.#whenFound === 'play-if-ended') this.playFound();
   }
 
   get #hasEnded() {
@@ -117,14 +125,14 @@ export class Screening {
 
   playFound() {
     const { found } = this.#search;
-    this.#plan = undefined;
+    this.#whenFound = undefined;
     if (found) this.#play(found);
   }
 
   /** Nothing that is still under way reaches the stage. */
   cancel() {
-    this.#turn += 1;
-    this.#plan = undefined;
+    this.#requestId += 1;
+    this.#whenFound = undefined;
     this.#isPlaceholder = false;
     if (this.#openingCount > 0) this.#app.session.cancelLoading();
   }
@@ -136,9 +144,9 @@ export class Screening {
     this.cancel();
     this.#runId = this.#app.session.runId;
     this.#onChange();
-    const turn = this.#turn;
-    await this.#tell({ isFinished: true });
-    if (turn === this.#turn) this.#keepRunning();
+    const requestId = this.#requestId;
+    await this.#cutScenes({ isFinished: true });
+    if (requestId === this.#requestId) this.#keepRunning();
   }
 
   /** @param {Counterexample} run */
@@ -146,9 +154,9 @@ export class Screening {
     this.#isPlaceholder = false;
     try {
       const opened = this.#open(scenarioOf(this.#app.session.wasm, run, this.#search.rules));
-      const turn = this.#turn;
-      if (await opened) await this.#tell({ isFinished: false });
-      if (turn === this.#turn) this.#stage.play();
+      const requestId = this.#requestId;
+      if (await opened) await this.#cutScenes({ isFinished: false });
+      if (requestId === this.#requestId) this.#stage.play();
     } catch (error) {
       this.#app.setFeedback('bugs', errorMessage(error));
     }
@@ -156,10 +164,11 @@ export class Screening {
 
   /**
    * @param {string} text
-   * @returns {Promise<boolean>} whether it is open
+   * @returns {Promise<boolean>} whether it is open, and no later request has replaced it
    */
   async #open(text) {
-    const turn = (this.#turn += 1);
+    this.#requestId += 1;
+    const requestId = this.#requestId;
     this.#stage.keepsRunning = false;
     this.#stage.pause();
     this.#openingCount += 1;
@@ -167,18 +176,22 @@ export class Screening {
     if (isOpen) this.#runId = this.#app.session.runId;
     await this.#stage.whenReady();
     this.#onChange();
-    return isOpen && turn === this.#turn;
+    return isOpen && requestId === this.#requestId;
   }
 
-  /** @param {{ isFinished: boolean }} how */
-  async #tell(how) {
+  /**
+   * If the run is a counterexample, cuts it into scenes up to the one in which its guarantee breaks.
+   *
+   * @param {{ isFinished: boolean }} how whether the stage shows the end of the current scene at once
+   */
+  async #cutScenes(how) {
     await this.#stage.whenReady();
     const findVerdict = verdictFinder(this.#app.session);
     if (!findVerdict) return;
-    this.#tellingCount += 1;
+    this.#cuttingCount += 1;
     this.#onChange();
     await this.#stage.tellUpTo(findVerdict, how);
-    this.#tellingCount -= 1;
+    this.#cuttingCount -= 1;
     this.#onChange();
   }
 }
