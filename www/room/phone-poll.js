@@ -8,13 +8,19 @@ import { Disconnected } from './connection.js';
 
 /** @import { Language } from '../texts/languages.js' */
 
+/**
+ * A line about the user's answer. `tone` is its CSS class.
+ *
+ * @typedef {{ text: string, tone?: 'ok' | 'failed' }} Status
+ */
+
 export class PhonePoll {
   #master;
   #onChange;
   /** @type {number | undefined} */
   #id;
   /** What the user has chosen, until the master has confirmed it. @type {{ choices?: string[] } | undefined} */
-  #wanted;
+  #pending;
   #isSending = false;
   #refusal = '';
   /** The choice whose reason the user has asked for. */
@@ -39,7 +45,7 @@ export class PhonePoll {
    * @returns {string[] | undefined}
    */
   get chosen() {
-    return this.#poll?.phase === 'open' && this.#wanted ? this.#wanted.choices : this.#master.you?.answer;
+    return this.#poll?.phase === 'open' && this.#pending ? this.#pending.choices : this.#master.you?.answer;
   }
 
   get #takesOne() {
@@ -65,19 +71,29 @@ export class PhonePoll {
   /** Call it after each change of the connection. */
   update() {
     const poll = this.#poll;
-    if (poll?.id !== this.#id) [this.#id, this.#wanted, this.#refusal, this.#explained] = [poll?.id, undefined, '', ''];
-    if (poll?.phase === 'open' && this.#wanted && this.#master.isOnline && !this.#isSending) this.#send(this.#wanted);
+    if (poll?.id !== this.#id) {
+      this.#id = poll?.id;
+      this.#pending = undefined;
+      this.#refusal = '';
+      this.#explained = '';
+    }
+    const canSend = poll?.phase === 'open' && this.#master.isOnline && !this.#isSending;
+    if (canSend && this.#pending) this.#send(this.#pending);
   }
 
-  /** @param {{ choices?: string[] }} wanted */
-  async #send(wanted) {
+  /** @param {{ choices?: string[] }} answer */
+  async #send(answer) {
     this.#isSending = true;
     try {
-      await this.#master.send({ do: 'answer', poll: this.#id, ...wanted });
-      if (this.#wanted === wanted) this.#wanted = undefined;
+      await this.#master.send({ do: 'answer', poll: this.#id, ...answer });
+      if (this.#pending === answer) this.#pending = undefined;
     } catch (error) {
-      if (!(error instanceof Disconnected) && this.#poll?.phase === 'open' && this.#wanted === wanted)
-        [this.#wanted, this.#refusal] = [undefined, errorMessage(error)];
+      // After a lost connection, `update` sends the answer again. After the poll has closed, `status` calls it late.
+      const isRefused = !(error instanceof Disconnected) && this.#poll?.phase === 'open';
+      if (isRefused && this.#pending === answer) {
+        this.#pending = undefined;
+        this.#refusal = errorMessage(error);
+      }
     }
     this.#isSending = false;
     this.#onChange();
@@ -90,18 +106,29 @@ export class PhonePoll {
    */
   choose(id) {
     const { phase, choices = [] } = this.#poll ?? {};
-    /** @type {string[]} */
-    const chosen = this.chosen ?? [];
     if (id !== undefined && !choices.includes(id)) return;
     if (phase === 'revealed') this.#explained = id ?? '';
     if (phase === 'open') {
-      const keeps = (/** @type {string} */ each) => !this.#takesOne && chosen.includes(each);
-      const left = id === undefined ? [] : choices.filter((each) => keeps(each) !== (each === id));
-      // Who takes back the last choice, as a double tap does, has not answered "None".
-      this.#wanted = id === undefined || left.length > 0 ? { choices: left } : {};
+      this.#pending = this.#answerAfterTap(id, choices);
       this.#refusal = '';
     }
     this.#onChange();
+  }
+
+  /**
+   * @param {string | undefined} id the tapped choice, or undefined for "None"
+   * @param {string[]} choices all choices of the poll
+   * @returns {{ choices?: string[] }} an empty list means "None", and no list takes the answer back
+   */
+  #answerAfterTap(id, choices) {
+    if (id === undefined) return { choices: [] };
+    if (this.#takesOne) return { choices: [id] };
+    const chosen = new Set(this.chosen);
+    if (chosen.has(id)) chosen.delete(id);
+    else chosen.add(id);
+    const inOrder = choices.filter((choice) => chosen.has(choice));
+    // Someone who takes back the last choice, as a double tap does, has not answered "None".
+    return inOrder.length > 0 ? { choices: inOrder } : {};
   }
 
   /** @param {import('../stage/stage.js').Thing | undefined} thing in the picture */
@@ -110,26 +137,46 @@ export class PhonePoll {
   }
 
   /**
-   * What has become of the user's answer, and whether that is good.
+   * What has become of the user's answer.
    *
    * @param {Language} language
-   * @returns {[string, '' | 'ok' | 'failed']}
+   * @returns {Status}
    */
   status(language) {
+    return this.#poll?.phase === 'open' ? this.#statusWhileOpen(language) : this.#statusAfterClosing(language);
+  }
+
+  /**
+   * @param {Language} language
+   * @returns {Status}
+   */
+  #statusWhileOpen(language) {
     const texts = phoneTexts(language.tag).poll;
-    const { phase, vote } = this.#poll ?? {};
-    const answer = this.#master.you?.answer;
-    if (phase === 'open') {
-      if (this.#refusal) return [texts.refused(this.#refusal), 'failed'];
-      if (this.#wanted) return this.#master.isOnline ? [texts.sending, ''] : [texts.waiting, 'failed'];
-      const how = this.#takesOne ? texts.chooseOne : texts.chooseAll;
-      return answer ? [texts.arrived, 'ok'] : [vote === 2 ? `${texts.discuss} ${how}` : how, ''];
+    if (this.#refusal) return { text: texts.refused(this.#refusal), tone: 'failed' };
+    if (this.#pending) return this.#master.isOnline ? { text: texts.sending } : { text: texts.waiting, tone: 'failed' };
+    if (this.#master.you?.answer) return { text: texts.arrived, tone: 'ok' };
+    const instruction = this.#takesOne ? texts.chooseOne : texts.chooseAll;
+    const isSecondVote = this.#poll?.vote === 2;
+    return { text: isSecondVote ? `${texts.discuss} ${instruction}` : instruction };
+  }
+
+  /**
+   * A poll is first `closed`, and then `revealed` together with the right answer.
+   *
+   * @param {Language} language
+   * @returns {Status}
+   */
+  #statusAfterClosing(language) {
+    const texts = phoneTexts(language.tag).poll;
+    const countedAnswer = this.#master.you?.answer;
+    const isLastTapLate =
+      this.#pending !== undefined && JSON.stringify(this.#pending.choices) !== JSON.stringify(countedAnswer);
+    if (!countedAnswer) return isLastTapLate ? { text: texts.late, tone: 'failed' } : { text: texts.noAnswer };
+    if (this.#poll?.phase === 'closed') {
+      return isLastTapLate ? { text: texts.changeLate, tone: 'failed' } : { text: texts.closed };
     }
-    const isLate = this.#wanted !== undefined && JSON.stringify(this.#wanted.choices) !== JSON.stringify(answer);
-    if (isLate && (phase === 'closed' || !answer)) return [answer ? texts.changeLate : texts.late, 'failed'];
-    if (!answer) return [texts.noAnswer, ''];
-    if (phase === 'closed') return [texts.closed, ''];
-    return this.#quiz?.isRight ? [language.texts.quiz.right, 'ok'] : [language.texts.quiz.wrong, 'failed'];
+    const { right, wrong } = language.texts.quiz;
+    return this.#quiz?.isRight ? { text: right, tone: 'ok' } : { text: wrong, tone: 'failed' };
   }
 
   /** @param {Language} language */
@@ -140,7 +187,7 @@ export class PhonePoll {
     if (!poll || !quiz) return nothing;
     const texts = phoneTexts(language.tag).poll;
     const words = language.texts.quiz;
-    const [status, mood] = this.status(language);
+    const status = this.status(language);
     const result = poll.votes.at(-1);
     const share = (/** @type {number | undefined} */ count) =>
       count === undefined ? nothing : html`<small>${language.texts.sceneOf(count, result?.answered)}</small>`;
@@ -175,7 +222,9 @@ export class PhonePoll {
       <div class="phone-choices" role="group" aria-labelledby="question">
         ${quiz.question.choices.map(button)} ${this.#takesOne ? nothing : none}
       </div>
-      <p role="status"><b class=${mood}>${status}</b> ${poll.graded ? quiz.reason(language) : nothing}</p>
+      <p role="status">
+        <b class=${status.tone ?? ''}>${status.text}</b> ${poll.graded ? quiz.reason(language) : nothing}
+      </p>
     </section>`;
   }
 }

@@ -140,47 +140,73 @@ function titleOf(room) {
   return room.place === 'class' ? roomTexts().class : language.translate(room.parts[room.part].title);
 }
 
+/** Starts to load the page of a team, and updates again once that has ended. */
+function loadTeamPage() {
+  teamTemplate = 'loading';
+  import('./team.js')
+    .then(withTexts)
+    .then(
+      (team) => (teamTemplate = team.teamTemplate),
+      () => (teamTemplate = 'failed'),
+    )
+    .then(update);
+}
+
 function update() {
+  // `useLanguage` creates the stage, and then updates.
   if (!stage) return;
-  const texts = phoneTexts(language.tag);
   const room = master?.room;
-  if (room?.teams && !teamTemplate) {
-    teamTemplate = 'loading';
-    import('./team.js')
-      .then(withTexts)
-      .then(
-        (team) => (teamTemplate = team.teamTemplate),
-        () => (teamTemplate = 'failed'),
-      )
-      .then(update);
-  }
+  if (room?.teams && !teamTemplate) loadTeamPage();
   if (room) language.loadStories?.(room);
   poll?.update();
   const covering = coverTemplate();
-  const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
-  const canWrite = isActive && room.writes && !room.poll && !master?.you?.team?.question;
-  const other = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
-  figure.hidden = covering !== undefined || !master?.scene || Boolean(room?.poll?.coversFigure);
-  figure.classList.toggle('asks', room?.poll !== undefined && (!room.poll.graded || 'labels' in room.poll));
+  updateFigure(stage, { isCovered: covering !== undefined });
+  document.title = code ? `${phoneTexts(language.tag).room(code)} · Raft Playground` : 'Raft Playground';
+  render(html`${headerTemplate(room)} ${mainTemplate(covering, stage)}`, page);
+}
+
+/**
+ * @param {RoomStage} stage
+ * @param {{ isCovered: boolean }} state whether something else takes the place of the picture
+ */
+function updateFigure(stage, { isCovered }) {
+  const room = master?.room;
+  const roomPoll = room?.poll;
+  figure.hidden = isCovered || !master?.scene || Boolean(roomPoll?.coversFigure);
+  // Only a lecturer's own question has labels. The class `asks` hides the sentence of the scene.
+  const hidesSentence = roomPoll !== undefined && (!roomPoll.graded || 'labels' in roomPoll);
+  figure.classList.toggle('asks', hidesSentence);
   stage.show(master?.scene, room, { look: write?.look(language) });
   stage.setTicks(poll?.ticks);
-  document.title = code ? `${texts.room(code)} · Raft Playground` : 'Raft Playground';
-  render(
-    html`<header>
-        <h1>${titleOf(room)}</h1>
-        <span>${room ? texts.room(code) : nothing}</span>
-        <button type="button" lang=${other} @click=${() => switchLanguage(other)}>
-          ${new Intl.DisplayNames(other, { type: 'language' }).of(other)}
-        </button>
-      </header>
-      <main>
-        ${covering} ${figure}
-        <div aria-live="polite" class="visually-hidden">${room?.poll && language.translate(room.poll.text)}</div>
-        ${isActive ? poll?.template(language) : nothing}
-        ${write?.template(language, { isOpen: canWrite, isMoving: stage.isMoving })}
-      </main>`,
-    page,
-  );
+}
+
+/** @param {Room | undefined} room */
+function headerTemplate(room) {
+  const nextLanguage = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
+  return html`<header>
+    <h1>${titleOf(room)}</h1>
+    <span>${room ? phoneTexts(language.tag).room(code) : nothing}</span>
+    <button type="button" lang=${nextLanguage} @click=${() => switchLanguage(nextLanguage)}>
+      ${new Intl.DisplayNames(nextLanguage, { type: 'language' }).of(nextLanguage)}
+    </button>
+  </header>`;
+}
+
+/**
+ * @param {unknown} covering what takes the place of the picture, if anything does
+ * @param {RoomStage} stage
+ */
+function mainTemplate(covering, stage) {
+  const room = master?.room;
+  const isActive = room !== undefined && room.state !== 'stopped' && !master?.hasGivenUp;
+  const hasToAnswer = Boolean(room?.poll) || Boolean(master?.you?.team?.question);
+  const canWrite = isActive && room.writes && !hasToAnswer;
+  return html`<main>
+    ${covering} ${figure}
+    <div aria-live="polite" class="visually-hidden">${room?.poll && language.translate(room.poll.text)}</div>
+    ${isActive ? poll?.template(language) : nothing}
+    ${write?.template(language, { isOpen: canWrite, isMoving: stage.isMoving })}
+  </main>`;
 }
 
 applyTheme(undefined);

@@ -12,6 +12,9 @@ import { isLocal, qrImage } from '../ui/qr-image.js';
 /** @typedef {import('./protocol.js').Room} Room */
 /** @typedef {import('./protocol.js').Tally} Tally */
 /** @typedef {import('../texts/languages.js').Language} Language */
+/** @typedef {ReturnType<typeof screenTexts>} ScreenTexts */
+
+const MAX_STATUS_LINES = 2;
 
 /**
  * Pages without a figure.
@@ -41,7 +44,7 @@ export function joinAddress(site, code) {
 }
 
 /** Each answer draws the page again, and a QR code takes milliseconds. */
-let last = { url: '', image: '' };
+let lastQrCode = { url: '', image: '' };
 
 /**
  * @param {string} site
@@ -53,16 +56,26 @@ export function joinTemplate(site, room, joined, language) {
   const { tag, translate } = language;
   const words = screenTexts(tag);
   const { url, start } = joinAddress(site, room.code);
-  if (url !== last.url) last = { url, image: qrImage(url) };
+  if (url !== lastQrCode.url) lastQrCode = { url, image: qrImage(url) };
   const isStopped = room.state === 'stopped';
   const isOver = isStopped || room.place === 'end';
-  const invitation = isStopped ? words.home : isOver ? words.homeLater : words.scan;
+  let invitation = words.scan;
+  /** @type {unknown} */
+  let subtitle = '';
+  if (isStopped) {
+    invitation = words.home;
+    subtitle = html`<b>${roomTexts(tag).stopped}</b>`;
+  } else if (isOver) {
+    invitation = words.homeLater;
+  } else {
+    subtitle = translate(room.subtitle);
+  }
   return html`<section class="join" aria-label=${pageTexts(tag).qrCode}>
     <header>
       <h1>${isOver && room.end ? translate(room.end) : titleOf(room, language)}</h1>
-      <p>${isStopped ? html`<b>${roomTexts(tag).stopped}</b>` : isOver ? '' : translate(room.subtitle)}</p>
+      <p>${subtitle}</p>
     </header>
-    <img src=${last.image} alt=${url} />
+    <img src=${lastQrCode.image} alt=${url} />
     <p class="join-invitation">${invitation}</p>
     <p class="join-address"><span>${start}</span><wbr /><b>${room.code}</b></p>
     <p class="join-count"><b>${joined}</b> ${words.joined}</p>
@@ -90,16 +103,44 @@ export function placeText(room, site, language) {
  * @param {Tally | undefined} tally
  * @param {string} tag
  */
-export function statusText({ poll, round, writes, teams, plays, hasQuestion }, tally, tag) {
+export function statusText(room, tally, tag) {
   const words = screenTexts(tag);
-  const { joined = 0, queued = 0, answered: soFar = 0 } = tally ?? {};
-  const { answered = soFar, none = 0 } = poll?.votes.at(-1) ?? {};
-  const pace = plays ? words.plays : round?.phase === 'resolved' ? words.waits : hasQuestion && words.hasQuestion;
-  // Some have answered and left. And a team that decides has no form for a write.
-  const lines = poll
-    ? [words.answered(answered, Math.max(answered, joined)), none > 0 && words.choseNone(none)]
-    : [pace, teams && words.teams, writes && (!round || queued > 0) && words.queued(queued)];
-  return lines.filter(Boolean).slice(0, 2).join('\n');
+  const lines = room.poll ? pollStatus(room.poll, tally, words) : classStatus(room, tally, words);
+  return lines.slice(0, MAX_STATUS_LINES).join('\n');
+}
+
+/**
+ * @param {NonNullable<Room['poll']>} poll
+ * @param {Tally | undefined} tally
+ * @param {ScreenTexts} words
+ */
+function pollStatus({ votes }, tally, words) {
+  const lastVote = votes.at(-1);
+  const answered = lastVote?.answered ?? tally?.answered ?? 0;
+  // People who have answered and then left no longer count as joined.
+  const total = Math.max(answered, tally?.joined ?? 0);
+  const lines = [words.answered(answered, total)];
+  if (lastVote && lastVote.none > 0) lines.push(words.choseNone(lastVote.none));
+  return lines;
+}
+
+/**
+ * The status outside a poll. The caller drops the last lines if there are too many.
+ *
+ * @param {Room} room
+ * @param {Tally | undefined} tally
+ * @param {ScreenTexts} words
+ */
+function classStatus({ round, writes, teams, plays, hasQuestion }, tally, words) {
+  const lines = [];
+  if (plays) lines.push(words.plays);
+  else if (round?.phase === 'resolved') lines.push(words.waits);
+  else if (hasQuestion) lines.push(words.hasQuestion);
+  if (teams) lines.push(words.teams);
+  // With an empty queue the line invites the class to write, but a team that is deciding a round has no form for that.
+  const queued = tally?.queued ?? 0;
+  if (writes && (!round || queued > 0)) lines.push(words.queued(queued));
+  return lines;
 }
 
 /**

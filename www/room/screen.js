@@ -42,7 +42,7 @@ import { takeHome } from './take-home.js';
 /** @typedef {'large' | 'small' | 'hidden'} CodeSize */
 
 /** How long a refusal stays, in milliseconds. */
-const NOTICE = 6000;
+const NOTICE_DURATION = 6000;
 /**
  * A hasty press must neither end the room nor close a poll without answers. So both ignore the forward key this long.
  */
@@ -145,12 +145,17 @@ class RoomScreen {
 
   /** @returns {CodeSize} */
   get #codeSize() {
-    return this.#chosenSize ?? (this.#shown && isPage(this.#shown) ? 'large' : 'small');
+    return this.#chosenSize ?? this.#defaultCodeSize;
+  }
+
+  /** @returns {CodeSize} */
+  get #defaultCodeSize() {
+    return this.#shown && isPage(this.#shown) ? 'large' : 'small';
   }
 
   /** @returns {CodeSize} */
   get #nextCodeSize() {
-    if (this.#codeSize === 'hidden') return this.#shown && isPage(this.#shown) ? 'large' : 'small';
+    if (this.#codeSize === 'hidden') return this.#defaultCodeSize;
     return this.#codeSize === 'small' ? 'large' : 'hidden';
   }
 
@@ -185,8 +190,9 @@ class RoomScreen {
     const actions = actionsFor(thing, view, undefined)
       .filter(({ form, isForExperts }) => !form && !isForExperts)
       .map((each) => ({ ...each, label: translate(each.label), disabledReason: translate(each.disabledReason ?? '') }));
-    const chosen = actions.length > 0 && (await openMenu(document.body, at, displayName(view, thing.id), actions));
-    if (chosen && chosen.step) this.#send({ do: 'step', step: chosen.step });
+    if (actions.length === 0) return;
+    const chosen = await openMenu(document.body, at, displayName(view, thing.id), actions);
+    if (chosen?.step) this.#send({ do: 'step', step: chosen.step });
   }
 
   /**
@@ -196,7 +202,8 @@ class RoomScreen {
    */
   #handleClick({ target, detail, clientX: x, clientY: y }) {
     const { isText, isModal } = focusContextOf(document.activeElement);
-    if (detail === 0 || isText || isModal || isMenuOpen()) return;
+    const isFromKeyboard = detail === 0;
+    if (isFromKeyboard || isText || isModal || isMenuOpen()) return;
     /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
     const isInFigure = target instanceof Element && target.closest('.stage-figure');
     if (isInFigure && this.#selected) this.#openThingMenu(this.#selected, { x, y });
@@ -211,7 +218,8 @@ class RoomScreen {
       if (!room) return undefined;
       if (this.#stage.isMoving && !isPage(room)) return this.#window.share({ finishes: true });
       if (!this.#maySteer) return this.#say(screenTexts(this.#language.tag).watches);
-      if (room.poll?.phase === 'open' && !tally?.answered && now - this.#askedAt < CONFIRM_DELAY) return undefined;
+      const wouldCloseNewPoll = room.poll?.phase === 'open' && !tally?.answered && now - this.#askedAt < CONFIRM_DELAY;
+      if (wouldCloseNewPoll) return undefined;
       const action = this.#forwardAction(room);
       return this.#window.run(action);
     };
@@ -241,7 +249,7 @@ class RoomScreen {
    */
   #say(text) {
     clearTimeout(this.#notice.timer);
-    this.#notice = { text, timer: text ? Number(setTimeout(() => this.#say(''), NOTICE)) : 0 };
+    this.#notice = { text, timer: text ? Number(setTimeout(() => this.#say(''), NOTICE_DURATION)) : 0 };
     this.#render();
   }
 
@@ -278,7 +286,8 @@ class RoomScreen {
     const { poll } = room;
     // Whether the scene moves is known only once it is on the stage.
     this.#stage.show(scene, room, { look: this.#bars.look });
-    const graded = this.#stage.isMoving && poll?.graded?.is_now === false ? undefined : poll?.graded;
+    const isAnswerStillPlaying = this.#stage.isMoving && poll?.graded?.is_now === false;
+    const graded = isAnswerStillPlaying ? undefined : poll?.graded;
     const bars = poll?.kind === 'nodes' ? barsOf(poll.choices, poll.votes.at(-1)?.counts, graded) : [];
     const key = JSON.stringify(bars);
     if (key !== this.#bars.key) {
@@ -296,57 +305,109 @@ class RoomScreen {
   }
 
   #render() {
-    const { room, hello, tally } = this.#master;
+    const { room, hello } = this.#master;
     if (!room || !hello) return;
     const language = this.#language;
-    const { tag, texts } = language;
-    const { poll, round, failure } = room;
-    if (this.#shown && isPage(room) !== isPage(this.#shown)) this.#chosenSize = undefined;
-    if (room.scene !== this.#shown?.scene) this.#window.pen.clear();
-    this.#shown = room;
+    this.#setShown(room);
     document.title = `${titleOf(room, language)} – ${room.code}`;
 
     const graded = this.#showScene(room);
-    // A scene that shows the answer also says why.
-    const reason = (graded?.is_now === false && this.#stage.sentence) || undefined;
-    const isInFigure = poll?.kind === 'nodes' && poll.votes.length < 2;
-    const answer = poll && pollAnswer({ ...poll, graded }, language, { reason, isInFigure });
-    const isCard = isPage(room) || this.#codeSize === 'large';
-    Object.assign(this.#page.dataset, { code: this.#codeSize, poll: poll?.phase ?? '', kind: poll?.kind ?? '' });
-    this.#page.toggleAttribute('data-card', isCard);
-    this.#page.toggleAttribute('data-failed', Boolean(failure));
-    this.#page.toggleAttribute('data-round', Boolean(round) && !poll);
-
-    const forward = this.#forwardAction(room);
-    const time =
-      forward && this.#maySteer
-        ? {
-            position: nothing,
-            isPlaying: false,
-            invitation: forward.label,
-            back: () => this.#send({ do: 'back' }),
-            togglePlay: () => this.#forward(),
-          }
-        : undefined;
+    const answer = this.#pollAnswer(room, graded);
+    this.#setLayoutAttributes(room);
     const question = layOutAnswer(this.#page, answer, language);
-    render(
-      html`${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
-        ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#master, language)}</div>` : nothing}
-        <div class="room-side">${joinTemplate(hello.url ?? '', room, tally?.joined ?? 0, language)}</div>
-        ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
-        <div class="room-footer">
-          <p class="room-place">${isPage(room) ? '' : placeText(room, hello.url ?? '', language)}</p>
-          <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>
-          <small>${this.#maySteer ? nothing : screenTexts(tag).watches}</small>
-          ${actionBar({ actions: [], time, tools: [], openMenu: () => this.#window.run({ local: 'help' }) }, texts)}
-        </div>
-        ${this.#isPresenter ? nothing : this.#noticeTemplate}`,
-      this.#overlay,
-    );
+    render(this.#overlayTemplate(room, hello.url ?? '', question), this.#overlay);
+
+    // Fitting a text measures it, so it must be in the document first.
     const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (this.#overlay.querySelector(name));
     fitCard(find('.join header'));
-    if (poll) fitSentence(find('.poll'));
+    if (room.poll) fitSentence(find('.poll'));
     this.#window.render();
+  }
+
+  /**
+   * Takes over the new state of the room, and resets what the presenter had chosen for the previous page or scene.
+   *
+   * @param {Room} room
+   */
+  #setShown(room) {
+    const previous = this.#shown;
+    const switchesBetweenPageAndScene = previous !== undefined && isPage(room) !== isPage(previous);
+    if (switchesBetweenPageAndScene) this.#chosenSize = undefined;
+    if (room.scene !== previous?.scene) this.#window.pen.clear();
+    this.#shown = room;
+  }
+
+  /**
+   * The question of the poll with its votes, which replaces the sentence of the scene.
+   *
+   * @param {Room} room
+   * @param {NonNullable<Room['poll']>['graded']} graded the right answer, if it may be shown by now
+   */
+  #pollAnswer({ poll }, graded) {
+    if (!poll) return undefined;
+    // A scene that shows the answer also says why.
+    const sceneShowsAnswer = graded?.is_now === false;
+    const reason = sceneShowsAnswer && this.#stage.sentence ? this.#stage.sentence : undefined;
+    // The bars above the nodes show one vote, so they can't compare a second vote with the first.
+    const isInFigure = poll.kind === 'nodes' && poll.votes.length < 2;
+    return pollAnswer({ ...poll, graded }, this.#language, { reason, isInFigure });
+  }
+
+  /**
+   * Sets the attributes by which the style sheet arranges the page.
+   *
+   * @param {Room} room
+   */
+  #setLayoutAttributes(room) {
+    const { poll, round, failure } = room;
+    const page = this.#page;
+    Object.assign(page.dataset, { code: this.#codeSize, poll: poll?.phase ?? '', kind: poll?.kind ?? '' });
+    page.toggleAttribute('data-card', isPage(room) || this.#codeSize === 'large');
+    page.toggleAttribute('data-failed', Boolean(failure));
+    page.toggleAttribute('data-round', Boolean(round) && !poll);
+  }
+
+  /**
+   * Everything around the figure.
+   *
+   * @param {Room} room
+   * @param {string} site the address at which phones reach the master
+   * @param {unknown} question the template of the poll, if there is one
+   */
+  #overlayTemplate(room, site, question) {
+    const language = this.#language;
+    const { tag, texts } = language;
+    const { tally } = this.#master;
+    const { poll, round, failure } = room;
+    const openHelp = () => this.#window.run({ local: 'help' });
+    return html`${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
+      ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#master, language)}</div>` : nothing}
+      <div class="room-side">${joinTemplate(site, room, tally?.joined ?? 0, language)}</div>
+      ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
+      <div class="room-footer">
+        <p class="room-place">${isPage(room) ? '' : placeText(room, site, language)}</p>
+        <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>
+        <small>${this.#maySteer ? nothing : screenTexts(tag).watches}</small>
+        ${actionBar({ actions: [], time: this.#stepButtons(room), tools: [], openMenu: openHelp }, texts)}
+      </div>
+      ${this.#isPresenter ? nothing : this.#noticeTemplate}`;
+  }
+
+  /**
+   * The back and forward buttons of the action bar. Its play button serves as the forward button.
+   *
+   * @param {Room} room
+   */
+  #stepButtons(room) {
+    const forward = this.#forwardAction(room);
+    if (!forward || !this.#maySteer) return undefined;
+    return {
+      position: nothing,
+      isPlaying: false,
+      invitation: forward.label,
+      back: () => this.#send({ do: 'back' }),
+      togglePlay: () => this.#forward(),
+    };
   }
 }
 

@@ -41,102 +41,146 @@ export const applyFiles = (actions, chosen) =>
   });
 
 /**
+ * The section from which a lecturer starts rooms and manages definitions.
+ *
  * @param {Actions} actions
  * @param {Overview} overview
- * @param {(code: string) => void} onStart
+ * @param {(code: string) => void} onStart called with the code of the new room
  */
 export function programsTemplate(actions, { definitions, shipped }, onStart) {
-  const { master } = actions;
-  /**
-   * @param {string} title
-   * @param {unknown} about
-   * @param {{ definition?: string, revision?: number }} which
-   */
-  const program = (title, about, which, { isPrimary = false } = {}) => {
-    const start = async () =>
-      onStart(/** @type {{ code: string }} */ (await master.send({ do: 'start', ...which })).code);
-    return html`<div class="program">
-      <span>${title}<small>${about}</small></span>
-      <button
-        class=${isPrimary ? 'primary' : ''}
-        aria-label="Start ${title}"
-        @click=${() => actions.run('start', start)}
-      >
-        Start
-      </button>
-    </div>`;
-  };
-  /**
-   * @param {string} name
-   * @param {number} revision
-   */
-  const showText = (name, revision) =>
-    actions.run('apply', async () => {
-      const text = await master.send({ do: 'definition', name, revision });
-      const body = openDialog(document.body, `${name}, revision ${revision}`, 'definition');
-      body.tabIndex = 0;
-      render(html`<pre>${text}</pre>`, body);
-    });
-  const remove = (/** @type {string} */ name) =>
-    actions.run('apply', async () => {
-      if (!confirm(`Remove ${name} with all its revisions? Its rooms keep their copy and go on.`)) return undefined;
-      await master.send({ do: 'delete', name });
-      // The button that had the focus has gone.
-      document.getElementById('apply')?.focus();
-      return `${name} is removed.`;
-    });
-  const definition = (/** @type {Overview['definitions'][0]} */ { name, kind, state, revisions }) => {
-    const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
-    return html`<li>
-      ${program(newestFirst[0].title || name, `${name} · ${kind === 'scenario' ? 'story' : kind} · ${state}`, { definition: name }, { isPrimary: true })}
-      <details>
-        <summary class="muted">${formatCount(revisions.length, 'revision')}</summary>
-        ${repeat(
-          newestFirst,
-          ({ revision }) => revision,
-          ({ revision, id }) =>
-            program(
-              `${name}, revision ${revision}`,
-              html`<code>${id}</code>
-                <button class="link" @click=${() => showText(name, revision)}>Show the text</button>`,
-              { definition: name, revision },
-            ),
-        )}
-      </details>
-      <button class="link" aria-label="Remove ${name}…" @click=${() => remove(name)}>Remove…</button>
-    </li>`;
-  };
+  const row = (/** @type {ProgramRow} */ program) => programRow(actions, program, onStart);
   // An applied definition hides a shipped one with its name.
-  const ofKind = (/** @type {string} */ wanted) =>
-    shipped.filter(({ name, kind }) => kind === wanted && !definitions.some((other) => other.name === name));
+  const visible = shipped.filter(({ name }) => !definitions.some((other) => other.name === name));
+  const lectures = visible.filter(({ kind }) => kind === 'lecture');
+  const stories = visible.filter(({ kind }) => kind === 'scenario');
+  const classCluster = {
+    title: 'The cluster of the class',
+    about: 'no script: students write keys or play the servers',
+    source: {},
+    isPrimary: true,
+  };
+  return html`<section class="programs" aria-labelledby="start-title">
+    <h2 id="start-title">Start a room</h2>
+    <p class="muted">Each room gets a code, with which your students join on their phones.</p>
+    ${actions.outcome('start')}
+    ${lectures.map(({ name, title }) => row({ title, about: 'a lecture', source: { definition: name }, isPrimary: true }))}
+    ${row(classCluster)}
+    <details>
+      <summary>${stories.length} shipped stories</summary>
+      <div class="scroll">
+        ${stories.map(({ name, title }) => row({ title, about: name, source: { definition: name } }))}
+      </div>
+    </details>
+    <h2>Your definitions</h2>
+    ${definitions.length > 0 ? nothing : html`<p class="muted">Apply your own lectures and stories to start them here.</p>`}
+    ${filePicker(actions)} ${actions.outcome('apply')}
+    <ul>
+      ${repeat(
+        definitions,
+        ({ name }) => name,
+        (definition) => definitionItem(actions, definition, row),
+      )}
+    </ul>
+  </section>`;
+}
+
+/**
+ * Something that a room can run.
+ *
+ * @typedef {object} ProgramRow
+ * @property {string} title
+ * @property {unknown} about a text or a template
+ * @property {{ definition?: string, revision?: number }} source empty for a cluster without a script
+ * @property {boolean} [isPrimary] whether its button is highlighted
+ */
+
+/**
+ * @param {Actions} actions
+ * @param {ProgramRow} program
+ * @param {(code: string) => void} onStart
+ */
+function programRow(actions, { title, about, source, isPrimary = false }, onStart) {
+  const start = async () => {
+    const { code } = /** @type {{ code: string }} */ (await actions.master.send({ do: 'start', ...source }));
+    return onStart(code);
+  };
+  return html`<div class="program">
+    <span>${title}<small>${about}</small></span>
+    <button class=${isPrimary ? 'primary' : ''} aria-label="Start ${title}" @click=${() => actions.run('start', start)}>
+      Start
+    </button>
+  </div>`;
+}
+
+/**
+ * An applied definition, with all its revisions folded away below it.
+ *
+ * @param {Actions} actions
+ * @param {Overview['definitions'][number]} definition
+ * @param {(program: ProgramRow) => unknown} row draws a program with its Start button
+ */
+function definitionItem(actions, { name, kind, state, revisions }, row) {
+  const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
+  const newest = {
+    title: newestFirst[0].title || name,
+    about: `${name} · ${kind === 'scenario' ? 'story' : kind} · ${state}`,
+    source: { definition: name },
+    isPrimary: true,
+  };
+  const revisionRow = (/** @type {(typeof revisions)[number]} */ { revision, id }) =>
+    row({
+      title: `${name}, revision ${revision}`,
+      about: html`<code>${id}</code>
+        <button class="link" @click=${() => showDefinition(actions, name, revision)}>Show the text</button>`,
+      source: { definition: name, revision },
+    });
+  return html`<li>
+    ${row(newest)}
+    <details>
+      <summary class="muted">${formatCount(revisions.length, 'revision')}</summary>
+      ${repeat(newestFirst, ({ revision }) => revision, revisionRow)}
+    </details>
+    <button class="link" aria-label="Remove ${name}…" @click=${() => removeDefinition(actions, name)}>Remove…</button>
+  </li>`;
+}
+
+/**
+ * @param {Actions} actions
+ * @param {string} name
+ * @param {number} revision
+ */
+const showDefinition = (actions, name, revision) =>
+  actions.run('apply', async () => {
+    const text = await actions.master.send({ do: 'definition', name, revision });
+    const body = openDialog(document.body, `${name}, revision ${revision}`, 'definition');
+    body.tabIndex = 0;
+    render(html`<pre>${text}</pre>`, body);
+  });
+
+/**
+ * @param {Actions} actions
+ * @param {string} name
+ */
+const removeDefinition = (actions, name) =>
+  actions.run('apply', async () => {
+    if (!confirm(`Remove ${name} with all its revisions? Its rooms keep their copy and go on.`)) return undefined;
+    await actions.master.send({ do: 'delete', name });
+    // The button that had the focus has gone.
+    document.getElementById('apply')?.focus();
+    return `${name} is removed.`;
+  });
+
+/** @param {Actions} actions */
+function filePicker(actions) {
   const choose = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
     const files = [...(target.files ?? [])];
     // Otherwise the same file could not be chosen again after an edit.
     target.value = '';
     if (files.length > 0) applyFiles(actions, files);
   };
-  return html`<section class="programs" aria-labelledby="start-title">
-    <h2 id="start-title">Start a room</h2>
-    <p class="muted">Each room gets a code, with which your students join on their phones.</p>
-    ${actions.outcome('start')}
-    ${ofKind('lecture').map(({ name, title }) => program(title, 'a lecture', { definition: name }, { isPrimary: true }))}
-    ${program('The cluster of the class', 'no script: students write keys or play the servers', {}, { isPrimary: true })}
-    <details>
-      <summary>${ofKind('scenario').length} shipped stories</summary>
-      <div class="scroll">
-        ${ofKind('scenario').map(({ name, title }) => program(title, name, { definition: name }))}
-      </div>
-    </details>
-    <h2>Your definitions</h2>
-    ${definitions.length > 0 ? nothing : html`<p class="muted">Apply your own lectures and stories to start them here.</p>`}
-    <p class="row">
-      <button id="apply" @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
-      <span class="muted">or drop them on this page</span>
-      <input id="files" type="file" multiple hidden @change=${choose} />
-    </p>
-    ${actions.outcome('apply')}
-    <ul>
-      ${repeat(definitions, ({ name }) => name, definition)}
-    </ul>
-  </section>`;
+  return html`<p class="row">
+    <button id="apply" @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
+    <span class="muted">or drop them on this page</span>
+    <input id="files" type="file" multiple hidden @change=${choose} />
+  </p>`;
 }

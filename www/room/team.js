@@ -30,52 +30,13 @@ export function teamTemplate(master, language) {
   const { card, question, decidesFor: node = team.node } = team;
   const { round } = master.room ?? {};
   const decision = round?.id === team.round ? round?.decisions.find((one) => one.node === node) : undefined;
-  const { log, commitIndex } = card;
-  /**
-   * The newest entry is on top, and a gap stands for those that the card leaves out.
-   *
-   * @param {{ isCommitted: boolean }} part
-   */
-  const rows = ({ isCommitted }) => {
-    const isHere = (/** @type {number} */ index) => index <= commitIndex === isCommitted;
-    return log
-      .flatMap((entry, at) => {
-        const hasGap = entry.text !== 'snapshot' && entry.index > (log[at - 1]?.index ?? 0) + 1;
-        return [
-          hasGap && isHere(entry.index - 1) ? html`<div class="team-gap">⋯</div>` : nothing,
-          isHere(entry.index)
-            ? html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`
-            : nothing,
-        ];
-      })
-      .reverse();
-  };
+  // As on the stage, the committed entries lie below the ground line, and the others stand above it.
   return html`<section class="team stage-marks ${question ? '' : 'is-alone'}">
-    <h2 aria-live="polite" aria-atomic="true">
-      <span>${node === team.node ? texts.youAre(node) : texts.standsIn(team.node, node)}</span>
-      <span>
-        ${question ? texts.arrives[question.kind](question.from, question.count) : (texts.idle[card.role] ?? texts.waits)}
-      </span>
-    </h2>
-    <div class="team-sky">
-      ${question && messageTemplate(question, texts)}
-      <div class="team-column is-${card.role}">
-        ${disc(node, card.currentTerm, texts)}
-        <div class="team-quiet">${texts.roles[card.role] ?? card.role}</div>
-        ${
-          card.role === 'leader' && question?.kind !== 'vote'
-            ? nothing
-            : html`<div>${texts.voted(card.votedFor, card.currentTerm)}</div>`
-        }
-        ${node in card.matchIndex ? card.voters.map((_, group) => matches(card, group, question, texts)) : nothing}
-        <div class="team-log">
-          ${log.length > 0 ? rows({ isCommitted: false }) : html`<div class="team-quiet">${texts.emptyLog}</div>`}
-        </div>
-      </div>
-    </div>
+    ${headingTemplate(team, node, texts)}
+    <div class="team-sky">${question && messageTemplate(question, texts)} ${nodeTemplate(team, node, texts)}</div>
     <div class="team-ground">
-      <div>${texts.committed}<br />commitIndex ${commitIndex}</div>
-      <div class="team-log">${rows({ isCommitted: true })}</div>
+      <div>${texts.committed}<br />commitIndex ${card.commitIndex}</div>
+      <div class="team-log">${logRows(card, { isCommitted: true }, texts)}</div>
     </div>
     ${
       question &&
@@ -84,6 +45,66 @@ export function teamTemplate(master, language) {
         : choiceTemplate(master, team, question, decision, texts))
     }
   </section>`;
+}
+
+/**
+ * Which node the user plays, and what is happening to it.
+ *
+ * @param {Team} team
+ * @param {string} node the team's own node, or the one for which it stands in
+ * @param {TeamTexts} texts
+ */
+function headingTemplate({ node: ownNode, card, question }, node, texts) {
+  const identity = node === ownNode ? texts.youAre(node) : texts.standsIn(ownNode, node);
+  const situation = question
+    ? texts.arrives[question.kind](question.from, question.count)
+    : (texts.idle[card.role] ?? texts.waits);
+  return html`<h2 aria-live="polite" aria-atomic="true"><span>${identity}</span> <span>${situation}</span></h2>`;
+}
+
+/**
+ * The state of the node, down to its uncommitted entries.
+ *
+ * @param {Team} team
+ * @param {string} node
+ * @param {TeamTexts} texts
+ */
+function nodeTemplate({ card, question }, node, texts) {
+  const showsVote = card.role !== 'leader' || question?.kind === 'vote';
+  // Only a leader has a matchIndex.
+  const hasMatchIndex = node in card.matchIndex;
+  const emptyLog = html`<div class="team-quiet">${texts.emptyLog}</div>`;
+  return html`<div class="team-column is-${card.role}">
+    ${disc(node, card.currentTerm, texts)}
+    <div class="team-quiet">${texts.roles[card.role] ?? card.role}</div>
+    ${showsVote ? html`<div>${texts.voted(card.votedFor, card.currentTerm)}</div>` : nothing}
+    ${hasMatchIndex ? card.voters.map((_, group) => matchIndexTemplate(card, group, question, texts)) : nothing}
+    <div class="team-log">${card.log.length > 0 ? logRows(card, { isCommitted: false }, texts) : emptyLog}</div>
+  </div>`;
+}
+
+/**
+ * The committed or the uncommitted part of the log, with the newest entry on top. A card has only some of the entries,
+ * and a gap stands for those that it leaves out.
+ *
+ * @param {Card} card
+ * @param {{ isCommitted: boolean }} part
+ * @param {TeamTexts} texts
+ */
+function logRows({ log, commitIndex }, { isCommitted }, texts) {
+  const isInPart = (/** @type {number} */ index) => (isCommitted ? index <= commitIndex : index > commitIndex);
+  const rows = [];
+  let previousIndex = 0;
+  for (const entry of log) {
+    // A snapshot already stands for everything before it.
+    const followsGap = entry.text !== 'snapshot' && entry.index > previousIndex + 1;
+    if (followsGap && isInPart(entry.index - 1)) rows.push(html`<div class="team-gap">⋯</div>`);
+    if (isInPart(entry.index)) {
+      rows.push(html`<div class="team-row"><b>${entry.index}</b>${entryTemplate(entry, texts)}</div>`);
+    }
+    previousIndex = entry.index;
+  }
+  return rows.reverse();
 }
 
 /**
@@ -134,7 +155,7 @@ function messageTemplate({ kind, from, term, index, logTerm, entries, count, lea
  * @param {Question | undefined} question
  * @param {TeamTexts} texts
  */
-function matches({ voters, matchIndex }, group, question, texts) {
+function matchIndexTemplate({ voters, matchIndex }, group, question, texts) {
   const cell = (/** @type {string} */ node) => {
     const news = question?.kind === 'commit' && question.from === node ? ` → ${question.index}` : '';
     return html`<span>${node} <b>${matchIndex[node] ?? 0}${news}</b></span>`;
@@ -176,7 +197,9 @@ function choiceTemplate(master, { round = 0, yes: chosen, card }, { kind }, deci
       </svg>
       ${texts.choices[kind][Number(yes)]}
     </button>`;
-  const status = decision?.isSkipped ? texts.youAreSkipped : chosen === undefined ? '' : texts.canChange;
+  let status = '';
+  if (decision?.isSkipped) status = texts.youAreSkipped;
+  else if (chosen !== undefined) status = texts.canChange;
   const note = kind === 'commit' && card.voters.length > 1 && texts.rules.notes.joint;
   return html`<div class="team-choices ${chosen === undefined ? '' : 'has-choice'}">
       ${[true, false].map(button)}

@@ -25,7 +25,7 @@ function openPoll(t, more) {
     page.socket.reply();
     return settle();
   };
-  return { page, poll, confirm, status: () => poll.status(ENGLISH)[0] };
+  return { page, poll, confirm, status: () => poll.status(ENGLISH).text };
 }
 
 test('quick taps become one more answer, which has arrived only when the master says so', async (t) => {
