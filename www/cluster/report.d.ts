@@ -1,6 +1,6 @@
-// What `raft-playground cluster` answers to `GET nodes.json?n1=TIME&n2=TIME`, where each time is that of the node's last report.
-// src/server/watch.rs and src/server/cluster/relay.rs write it. Times are microseconds since 1970, by the clock of the node.
-// Unlike in the views from wasm, an absent value is null.
+// What `raft-playground cluster` answers to `GET nodes.json?n1=TIME&n2=TIME`, where each time is that of the node's
+// last report. src/server/watch.rs and src/server/cluster/relay.rs write it. Times are microseconds since 1970, by the
+// clock of the node. Unlike in the views from wasm, an absent value is null.
 
 import type { Message, NodeCard } from '../model/types.js';
 

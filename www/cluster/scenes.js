@@ -20,7 +20,7 @@ import { ABSENT, formatMicros, isLeader, situation, termOf } from './news.js';
 /**
  * `note` says how the scene differs from real time.
  *
- * @typedef {{ sentence: string, note: string, frames: Frame[], isSample?: boolean }} Scene
+ * @typedef {{ sentence: string, note: string, frames: Frame[], isSample?: boolean }} ReplayScene
  */
 
 /** How much news may wait. At two to three seconds a scene, the replay is then about a quarter of a minute behind. */
@@ -107,7 +107,7 @@ function worthOf({ sent }) {
  *
  * @param {Event[]} events
  * @param {Record<string, Card>} cards
- * @returns {Scene}
+ * @returns {ReplayScene}
  */
 function sampleScene(events, cards) {
   const now = frameAt(cards, []);
@@ -137,7 +137,7 @@ export function firstNews({ events }) {
  * Takes the next scene out of the timeline.
  *
  * @param {Timeline} timeline
- * @returns {Scene | undefined} none if it must wait
+ * @returns {ReplayScene | undefined} none if it must wait
  */
 export function nextScene(timeline) {
   const { events, cards, polls } = timeline;

@@ -6,9 +6,12 @@
 // before the request that it answers. So this module merges the steps by what caused them, as Lamport's "happened
 // before" does:
 //
-//   n1:  sends a ──────────────────── receives b         The steps of each node wait in a queue, in the node's own order.
-//            ╲                       ╱                   A step that receives a message leaves its queue only after the step
-//   n2:       receives a, sends b ──╯                    that sent it. Times choose only among the steps that are ready.
+//   n1:  sends a ──────────────────── receives b
+//            ╲                       ╱
+//   n2:       receives a, sends b ──╯
+//
+// The steps of each node wait in a queue, in the node's own order. A step that receives a message leaves its queue only
+// after the step that sent it. Times choose only among the steps that are ready.
 //
 // Sender and receiver compute the ID of a message from its content (src/server/watch.rs), which is how the two steps
 // find each other.

@@ -185,56 +185,62 @@ class LectureEditor {
   }
 
   draw() {
-    const { title, subtitle, end, part } = this.#lecture;
-    const field = (/** @type {'title' | 'subtitle' | 'end'} */ name, /** @type {string} */ value) =>
-      html`<label
-        >${words[name]}
-        <input
-          .value=${value}
-          @change=${(/** @type {Event} */ event) => this.#change(() => (this.#lecture[name] = valueOf(event)))}
-      /></label>`;
-    const choose = (/** @type {SubmitEvent} */ event) => {
+    const { part } = this.#lecture;
+    render(
+      html`${this.#isLocked ? html`<p class="error" role="alert">${words.locked}</p>` : nothing}
+        <div class="lecture-texts">
+          ${this.#textField('title')} ${this.#textField('subtitle')} ${this.#textField('end')}
+        </div>
+        <ol class="lecture-parts">
+          ${this.#parts.map((story, at) => this.#partTemplate(part[at], story, at))}
+        </ol>
+        ${this.#addPartForm()} ${this.#buttonRow()}`,
+      this.#body,
+    );
+  }
+
+  /** @param {'title' | 'subtitle' | 'end'} name */
+  #textField(name) {
+    const change = (/** @type {Event} */ event) => this.#change(() => (this.#lecture[name] = valueOf(event)));
+    return html`<label>${words[name]} <input .value=${this.#lecture[name]} @change=${change} /></label>`;
+  }
+
+  /** Adds a shipped story, or the run on screen, as a new part. */
+  #addPartForm() {
+    const addChosenStory = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const scenario = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('story'));
       this.#app.load(() => this.add({ scenario }));
     };
-    render(
-      html`${this.#isLocked ? html`<p class="error" role="alert">${words.locked}</p>` : nothing}
-        <div class="lecture-texts">${field('title', title)} ${field('subtitle', subtitle)} ${field('end', end)}</div>
-        <ol class="lecture-parts">
-          ${this.#parts.map((story, at) => this.#partTemplate(part[at], story, at))}
-        </ol>
-        <form class="row" @submit=${choose}>
-          <label
-            >${words.addStory}
-            <select name="story">
-              ${this.#stories.map((story) => html`<option value=${story.name}>${story.title}</option>`)}
-            </select></label
-          >
-          <button type="submit">${words.add}</button>
-          <button type="button" @click=${() => this.#addCurrent()}>${words.addCurrent}</button>
-        </form>
-        <div class="row">
-          <button type="button" class="primary" ?disabled=${part.length === 0} @click=${() => this.#start()}>
-            ${words.start}
-          </button>
-          <button type="button" ?disabled=${part.length === 0} @click=${() => saveFile('lecture.toml', this.#text)}>
-            ${words.save}
-          </button>
-          <button type="button" ?disabled=${part.length === 0} @click=${() => this.#copyLink()}>
-            ${words.copyLink}
-          </button>
-          ${Object.entries(LECTURES).map(
-            ([name, title]) =>
-              html`<button type="button" class="link" @click=${() => this.#app.load(() => this.#startFrom(name))}>
-                ${words.startFrom(title)}
-              </button>`,
-          )}
-          ${this.#replaced ? html`<button type="button" @click=${() => this.#app.load(() => this.#undoStart())}>${words.undo}</button>` : nothing}
-          <span role="status">${this.#result}</span>
-        </div>`,
-      this.#body,
-    );
+    return html`<form class="row" @submit=${addChosenStory}>
+      <label
+        >${words.addStory}
+        <select name="story">
+          ${this.#stories.map((story) => html`<option value=${story.name}>${story.title}</option>`)}
+        </select></label
+      >
+      <button type="submit">${words.add}</button>
+      <button type="button" @click=${() => this.#addCurrent()}>${words.addCurrent}</button>
+    </form>`;
+  }
+
+  /** The buttons that act on the whole lecture, and the result of the last one. */
+  #buttonRow() {
+    const isEmpty = this.#lecture.part.length === 0;
+    const save = () => saveFile('lecture.toml', this.#text);
+    const undoStart = () => this.#app.load(() => this.#undoStart());
+    const startFromButtons = Object.entries(LECTURES).map(([name, title]) => {
+      const startFrom = () => this.#app.load(() => this.#startFrom(name));
+      return html`<button type="button" class="link" @click=${startFrom}>${words.startFrom(title)}</button>`;
+    });
+    return html`<div class="row">
+      <button type="button" class="primary" ?disabled=${isEmpty} @click=${() => this.#start()}>${words.start}</button>
+      <button type="button" ?disabled=${isEmpty} @click=${save}>${words.save}</button>
+      <button type="button" ?disabled=${isEmpty} @click=${() => this.#copyLink()}>${words.copyLink}</button>
+      ${startFromButtons}
+      ${this.#replaced ? html`<button type="button" @click=${undoStart}>${words.undo}</button>` : nothing}
+      <span role="status">${this.#result}</span>
+    </div>`;
   }
 
   /** @param {string} name of a shipped lecture */
@@ -260,10 +266,11 @@ class LectureEditor {
    */
   #partTemplate(part, { title: original, scenes }, at) {
     const title = part.title || original;
-    const rename = (/** @type {Event} */ event) =>
-      this.#change(
-        () => (part.title = [original, ''].includes(valueOf(event).trim()) ? undefined : valueOf(event).trim()),
-      );
+    const rename = (/** @type {Event} */ event) => {
+      const typed = valueOf(event).trim();
+      const isOwnTitle = typed !== '' && typed !== original;
+      return this.#change(() => (part.title = isOwnTitle ? typed : undefined));
+    };
     const button = (
       /** @type {'higher' | 'lower' | 'close'} */ shape,
       /** @type {string} */ label,

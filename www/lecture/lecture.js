@@ -39,7 +39,8 @@ import { SharedSteps } from './shared-steps.js';
  * second one.
  *
  * @typedef {OpenStep | { do: 'next' } | { do: 'back' } | { do: 'change', step: string } | { do: 'end' }
- *   | { do: 'answer', answer?: StageAnswer, isBack?: boolean } | { do: 'ask' | 'again' } | { do: 'count', counts: number[], isShown: boolean }} LectureStep
+ *   | { do: 'answer', answer?: StageAnswer, isBack?: boolean } | { do: 'ask' | 'again' }
+ *   | { do: 'count', counts: number[], isShown: boolean }} LectureStep
  */
 
 /** A number above that of any scene. */

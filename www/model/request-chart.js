@@ -108,8 +108,9 @@ export function effectPositions(requests, order, end) {
 export function layoutRequests({ requests }, report, from = 0) {
   const numbers = new Map(report.order.map((index, at) => [index, at + 1]));
   const shown = report.requests.slice(from, from + PAGE_SIZE);
+  const usualKind = report.verdict === 'linearizable' ? 'ordered' : 'plain';
   const { events, xs, ...chart } = layoutBars(requests, shown, report.order, (index) => ({
-    kind: report.conflict.includes(index) ? 'contradiction' : report.verdict === 'linearizable' ? 'ordered' : 'plain',
+    kind: report.conflict.includes(index) ? 'contradiction' : usualKind,
     label: `${requests[index].text} → ${shortAnswer(requests[index])}`,
     description: describeRequest(requests[index], numbers.get(index), report),
     number: numbers.get(index),
@@ -119,67 +120,123 @@ export function layoutRequests({ requests }, report, from = 0) {
 }
 
 /**
- * Some requests as bars, without times.
+ * The texts and the style of a bar. `number` is its place in the order, if it took effect.
+ *
+ * @typedef {Pick<Bar, 'kind' | 'label' | 'description' | 'place'> & { number?: number }} BarText
+ */
+/**
+ * The x of each kind of event, by the index of its request.
+ *
+ * @typedef {Record<ChartEvent['kind'], Map<number, number>>} EventPositions
+ */
+
+/**
+ * Lays out some requests as bars, in one lane for each client. The chart has no times yet.
  *
  * @param {Interval[]} requests
  * @param {number[]} shown indexes, in the order of the calls
  * @param {number[]} order indexes of the requests that took effect
- * @param {(index: number) => Pick<Bar, 'kind' | 'label' | 'description' | 'place'> & { number?: number }} describe
+ * @param {(index: number) => BarText} describe
  */
 export function layoutBars(requests, shown, order, describe) {
-  const labelWidth = (/** @type {number} */ index) => {
-    const { label, kind, place = '' } = describe(index);
-    // Wide letters, such as Chinese ones, count twice.
-    const length = label.replace(/[MWmw\u2e80-\ud7ff]/g, '..').length;
-    return Math.max(length, place.length + 1) * (kind === 'contradiction' ? BOLD_WIDTH : LETTER_WIDTH) + LABEL_PADDING;
-  };
+  const minWidthOf = (/** @type {number} */ index) => labelWidth(describe(index));
   const events = listEvents(requests, order, shown);
+  const xs = placeEvents(events, minWidthOf);
 
-  /** @type {Record<'call' | 'effect' | 'end', Map<number, number>>} the position of each event */
-  const xs = { call: new Map(), effect: new Map(), end: new Map() };
-  let x = PADDING - EVENT_GAP;
-  for (const { index, kind } of events) {
-    x += EVENT_GAP;
-    if (kind === 'end') x = Math.max(x, (xs.call.get(index) ?? 0) + labelWidth(index));
-    xs[kind].set(index, x);
-  }
-
-  /** @type {Map<string, number[]>} for each client the right end of each of its rows */
-  const rows = new Map(shown.map((index) => [requests[index].client, []]));
+  /** For each client, the right end of each row in its lane. @type {Map<string, number[]>} */
+  const rowEnds = new Map(shown.map((index) => [requests[index].client, []]));
   const placed = shown.map((index) => {
     const left = xs.call.get(index) ?? 0;
-    const openEnd = Math.max(left + labelWidth(index), (xs.effect.get(index) ?? 0) + PADDING) + OPEN_END;
+    // A request without an answer has no end, so its bar runs on past both its label and its effect.
+    const openEnd = Math.max(left + minWidthOf(index), (xs.effect.get(index) ?? 0) + PADDING) + OPEN_END;
     const right = xs.end.get(index) ?? openEnd;
-    const ends = rows.get(requests[index].client) ?? [];
-    const free = ends.findIndex((end) => end < left);
-    const row = free < 0 ? ends.length : free;
-    ends[row] = right;
+    const row = takeRow(rowEnds.get(requests[index].client) ?? [], left, right);
     return { index, left, right, row };
   });
 
-  const clients = [...rows.keys()].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
-  let y = 0;
-  const lanes = clients.map((client) => {
-    const lane = { label: client, y, height: (rows.get(client) ?? []).length * ROW_HEIGHT };
-    y += lane.height;
-    return lane;
-  });
+  const { lanes, height } = stackLanes(rowEnds);
   const laneTop = new Map(lanes.map((lane) => [lane.label, lane.y]));
   const bars = placed.map(({ index, left, right, row }) => {
-    const [{ number, ...words }, effect] = [describe(index), xs.effect.get(index)];
+    const { client, returned } = requests[index];
+    const { number, ...text } = describe(index);
+    const effectX = xs.effect.get(index);
     return {
-      ...words,
+      ...text,
       index,
       x: left,
       width: right - left,
-      y: (laneTop.get(requests[index].client) ?? 0) + row * ROW_HEIGHT + BAR.top,
-      isOpen: requests[index].returned === undefined,
-      effect: number !== undefined && effect !== undefined ? { x: effect, number } : undefined,
+      y: (laneTop.get(client) ?? 0) + row * ROW_HEIGHT + BAR.top,
+      isOpen: returned === undefined,
+      effect: number !== undefined && effectX !== undefined ? { x: effectX, number } : undefined,
     };
   });
 
   const width = Math.max(0, ...placed.map((bar) => bar.right)) + PADDING;
-  return { width, height: y, lanes, bars, times: [], events, xs };
+  return { width, height, lanes, bars, times: [], events, xs };
+}
+
+/**
+ * An estimate of the width that a bar needs for its texts.
+ *
+ * @param {BarText} text
+ */
+function labelWidth({ label, kind, place = '' }) {
+  // Wide letters, such as Chinese ones, count twice.
+  const length = label.replace(/[MWmw\u2e80-\ud7ff]/g, '..').length;
+  const letterWidth = kind === 'contradiction' ? BOLD_WIDTH : LETTER_WIDTH;
+  return Math.max(length, place.length + 1) * letterWidth + LABEL_PADDING;
+}
+
+/**
+ * Spaces the events evenly, except that the end of a bar moves right until the label fits.
+ *
+ * @param {ChartEvent[]} events in order
+ * @param {(index: number) => number} minWidthOf the bar of a request
+ * @returns {EventPositions}
+ */
+function placeEvents(events, minWidthOf) {
+  /** @type {EventPositions} */
+  const xs = { call: new Map(), effect: new Map(), end: new Map() };
+  let x = PADDING;
+  for (const { index, kind } of events) {
+    if (kind === 'end') x = Math.max(x, (xs.call.get(index) ?? 0) + minWidthOf(index));
+    xs[kind].set(index, x);
+    x += EVENT_GAP;
+  }
+  return xs;
+}
+
+/**
+ * Puts a bar into the first row that is free from `left` on, or into a new row. Bars must come from left to right.
+ *
+ * @param {number[]} rowEnds the right end of each row, which this updates
+ * @param {number} left
+ * @param {number} right
+ * @returns {number} the row
+ */
+function takeRow(rowEnds, left, right) {
+  const freeRow = rowEnds.findIndex((end) => end < left);
+  const row = freeRow < 0 ? rowEnds.length : freeRow;
+  rowEnds[row] = right;
+  return row;
+}
+
+/**
+ * Stacks the lanes of the clients from top to bottom, with `c2` before `c10`.
+ *
+ * @param {Map<string, number[]>} rows of each client
+ */
+function stackLanes(rows) {
+  const clients = [...rows.keys()].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+  /** @type {RequestChart['lanes']} */
+  const lanes = [];
+  let y = 0;
+  for (const client of clients) {
+    const height = (rows.get(client) ?? []).length * ROW_HEIGHT;
+    lanes.push({ label: client, y, height });
+    y += height;
+  }
+  return { lanes, height: y };
 }
 
 /** @typedef {{ at: number, rank: number, index: number, kind: 'call' | 'effect' | 'end' }} ChartEvent */
@@ -214,7 +271,7 @@ function listEvents(requests, order, shown) {
  *
  * @param {ClientRequest[]} requests
  * @param {ChartEvent[]} events
- * @param {Record<ChartEvent['kind'], Map<number, number>>} xs
+ * @param {EventPositions} xs
  */
 function layoutTimes(requests, events, xs) {
   /** @type {Moments} */
@@ -222,7 +279,9 @@ function layoutTimes(requests, events, xs) {
   /** @type {RequestChart['times']} */
   const times = [];
   for (const { index, kind } of events) {
-    const moment = kind === 'call' ? requests[index].asked : kind === 'end' ? requests[index].ended : undefined;
+    // An effect has a place in the order, but no known time.
+    if (kind === 'effect') continue;
+    const moment = kind === 'call' ? requests[index].asked : requests[index].ended;
     if (!moment) continue;
     const x = xs[kind].get(index) ?? 0;
     moments.push({ x, steps: moment.steps });

@@ -9,6 +9,7 @@ import { displayName, findLastKey } from './selectors.js';
 
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').Vocabulary} Vocabulary */
+/** @typedef {import('./types.js').NodeCard} NodeCard */
 /** @typedef {import('./labels.js').Thing} Thing */
 
 /**
@@ -57,60 +58,105 @@ export function actionsFor(thing, view, vocabulary) {
 function nodeActions(id, view, vocabulary) {
   const card = view.nodes.find((node) => node.id === id);
   if (!card) return [];
-  const cuts = cutDirections(view.links);
-  const others = view.nodes.map((node) => node.id).filter((other) => other !== id);
-  const crashed = card.up ? undefined : `${id} is crashed`;
-  const stopped = crashed ?? (card.paused ? `${id} is paused` : undefined);
+  const forExperts = expertActions(card, view, vocabulary).map((action) => ({ ...action, isForExperts: true }));
+  return [...basicActions(card, view, vocabulary?.main_timer), ...forExperts, ...actionsOnLinksOf(id, view)];
+}
+
+/**
+ * Why a node can't do anything at the moment, if that is so.
+ *
+ * @param {NodeCard} card
+ */
+function whyStopped({ id, up, paused }) {
+  if (!up) return `${id} is crashed`;
+  return paused ? `${id} is paused` : undefined;
+}
+
+/**
+ * The first group in the menu of a node.
+ *
+ * @param {NodeCard} card
+ * @param {View} view
+ * @param {string | undefined} mainTimer the timer that `timeout` fires by default, such as Raft's election timer
+ * @returns {Action[]}
+ */
+function basicActions(card, view, mainTimer) {
+  const { id } = card;
+  const stoppedReason = whyStopped(card);
   /** @type {Action[]} */
   const actions = [
     card.up ? { label: 'Crash', key: 'X', step: `crash ${id}` } : { label: 'Restart', key: 'X', step: `restart ${id}` },
   ];
-  const mainTimer = vocabulary?.main_timer;
+  // The main timer keeps its entry while it isn't running. Other timers have one only while they run.
   if (mainTimer) {
     const isRunning = card.timers.some(({ name }) => name === mainTimer);
-    const disabledReason = stopped ?? (isRunning ? undefined : `the ${mainTimer} timer is not running`);
+    const disabledReason = stoppedReason ?? (isRunning ? undefined : `the ${mainTimer} timer is not running`);
     actions.push({ label: `Fire ${mainTimer} timer`, key: 'T', step: `timeout ${id}`, disabledReason });
   }
   if (card.accepts_clients) actions.push({ label: 'Send a request…', key: 'C', form: 'request', operation: 'put' });
   actions.push(
     card.paused
       ? { label: 'Resume', key: 'Z', step: `resume ${id}` }
-      : { label: 'Pause', key: 'Z', step: `pause ${id}`, disabledReason: crashed },
+      : { label: 'Pause', key: 'Z', step: `pause ${id}`, disabledReason: stoppedReason },
   );
-  if (card.isolated && others.length > 0) {
-    actions.push(reconnectAction(id, view, cuts));
-  } else {
-    const alone = others.length === 0 ? 'there is no other server' : undefined;
-    actions.push({ label: 'Isolate', key: 'P', step: `isolate ${id}`, disabledReason: alone });
-  }
+  actions.push(isolationAction(card, view));
   for (const { name } of card.timers.filter((timer) => timer.name !== mainTimer)) {
-    actions.push({ label: `Fire ${name} timer`, step: `timeout ${id} ${name}`, disabledReason: stopped });
+    actions.push({ label: `Fire ${name} timer`, step: `timeout ${id} ${name}`, disabledReason: stoppedReason });
   }
-  const commands = vocabulary ? operatorActions(card, view, vocabulary) : [];
-  /** @type {Action[]} */
-  const forExperts = [
-    ...commands.map((action, i) => ({ ...action, startsGroup: i === 0 })),
+  return actions;
+}
+
+/**
+ * Admin commands, and faults of the disk and the clock.
+ *
+ * @param {NodeCard} card
+ * @param {View} view
+ * @param {Vocabulary | undefined} vocabulary
+ * @returns {Action[]}
+ */
+function expertActions(card, view, vocabulary) {
+  const adminCommands = vocabulary ? operatorActions(card, view, vocabulary) : [];
+  const isWriting = card.unflushed > 0;
+  return [
+    ...adminCommands.map((action, i) => ({ ...action, startsGroup: i === 0 })),
     ...(vocabulary?.can_add_nodes ? [startNodeAction(view)] : []),
     {
       label: 'Crash during a write',
-      step: `tear ${id}`,
+      step: `tear ${card.id}`,
       hint: 'Only part of the write reaches the disk.',
-      disabledReason: stopped ?? (card.unflushed > 0 ? undefined : 'no write is in progress'),
+      disabledReason: whyStopped(card) ?? (isWriting ? undefined : 'no write is in progress'),
       startsGroup: true,
     },
     { label: 'Set disk speed…', form: 'disk', hint: 'How long a write takes.' },
     { label: 'Backup and recovery…', form: 'recovery' },
-    ...clockActions(id, card.drift),
+    ...clockActions(card.id, card.drift),
   ];
-  actions.push(...forExperts.map((action) => ({ ...action, isForExperts: true })));
-  others.forEach((other, i) => {
-    const isCut = cuts.has(`${id}->${other}`) || cuts.has(`${other}->${id}`);
-    const [label, verb] = isCut ? ['Heal', 'heal'] : ['Cut', 'cut'];
-    const step = `${verb} ${id}--${other}`;
-    actions.push({ label: `${label} link to ${displayName(view, other)}`, step, startsGroup: i === 0 });
-  });
-  return actions;
 }
+
+/**
+ * For each other node, an entry that cuts the link to it, or heals the link if it is cut in either direction.
+ *
+ * @param {string} id
+ * @param {View} view
+ * @returns {Action[]}
+ */
+function actionsOnLinksOf(id, view) {
+  const cuts = cutDirections(view.links);
+  return otherNodes(id, view).map((other, i) => {
+    const isCut = cuts.has(`${id}->${other}`) || cuts.has(`${other}->${id}`);
+    return {
+      label: `${isCut ? 'Heal' : 'Cut'} link to ${displayName(view, other)}`,
+      step: `${isCut ? 'heal' : 'cut'} ${id}--${other}`,
+      startsGroup: i === 0,
+    };
+  });
+}
+
+/**
+ * @param {string} id
+ * @param {View} view
+ */
+const otherNodes = (id, view) => view.nodes.map((node) => node.id).filter((other) => other !== id);
 
 /**
  * @param {string} id
@@ -132,16 +178,22 @@ function clockActions(id, drift) {
 }
 
 /**
- * No step heals the links of one node alone. If only this node is cut off, healing all links does the same.
+ * Isolates a node, or reconnects it.
  *
- * @param {string} id
+ * @param {NodeCard} card
  * @param {View} view
- * @param {Set<string>} cuts
  * @returns {Action}
  */
-function reconnectAction(id, view, cuts) {
-  const rest = view.nodes.map((node) => node.id).filter((other) => other !== id);
-  const healsOthers = findPartitions(rest, cuts).length > 0 || [...cuts].some((cut) => !cut.split('->').includes(id));
+function isolationAction({ id, isolated }, view) {
+  const others = otherNodes(id, view);
+  const isAlone = others.length === 0;
+  if (!isolated || isAlone) {
+    const disabledReason = isAlone ? 'there is no other server' : undefined;
+    return { label: 'Isolate', key: 'P', step: `isolate ${id}`, disabledReason };
+  }
+  // No step heals the links of one node alone, so this heals all links. The label warns if that affects other nodes.
+  const cuts = cutDirections(view.links);
+  const healsOthers = findPartitions(others, cuts).length > 0 || [...cuts].some((cut) => !cut.split('->').includes(id));
   return { label: healsOthers ? 'Reconnect (heals all links)' : 'Reconnect', key: 'P', step: 'heal' };
 }
 
@@ -152,7 +204,10 @@ function reconnectAction(id, view, cuts) {
  */
 function messageActions(id, view) {
   const message = view.messages.find((each) => each.id === id);
-  const gone = message ? (message.lost === undefined ? undefined : 'it is lost') : 'it has arrived';
+  /** @type {string | undefined} */
+  let gone;
+  if (!message) gone = 'it has arrived';
+  else if (message.lost !== undefined) gone = 'it is lost';
   const disabledReason = gone ?? (message?.held ? `${message.to} is paused` : undefined);
   return [
     { label: 'Deliver now', key: 'D', step: `deliver ${id}`, disabledReason },

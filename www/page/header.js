@@ -16,11 +16,8 @@ export const findHeader = () =>
  */
 export function showTitle(title) {
   const header = findHeader();
-  const { view = '', door, lecture } = root.dataset;
-  const { site, check, record } = pageTexts(root.lang);
   const query = new URLSearchParams(location.search);
-  const place =
-    view === 'lab' || view === 'break' ? view : lecture || query.has('record') ? 'teach' : door ? undefined : 'stories';
+  const place = currentPlace(query);
   const heading = /** @type {HTMLElement} */ (header.querySelector('h1'));
   if (heading.textContent !== title) heading.textContent = title;
   header.toggleAttribute('data-run', title !== '');
@@ -28,7 +25,36 @@ export function showTitle(title) {
     if (link.getAttribute('data-place') === place) link.setAttribute('aria-current', 'page');
     else link.removeAttribute('aria-current');
   }
-  const tool = query.has('record') ? record : query.has('check') ? check : undefined;
-  const names = tool ? [tool] : [place && title, (place === 'lab' || place === 'break') && site[place]];
-  document.title = [...new Set([...names, SITE].filter(Boolean))].join(' · ');
+  // The set drops a name that would appear twice, such as a run with the title of the site.
+  const names = new Set([...tabNames(title, place, query), SITE]);
+  document.title = [...names].filter(Boolean).join(' · ');
+}
+
+/**
+ * The link in the header that stands for what is on screen. The front page has none.
+ *
+ * @param {URLSearchParams} query
+ * @returns {'lab' | 'break' | 'teach' | 'stories' | undefined}
+ */
+function currentPlace(query) {
+  const { view, door: isFrontPage, lecture } = root.dataset;
+  if (view === 'lab' || view === 'break') return view;
+  if (lecture || query.has('record')) return 'teach';
+  return isFrontPage ? undefined : 'stories';
+}
+
+/**
+ * What the browser's tab shows before the name of the site.
+ *
+ * @param {string} title of the run
+ * @param {ReturnType<typeof currentPlace>} place
+ * @param {URLSearchParams} query
+ */
+function tabNames(title, place, query) {
+  const texts = pageTexts(root.lang);
+  // The recorder and the history checker cover the run, so they replace its title.
+  if (query.has('record')) return [texts.record];
+  if (query.has('check')) return [texts.check];
+  if (place === 'lab' || place === 'break') return [title, texts.site[place]];
+  return place ? [title] : [];
 }

@@ -7,6 +7,7 @@ import { BEYOND, nodesOf } from './report.js';
 /** @typedef {import('./report.js').Report} Report */
 /** @typedef {import('./report.js').Values} Values */
 /** @typedef {typeof import('./texts/en.js').texts} Texts */
+/** @typedef {keyof Texts['notes']} NoteKey */
 
 /** Figure 2 numbers only what a receiver does. */
 export const SECTIONS = {
@@ -24,13 +25,13 @@ export const TWO_LINES = ['vote', 'previousEntry', 'followCommit', 'countVotes',
 /**
  * What a node has done with a rule.
  *
- * @typedef {object} Outcome
+ * @typedef {object} RuleResult
  * @property {boolean} hasFired false for a check that has passed, or a condition that does not hold
  * @property {string[]} lines of values
  * @property {number} [rank] the rule with the highest one is lit; without one, the stage has nothing to show of it
  * @property {string} [sentence]
  * @property {boolean} [deviates] whether Figure 2 demands something else for these values
- * @property {(keyof Texts['notes'] | false)[]} [notes] on what the core does beyond it
+ * @property {(NoteKey | false)[]} [notes] on what the core does beyond it
  */
 
 /**
@@ -71,7 +72,7 @@ function count(bits, { voters, oldVoters }, { words }) {
  * The first check of both requests.
  *
  * @param {string} result
- * @returns {Judge}
+ * @returns {RuleCheck}
  */
 const checkTerm =
   (result) =>
@@ -86,10 +87,10 @@ const checkTerm =
 /**
  * Gets the last record of its rule.
  *
- * @typedef {(values: Values, report: Report, texts: Texts) => Outcome} Judge
+ * @typedef {(values: Values, report: Report, texts: Texts) => RuleResult} RuleCheck
  */
 
-/** @type {Record<string, Judge>} */
+/** @type {Record<string, RuleCheck>} */
 const RULES = {
   apply: ({ commit }, { node, records }, { said }) => {
     const applied = records.apply?.[0].applied ?? 0;
@@ -259,7 +260,8 @@ const RULES = {
   commit: (values, { node }, texts) => {
     const { n, commit, term, own, stored, commits, oldVoters } = values;
     const { isMajority, text } = count(stored, values, texts);
-    const why = commits ? 'done' : isMajority && term !== own ? 'oldTerm' : 'waits';
+    const whyNot = isMajority && term !== own ? 'oldTerm' : 'waits';
+    const why = commits ? 'done' : whyNot;
     const terms = `log[*${n}*].term {${term}} ${term === own ? '=' : '≠'} currentTerm {${own}}`;
     return {
       hasFired: commits > 0,
@@ -279,7 +281,7 @@ const RULES = {
  * What the panel shows of a step.
  *
  * @typedef {object} Lighting
- * @property {Map<string, Outcome>} outcomes of the rules that the step has reached
+ * @property {Map<string, RuleResult>} outcomes of the rules that the step has reached
  * @property {string} [lit] the rule that matters most
  * @property {string} sentence
  * @property {string[]} notes on what is not in Figure 2
@@ -287,47 +289,94 @@ const RULES = {
  */
 
 /**
+ * Decides what the panel shows of one step: which rules light up, the sentence, and the notes below it.
+ *
  * @param {Report} report
  * @param {Texts} texts
  * @returns {Lighting}
  */
 export function light(report, texts) {
-  const { records } = report;
-  /** @type {Map<string, Outcome>} */
-  const outcomes = new Map();
-  for (const [rule, judge] of Object.entries(RULES)) {
-    const all = (records[rule] ?? []).map((values) => judge(values, report, texts));
-    const outcome = all.filter(({ hasFired }) => hasFired).at(-1) ?? all.at(-1);
-    if (outcome) outcomes.set(rule, outcome);
+  const outcomes = checkRules(report, texts);
+  const lit = chooseLitRule(outcomes);
+  const main = lit === undefined ? undefined : outcomes.get(lit);
+  // What the step did that Figure 2 doesn't describe.
+  const beyond = /** @type {NoteKey[]} */ (BEYOND.filter((name) => report.records[name]));
+
+  /** @type {Set<NoteKey>} */
+  const noteKeys = new Set(report.hasBug ? ['bug', ...beyond] : beyond);
+  for (const { notes = [] } of outcomes.values()) {
+    for (const key of notes) if (key) noteKeys.add(key);
   }
-  // The core reports rule 4 whenever it has gone through rule 3.
-  if (records.append && !records.conflict)
-    outcomes.set('conflict', { hasFired: false, lines: [texts.words.noneDropped] });
-  // The answer is the second half of the rule for commands.
-  const answers = records.answerClient?.map(({ index, client }) => `log[*${index}*] → c${client}`) ?? [];
-  if (answers.length > 0) {
-    const { lines = [], ...appended } = outcomes.get('command') ?? {};
-    const line = [...lines, `${texts.words.answer} ${answers.join(', ')}`].join('; ');
-    outcomes.set('command', { ...appended, hasFired: true, lines: [line] });
+  let sentence = main?.sentence;
+  if (sentence === undefined) {
+    // No rule has anything to say, so the first note about something beyond Figure 2 becomes the sentence.
+    sentence = `${texts.beyond}: ${texts.notes[beyond[0]]}`;
+    noteKeys.delete(beyond[0]);
   }
 
-  const rankOf = (/** @type {Outcome} */ { deviates, rank = 0 }) => (deviates ? 20 : 0) + rank;
-  // Of a plain heartbeat, the last check says most.
-  const told = [...outcomes].filter(([, { sentence }]) => sentence).reverse();
-  const [lit, main] = told.sort(([, a], [, b]) => rankOf(b) - rankOf(a))[0] ?? [];
-  const beyond = /** @type {(keyof Texts['notes'])[]} */ (BEYOND.filter((name) => records[name]));
-  const keys = [
-    report.hasBug && /** @type {const} */ ('bug'),
-    ...beyond,
-    ...[...outcomes.values()].flatMap(({ notes = [] }) => notes),
-  ];
-  const notes = [...new Set(keys)].flatMap((key) => (key && (main || key !== beyond[0]) ? [texts.notes[key]] : []));
-  const sentence = main?.sentence ?? `${texts.beyond}: ${texts.notes[beyond[0]]}`;
   return {
     outcomes,
     lit,
     sentence: main?.deviates ? `${sentence} ${texts.deviates}` : sentence,
-    notes,
-    isRoutine: beyond.length === 0 && (!main || rankOf(main) === 0),
+    notes: [...noteKeys].map((key) => texts.notes[key]),
+    isRoutine: beyond.length === 0 && (!main || importanceOf(main) === 0),
   };
+}
+
+/**
+ * The result of each rule that a step has reached.
+ *
+ * @param {Report} report
+ * @param {Texts} texts
+ * @returns {Map<string, RuleResult>} by the name of the rule
+ */
+function checkRules(report, texts) {
+  const { records } = report;
+  /** @type {Map<string, RuleResult>} */
+  const outcomes = new Map();
+  for (const [rule, check] of Object.entries(RULES)) {
+    // A step can reach a rule several times, but the panel has room for one: preferably the last time that it fired.
+    const results = (records[rule] ?? []).map((values) => check(values, report, texts));
+    const shown = results.filter(({ hasFired }) => hasFired).at(-1) ?? results.at(-1);
+    if (shown) outcomes.set(rule, shown);
+  }
+  // The core reports rule 4 of AppendEntries whenever it has gone through rule 3, but rule 3 only for a conflict.
+  if (records.append && !records.conflict) {
+    outcomes.set('conflict', { hasFired: false, lines: [texts.words.noneDropped] });
+  }
+  // The answer to a client is the second half of the rule for commands, so it joins the line of that rule.
+  const answers = records.answerClient?.map(({ index, client }) => `log[*${index}*] → c${client}`) ?? [];
+  if (answers.length > 0) {
+    const command = outcomes.get('command');
+    const line = [...(command?.lines ?? []), `${texts.words.answer} ${answers.join(', ')}`].join('; ');
+    outcomes.set('command', { ...command, hasFired: true, lines: [line] });
+  }
+  return outcomes;
+}
+
+/** Higher than any `rank`, so that a rule that deviates from Figure 2 is always the one that is lit. */
+const DEVIATION_BONUS = 20;
+
+/** @param {RuleResult} result */
+const importanceOf = ({ deviates, rank = 0 }) => (deviates ? DEVIATION_BONUS : 0) + rank;
+
+/**
+ * The most important of the rules that have a sentence.
+ *
+ * @param {Map<string, RuleResult>} outcomes
+ * @returns {string | undefined}
+ */
+function chooseLitRule(outcomes) {
+  let lit;
+  let highest = -Infinity;
+  for (const [rule, result] of outcomes) {
+    if (!result.sentence) continue;
+    // The later rule wins a tie, because the last check of a plain heartbeat says the most.
+    const importance = importanceOf(result);
+    if (importance >= highest) {
+      lit = rule;
+      highest = importance;
+    }
+  }
+  return lit;
 }

@@ -2,8 +2,8 @@
 
 import { prefersStillness } from '../ui/motion.js';
 
-/** @typedef {import('./recording.js').RecordedScene & Partial<import('./scenes.js').StoryScene>} Scene */
-/** @typedef {Pick<Scene, 'sentence' | 'event'>} Words */
+/** @typedef {import('./recording.js').RecordedScene & Partial<import('./scenes.js').StoryScene>} ShownScene */
+/** @typedef {Pick<ShownScene, 'sentence' | 'event'>} Words */
 
 /** A sentence that nobody has asked for stays at least this long for each of its letters, in milliseconds. */
 const READING = 42;
@@ -17,13 +17,13 @@ export class Autoplay {
   mode;
   /** Whether a calm cluster goes on with heartbeats. */
   keepsRunning = false;
-  /** The scene at which the reader has pressed Play: that leads beyond any end. @type {Scene | undefined} */
+  /** The scene at which the reader has pressed Play: that leads beyond any end. @type {ShownScene | undefined} */
   #start;
   #readAt = 0;
 
   /**
    * @param {Autoplay['mode']} mode
-   * @param {Scene} [start]
+   * @param {ShownScene} [start]
    */
   begin(mode, start) {
     this.mode = mode;
@@ -56,7 +56,7 @@ export class Autoplay {
    * @returns {'next' | 'consequence' | 'idle' | 'wait' | 'stop'}
    */
   decide({ scenes, live }) {
-    /** @type {Scene | undefined} */
+    /** @type {ShownScene | undefined} */
     const scene = scenes.current;
     const isStart = scene === this.#start;
     // An action that has just happened gets its own scene first.
@@ -74,8 +74,8 @@ export class Autoplay {
 /**
  * What stands above a scene until its cue. An event that has been told stays true, but a state may not.
  *
- * @param {Scene} scene
- * @param {Scene | undefined} last
+ * @param {ShownScene} scene
+ * @param {ShownScene | undefined} last
  * @returns {Words}
  */
 export const wordsBefore = (scene, last) =>

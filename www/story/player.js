@@ -28,7 +28,7 @@ export class StoryPlayer {
   #source;
   #around;
   #autoplay = new Autoplay();
-  /** @type {import('./autoplay.js').Scene | undefined} */
+  /** @type {import('./autoplay.js').ShownScene | undefined} */
   #shown;
   /**
    * The sentence that stays until the picture reaches the step which the scene tells.
@@ -204,7 +204,7 @@ export class StoryPlayer {
   #show(isFinished) {
     const { current } = this.scenes;
     if (!current || current === this.#shown) return this.#render();
-    /** @type {import('./autoplay.js').Scene} */
+    /** @type {import('./autoplay.js').ShownScene} */
     const scene = current;
     const isNews = !scene.isIdle || scene.sentence !== this.#shown?.sentence;
     const cue = scene.isIdle || isFinished ? undefined : scene.cue;
@@ -489,7 +489,7 @@ export class StoryPlayer {
 
   /**
    * @param {Autoplay['mode']} mode
-   * @param {import('./autoplay.js').Scene} [start]
+   * @param {import('./autoplay.js').ShownScene} [start]
    */
   #begin(mode, start) {
     this.#autoplay.begin(mode, start);

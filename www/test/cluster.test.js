@@ -185,7 +185,8 @@ test('an entry stays committed when its node restarts', () => {
   const { views, states, poll, scenes } = watch();
   states.n2 = 'down';
   poll();
-  [states.n2, views.n2] = [undefined, view('follower', 1, 1, 0)];
+  states.n2 = undefined;
+  views.n2 = view('follower', 1, 1, 0);
   const { sentence, frames } = scenes()[1];
   assert.equal(sentence, 'n2 is back with its log, but forgot its commit index.');
   assert.equal(frames.at(-1).nodes[1].entries[0].isCommitted, true);

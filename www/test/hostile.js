@@ -137,11 +137,13 @@ function damage(random, text) {
  * @param {Random} random
  * @param {number} share of 10 that are set
  */
-const extremeSettings = (random, share) =>
-  Object.entries(SETTINGS)
-    .filter(() => random(10) < share)
-    .map(([name, values]) => `${name} = ${pick(random, values)}\n`)
-    .join('');
+function extremeSettings(random, share) {
+  const chosen = [];
+  for (const setting of Object.entries(SETTINGS)) {
+    if (random(10) < share) chosen.push(setting);
+  }
+  return chosen.map(([name, values]) => `${name} = ${pick(random, values)}\n`).join('');
+}
 
 /** @param {Random} random */
 const randomScript = (random) => Array.from({ length: 1 + random(12) }, () => pick(random, LINES)).join('\n');

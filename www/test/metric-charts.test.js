@@ -111,7 +111,8 @@ test('a leadership without an end continues until now', () => {
   const sample = view();
   const longer = { ...sample, timeline: { ...sample.timeline, end: 1_000_000 } };
   const metrics = createMetrics();
-  [metrics.nodes[0].totals.led, metrics.nodes[1].totals.led] = [200_000, 100_000];
+  metrics.nodes[0].totals.led = 200_000;
+  metrics.nodes[1].totals.led = 100_000;
   const { rows, summary } = layoutLeaderships({ ...metrics, leader_periods: periods }, longer);
   assert.deepEqual(
     rows.map(({ id, share, spans }) => [id, share, ...spans.map(({ from, to }) => [from, to])]),

@@ -9,6 +9,7 @@ import { readPreference } from './preferences.js';
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./keys.js').FocusContext} FocusContext */
+/** @typedef {typeof import('../app/menus.js').actionWithKey} ActionFinder */
 
 /** These commands repeat while their key is held. */
 const REPEATING = new Set([
@@ -63,44 +64,80 @@ export function focusContextOf(target) {
  * @param {Document | HTMLElement} target the page, or an element in another page
  * @param {App} app
  * @param {AbortSignal} signal removes the listeners
- * @param {typeof import('../app/menus.js').actionWithKey} [actionWithKey]
+ * @param {ActionFinder} [actionWithKey] missing if the module with the menus could not be loaded
  */
 export function listenToKeys(target, app, signal, actionWithKey) {
-  /** Whether the last input came from a pointer. */
-  let usesPointer = false;
-  const handleKey = (/** @type {Event} */ event) => {
+  // Only a pointer makes a control give up the focus. Enter and Space cause `click` events too, so track the input.
+  let lastInputWasPointer = false;
+  const capturing = { signal, capture: true };
+  target.addEventListener('pointerdown', () => (lastInputWasPointer = true), capturing);
+  target.addEventListener('keydown', () => (lastInputWasPointer = false), capturing);
+
+  const onControlUsed = (/** @type {Event} */ event) => {
+    if (lastInputWasPointer) releaseFocus(event);
+  };
+  target.addEventListener('click', onControlUsed, { signal });
+  target.addEventListener('change', onControlUsed, { signal });
+
+  const onKey = (/** @type {Event} */ event) => {
     if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;
-    const focus = focusContextOf(event.target);
-    const allowsCharacters = readPreference('keys') !== 'off';
-    const key = shortcutKey(event, focus, allowsCharacters);
-    const action = key === undefined ? undefined : actionWithKey?.(app, key);
-    if (app.selection && action) {
-      if (!event.repeat) app.runAction(app.selection, action, 'caption');
-      event.preventDefault();
-      return;
-    }
-    const found = commandFor(event, focus, allowsCharacters);
-    if (!found || (event.repeat && !REPEATING.has(found.command))) return;
-    if (found.command === 'close') {
-      const hasClosed = [app.clearSelection(), app.onClose?.() ?? false].includes(true);
-      // If there is nothing to close, the page around an element may use the key.
-      if (!hasClosed && !focusContextOf(focusedElement()).isControl) return;
-      leaveControl();
-    } else if (!app.run(found.command, found.key)) return;
-    event.preventDefault();
+    const isUsed = handleKey(event, app, actionWithKey);
+    if (isUsed) event.preventDefault();
   };
-  const handleClick = (/** @type {Event} */ { type, target: clicked }) => {
-    const active = focusedElement();
-    const isActive = active && clicked instanceof Node && active.contains(clicked);
-    if (!usesPointer || !isActive) return;
-    const { isText, isControl, isModal } = focusContextOf(active);
-    // A select element is open after a click, and done after a change.
-    const isDone = active instanceof HTMLSelectElement ? type === 'change' : !isText;
-    if (isDone && !isModal && (isControl || active.matches('.scroll, .panel'))) leaveControl();
-  };
-  for (const type of ['pointerdown', 'keydown']) {
-    target.addEventListener(type, () => (usesPointer = type === 'pointerdown'), { signal, capture: true });
+  target.addEventListener('keydown', onKey, { signal });
+}
+
+/**
+ * @param {KeyboardEvent} event
+ * @param {App} app
+ * @param {ActionFinder} [actionWithKey]
+ * @returns {boolean} whether the app has used the key
+ */
+function handleKey(event, app, actionWithKey) {
+  const focus = focusContextOf(event.target);
+  const allowsCharacters = readPreference('keys') !== 'off';
+
+  const key = shortcutKey(event, focus, allowsCharacters);
+  const action = key === undefined ? undefined : actionWithKey?.(app, key);
+  if (app.selection && action) {
+    // Keys such as X toggle, so holding one would crash and restart a node over and over.
+    if (!event.repeat) app.runAction(app.selection, action, 'caption');
+    return true;
   }
-  for (const type of ['click', 'change']) target.addEventListener(type, handleClick, { signal });
-  target.addEventListener('keydown', handleKey, { signal });
+
+  const found = commandFor(event, focus, allowsCharacters);
+  if (!found) return false;
+  if (event.repeat && !REPEATING.has(found.command)) return false;
+  return found.command === 'close' ? closeEverything(app) : app.run(found.command, found.key);
+}
+
+/**
+ * Handles Esc: deselects, closes what the view has open, and takes the focus away from a control.
+ *
+ * @param {App} app
+ * @returns {boolean} false if there was nothing to do, so that the page around an element may use the key
+ */
+function closeEverything(app) {
+  const hadSelection = app.clearSelection();
+  const hadOpenPart = app.onClose?.() === true;
+  const isInControl = focusContextOf(focusedElement()).isControl;
+  if (!hadSelection && !hadOpenPart && !isInControl) return false;
+  leaveControl();
+  return true;
+}
+
+/**
+ * Takes the focus away from the control or the scrolling area that was clicked, once the user is done with it.
+ *
+ * @param {Event} event a `click` or a `change`
+ */
+function releaseFocus({ type, target }) {
+  const active = focusedElement();
+  const isOnActive = active && target instanceof Node && active.contains(target);
+  if (!isOnActive) return;
+  const { isText, isControl, isModal } = focusContextOf(active);
+  // A select element is open after a click, and done after a change.
+  const isDone = active instanceof HTMLSelectElement ? type === 'change' : !isText;
+  const takesKeys = isControl || active.matches('.scroll, .panel');
+  if (isDone && takesKeys && !isModal) leaveControl();
 }

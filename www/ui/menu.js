@@ -4,6 +4,9 @@ import { focusedElement, focusedGroup, leaveControl } from './focus.js';
 
 /** @typedef {import('../model/thing-actions.js').Action} Action */
 
+/** The smallest distance between a menu and the edge of the window, in pixels. */
+const WINDOW_MARGIN = 8;
+
 /** @type {((action?: Action) => void) | undefined} */
 let closeOpenMenu;
 
@@ -25,21 +28,13 @@ export function openMenu(host, at, title, actions, facts = '') {
   const previousFocus = focusedElement();
   // What had the focus may go meanwhile. Keys must still reach an embedded element then.
   const group = focusedGroup();
-  const menu = createElement('div', { class: 'menu', role: 'menu', 'aria-label': title, tabindex: '0' });
-  menu.append(createElement('div', { class: 'menu-title', role: 'presentation' }, title));
-  if (facts) menu.append(createElement('div', { class: 'menu-facts', role: 'presentation' }, facts));
-  const items = actions.map((action) => {
-    if (action.startsGroup) menu.append(createElement('div', { role: 'separator' }));
-    const item = createItem(action);
-    menu.append(item);
-    return item;
-  });
-  if (items.length === 0) menu.append(createItem({ label: 'No actions', disabledReason: 'it no longer exists' }));
+  const { menu, items } = createMenu(title, facts, actions);
 
   const controller = new AbortController();
   const { signal } = controller;
   const close = (/** @type {Action | undefined} */ chosen = undefined, { restoresFocus = true } = {}) => {
-    if (closeOpenMenu !== close) return;
+    const isClosedAlready = closeOpenMenu !== close;
+    if (isClosedAlready) return;
     closeOpenMenu = undefined;
     controller.abort();
     menu.remove();
@@ -49,14 +44,63 @@ export function openMenu(host, at, title, actions, facts = '') {
     resolve(chosen);
   };
   closeOpenMenu = close;
-  const choose = (/** @type {Action | undefined} */ action) => action && !action.disabledReason && close(action);
+  const choose = (/** @type {Action | undefined} */ action) => {
+    if (action && !action.disabledReason) close(action);
+  };
 
+  const controls = { menu, items, actions, choose, close };
+  listenToPointer(controls, signal);
+  menu.addEventListener('keydown', (event) => handleKey(event, controls));
+  window.addEventListener('resize', () => close(), { signal });
+
+  host.append(menu);
+  placeMenu(menu, at);
+  (items[0] ?? menu).focus({ preventScroll: true });
+  return promise;
+}
+
+/**
+ * @typedef {object} OpenMenu
+ * @property {HTMLElement} menu
+ * @property {HTMLElement[]} items one for each action, in the same order
+ * @property {readonly Action[]} actions
+ * @property {(action: Action | undefined) => void} choose closes the menu with this action, unless it is disabled
+ * @property {(chosen?: Action, options?: { restoresFocus?: boolean }) => void} close
+ */
+
+/**
+ * @param {string} title
+ * @param {string} facts
+ * @param {readonly Action[]} actions
+ */
+function createMenu(title, facts, actions) {
+  const menu = createElement('div', { class: 'menu', role: 'menu', 'aria-label': title, tabindex: '0' });
+  menu.append(createElement('div', { class: 'menu-title', role: 'presentation' }, title));
+  if (facts) menu.append(createElement('div', { class: 'menu-facts', role: 'presentation' }, facts));
+  const items = [];
+  for (const action of actions) {
+    if (action.startsGroup) menu.append(createElement('div', { role: 'separator' }));
+    const item = createItem(action);
+    menu.append(item);
+    items.push(item);
+  }
+  if (items.length === 0) menu.append(createItem({ label: 'No actions', disabledReason: 'it no longer exists' }));
+  return { menu, items };
+}
+
+/**
+ * @param {OpenMenu} open
+ * @param {AbortSignal} signal aborts when the menu closes
+ */
+function listenToPointer({ menu, items, actions, choose, close }, signal) {
   // The finger whose long press opened the menu may lift over an item. That is no choice.
   let wasPressed = false;
   menu.addEventListener('pointerdown', () => (wasPressed = true));
   items.forEach((item, i) => {
     item.addEventListener('click', (event) => {
-      if (wasPressed || event.detail === 0) choose(actions[i]);
+      // A click that no pointer has caused, such as a screen reader's, has no press before it.
+      const isWithoutPointer = event.detail === 0;
+      if (wasPressed || isWithoutPointer) choose(actions[i]);
     });
     // The pointer moves the focus, so that only one item is highlighted.
     item.addEventListener('pointermove', () => {
@@ -64,47 +108,65 @@ export function openMenu(host, at, title, actions, facts = '') {
     });
   });
   menu.addEventListener('contextmenu', (event) => event.preventDefault());
-  menu.addEventListener('keydown', (event) => {
-    // The page must not handle these keys as well.
-    event.stopPropagation();
-    if (event.ctrlKey || event.altKey || event.metaKey) return;
-    const target = moveFocus(event.key, items, focusedElement());
-    const shortcut = actions.find((action) => action.key?.toLowerCase() === event.key.toLowerCase());
-    if (target) target.focus();
-    else if (event.key === 'Escape' || event.key === 'Tab') close();
-    else if (event.key === 'Enter' || event.key === ' ') {
-      choose(actions[items.findIndex((item) => item === focusedElement())]);
-    } else if (shortcut?.disabledReason) items[actions.indexOf(shortcut)].focus();
-    else if (shortcut) choose(shortcut);
-    else return;
-    event.preventDefault();
-  });
-  window.addEventListener(
-    'pointerdown',
-    (event) => {
-      const [target] = event.composedPath();
-      // Time is paused while a menu is open. The play button must see that, so it closes the menu itself.
-      const isPlayButton = target instanceof Element && target.closest('[data-command="play"], [data-do="play"]');
-      if (target instanceof Node && !menu.contains(target) && !isPlayButton) close(undefined, { restoresFocus: false });
-    },
-    { signal, capture: true },
-  );
-  window.addEventListener('resize', () => close(), { signal });
 
-  host.append(menu);
+  const closeIfOutside = (/** @type {PointerEvent} */ event) => {
+    // At the window, `event.target` would be the host of a shadow root, and not the element inside it.
+    const [target] = event.composedPath();
+    const isOutside = target instanceof Node && !menu.contains(target);
+    // Time is paused while a menu is open. The play button must see that, so it closes the menu itself.
+    const isPlayButton = target instanceof Element && target.closest('[data-command="play"], [data-do="play"]');
+    if (isOutside && !isPlayButton) close(undefined, { restoresFocus: false });
+  };
+  window.addEventListener('pointerdown', closeIfOutside, { signal, capture: true });
+}
+
+/**
+ * @param {KeyboardEvent} event
+ * @param {OpenMenu} open
+ */
+function handleKey(event, { items, actions, choose, close }) {
+  // The page must not handle these keys as well.
+  event.stopPropagation();
+  if (event.ctrlKey || event.altKey || event.metaKey) return;
+  const { key } = event;
+  const focused = focusedElement();
+  const nextItem = itemAfterKey(key, items, focused);
+  const shortcut = actions.find((action) => action.key?.toLowerCase() === key.toLowerCase());
+  if (nextItem) {
+    nextItem.focus();
+  } else if (key === 'Escape' || key === 'Tab') {
+    close();
+  } else if (key === 'Enter' || key === ' ') {
+    choose(actions[items.findIndex((item) => item === focused)]);
+  } else if (shortcut?.disabledReason) {
+    // The item says why it is not possible.
+    items[actions.indexOf(shortcut)].focus();
+  } else if (shortcut) {
+    choose(shortcut);
+  } else {
+    return;
+  }
+  event.preventDefault();
+}
+
+/**
+ * Shows a menu at a point, or as near to it as the window allows.
+ *
+ * @param {HTMLElement} menu must be in the document, so that it has a size
+ * @param {{ x: number, y: number, isAbove?: boolean }} at
+ */
+function placeMenu(menu, at) {
   // Slides around an embedded figure are scaled. A popover is still placed in window coordinates.
   menu.popover = 'manual';
   menu.showPopover?.();
-  const right = window.innerWidth - menu.offsetWidth - 8;
-  const bottom = window.innerHeight - menu.offsetHeight - 8;
-  // In a browser without popovers, the place counts from the corner of an embedded figure.
+  const maxLeft = window.innerWidth - menu.offsetWidth - WINDOW_MARGIN;
+  const maxTop = window.innerHeight - menu.offsetHeight - WINDOW_MARGIN;
+  // In a browser without popovers, the place counts from the corner of an embedded figure. So measure where (0, 0) is.
   Object.assign(menu.style, { left: 0, top: 0 });
-  const corner = menu.getBoundingClientRect();
-  menu.style.left = `${Math.max(8, Math.min(at.x, right)) - corner.x}px`;
+  const origin = menu.getBoundingClientRect();
+  menu.style.left = `${Math.max(WINDOW_MARGIN, Math.min(at.x, maxLeft)) - origin.x}px`;
   const top = at.isAbove ? at.y - menu.offsetHeight : at.y;
-  menu.style.top = `${Math.max(8, Math.min(top, bottom)) - corner.y}px`;
-  (items[0] ?? menu).focus({ preventScroll: true });
-  return promise;
+  menu.style.top = `${Math.max(WINDOW_MARGIN, Math.min(top, maxTop)) - origin.y}px`;
 }
 
 /**
@@ -164,7 +226,7 @@ function createItem({ label, key, hint, section, disabledReason }) {
  * @param {Element | null} active
  * @returns {HTMLElement | undefined}
  */
-function moveFocus(key, items, active) {
+function itemAfterKey(key, items, active) {
   const i = items.findIndex((item) => item === active);
   switch (key) {
     case 'ArrowDown':

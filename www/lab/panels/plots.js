@@ -23,6 +23,10 @@ const RENDER_EVERY = 250;
 const COLOR_COUNT = 8;
 /** In pixels. */
 const CHART_HEIGHT = 100;
+/** The y axis ends a tenth above the highest value. */
+const Y_HEADROOM = 1.1;
+/** The simulation counts microseconds, and the charts show seconds. */
+const MICROS_PER_SECOND = 1e6;
 
 /**
  * A chart with its canvas.
@@ -259,7 +263,7 @@ export class PlotsPanel {
   #seekOnClick(plot) {
     plot.over.addEventListener('click', ({ clientX }) => {
       const x = clientX - plot.over.getBoundingClientRect().left;
-      this.#app.seekTime(Math.max(0, plot.posToVal(x, 'x')) * 1e6);
+      this.#app.seekTime(Math.max(0, plot.posToVal(x, 'x')) * MICROS_PER_SECOND);
     });
   }
 
@@ -269,20 +273,9 @@ export class PlotsPanel {
    * @returns {uPlot.Options}
    */
   #plotOptions(drawn, width) {
+    // A plot outlives its data: `drawn.chart` is replaced at each update, so callbacks must read it when they run.
     const isHistogram = drawn.chart.bars !== undefined;
-    const [textColor, gridColor] = this.#colors.slice(COLOR_COUNT);
-    const axis = {
-      stroke: textColor,
-      font: `12px ${getComputedStyle(this.#host).fontFamily}`,
-      ticks: { show: false },
-    };
-    const runLength = () => {
-      const { timeline, now } = this.#app.session.view;
-      return Math.max(0.001, Math.max(timeline.end, now) / 1e6);
-    };
-    const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
-    const barLabel = (/** @type {number} */ at) => (Number.isInteger(at) && drawn.chart.bars?.[at]) || '';
-    const seconds = (/** @type {number} */ at) => `${Number(at.toFixed(3))} s`;
+    const xRange = isHistogram ? () => histogramRange(drawn.chart) : () => this.#timeRange();
     return {
       width,
       height: CHART_HEIGHT,
@@ -297,35 +290,49 @@ export class PlotsPanel {
         ...(isHistogram ? {} : { sync: { key: `${this.#app.id}-plots` } }),
       },
       scales: {
-        x: {
-          time: false,
-          range: () => (isHistogram ? [-0.6, Math.max(1, drawn.chart.xs.length) - 0.4] : [0, runLength()]),
-        },
-        y: { range: (_, __, max) => [0, Math.max(1, max ?? 0) * 1.1] },
+        x: { time: false, range: xRange },
+        y: { range: (_plot, _min, max) => [0, Math.max(1, max ?? 0) * Y_HEADROOM] },
       },
-      axes: [
-        {
-          ...axis,
-          ...{ size: 22, gap: 3, space: isHistogram ? 55 : 60, grid: { show: false } },
-          ...(isHistogram ? { incrs: [1, 2, 4, 8, 16, 32, 64] } : {}),
-          values: (_, splits) => splits.map(isHistogram ? barLabel : seconds),
-        },
-        {
-          ...axis,
-          ...{ size: 44, gap: 4, space: 30, grid: { stroke: gridColor, width: 1 } },
-          values: (_, splits) => splits.map((at) => compact.format(at)),
-        },
-      ],
+      axes: this.#axes(isHistogram ? histogramTicks(drawn) : TIME_TICKS),
+      // uPlot takes the first series for the x values.
       series: [{}, ...drawn.chart.lines.map((line, i) => this.#series(drawn.chart, line.node, i))],
-      hooks: {
-        setCursor: [
-          ({ cursor: { idx, left = -1 } }) => {
-            drawn.pointed = left >= 0 && typeof idx === 'number' ? idx : undefined;
-            updateCaption(drawn);
-          },
-        ],
-      },
+      hooks: { setCursor: [(plot) => showPointedValue(drawn, plot.cursor)] },
     };
+  }
+
+  /**
+   * The whole run in seconds, including the part after the moment on screen. A new run gets one millisecond.
+   *
+   * @returns {uPlot.Range.MinMax}
+   */
+  #timeRange() {
+    const { timeline, now } = this.#app.session.view;
+    return [0, Math.max(0.001, Math.max(timeline.end, now) / MICROS_PER_SECOND)];
+  }
+
+  /**
+   * @param {uPlot.Axis} xTicks where the x axis has labels, and their texts
+   * @returns {uPlot.Axis[]} the x axis and the y axis
+   */
+  #axes(xTicks) {
+    const [textColor, gridColor] = this.#colors.slice(COLOR_COUNT);
+    const style = {
+      stroke: textColor,
+      font: `12px ${getComputedStyle(this.#host).fontFamily}`,
+      ticks: { show: false },
+    };
+    const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
+    return [
+      { ...style, size: 22, gap: 3, grid: { show: false }, ...xTicks },
+      {
+        ...style,
+        size: 44,
+        gap: 4,
+        space: 30,
+        grid: { stroke: gridColor, width: 1 },
+        values: (_plot, ticks) => ticks.map((value) => compact.format(value)),
+      },
+    ];
   }
 
   /**
@@ -347,6 +354,48 @@ export class PlotsPanel {
       ...(bars ? { fill: stroke, width: 0, paths: uPlot.paths.bars?.({ size: [0.9, 40] }) } : {}),
     };
   }
+}
+
+/**
+ * `space` is the smallest distance between two labels, in pixels.
+ *
+ * @type {uPlot.Axis}
+ */
+const TIME_TICKS = {
+  space: 60,
+  values: (_plot, ticks) => ticks.map((seconds) => `${Number(seconds.toFixed(3))} s`),
+};
+
+/**
+ * In a histogram, x is the index of a bar, so labels stand only at whole numbers.
+ *
+ * @param {DrawnChart} drawn
+ * @returns {uPlot.Axis}
+ */
+function histogramTicks(drawn) {
+  const labelAt = (/** @type {number} */ index) => drawn.chart.bars?.[index] ?? '';
+  return { space: 55, incrs: [1, 2, 4, 8, 16, 32, 64], values: (_plot, ticks) => ticks.map(labelAt) };
+}
+
+/**
+ * Bars are centered on their index, so the range extends a little more than half a bar beyond the first and the last.
+ *
+ * @param {Chart} chart
+ * @returns {uPlot.Range.MinMax}
+ */
+function histogramRange({ xs }) {
+  const margin = 0.6;
+  const lastIndex = Math.max(0, xs.length - 1);
+  return [-margin, lastIndex + margin];
+}
+
+/**
+ * @param {DrawnChart} drawn
+ * @param {uPlot.Cursor} cursor its `left` is negative while the pointer is outside the plot
+ */
+function showPointedValue(drawn, { idx, left = -1 }) {
+  drawn.pointed = left >= 0 && typeof idx === 'number' ? idx : undefined;
+  updateCaption(drawn);
 }
 
 /**

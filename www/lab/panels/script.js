@@ -5,6 +5,7 @@ import { keyLabel } from '../../ui/keys.js';
 
 /** @typedef {import('../../app/app.js').App} App */
 /** @typedef {import('../../model/types.js').Story} Story */
+/** @typedef {import('../../model/types.js').ScriptPosition} ScriptPosition */
 
 /** Drawing a longer script would block the page, so it shows only the lines before and after the next one. */
 const MAX_LINES = 10_000;
@@ -49,36 +50,63 @@ export class ScriptPanel {
   /** @param {Story} scenario */
   #template({ title, story, lines }) {
     const { scriptPosition, view } = this.#app.session;
-    const { next, by_hand: waitsForUser, due, failed } = scriptPosition;
-    const hasEnded = next >= lines.length && lines.length > 0;
-    const canPlay = waitsForUser || (due !== undefined && due <= view.now);
-    const stateOf = (/** @type {number} */ at) => {
-      if (at !== next) return at < next ? 'done' : 'later';
-      return failed ? 'failed' : 'next';
-    };
-    const isLong = lines.length > MAX_LINES;
-    const from = isLong ? Math.max(0, next - NEAR_LINES) : 0;
-    const shown = isLong ? lines.slice(from, next + NEAR_LINES) : lines;
-    let progress = `${next} of ${lines.length} lines${view.timeline.live ? '' : ', in the past'}`;
-    if (failed) progress = 'The script has stopped.';
-    else if (hasEnded) progress = 'The script has ended. The cluster continues.';
+    const { by_hand: waitsForUser, due, failed } = scriptPosition;
+    const isLineDue = due !== undefined && due <= view.now;
+    const canPlay = waitsForUser || isLineDue;
     return html`<h3>${title || 'This run'}</h3>
       ${story === '' ? nothing : html`<p class="story">${story}</p>`}
       <div class="row">
         <button type="button" ?disabled=${!canPlay} @click=${() => this.#app.run('next-event')}>
           Play the next line (${keyLabel('next-event')})
         </button>
-        <span class="muted">${progress}</span>
+        <span class="muted">${describeProgress(lines.length, scriptPosition, view)}</span>
       </div>
-      ${failed ? html`<p class="error" role="alert">${failed}.</p>` : nothing}
-      ${isLong ? html`<p class="muted">Lines ${from + 1} to ${from + shown.length} are shown.</p>` : nothing}
-      <ol class="script scroll" tabindex="0" aria-label="Script" start=${from + 1}>
-        ${shown.map(
-          (line, at) =>
-            html`<li class=${stateOf(from + at)} aria-current=${from + at === next && !hasEnded ? 'step' : nothing}>
-              <code>${line}</code>
-            </li>`,
-        )}
-      </ol>`;
+      ${failed ? html`<p class="error" role="alert">${failed}.</p>` : nothing} ${linesTemplate(lines, scriptPosition)}`;
   }
+}
+
+/**
+ * @param {number} lineCount
+ * @param {ScriptPosition} position
+ * @param {import('../../model/types.js').View} view
+ */
+function describeProgress(lineCount, { next, failed }, view) {
+  if (failed) return 'The script has stopped.';
+  const hasEnded = lineCount > 0 && next >= lineCount;
+  if (hasEnded) return 'The script has ended. The cluster continues.';
+  return `${next} of ${lineCount} lines${view.timeline.live ? '' : ', in the past'}`;
+}
+
+/**
+ * @param {string[]} lines
+ * @param {ScriptPosition} position
+ */
+function linesTemplate(lines, position) {
+  const { next } = position;
+  const isLong = lines.length > MAX_LINES;
+  const first = isLong ? Math.max(0, next - NEAR_LINES) : 0;
+  const shown = isLong ? lines.slice(first, next + NEAR_LINES) : lines;
+  const items = shown.map((line, offset) => {
+    const index = first + offset;
+    // `render` scrolls to the line that has `aria-current`.
+    return html`<li class=${lineState(index, position)} aria-current=${index === next ? 'step' : nothing}>
+      <code>${line}</code>
+    </li>`;
+  });
+  return html`${isLong ? html`<p class="muted">Lines ${first + 1} to ${first + shown.length} are shown.</p>` : nothing}
+    <ol class="script scroll" tabindex="0" aria-label="Script" start=${first + 1}>
+      ${items}
+    </ol>`;
+}
+
+/**
+ * The CSS class of a line.
+ *
+ * @param {number} index
+ * @param {ScriptPosition} position
+ */
+function lineState(index, { next, failed }) {
+  if (index < next) return 'done';
+  if (index > next) return 'later';
+  return failed ? 'failed' : 'next';
 }
