@@ -8,9 +8,9 @@ use crate::sim::LossReason;
 use crate::types::{NodeId, NodeSet, Span};
 
 /// A stretch is a series of elections that follow each other closely. It ends after a gap that is longer than this, and
-/// also longer than [`CALM_TIMEOUTS`] election timeouts.
-const MIN_CALM: Span = Span::secs(2);
-const CALM_TIMEOUTS: u64 = 5;
+/// also longer than [`STABLE_TIMEOUTS`] election timeouts.
+const MIN_STABLE_PERIOD: Span = Span::secs(2);
+const STABLE_TIMEOUTS: u64 = 5;
 /// The answer about a moment mentions the stretch if that has elections for this many epochs.
 const MANY_EPOCHS: u64 = 4;
 /// The order in which an answer lists the reasons for challenging a leader.
@@ -87,24 +87,24 @@ impl<'a> Explainer<'a> {
         }
     }
 
-    /// The longest gap between two elections of one stretch.
-    pub(super) fn calm(&self) -> Span {
+    /// How long a cluster must go without elections to count as stable. Such a gap ends a stretch.
+    pub(super) fn stable_period(&self) -> Span {
         let timers = self.view.nodes.iter().flat_map(|card| &card.timers);
         let election_timers = timers.filter(|timer| Some(timer.name) == self.words.main_timer);
         let timeouts = election_timers.map(|timer| timer.due.since(timer.started));
-        timeouts.map(|timeout| Span(timeout.0 * CALM_TIMEOUTS)).fold(MIN_CALM, Span::max)
+        timeouts.map(|timeout| Span(timeout.0 * STABLE_TIMEOUTS)).fold(MIN_STABLE_PERIOD, Span::max)
     }
 
     /// Whether an election that began now would belong to a new stretch. False for an empty stretch.
     fn is_over(&self, stretch: &[Attempt]) -> bool {
-        stretch.last().is_some_and(|last| self.view.now.since(last.at) > self.calm())
+        stretch.last().is_some_and(|last| self.view.now.since(last.at) > self.stable_period())
     }
 
     /// The last elections that followed each other closely.
     pub(super) fn last_stretch(&self) -> &'a [Attempt] {
         let attempts = &self.record.attempts;
-        let calm = self.calm();
-        let gap = attempts.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > calm);
+        let stable_period = self.stable_period();
+        let gap = attempts.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > stable_period);
         &attempts[gap.map_or(0, |before| before + 1)..]
     }
 
@@ -137,7 +137,7 @@ impl<'a> Explainer<'a> {
         {
             self.add_event(last_won.event);
         }
-        self.add_disturber(stretch, started);
+        self.add_disruptive_node(stretch, started);
         self.add_leaders_gone(first, last);
 
         for why in CHALLENGES {
@@ -185,8 +185,8 @@ impl<'a> Explainer<'a> {
         let record = self.record;
         let role = self.leader_role();
         // A leadership ends an election timeout before the next election, so look back from the start of the stretch.
-        let calm = self.calm();
-        let window = record.events.partition_point(|event| event.at + calm < first.at)..last.event;
+        let stable_period = self.stable_period();
+        let window = record.events.partition_point(|event| event.at + stable_period < first.at)..last.event;
 
         for crashed in [true, false] {
             let is_counted = |loss: &&LeaderLoss| loss.crashed == crashed && window.contains(&loss.event);
@@ -205,7 +205,7 @@ impl<'a> Explainer<'a> {
     }
 
     /// Names a node that started most elections of a stretch and won none, and what keeps it from winning.
-    fn add_disturber(&mut self, stretch: &[Attempt], started: u64) {
+    fn add_disruptive_node(&mut self, stretch: &[Attempt], started: u64) {
         let count_of = |node: NodeId, step: LeadAttempt| {
             stretch.iter().filter(|attempt| attempt.node == node && attempt.step == step).count() as u64
         };

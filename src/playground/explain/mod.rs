@@ -14,6 +14,17 @@
 //! A run does not store its past. [`crate::playground::Playground::explain`] replays the last steps and makes a
 //! `Record` of them.
 //!
+//! | files | job |
+//! | --- | --- |
+//! | `source.rs` | what answers read of the run's present, for any protocol |
+//! | `record.rs`, `event.rs`, `summary.rs`, `causes.rs` | the run's recent past, and the causal past of an event |
+//! | `question.rs`, `answer.rs`, `claim.rs` | a question, and the answer in the making |
+//! | `leaders.rs`, `changes.rs`, `elections.rs` | the questions `leader`, `changes` and `elections` |
+//! | `entries.rs`, `futures.rs`, `schedule.rs` | the question `entry` |
+//! | `requests.rs`, `waiting.rs`, `last_attempt.rs` | the questions `client` and `request` |
+//! | `nodes.rs` | the questions `node`, `refusal`, `message` and `violation` |
+//! | `obstacles.rs`, `links.rs`, `assumptions.rs`, `breach.rs` | claims about faults, which many answers share |
+//!
 //! ```
 //! use raft_playground::playground::open;
 //! use raft_playground::playground::settings::Settings;

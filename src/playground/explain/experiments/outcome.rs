@@ -77,7 +77,7 @@ impl Explainer<'_> {
 
     /// How long copies get to reach a goal: 5 s, or more with long timeouts.
     pub(super) fn patience(&self) -> Span {
-        Span((self.calm().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
+        Span((self.stable_period().0 * 5 / 2).next_multiple_of(Span::secs(1).0))
     }
 
     fn replay(&self, goal: Goal, deadline: Time) -> Replay {
@@ -102,7 +102,7 @@ impl Explainer<'_> {
         let stretch = self.last_stretch();
         // A leader ends a timeout before the next one is sought.
         let first_election = if changes { stretch.first() } else { None };
-        let start = first_election.map(|first| Time(first.at.0.saturating_sub(self.calm().0)));
+        let start = first_election.map(|first| Time(first.at.0.saturating_sub(self.stable_period().0)));
         let past = start.map(|since| Goal::Steady { since }).or(self.leaders().is_empty().then_some(Goal::Leads))?;
         let knows_leaders = self.view.nodes.iter().any(|card| card.node.epoch.is_some() || card.node.leader.is_some());
         Some(SuspectedOutcome {

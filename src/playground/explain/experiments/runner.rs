@@ -133,8 +133,8 @@ pub(super) struct ExperimentRunner<'a> {
     budget: &'a Cell<u64>,
     /// The unchanged copy at the start, and at each place where a change has begun; in order.
     places: Vec<Place>,
-    /// See [`ExperimentRun::cut_drops`], for the run itself. A script that moves messages by hand drops these only because of
-    /// the cut, so a replay without the cut delivers them.
+    /// See [`ExperimentRun::cut_drops`], for the run itself. A script that moves messages by hand drops these only
+    /// because of the cut, so a replay without the cut delivers them.
     pub cut_drops: Vec<usize>,
 }
 
