@@ -99,6 +99,7 @@ impl ScriptAction {
                 GoalLine::parse(words).map(|line| ScriptAction::Goal(line, FullBuild))
             }
             [verb, ..] if !Step::is_first_word(verb) && *verb != "settle" => {
+                // The error for an unknown step already suggests a similar step, if there is one.
                 let why = Step::read(verb, &card.timers, Roles::default()).err().unwrap_or_default();
                 let other =
                     if Step::has_similar_first_word(verb) { String::new() } else { did_you_mean(verb, SCRIPT_WORDS) };
@@ -211,8 +212,13 @@ impl fmt::Display for ScriptAction {
                     MessageOp::Delay(_) => "delay",
                 };
                 write!(f, "{name} {from}->{to}")?;
-                kind.as_ref().map_or(Ok(()), |kind| write!(f, " {kind}"))?;
-                if let MessageOp::Delay(span) = op { write!(f, " {span}") } else { Ok(()) }
+                if let Some(kind) = kind {
+                    write!(f, " {kind}")?;
+                }
+                if let MessageOp::Delay(span) = op {
+                    write!(f, " {span}")?;
+                }
+                Ok(())
             }
         }
     }

@@ -104,6 +104,7 @@ impl Ask {
         let parse = |choice: &str| fill(&condition, choice);
         let choices = match count {
             0 => parse("").map(|_| Choices::YesNo)?,
+            // The choices are whatever makes the condition parse: nodes, or else entries.
             1 => match parse("n1") {
                 Ok(_) => Choices::Nodes,
                 Err(why) => parse("1").map(|_| Choices::Entries).map_err(|_| why)?,
@@ -142,15 +143,16 @@ impl Ask {
         };
         let why = cluster.explanations().map_err(|error| error.to_string())?;
         let mut choices = Vec::new();
-        let mut all = Vec::new();
+        let mut claims_of_choices = Vec::new();
         for id in ids {
             let (holds, claims) = explain(&fill(&self.condition, &id)?, cluster, &why)?;
             let texts: Vec<&str> = claims.iter().map(|claim| &claim.text[..]).collect();
-            choices.push(Choice { is_right: holds != (id == "no"), id, reason: texts.join(" ") });
-            all.push(claims);
+            let is_right = if id == "no" { !holds } else { holds };
+            choices.push(Choice { is_right, id, reason: texts.join(" ") });
+            claims_of_choices.push(claims);
         }
         let question = GradedQuestion { text: self.text.clone(), kind: self.choices, is_now: self.is_now, choices };
-        Ok(ExplainedQuestion { claims: all, question })
+        Ok(ExplainedQuestion { claims: claims_of_choices, question })
     }
 }
 
@@ -179,38 +181,55 @@ fn fill(condition: &[String], choice: &str) -> Result<Condition, String> {
 
 /// Whether a condition holds, and why, in one or two claims.
 fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) -> Result<(bool, Vec<Claim>), String> {
-    let (is_right, seen) = condition.observe(cluster)?;
-    let condition = &condition.subject(cluster);
-    let holds = condition.observe(cluster)?.0;
-    let ask = |question: Question| {
-        why.facts_about(Asked::About(question)).map(|it| it.claims).map_err(|error| error.to_string())
+    let (holds, seen) = condition.observe(cluster)?;
+    // `not leader n2` has the same reasons as `leader n2`.
+    let claims = claims_about(&condition.subject(cluster), cluster, why)?;
+    let reason = shorten_for_learner(claims);
+    if reason.is_empty() {
+        return Ok((holds, only_claim(&claim!("note"(), "{}.", seen))));
+    }
+    Ok((holds, reason))
+}
+
+/// What "Why?" can say about a condition, the most important claim first. Empty if no question fits the condition.
+fn claims_about(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) -> Result<Vec<Claim>, String> {
+    let (holds, _) = condition.observe(cluster)?;
+    let ask = |question: Question| match why.facts_about(Asked::About(question)) {
+        Ok(explained) => Ok(explained.claims),
+        Err(error) => Err(error.to_string()),
     };
-    let say = |claim: Sentence| vec![Claim::new("", &claim, &node_id)];
-    let mut claims = match condition {
-        Condition::Leader(_) | Condition::NoLeader | Condition::TwoLeaders => ask(Question::Leader)?,
-        Condition::Electable(node) => why.candidacy(*node).map_err(|error| error.to_string())?,
+    match condition {
+        Condition::Leader(_) | Condition::NoLeader | Condition::TwoLeaders => ask(Question::Leader),
+        Condition::Electable(node) => why.candidacy(*node).map_err(|error| error.to_string()),
+        // The expected vote can also be `none`, which is no node.
         Condition::Node(node, NodeField::Vote, candidate) if holds && candidate.parse::<NodeId>().is_ok() => {
             let whom = if *candidate == node.to_string() { "itself".to_string() } else { candidate.clone() };
-            say(claim!("voted"(node, candidate), "{node} votes for {}.", whom))
+            Ok(only_claim(&claim!("voted"(node, candidate), "{node} votes for {}.", whom)))
         }
         Condition::Node(node, ..) | Condition::Up(node, _) if !is_up(*node, cluster) => {
-            say(claim!("down"(nodes = Listed(NodeSet::EMPTY.with(*node))), "{nodes} is down."))
+            let nodes = Listed(NodeSet::EMPTY.with(*node));
+            Ok(only_claim(&claim!("down"(nodes), "{nodes} is down.")))
         }
         Condition::Node(node, NodeField::Vote, candidate) => {
+            // The node's last refusal explains the missing vote only if it went to this candidate.
             let mut refusals = ask(Question::Refusal(*node))?;
-            refusals.retain(|claim| claim.values.get("candidate").map(Value::to_string).as_ref() == Some(candidate));
-            refusals
+            refusals.retain(|claim| text_of(claim, "candidate").as_ref() == Some(candidate));
+            Ok(refusals)
         }
-        Condition::Node(node, NodeField::Role | NodeField::Term, _) => ask(Question::Node(*node))?,
-        Condition::Committed(slot @ 1..) => ask(Question::Entry { of: None, slot: *slot })?,
+        Condition::Node(node, NodeField::Role | NodeField::Term, _) => ask(Question::Node(*node)),
+        Condition::Committed(slot @ 1..) => ask(Question::Entry { of: None, slot: *slot }),
         Condition::Answered(client, _) | Condition::Waits(client, _) | Condition::Answer(client, _) => {
-            ask(Question::Request { client: *client, seq: None })?
+            ask(Question::Request { client: *client, seq: None })
         }
-        Condition::Violation(Some(_)) if holds => ask(Question::Violation)?,
-        _ => Vec::new(),
-    };
+        Condition::Violation(Some(_)) if holds => ask(Question::Violation),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Cuts a whole answer down to its first claim, plus the second one if the first states only a result.
+fn shorten_for_learner(mut claims: Vec<Claim>) -> Vec<Claim> {
     claims.retain(|claim| !ASIDES.contains(&claim.kind));
-    // A condition counts a slot as committed only once a process has learned that.
+    // A condition counts a slot as committed only once a process has learned that, so these would contradict it.
     if claims.first().is_some_and(|first| first.kind == "chosen-unlearned") {
         claims.retain(|claim| !["chosen-unlearned", "never-overwritten"].contains(&claim.kind));
     }
@@ -218,20 +237,39 @@ fn explain(condition: &Condition, cluster: &Playground, why: &Explanations<'_>) 
     if claims.len() > 1 && claims[0].kind == "not-committed" {
         claims.remove(0);
     }
-    claims.truncate(if claims.first().is_some_and(|first| RESULTS.contains(&first.kind)) { 2 } else { 1 });
-    if let [_, reason] = &mut claims[..] {
-        let value = |name: &str| reason.values.get(name).map(Value::to_string);
-        let kind = value("event").unwrap_or_else(|| reason.kind.to_string());
+
+    let starts_with_result = claims.first().is_some_and(|first| RESULTS.contains(&first.kind));
+    claims.truncate(if starts_with_result { 2 } else { 1 });
+    if let [_result, reason] = &mut claims[..] {
+        // A claim that quotes the event list counts as the event that it quotes.
+        let kind = text_of(reason, "event").unwrap_or_else(|| reason.kind.to_string());
         // The line of the event list is too terse to stand alone.
-        if let ("slot-chosen", [Some(slot), Some(accepted), Some(of)]) = (&*kind, ["slot", "accepted", "of"].map(value))
+        if kind == "slot-chosen"
+            && let Some(text) = slot_chosen_text(reason)
         {
-            reason.text = format!("Slot {slot} is chosen: {accepted} of {of} acceptors have accepted its command.");
+            reason.text = text;
         }
-        if COMPLETE.contains(&&*kind) {
+        if COMPLETE.contains(&kind.as_str()) {
             claims.remove(0);
         }
     }
-    Ok((is_right, if claims.is_empty() { say(claim!("note"(), "{}.", seen)) } else { claims }))
+    claims
+}
+
+fn slot_chosen_text(claim: &Claim) -> Option<String> {
+    let slot = text_of(claim, "slot")?;
+    let accepted = text_of(claim, "accepted")?;
+    let acceptors = text_of(claim, "of")?;
+    Some(format!("Slot {slot} is chosen: {accepted} of {acceptors} acceptors have accepted its command."))
+}
+
+/// One of a claim's values, as a script would write it.
+fn text_of(claim: &Claim, name: &str) -> Option<String> {
+    claim.values.get(name).map(Value::to_string)
+}
+
+fn only_claim(sentence: &Sentence) -> Vec<Claim> {
+    vec![Claim::new("", sentence, &node_id)]
 }
 
 fn is_up(node: NodeId, cluster: &Playground) -> bool {

@@ -19,8 +19,10 @@ const NAMES: [&str; 9] = ["format", "title", "keywords", "story", "opens_at", "o
 /// The settings that this module looks for.
 const SETTINGS: [&str; 3] = ["protocol", "seed", "traffic"];
 const MAX_SCRIPT_LINES: usize = 200_000;
-/// The longest texts, in bytes.
-const MAX_TEXTS: [(&str, usize); 2] = [("title", 10_000), ("story", 1_000_000)];
+/// The longest title, in bytes.
+const MAX_TITLE: usize = 10_000;
+/// The longest story, in bytes.
+const MAX_STORY: usize = 1_000_000;
 /// The longest value of a setting other than a given log, in bytes.
 const MAX_SETTING: usize = 10_000;
 
@@ -63,26 +65,40 @@ impl Scenario {
             playground::card(&settings.protocol).map_err(error)?;
         }
         for format in formats {
-            let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
-            let read = entries.iter().enumerate().try_for_each(|(index, entry)| {
-                let at_name = |why| EntryError::new(index, ErrorLocation::Name, why);
-                reader.read(index, entry).map_err(|error| misplaced(&entry.name).map_or(error, at_name))
-            });
-            match read.and_then(|()| reader.finish(format)) {
+            match Reader::read_all(entries, format) {
                 Ok(scenario) => candidates.push(scenario),
                 Err(error) => first_error = first_error.or(Some(error)),
             }
         }
-        first_error.filter(|_| candidates.is_empty()).map_or(Ok(candidates), Err)
+        // An error only rules out one format, and is reported only if no format is left.
+        match first_error {
+            Some(error) if candidates.is_empty() => Err(error),
+            _ => Ok(candidates),
+        }
     }
 }
 
 impl Reader<'_> {
+    /// The scenario that the entries describe if they are in this format.
+    fn read_all(entries: &[Entry], format: u64) -> Result<Scenario, EntryError> {
+        let mut reader = Reader { entries, scenario: Scenario::default(), script: None, traffic: None };
+        for (index, entry) in entries.iter().enumerate() {
+            if let Err(error) = reader.read(index, entry) {
+                // If the entry is only below the wrong table, saying so helps more than the error that it causes.
+                return Err(match misplaced(&entry.name) {
+                    Some(why) => EntryError::new(index, ErrorLocation::Name, why),
+                    None => error,
+                });
+            }
+        }
+        reader.finish(format)
+    }
+
+    /// Stores one entry. The script is only noted here, since parsing it needs all the settings.
     fn read(&mut self, index: usize, entry: &Entry) -> Result<(), EntryError> {
         let name = &*entry.name;
         let value_error = |why: String| EntryError::new(index, ErrorLocation::Value, why);
-        let other = if name == "script" || name.ends_with(".log") { usize::MAX } else { MAX_SETTING };
-        let most = MAX_TEXTS.iter().find(|(known, _)| *known == name).map_or(other, |(_, most)| *most);
+        let most = max_bytes(name);
         if entry.value.len() > most {
             return Err(value_error(format!("`{name}` has {} bytes: expected at most {most}", entry.value.len())));
         }
@@ -127,6 +143,7 @@ impl Reader<'_> {
         Ok(())
     }
 
+    /// Fills in the defaults, validates the settings together, and parses the script.
     fn finish(mut self, format: u64) -> Result<Scenario, EntryError> {
         let settings = &mut self.scenario.settings;
         format::turn_off_later_rules(settings, format);
@@ -143,10 +160,10 @@ impl Reader<'_> {
             let is_saved = self.scenario.opens_at.is_some();
             let mut validator = Validator::new(settings, &card, is_saved).map_err(|error| self.locate(&error))?;
             for (bytes, text) in script_lines(&self.entries[index].value) {
-                let line = Line::read(text, &card, &mut |line| validator.check_line(line));
-                self.scenario
-                    .script
-                    .extend(line.map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?);
+                let line = Line::read(text, &card, &mut |line| validator.check_line(line))
+                    .map_err(|why| EntryError::new(index, ErrorLocation::Line(bytes), why))?;
+                // Empty lines and comments are `None`.
+                self.scenario.script.extend(line);
             }
         }
         if format < COMMITTED_FOR_GOOD {
@@ -165,6 +182,18 @@ impl Reader<'_> {
         };
         let entry = self.entries.iter().position(is_meant);
         EntryError { entry, location: ErrorLocation::Value, why: error.to_string() }
+    }
+}
+
+/// The longest value that an entry can have, in bytes.
+fn max_bytes(name: &str) -> usize {
+    match name {
+        "title" => MAX_TITLE,
+        "story" => MAX_STORY,
+        // The script is limited by its lines.
+        "script" => usize::MAX,
+        _ if name.ends_with(".log") => usize::MAX,
+        _ => MAX_SETTING,
     }
 }
 
@@ -189,9 +218,15 @@ fn respell_entries(entries: &[Entry]) -> Result<Cow<'_, [Entry]>, EntryError> {
         }
         names.push((folded, index));
     }
+
+    // Sorting puts the spellings of one name next to each other, in the order of the file.
     names.sort_unstable();
-    let same = names.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| (pair[1].1, &entries[pair[0].1].name));
-    if let Some((index, first)) = same.filter(|(index, first)| entries[*index].name != **first).min() {
+    let conflicts = names.windows(2).filter_map(|pair| {
+        let [(name, earlier), (next_name, later)] = pair else { return None };
+        let is_spelled_differently = entries[*earlier].name != entries[*later].name;
+        (name == next_name && is_spelled_differently).then_some((*later, &entries[*earlier].name))
+    });
+    if let Some((index, first)) = conflicts.min() {
         let why = format!("`{}` and `{first}` are the same setting: expected only one of them", entries[index].name);
         return Err(EntryError::new(index, ErrorLocation::Name, why));
     }
@@ -229,7 +264,10 @@ fn misplaced(name: &str) -> Option<String> {
 /// Completes the error about an unknown setting with the other names that a file can have. `name` is as the file has
 /// it, and `setting` as the settings have read it.
 fn unknown_name(name: &str, setting: String) -> String {
-    if let (["given", _, _], Some((_, own))) = (&setting.split('.').collect::<Vec<_>>()[..], name.rsplit_once('.')) {
+    let path: Vec<&str> = setting.split('.').collect();
+    if let ["given", _node, _field] = path[..]
+        && let Some((_, own)) = name.rsplit_once('.')
+    {
         let advice = match fold_name(own).as_str() {
             "lastincludedindex" | "lastincludedterm" => "write the index and the term as `snapshot = \"6 term 2\"`",
             "lastapplied" => "a node has applied the entries up to its `commit`",
@@ -241,6 +279,8 @@ fn unknown_name(name: &str, setting: String) -> String {
     }
     let (expected, similar) = Settings::names_and_suggestion(&setting);
     let error = SettingsError::UnknownName { name: setting, expected };
-    let own = did_you_mean(name, NAMES);
-    format!("{error}; or {} or script{}", NAMES[..8].join(", "), if own.is_empty() { similar } else { own })
+    let similar_name = did_you_mean(name, NAMES);
+    let suggestion = if similar_name.is_empty() { similar } else { similar_name };
+    let [names @ .., last_name] = NAMES;
+    format!("{error}; or {} or {last_name}{suggestion}", names.join(", "))
 }

@@ -78,13 +78,19 @@ impl fmt::Display for ScenarioError {
 
 impl std::error::Error for ScenarioError {}
 
-/// Cuts what a sentence quotes from the file.
+/// Shortens the parts of an error message that are in backticks, since they quote the file and can be of any length.
 fn shorten(why: &str) -> String {
+    /// Ten quotations and the text around them.
     const MOST_PARTS: usize = 21;
-    let parts = why.splitn(MOST_PARTS, '`').enumerate();
-    // The other parts are lists of names, unless the file has backticks.
-    let is_kept = |at: usize, part: &str| at.is_multiple_of(2) && part.len() < 10 * SHOWN_WIDTH;
-    parts.map(|(at, part)| if is_kept(at, part) { part.into() } else { excerpt(part) }).collect::<Vec<_>>().join("`")
+    let mut parts = Vec::new();
+    for (index, part) in why.splitn(MOST_PARTS, '`').enumerate() {
+        // Text outside backticks can be a long list of names, which must stay whole. It is very long only if the file
+        // has backticks of its own.
+        let is_outside_backticks = index.is_multiple_of(2);
+        let is_kept = is_outside_backticks && part.len() < 10 * SHOWN_WIDTH;
+        parts.push(if is_kept { part.into() } else { excerpt(part) });
+    }
+    parts.join("`")
 }
 
 /// The last start of a character at or before `at`.
@@ -265,7 +271,16 @@ fn scalar(source: &str, value: &toml::Spanned<DeValue<'_>>) -> Option<String> {
 fn span_in_string(source: &str, span: Range<usize>, text: &str, bytes: Range<usize>) -> Range<usize> {
     let raw = source.get(span.clone()).unwrap_or_default();
     let line = &text[bytes.clone()];
-    let same_line = || raw.match_indices(line).nth(text[..bytes.start].matches(line).count()).map(|(at, _)| at);
-    let start = raw.find(text).map(|offset| offset + bytes.start).or_else(same_line);
-    start.map_or(span.clone(), |start| span.start + start..span.start + start + line.len())
+    let offset = match raw.find(text) {
+        Some(text_start) => Some(text_start + bytes.start),
+        // The string has escapes, but this line may have none. Equal lines are told apart by counting them.
+        None => {
+            let earlier_copies = text[..bytes.start].matches(line).count();
+            raw.match_indices(line).nth(earlier_copies).map(|(at, _)| at)
+        }
+    };
+    match offset {
+        Some(offset) => span.start + offset..span.start + offset + line.len(),
+        None => span,
+    }
 }

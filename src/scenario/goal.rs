@@ -55,7 +55,7 @@ impl Run {
     /// The task of the scenario, if the run has come to it.
     pub fn goal(&self) -> Option<GoalCard> {
         let start = self.goal_start()?;
-        let (lines, solution) = self.goal_lines();
+        let solution = self.solution_index();
         let is_own = |recorded: &&RecordedStep| recorded.before >= start.to;
         let own: Vec<String> = self.cluster.script().iter().filter(is_own).map(|each| each.step.to_string()).collect();
         let mut card = GoalCard {
@@ -67,7 +67,7 @@ impl Run {
             has_solution: solution.is_some(),
             shows_solution: solution.is_some_and(|solution| self.next_line_index() > solution),
         };
-        for line in lines {
+        for line in self.goal_lines() {
             match line {
                 GoalLine::Goal { text, conditions } => {
                     card.text.clone_from(text);
@@ -97,7 +97,7 @@ impl Run {
             GoalLine::Goal { conditions, .. } => conditions.iter().any(|each| each.check(&self.cluster).is_err()),
             _ => false,
         };
-        self.goal_start().is_some() && self.goal_lines().0.any(is_open)
+        self.goal_start().is_some() && self.goal_lines().any(is_open)
     }
 
     /// Goes back to the start of the task. What the learner has done stays on its branch.
@@ -107,7 +107,7 @@ impl Run {
     /// If the run has not come to a task.
     pub fn restart_goal(&mut self) -> Result<(), Refused> {
         let start = self.goal_start().ok_or_else(|| Refused("this run has no task yet".to_string()))?;
-        let solution = self.goal_lines().1;
+        let solution = self.solution_index();
         self.cluster.rewind_to(Moment { at: start.at, steps: Some(start.to) })?;
         self.cluster.continue_with_line(solution.unwrap_or(usize::MAX));
         Ok(())
@@ -154,10 +154,14 @@ impl Run {
         Failure::Unexpected { line: format!("goal \"{goal}\""), at: self.cluster.moment(), seen }
     }
 
-    /// The lines that describe the task, and the index of the line `solution`.
-    fn goal_lines(&self) -> (impl Iterator<Item = &GoalLine>, Option<usize>) {
-        let script = &self.scenario().script;
-        (script.iter().filter_map(GoalLine::of), script.iter().position(GoalLine::starts_solution))
+    /// The lines that describe the task.
+    fn goal_lines(&self) -> impl Iterator<Item = &GoalLine> {
+        self.scenario().script.iter().filter_map(GoalLine::of)
+    }
+
+    /// The index of the line `solution`.
+    fn solution_index(&self) -> Option<usize> {
+        self.scenario().script.iter().position(GoalLine::starts_solution)
     }
 
     /// When the run came to the goal.

@@ -58,15 +58,20 @@ impl Run {
     #[doc(hidden)]
     pub fn script_position(&self) -> ScriptPosition {
         let failed = self.failure().map(ToString::to_string);
-        let now = self.cluster.moment().at;
-        let next = self.next_line().filter(|_| failed.is_none() && self.cluster.is_live());
-        let due = next.and_then(|line| match &line.wait {
-            Some(Wait::At(when)) => Some(when.at.max(now)),
-            Some(Wait::For(condition)) => condition.check(self.cluster()).ok().map(|()| now),
-            None => Some(now),
-        });
         let by_hand = self.waits_for_user();
-        ScriptPosition { next: self.next_line_index() as u64, by_hand, due: due.filter(|_| !by_hand), failed }
+        let plays_by_itself = failed.is_none() && self.cluster.is_live() && !by_hand;
+        let due = if plays_by_itself { self.next_line_due() } else { None };
+        ScriptPosition { next: self.next_line_index() as u64, by_hand, due, failed }
+    }
+
+    /// When the next line will be played. `None` if there is none, or if it is still waiting for a condition.
+    fn next_line_due(&self) -> Option<Time> {
+        let now = self.cluster.moment().at;
+        match &self.next_line()?.wait {
+            Some(Wait::At(when)) => Some(when.at.max(now)),
+            Some(Wait::For(condition)) if condition.check(self.cluster()).is_err() => None,
+            Some(Wait::For(_)) | None => Some(now),
+        }
     }
 
     /// Why the script has failed at or before the current moment.
@@ -199,18 +204,20 @@ impl Run {
         saved
     }
 
+    /// A branch as a scenario: the lines that were played and the steps that the user took, merged in the order in
+    /// which they happened, and then the lines that have not been played yet.
     fn scenario_of(&self, branch: BranchScript<'_>, opens_at: Moment) -> Scenario {
         let BranchScript { script, played_lines, scenario, .. } = branch;
         let original = &self.scenarios[scenario];
         let mut by_hand = script.iter().filter(|recorded| !PlayedLine::any_includes(played_lines, recorded)).peekable();
-        let line = |recorded: &RecordedStep| Line {
+        let timed_line = |recorded: &RecordedStep| Line {
             wait: Some(Wait::At(recorded.when)),
             action: Some(ScriptAction::Step(recorded.step.clone())),
         };
         let mut lines = Vec::new();
         for played in played_lines {
             while let Some(recorded) = by_hand.next_if(|recorded| recorded.before < played.from) {
-                lines.push(line(recorded));
+                lines.push(timed_line(recorded));
             }
             let Some(written) = original.script.get(played.line) else { continue };
             match written.action {
@@ -222,7 +229,7 @@ impl Run {
                 _ => lines.push(written.clone()),
             }
         }
-        lines.extend(by_hand.map(line));
+        lines.extend(by_hand.map(timed_line));
         let next = played_lines.last().map_or(0, |played| played.line + 1);
         lines.extend(original.script.iter().skip(next).cloned());
         Scenario {

@@ -73,7 +73,10 @@ impl Line {
         }
         let read = |text: &str| {
             let line = Line::read_exactly(text, card)?;
-            line.as_ref().map_or(Ok(()), &mut *check).map(|()| line)
+            if let Some(line) = &line {
+                check(line)?;
+            }
+            Ok(line)
         };
         read_as_typed(text, || card.messages(), read).map_err(|why| Line::misplaced_wait(text, card).unwrap_or(why))
     }

@@ -66,17 +66,22 @@ impl Run {
                 self.apply_step(op.step(id), observer)
             }
             ScriptAction::AllMessages { drop, links } => {
-                let steps = self.cluster.delivery_steps(*links).into_iter().map(|step| match step {
-                    Step::Deliver(id) if *drop => Step::Drop(id),
-                    step => step,
-                });
-                steps.collect::<Vec<_>>().into_iter().try_for_each(|step| self.apply_step(step, observer))
+                for step in self.cluster.delivery_steps(*links) {
+                    let step = match step {
+                        Step::Deliver(id) if *drop => Step::Drop(id),
+                        step => step,
+                    };
+                    self.apply_step(step, observer)?;
+                }
+                Ok(())
             }
             // `Run::step_until` delivers these messages one by one.
             ScriptAction::Settle => Ok(()),
         }
     }
 
+    /// Tries a step that must be refused. `because` is the expected kind of refusal, or a part of its message. The
+    /// error says what happened instead.
     fn expect_refused(
         &mut self,
         step: &ScriptAction,
@@ -104,11 +109,11 @@ impl Run {
     /// none.
     pub(super) fn settle_one(&mut self, line: &Line, count: u64, observer: Observer<'_>) -> Result<bool, Failure> {
         let Some(step) = self.cluster.delivery_steps(Links::All).into_iter().next() else { return Ok(false) };
-        let result = if count < MAX_SETTLED_MESSAGES {
-            self.apply_step(step, observer).map_err(|why| why.to_string())
-        } else {
-            Err(format!("messages are still on their way after {MAX_SETTLED_MESSAGES} deliveries"))
-        };
-        result.map_err(|why| refused(line, self.cluster(), why)).map(|()| true)
+        if count >= MAX_SETTLED_MESSAGES {
+            let why = format!("messages are still on their way after {MAX_SETTLED_MESSAGES} deliveries");
+            return Err(refused(line, self.cluster(), why));
+        }
+        self.apply_step(step, observer).map_err(|why| refused(line, self.cluster(), why.to_string()))?;
+        Ok(true)
     }
 }

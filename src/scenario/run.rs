@@ -10,7 +10,7 @@ use std::rc::Rc;
 use crate::kv::ShownKeys;
 use crate::playground::timeline::Moment;
 use crate::playground::{self, Playground};
-use crate::scenario::run_state::{Failure, PartialSettle, ReplayCheck, Seek, Stopped, Trial};
+use crate::scenario::run_state::{Failure, FormatTrial, PartialSettle, ReplayCheck, Seek, Stopped};
 use crate::scenario::{Condition, GoalLine, Line, Scenario, ScriptAction, Wait};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
@@ -36,7 +36,7 @@ pub struct Run {
     /// A `settle` that has delivered only some of its messages.
     pub(super) settling: Option<PartialSettle>,
     /// The search for the rules under which the run was stored, until it has ended.
-    pub(super) trial: Option<Trial>,
+    pub(super) trial: Option<FormatTrial>,
     /// Gets each step that `expect refused` has tried, with the reason. Such a step causes no event.
     pub(crate) on_refusal: Option<Box<dyn Fn(Time, String)>>,
     /// An observer sets this to stop the run, which then fails with [`Failure::Refused`] in place of the next event.
@@ -132,25 +132,43 @@ impl Run {
             }
             self.check_goal_is_reached()?;
         }
-        let last = self.scenario().script.last().map_or(String::new(), ToString::to_string);
+        let settings = &self.scenario().settings;
+        let has_limited_traffic = settings.traffic && settings.requests_per_client.is_some();
+        match self.scenario().length {
+            Some(end) => self.play_to_end(end, observer),
+            None if has_limited_traffic => self.await_all_answers(observer),
+            None => Ok(()),
+        }
+    }
+
+    /// Lets the cluster run on after the script, until the scenario's `length`.
+    fn play_to_end(&mut self, end: Moment, observer: Observer<'_>) -> Result<(), Failure> {
+        let last_line = self.scenario().script.last().map_or(String::new(), ToString::to_string);
+        while end.steps != Some(self.cluster.steps()) && self.next_event(end.at, observer)? {}
+        // The script itself may have run for longer.
+        if end.at < self.cluster.moment().at {
+            return Ok(());
+        }
+        advance_to(&mut self.cluster, end, observer).map_err(|Refused(why)| refused(&last_line, self.cluster(), why))
+    }
+
+    /// Lets the cluster run on after the script, until each client has the answers to all its requests.
+    fn await_all_answers(&mut self, observer: Observer<'_>) -> Result<(), Failure> {
         let requests = self.scenario().settings.requests_per_client;
-        if let Some(end) = self.scenario().length {
-            while end.steps != Some(self.cluster.steps()) && self.next_event(end.at, observer)? {}
-            self.run_until(end, observer).map_err(|Refused(why)| refused(&last, self.cluster(), why))?;
-        } else if self.scenario().settings.traffic && requests.is_some() {
-            let end = self.cluster.moment().at + MAX_WAIT;
-            while !has_all_answers(self.cluster(), requests) && self.step_until(end, observer)? != StepOutcome::Nothing
-            {
-            }
-            if !has_all_answers(self.cluster(), requests) {
-                return Err(Failure::Unexpected {
-                    line: "requests_per_client".into(),
-                    at: self.cluster.moment(),
-                    seen: format!("some clients still have no answer after {MAX_WAIT}"),
-                });
+        let deadline = self.cluster.moment().at + MAX_WAIT;
+        while !has_all_answers(self.cluster(), requests) {
+            if self.step_until(deadline, observer)? == StepOutcome::Nothing {
+                break;
             }
         }
-        Ok(())
+        if has_all_answers(self.cluster(), requests) {
+            return Ok(());
+        }
+        Err(Failure::Unexpected {
+            line: "requests_per_client".into(),
+            at: self.cluster.moment(),
+            seen: format!("some clients still have no answer after {MAX_WAIT}"),
+        })
     }
 
     /// The index of the next line in the script.
@@ -189,14 +207,16 @@ impl Run {
             let has_event = self.next_event(until, observer)?;
             return Ok(if has_event { StepOutcome::Event } else { StepOutcome::Nothing });
         };
+
+        // A `settle` delivers one message per call. Once it has begun, its line has finished waiting.
         let settling = self.settling.take().filter(|settling| settling.steps == self.cluster.steps());
         if settling.is_none()
             && let Some(outcome) = self.wait(line, until, observer)?
         {
             return Ok(outcome);
         }
-        let (from, delivered) =
-            settling.map_or((self.cluster.steps(), 0), |settling| (settling.from, settling.delivered));
+        let from = settling.as_ref().map_or(self.cluster.steps(), |settling| settling.from);
+        let delivered = settling.map_or(0, |settling| settling.delivered);
         if line.action == Some(ScriptAction::Settle) && self.settle_one(line, delivered, observer)? {
             self.settling = Some(PartialSettle { from, steps: self.cluster.steps(), delivered: delivered + 1 });
             return Ok(StepOutcome::Event);
@@ -248,10 +268,6 @@ impl Run {
             observer(self.cluster());
         }
         Ok(has_event)
-    }
-
-    fn run_until(&mut self, end: Moment, observer: Observer<'_>) -> Result<(), Refused> {
-        if end.at < self.cluster.moment().at { Ok(()) } else { advance_to(&mut self.cluster, end, observer) }
     }
 
     /// Fails if an invariant is broken, unless the script expects this.

@@ -75,8 +75,8 @@ pub(super) struct PartialSettle {
     pub(super) delivered: u64,
 }
 
-/// A trial in progress.
-pub(super) struct Trial {
+/// A search for the format in which a run was stored; see `trial.rs`.
+pub(super) struct FormatTrial {
     /// The file under each of its possible rules, the most likely first.
     pub(super) candidates: Vec<Scenario>,
     /// The index of the candidate that is playing.

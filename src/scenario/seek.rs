@@ -2,7 +2,11 @@
 //! cancel. After a cancel the run is the same as before.
 //!
 //! A slice is limited by a number of events and not by time, so the result is the same on slow and fast computers.
+//!
+//! Each target has a private method that plays at most one event or line. Like [`Run::continue_seek`], it returns
+//! `None` while there is more to do, and at the end whether the run has reached the target.
 
+use crate::playground::timeline::Moment;
 use crate::protocol::view::Weight;
 use crate::scenario::run_state::{ReplayCheck, Seek, SeekTarget};
 use crate::scenario::{Run, Scenario, ScriptAction, StepOutcome};
@@ -113,6 +117,7 @@ impl Run {
                 if at <= end {
                     return Ok(Some(true));
                 }
+                // The rest lies beyond the known future, where the script has to be played, too.
                 seek.target = SeekTarget::Until(at);
                 seek.had_violation = self.cluster.has_violation();
             }
@@ -121,7 +126,10 @@ impl Run {
         for _ in 0..max_events {
             let result = match seek.target {
                 SeekTarget::Opening => match self.trial.take() {
-                    Some(trial) => self.continue_trial(trial).map(|()| None)?,
+                    Some(trial) => {
+                        self.continue_trial(trial)?;
+                        None
+                    }
                     None => self.seek_opening()?,
                 },
                 SeekTarget::Event => self.seek_event(seek),
@@ -139,37 +147,62 @@ impl Run {
         Ok(None)
     }
 
-    /// Goes to the moment at which the scenario opens. If the run never reaches this exact moment, because the program
-    /// has changed, it stops at the same time.
+    /// Plays one event or line toward the moment at which the scenario opens. Returns `None` while there is more to do.
+    /// On arrival it sets `replay_check`, and returns `Some(true)`.
+    ///
+    /// If the run never reaches this exact moment, because the program has changed, this sets `missed` and stops at the
+    /// same time instead.
     pub(super) fn seek_opening(&mut self) -> Result<Option<bool>, Refused> {
-        let Some(mut when) = self.scenario().opens_at else { return Ok(Some(true)) };
-        when.steps = when.steps.filter(|_| self.missed.is_none());
-        let is_before = when.steps.is_none_or(|steps| self.cluster.steps() < steps) || self.settling.is_some();
-        if is_before && self.step_or_stop(when.at) != StepOutcome::Nothing {
-            return Ok(None);
+        let Some(mut target) = self.scenario().opens_at else { return Ok(Some(true)) };
+        if self.missed.is_some() {
+            target.steps = None;
         }
-        // One line can do several steps, and so go beyond the moment.
-        let is_after = when.steps.is_some_and(|steps| steps < self.cluster.steps());
-        let result = if is_after { self.cluster.seek_moment(when) } else { self.cluster.advance_to(when) };
-        match result {
-            Err(why) if when.steps.is_some() => {
-                self.missed = Some(why);
+
+        let needs_more_steps = target.steps.is_none_or(|steps| self.cluster.steps() < steps);
+        // A `settle` is played to its end even beyond the target, so that it counts as a played line.
+        if needs_more_steps || self.settling.is_some() {
+            let has_played = self.step_or_stop(target.at) != StepOutcome::Nothing;
+            if has_played {
                 return Ok(None);
             }
-            result => result?,
         }
-        // A run that was saved at its end may have only the hash of the whole run.
-        let Scenario { opens_hash, length, hash, .. } = **self.scenario();
-        let is_end = length.is_some_and(|end| end.at == when.at && end.steps.is_none_or(|_| end == when));
-        self.replay_check = match opens_hash.or(hash.filter(|_| is_end && self.next_line().is_none())) {
-            _ if self.missed.is_some() => Some(ReplayCheck::Differs),
-            Some(hash) if hash == self.cluster.hash() => Some(ReplayCheck::Same),
-            Some(_) => Some(ReplayCheck::Differs),
-            None => when.steps.map(|_| ReplayCheck::Unknown),
-        };
+
+        // One line can take several steps, and so go beyond the target. Then the run has to go back.
+        let has_overshot = target.steps.is_some_and(|steps| steps < self.cluster.steps());
+        let arrival = if has_overshot { self.cluster.seek_moment(target) } else { self.cluster.advance_to(target) };
+        if let Err(why) = arrival {
+            if target.steps.is_none() {
+                return Err(why);
+            }
+            // The next call aims for the time alone.
+            self.missed = Some(why);
+            return Ok(None);
+        }
+        self.replay_check = self.compare_with_saved_run(target);
         Ok(Some(true))
     }
 
+    /// Whether the run, which has arrived at its opening, is the one that was saved. `None` if the scenario has neither
+    /// a hash for this moment nor an exact number of steps, and so does not look like a saved run.
+    fn compare_with_saved_run(&self, opening: Moment) -> Option<ReplayCheck> {
+        if self.missed.is_some() {
+            return Some(ReplayCheck::Differs);
+        }
+        let Scenario { opens_hash, length, hash, .. } = **self.scenario();
+        // A run that was saved at its end may have only the hash of the whole run.
+        let opens_at_end = length.is_some_and(|end| end == opening || end == Moment::from(opening.at));
+        let is_over = opens_at_end && self.next_line().is_none();
+        let expected = if is_over { opens_hash.or(hash) } else { opens_hash };
+        match expected {
+            Some(expected) if expected == self.cluster.hash() => Some(ReplayCheck::Same),
+            Some(_) => Some(ReplayCheck::Differs),
+            None if opening.steps.is_some() => Some(ReplayCheck::Unknown),
+            None => None,
+        }
+    }
+
+    /// Plays up to the next thing that the user can see, and then the `expect` lines right after it. `seek.has_event`
+    /// is `None` during the first of these two phases.
     fn seek_event(&mut self, seek: &mut Seek) -> Option<bool> {
         if seek.has_event.is_none() {
             // A text belongs to the event after it.
@@ -195,6 +228,7 @@ impl Run {
         seek.has_event
     }
 
+    /// Plays up to the next `say`, apart from one at which the seek starts, or else to the end of the script.
     fn seek_scene(&mut self, seek: &mut Seek) -> Option<bool> {
         let is_say = |action: Option<&ScriptAction>| matches!(action, Some(ScriptAction::Say { .. }));
         let is_over = self.next_line().is_none() || self.failure().is_some();
@@ -205,6 +239,7 @@ impl Run {
         (self.step_or_stop(Time::END) == StepOutcome::Nothing).then_some(true)
     }
 
+    /// Repeats [`Run::seek_event`] until the event list has a new line that is more than a detail.
     fn seek_story(&mut self, seek: &mut Seek) -> Option<bool> {
         let has_event = self.seek_event(seek)?;
         let has_text =
@@ -219,10 +254,13 @@ impl Run {
         None
     }
 
+    /// The number of the latest line in the event list.
     fn last_event_text(&self) -> u64 {
         self.cluster.view_without_messages(Some(1)).event_count
     }
 
+    /// Simulates new events until one is a key event or solves the learner's task. If none does, returns to the start
+    /// of the seek.
     fn advance_to_next_key_event(&mut self, seek: &mut Seek) -> Result<Option<bool>, Refused> {
         seek.count += 1;
         if seek.count > MAX_EVENTS_TO_KEY_EVENT || self.step_or_stop(Time::END) == StepOutcome::Nothing {
@@ -234,6 +272,7 @@ impl Run {
         Ok((is_solved || is_key_event).then_some(true))
     }
 
+    /// Plays up to a time, but stops at the first violation and before a line that waits for the user.
     fn seek_until(&mut self, seek: &mut Seek, until: Time) -> Result<Option<bool>, Refused> {
         if self.waits_for_user() {
             return Ok(Some(true));

@@ -4,7 +4,7 @@
 //! A trial is the first part of the seek to the opening, so the page can show its progress and cancel it.
 
 use crate::scenario::run::MAX_WAIT;
-use crate::scenario::run_state::Trial;
+use crate::scenario::run_state::FormatTrial;
 use crate::scenario::{ReplayCheck, Run, Scenario, ScriptAction, StepOutcome, Wait};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
@@ -19,23 +19,23 @@ impl Run {
         // Nothing else compares the hash of a run that opens at its start.
         let has_unchecked_hash = first.hash.is_some() && first.opens_at.is_none();
         if !has_task && (candidates.len() > 1 || has_unchecked_hash) {
-            run.trial = Some(Trial { candidates, current: 0, has_opened: false });
+            run.trial = Some(FormatTrial { candidates, current: 0, has_opened: false });
         }
         Ok(run)
     }
 
     /// Plays one event or line of the trial. After its end, the run is at the start of the chosen candidate.
-    pub(super) fn continue_trial(&mut self, mut trial: Trial) -> Result<(), Refused> {
+    pub(super) fn continue_trial(&mut self, mut trial: FormatTrial) -> Result<(), Refused> {
         let Some(is_same) = self.try_next_event(&mut trial.has_opened) else {
             self.trial = Some(trial);
             return Ok(());
         };
-        let Trial { candidates, current, .. } = trial;
+        let FormatTrial { candidates, current, .. } = trial;
         if is_same {
             *self = Run::new(&candidates[current])?;
         } else if let Some(next) = candidates.get(current + 1) {
             *self = Run::new(next)?;
-            self.trial = Some(Trial { candidates, current: current + 1, has_opened: false });
+            self.trial = Some(FormatTrial { candidates, current: current + 1, has_opened: false });
         } else {
             *self = Run::new(&candidates[0])?;
             self.replay_check = candidates[0].hash.map(|_| ReplayCheck::Differs);
@@ -46,14 +46,17 @@ impl Run {
     /// Gives up the trial, and starts to seek the opening of the first candidate. Returns false if there is no trial.
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn abandon_trial(&mut self) -> bool {
-        let Some(Trial { candidates, .. }) = self.trial.take() else { return false };
+        let Some(FormatTrial { candidates, .. }) = self.trial.take() else { return false };
         let Ok(run) = Run::new(&candidates[0]) else { return false };
         *self = Run { replay_check: (candidates.len() > 1).then_some(ReplayCheck::Unknown), ..run };
         self.start_seek(super::SeekTarget::Opening);
         true
     }
 
-    /// Whether this is the stored run; `None` while that is open. Without a hash it is enough that the run has the
+    /// Plays one event or line of the current candidate. Returns whether it is the stored run, or `None` while that is
+    /// undecided.
+    ///
+    /// With a hash, it is the stored run as soon as it has that hash. Without one, it is enough that the run has the
     /// stored moment, and that its script does not fail.
     fn try_next_event(&mut self, has_opened: &mut bool) -> Option<bool> {
         let scenario = self.scenario().clone();
@@ -66,16 +69,23 @@ impl Run {
         if scenario.hash.is_none() && !*has_opened {
             let Ok(arrived) = self.seek_opening() else { return Some(false) };
             *has_opened = arrived.is_some();
-            return self.missed.as_ref().map(|_| false);
+            return if self.missed.is_some() { Some(false) } else { None };
         }
-        let end = match scenario.length {
-            _ if self.next_line().is_some() => Time::END,
-            _ if scenario.hash.is_none() => return Some(true),
-            Some(length) => length.at,
-            None if scenario.settings.requests_per_client.is_some() => self.waits_since + MAX_WAIT,
-            None => return Some(false),
+
+        // The candidate may run for as long as `Run::play` would let it.
+        let end = if self.next_line().is_some() {
+            Time::END
+        } else if scenario.hash.is_none() {
+            return Some(true);
+        } else if let Some(length) = scenario.length {
+            length.at
+        } else if scenario.settings.requests_per_client.is_some() {
+            self.waits_since + MAX_WAIT
+        } else {
+            return Some(false);
         };
-        (self.step_or_stop(end) == StepOutcome::Nothing).then_some(false)
+        let has_ended = self.step_or_stop(end) == StepOutcome::Nothing;
+        if has_ended { Some(false) } else { None }
     }
 }
 

@@ -23,6 +23,7 @@ pub struct Validator<'a> {
     initial_nodes: usize,
     /// The moment of the last `at`.
     last_moment: Option<Moment>,
+    /// See [`Validator::new`].
     is_saved: bool,
     has_goal: bool,
 }
@@ -59,7 +60,9 @@ impl<'a> Validator<'a> {
             let has_fewer_steps = when.steps.zip(last.steps).is_some_and(|(steps, last)| steps < last);
             when.at < last.at || (when.at == last.at && has_fewer_steps)
         };
-        if let Some(last) = self.last_moment.filter(is_later).filter(|_| !self.is_saved) {
+        if !self.is_saved
+            && let Some(last) = self.last_moment.filter(is_later)
+        {
             return Err(format!("`at {when}` is earlier than `at {last}` before it: expected {last} or later"));
         }
         self.last_moment = Some(when);
@@ -176,7 +179,9 @@ impl<'a> Validator<'a> {
             Condition::Violation(Some(name)) => {
                 let checks = self.cluster.checks();
                 let mut known: Vec<&str> = checks.iter().map(|check| check.invariant).collect();
-                known.extend((!known.contains(&LINEARIZABILITY)).then_some(LINEARIZABILITY));
+                if !known.contains(&LINEARIZABILITY) {
+                    known.push(LINEARIZABILITY);
+                }
                 one_of("a guarantee", name, known)?;
             }
             _ => {}

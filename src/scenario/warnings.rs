@@ -1,4 +1,6 @@
 //! Finds settings and lines that are valid, but probably do not mean what their author wanted.
+//!
+//! Each function named `in_*` looks for a likely mistake in one kind of thing, and returns the first warning.
 
 use crate::kv::Command;
 use crate::playground::settings::{Environment, Settings};
@@ -48,15 +50,15 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
 }
 
 fn in_script(index: usize, script: &str, scenario: &Scenario, found: &mut Vec<EntryError>) {
-    let (Ok(card), given) = (playground::card(&scenario.settings.protocol), &scenario.settings.environment) else {
-        return;
-    };
+    let Ok(card) = playground::card(&scenario.settings.protocol) else { return };
+    let given = &scenario.settings.environment;
+    // Parsed lines do not know their place in the file, so they are parsed again, but only if one has a warning.
     let has_suspect = scenario.script.iter().any(|line| in_line(line, given).is_some());
     for (bytes, text) in script_lines(script) {
         if found.len() >= MAX_WARNINGS {
             break;
         }
-        let parsed = has_suspect.then(|| Line::parse(text, &card).ok().flatten()).flatten();
+        let parsed = if has_suspect { Line::parse(text, &card).ok().flatten() } else { None };
         let why = parsed.and_then(|line| in_line(&line, given)).or_else(|| in_times(text));
         found.extend(why.map(|why| EntryError::new(index, ErrorLocation::Line(bytes), why)));
     }
@@ -64,7 +66,11 @@ fn in_script(index: usize, script: &str, scenario: &Scenario, found: &mut Vec<En
 
 /// A parsed line has forgotten how its times were typed, so this looks at the text.
 fn in_times(line: &str) -> Option<String> {
-    let words = if line.contains('.') { respell_line(line) } else { return None };
+    if !line.contains('.') {
+        return None;
+    }
+    let words = respell_line(line);
+    // A key or an answer may look like a time.
     let is_data = |at: usize| match &words[..at] {
         [.., verb, _] if ["put", "get", "delete", "kv"].contains(&verb.as_str()) => true,
         [.., verb, _, _] => verb == "answer",
@@ -99,13 +105,14 @@ fn in_log(log: &str, given: &Environment) -> Option<String> {
     in_only_term(log.trim(), given).or_else(|| log.split(',').find_map(in_entry))
 }
 
-/// The figures of the paper show a log as a row of digits, which never fall.
+/// The figures of the paper show a log as a row of digits that never decrease, so `112` probably means `1 1 2`.
 fn in_only_term(term: &str, given: &Environment) -> Option<String> {
     let is_row = term.len() > 1 && term.as_bytes().is_sorted() && term.starts_with(|c| ('1'..='9').contains(&c));
-    (is_row && !given.confirms_term(term.parse().ok()?)).then(|| {
-        let spaced: String = term.chars().flat_map(|digit| [' ', digit]).skip(1).collect();
-        format!("`{term}` is one entry of term {term}: for {} entries, write `{spaced}`", term.len())
-    })
+    if !is_row || given.confirms_term(term.parse().ok()?) {
+        return None;
+    }
+    let digits: Vec<String> = term.chars().map(String::from).collect();
+    Some(format!("`{term}` is one entry of term {term}: for {} entries, write `{}`", term.len(), digits.join(" ")))
 }
 
 fn in_line(line: &Line, given: &Environment) -> Option<String> {
@@ -153,7 +160,8 @@ fn in_condition(condition: &Condition, given: &Environment) -> Option<String> {
             terms.iter().find_map(|term| in_end("term", term)).or_else(|| in_only_term(&terms.join(" "), given))
         }
         Condition::ByRole(text) => {
-            in_condition(&read_with_roles(|roles| Formula::read(text, roles)).ok()?.1.plain, given)
+            let (_, formula) = read_with_roles(|roles| Formula::read(text, roles)).ok()?;
+            in_condition(&formula.plain, given)
         }
         _ => None,
     }

@@ -56,8 +56,14 @@ impl Condition {
         };
         let seen = check_plain(&formula, cluster)?;
         let Formula { plain, is_negated, accepts, .. } = formula;
-        let order = || Some(seen.number.as_ref()?.cmp(&plain.number()?));
-        let holds = accepts.map_or(seen.holds, |accepts| order().is_some_and(|order| accepts.contains(&order)));
+        let holds = match accepts {
+            None => seen.holds,
+            Some(accepts) => match seen.number.zip(plain.number()) {
+                Some((actual, written)) => accepts.contains(&actual.cmp(&written)),
+                // There is nothing to compare, such as the matchIndex in a node that does not lead.
+                None => false,
+            },
+        };
         Ok((holds != is_negated, seen.text))
     }
 
@@ -161,7 +167,10 @@ fn compare_field(
     expected: &str,
     subject: &str,
 ) -> Result<Seen, String> {
-    if let (NodeField::Vote, Ok(vote)) = (field, expected.parse()) {
+    // A vote for a node that does not exist is an error in the script, and not just a condition that does not hold.
+    if field == NodeField::Vote
+        && let Ok(vote) = expected.parse()
+    {
         node_card(view, vote)?;
     }
     let seen = field.value(card);
@@ -179,13 +188,14 @@ fn check_committed(view: &View, slot: u64) -> Seen {
     // Multi-Paxos can choose a slot before an earlier one.
     let mut slots = view.nodes.iter().flat_map(|card| &card.node.slots);
     let after_gap = seen < slot && slots.any(|own| own.index == slot && own.committed);
-    let text = match seen {
-        _ if after_gap => format!("entry {slot} is committed, but entry {} is not", seen + 1),
-        _ if view.nodes.iter().any(|card| card.node.committed > seen) => {
-            format!("entry {} is the first that is not committed", seen + 1)
-        }
-        0 => "no entry is committed".to_string(),
-        _ => format!("the last committed entry is {seen}"),
+    let text = if after_gap {
+        format!("entry {slot} is committed, but entry {} is not", seen + 1)
+    } else if view.nodes.iter().any(|card| card.node.committed > seen) {
+        format!("entry {} is the first that is not committed", seen + 1)
+    } else if seen == 0 {
+        "no entry is committed".to_string()
+    } else {
+        format!("the last committed entry is {seen}")
     };
     Seen::new(seen >= slot || after_gap, text).with_count(Some(seen))
 }

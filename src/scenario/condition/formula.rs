@@ -44,38 +44,41 @@ impl Formula {
     }
 
     /// Parses a formula at the start of these words. Returns it, and how many words remain.
+    ///
+    /// It takes `not`, `highest` and the comparison sign out of the words, and leaves the rest to the parser of plain
+    /// conditions: `not highest term > 2` is parsed as `term n1 = 2`.
     pub(super) fn parse(mut typed: &[&str], roles: Roles) -> Result<(Formula, usize), String> {
         let mut is_negated = false;
         while is_negation(typed) {
             is_negated = !is_negated;
             typed = &typed[1..];
         }
-        let mut words = typed.to_vec();
-        let is_highest = words.first() == Some(&"highest");
-        if is_highest {
-            let is_number = |(name, field): &(&str, NodeField)| typed.get(1) == Some(name) && field.is_number();
-            if !NODE_FIELDS.iter().any(is_number) || typed.len() < 4 || accepted_by(typed[2]).is_none() {
-                return Err(format!(
-                    "`{}` is not complete: expected `highest term > 2`, or the same with first, last, snapshot, commit \
-                     or applied",
-                    typed.join(" ")
-                ));
-            }
-            (words[0], words[1]) = (typed[1], "n1");
-        }
-        // These mean "at least" without a sign, so their plain conditions have none.
-        let is_threshold = matches!(words[..], ["committed" | "answered" | "waits", ..]);
+
+        let is_highest = typed.first() == Some(&"highest");
+        let mut words = if is_highest { without_highest(typed)? } else { typed.to_vec() };
+
         let mut accepts = None;
-        let sign = sign_position(&words).and_then(|at| Some((at, *words.get(at)?)));
-        let has_value = |at: usize| at + 1 < words.len() || words[0] == "log";
-        if let Some((at, sign)) = sign.filter(|(at, sign)| accepted_by(sign).is_some() && has_value(*at)) {
-            is_negated ^= sign == "!=";
-            accepts = accepted_by(sign).filter(|accepts| is_threshold || *accepts != [Equal]);
+        if let Some(at) = find_sign(&words) {
+            let sign = words[at];
+            if sign == "!=" {
+                is_negated = !is_negated;
+            }
+            // The plain condition would take anything other than a duration for the start of the next part of the line.
             if words[0] == "waits" {
                 words[at + 1].parse::<Span>()?;
             }
-            words.splice(at..=at, (!is_threshold).then_some("="));
+            // These three mean "at least" and have no sign in their plain form, so even `=` is a comparison for them.
+            let is_threshold = matches!(words[0], "committed" | "answered" | "waits");
+            if is_threshold || !matches!(sign, "=" | "!=") {
+                accepts = accepted_by(sign);
+            }
+            if is_threshold {
+                words.remove(at);
+            } else {
+                words[at] = "=";
+            }
         }
+
         let (plain, rest) = Condition::parse_plain(&words, roles)?;
         if accepts.is_some() && plain.number().is_none() {
             let typed = typed[..typed.len() - rest.len()].join(" ");
@@ -100,6 +103,31 @@ fn is_negation(words: &[&str]) -> bool {
     }
 }
 
+/// Turns `highest term > 2` into `term n1 > 2`. The node is only a placeholder; see [`Formula::is_highest`].
+fn without_highest<'a>(words: &[&'a str]) -> Result<Vec<&'a str>, String> {
+    let is_numeric = |name: &str| NODE_FIELDS.iter().any(|(known, field)| *known == name && field.is_number());
+    match words {
+        ["highest", field, sign, _value, ..] if is_numeric(field) && accepted_by(sign).is_some() => {
+            Ok([&[*field, "n1"], &words[2..]].concat())
+        }
+        _ => Err(format!(
+            "`{}` is not complete: expected `highest term > 2`, or the same with first, last, snapshot, commit or \
+             applied",
+            words.join(" ")
+        )),
+    }
+}
+
+/// The index of the condition's comparison sign, if it has one that is followed by a value.
+fn find_sign(words: &[&str]) -> Option<usize> {
+    let at = sign_position(words)?;
+    let is_sign = accepted_by(words.get(at)?).is_some();
+    // `log n3 =` is complete: its value is the empty log.
+    let has_value = at + 1 < words.len() || words[0] == "log";
+    (is_sign && has_value).then_some(at)
+}
+
+/// How the actual value may compare with the written one under this sign. `None` if the word is no sign.
 fn accepted_by(sign: &str) -> Option<&'static [Ordering]> {
     SIGNS.iter().find(|(known, _)| *known == sign).map(|(_, accepts)| *accepts)
 }
@@ -131,7 +159,11 @@ impl NodeField {
 
     /// A value of this field as a number. No snapshot counts as 0.
     pub(super) fn number(self, value: &str) -> Option<Number> {
-        number_in(if self == NodeField::Snapshot && value == "none" { "0" } else { value }).filter(|_| self.is_number())
+        match self {
+            NodeField::Snapshot if value == "none" => Some(vec![0]),
+            _ if self.is_number() => number_in(value),
+            _ => None,
+        }
     }
 }
 

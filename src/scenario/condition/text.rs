@@ -11,6 +11,7 @@ use crate::types::{NodeId, NodeSet, Span, unknown_name};
 /// The first words of all conditions, for error messages.
 const FIRST_WORDS: &str = "not, leader, no, two leaders, electable, role, term, vote, log, first, last, snapshot, commit, applied, \
      committed, highest, next, match, state, members, learners, joint, fact, kv, same kv, up, down, answered, waits, answer or violation";
+const FACT_EXAMPLE: &str = "fact n1 requests held = 1";
 
 impl Condition {
     /// Parses a condition at the start of these words. Returns the condition and the remaining words.
@@ -21,10 +22,15 @@ impl Condition {
     pub fn parse<'a>(words: &'a [&'a str]) -> Result<(Condition, &'a [&'a str]), String> {
         let (by_role, (formula, remaining)) = read_with_roles(|roles| Formula::parse(words, roles))?;
         let (own, rest) = words.split_at(words.len() - remaining);
-        Ok((if by_role || !formula.is_plain() { Condition::ByRole(own.join(" ")) } else { formula.plain }, rest))
+        let keeps_text = by_role || !formula.is_plain();
+        let condition = if keeps_text { Condition::ByRole(own.join(" ")) } else { formula.plain };
+        Ok((condition, rest))
     }
 
-    /// Parses what a variant can express. `roles` are the nodes that `leader` and `follower` stand for.
+    /// Parses a condition that a variant can express, at the start of these words. Returns it and the remaining words.
+    /// `roles` are the nodes that `leader` and `follower` stand for.
+    ///
+    /// The first matching arm wins, so each form comes before the arm that reports it as incomplete.
     pub(super) fn parse_plain<'a>(words: &'a [&'a str], roles: Roles) -> Result<(Condition, &'a [&'a str]), String> {
         let incomplete = |expected: &str| Err(format!("`{}` is not complete: expected `{expected}`", words.join(" ")));
         Ok(match words {
@@ -46,13 +52,8 @@ impl Condition {
             ["violation", name, rest @ ..] => (Condition::Violation(Some((*name).to_string())), rest),
             ["violation"] => return incomplete("violation election-safety"),
             ["log", node, "=", rest @ ..] => {
-                let count = rest.iter().take_while(|word| word.starts_with(|c: char| c.is_ascii_digit())).count();
-                let (log, rest) = rest.split_at(count);
-                let epochs = log.iter().flat_map(|word| word.split(',')).filter(|epoch| !epoch.is_empty());
-                if let Some(word) = epochs.clone().find(|epoch| !epoch.starts_with(|c: char| c.is_ascii_digit())) {
-                    number(word)?;
-                }
-                (Condition::Log(roles.node(node)?, epochs.map(ToString::to_string).collect()), rest)
+                let (epochs, rest) = parse_epochs(rest)?;
+                (Condition::Log(roles.node(node)?, epochs), rest)
             }
             ["log", ..] => return incomplete("log n3 = 1 1 2"),
             ["committed", slot, rest @ ..] => (Condition::Committed(number(slot)?), rest),
@@ -64,14 +65,11 @@ impl Condition {
                 (Condition::Peer { next: *kind == "next", leader, of, slot }, rest)
             }
             ["next" | "match", ..] => return incomplete("match n1 n3 = 4"),
-            ["state", leader, of, "=", state, rest @ ..] => (
-                Condition::State {
-                    leader: roles.node(leader)?,
-                    of: roles.node(of)?,
-                    state: state.to_ascii_lowercase(),
-                },
-                rest,
-            ),
+            ["state", leader, of, "=", state, rest @ ..] => {
+                let leader = roles.node(leader)?;
+                let of = roles.node(of)?;
+                (Condition::State { leader, of, state: state.to_ascii_lowercase() }, rest)
+            }
             ["state", ..] => return incomplete("state n1 n3 = replicate"),
             ["members", node, "=", rest @ ..] if !leading_nodes(rest).is_empty() => {
                 let (sides, rest) = parse_sides(rest)?;
@@ -81,18 +79,19 @@ impl Condition {
             ["learners", node, "=", "none", rest @ ..] => {
                 (Condition::Learners(roles.node(node)?, NodeSet::EMPTY), rest)
             }
-            ["learners", node, "=", rest @ ..] if !leading_nodes(rest).is_empty() => (
-                Condition::Learners(roles.node(node)?, node_set(leading_nodes(rest))?),
-                &rest[leading_nodes(rest).len()..],
-            ),
+            ["learners", node, "=", rest @ ..] if !leading_nodes(rest).is_empty() => {
+                let learners = leading_nodes(rest);
+                (Condition::Learners(roles.node(node)?, node_set(learners)?), &rest[learners.len()..])
+            }
             ["learners", ..] => return incomplete("learners n1 = n4` or `learners n1 = none"),
             ["joint", node, rest @ ..] => (Condition::Joint(roles.node(node)?, true), rest),
             ["joint"] => return incomplete("joint n1"),
-            ["fact", node, rest @ ..] if rest.iter().skip(1).any(|word| *word == "=") => {
-                let at = rest.iter().skip(1).position(|word| *word == "=").map_or(1, |place| place + 1);
-                (Condition::Fact(roles.node(node)?, rest[..at].join(" "), rest[at + 1..].join(" ")), &[])
-            }
-            ["fact", ..] => return incomplete("fact n1 requests held = 1"),
+            // A fact and an answer take the rest of the line, because their values can have several words.
+            ["fact", node, rest @ ..] => match split_fact(rest) {
+                Some((name, value)) => (Condition::Fact(roles.node(node)?, name, value), &[]),
+                None => return incomplete(FACT_EXAMPLE),
+            },
+            ["fact"] => return incomplete(FACT_EXAMPLE),
             ["kv", node, key, "=", value, rest @ ..] => {
                 (Condition::Kv(roles.node(node)?, parse_word("key", key)?, Some(parse_word("value", value)?)), rest)
             }
@@ -150,27 +149,44 @@ impl NodeField {
 /// An answer as clients show it: `OK`, `"val_1"` or `key not found: a`. No other text can be one, so a comment at the
 /// end is dropped, and a single word is a value.
 fn answer(typed: &str) -> String {
+    // Quotation marks around several words cannot belong to a value, which is one word.
     let text = unquote(without_comment(typed)).filter(|inner| inner.contains(' ')).unwrap_or(typed);
     let words: Vec<&str> = text.split(' ').collect();
     let is_end = |rest: &[&str]| rest.first().is_none_or(|word| word.starts_with('#') || *word == "//");
-    let start = |count: usize| words[..count].join(" ").to_ascii_lowercase();
+    let lowercase_start = |count: usize| words[..count].join(" ").to_ascii_lowercase();
+    let is_error_without_key = || matches!(lowercase_start(2).as_str(), "consensus failed" | "session expired");
+    let is_error_with_key = || matches!(lowercase_start(3).as_str(), "key not found:" | "key already exists:");
     match words[..] {
         [word, ref rest @ ..] if is_end(rest) && word.eq_ignore_ascii_case("ok") => "OK".to_string(),
         [word, ref rest @ ..] if is_end(rest) => format!("\"{}\"", unquote(word).unwrap_or(word)),
-        [_, _, ref rest @ ..] if is_end(rest) && ["consensus failed", "session expired"].contains(&&*start(2)) => {
-            start(2)
-        }
-        [_, _, _, key, ref rest @ ..] if is_end(rest) => {
-            let error = start(3);
-            let is_error = ["key not found:", "key already exists:"].contains(&error.as_str());
-            if is_error { format!("{error} {key}") } else { typed.to_string() }
-        }
+        [_, _, ref rest @ ..] if is_end(rest) && is_error_without_key() => lowercase_start(2),
+        [_, _, _, key, ref rest @ ..] if is_end(rest) && is_error_with_key() => format!("{} {key}", lowercase_start(3)),
         _ => typed.to_string(),
     }
 }
 
 fn number(text: &str) -> Result<u64, String> {
     text.parse().map_err(|_| format!("`{text}` is not a number: expected a whole number such as 3"))
+}
+
+/// Parses the epochs of a log, `1 1 2` or `1, 1, 2`, up to the first word that does not start with a digit. Returns
+/// them and the remaining words. They stay texts, because a ballot such as `2.1` is no whole number.
+fn parse_epochs<'a>(words: &'a [&'a str]) -> Result<(Vec<String>, &'a [&'a str]), String> {
+    let starts_with_digit = |text: &str| text.starts_with(|c: char| c.is_ascii_digit());
+    let count = words.iter().take_while(|word| starts_with_digit(word)).count();
+    let (log, rest) = words.split_at(count);
+    let epochs: Vec<&str> = log.iter().flat_map(|word| word.split(',')).filter(|epoch| !epoch.is_empty()).collect();
+    // Something else can hide behind a comma, as in `1,x`. It gets the usual error for a number.
+    if let Some(epoch) = epochs.iter().find(|epoch| !starts_with_digit(epoch)) {
+        number(epoch)?;
+    }
+    Ok((epochs.iter().map(ToString::to_string).collect(), rest))
+}
+
+/// Splits `requests held = 1` into the name and the value of a fact. The name has at least one word.
+fn split_fact(words: &[&str]) -> Option<(String, String)> {
+    let sign = (1..words.len()).find(|index| words[*index] == "=")?;
+    Some((words[..sign].join(" "), words[sign + 1..].join(" ")))
 }
 
 /// The nodes at the start of these words.
@@ -219,9 +235,8 @@ impl fmt::Display for Condition {
             }
             Condition::State { leader, of, state } => write!(f, "state {leader} {of} = {state}"),
             Condition::Members(node, sides) => {
-                write!(f, "members {node} = ")?;
-                let mut separator = "";
-                sides.iter().try_for_each(|side| write!(f, "{}{side}", std::mem::replace(&mut separator, " | ")))
+                let sides: Vec<String> = sides.iter().map(NodeSet::to_string).collect();
+                write!(f, "members {node} = {}", sides.join(" | "))
             }
             Condition::Learners(node, NodeSet::EMPTY) => write!(f, "learners {node} = none"),
             Condition::Learners(node, learners) => write!(f, "learners {node} = {learners}"),
