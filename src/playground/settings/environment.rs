@@ -79,8 +79,7 @@ impl Environment {
             ["given", node, "log"] => {
                 let log = slots(value)?;
                 let disk = entry(&mut self.given, node.parse()?);
-                let fields = given::split(disk).0;
-                disk.slots = [fields, &log].concat();
+                disk.slots = [given::fields(disk), &log].concat();
             }
             ["given", node, name @ ("commit" | "members" | "snapshot")] => {
                 let field = given::parse_field(name, value)?;
@@ -121,7 +120,8 @@ impl Environment {
                 Start::Disk(disk) => P::initial_disk(protocol, disk),
                 Start::State(state) => P::initial_state(protocol, state),
             };
-            disk.map(|disk| initial_disks.push((node, disk)))
+            initial_disks.push((node, disk?));
+            Ok(())
         })
     }
 
@@ -165,18 +165,20 @@ impl Environment {
         given::states(&self.given, count)
     }
 
-    /// Whether a node has reached this term by more than a log of one entry.
+    /// Whether anything shows that some node has reached this term: its `term`, its snapshot, or a log of several
+    /// entries. A log of one entry does not count, because that is what a typo such as `112` for `1 1 2` gives.
     pub(crate) fn confirms_term(&self, term: u64) -> bool {
         self.given.iter().any(|(_, disk)| {
-            let log = given::split(disk).1;
-            let last = log.last().filter(|_| log.len() > 1).map(|(last, _)| *last);
-            disk.epoch.max(last).max(Some(given::base(disk).1)) >= Some(term)
+            let by_term = disk.epoch.is_some_and(|own| own >= term);
+            let by_snapshot = given::base(disk).term >= term;
+            let by_log = matches!(given::log(disk), [_, .., (last_term, _)] if *last_term >= term);
+            by_term || by_snapshot || by_log
         })
     }
 
     /// The commands in all given logs, each with its position in the log and its epoch.
     pub(crate) fn given_commands(&self) -> impl Iterator<Item = (usize, u64, &Command)> {
-        let entries = self.given.iter().flat_map(|(_, disk)| (given::base(disk).0..).zip(given::split(disk).1));
+        let entries = self.given.iter().flat_map(|(_, disk)| (given::base(disk).index..).zip(given::log(disk)));
         let commands = entries.map(|(position, (epoch, command))| (position, *epoch, command));
         commands.filter(|(.., command)| given::change(command).is_none())
     }
@@ -276,10 +278,11 @@ impl fmt::Display for Environment {
                 lines.0 += &format!("term = {epoch}\n");
             }
             lines.line(&"vote", given.vote.as_ref().map(display));
-            let (fields, log) = given::split(given);
-            for (name, value) in fields.iter().filter_map(given::field) {
+            for (name, value) in given::fields(given).iter().filter_map(given::field) {
                 lines.line(&name, Some(&value));
             }
+            let log = given::log(given);
+            // An empty table is not printed, and the node would then be missing when the file is read again.
             if !log.is_empty() || lines.0.is_empty() {
                 lines.line(&"log", Some(&slots_text(log)));
             }

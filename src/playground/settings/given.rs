@@ -53,7 +53,7 @@ pub(super) fn parse_change(words: &[&str]) -> Result<Command, String> {
 pub(super) fn parse_field(name: &str, text: &str) -> Result<Slot, String> {
     let value = match name {
         "members" => text.parse::<InitialMembers>()?.to_string(),
-        "snapshot" => parse_snapshot(text).map(|(index, term)| format!("{index} term {term}"))?,
+        "snapshot" => parse_snapshot(text).map(|SnapshotEnd { index, term }| format!("{index} term {term}"))?,
         _ => {
             let wrong = |_| format!("`{text}` is not a commit index: expected a whole number such as 3");
             text.trim().parse::<u64>().map_err(wrong)?.to_string()
@@ -62,20 +62,31 @@ pub(super) fn parse_field(name: &str, text: &str) -> Result<Slot, String> {
     Ok((0, store(name, &value)))
 }
 
-/// The index and the term of the last entry in a snapshot. Both are 0 if there is none.
-fn parse_snapshot(text: &str) -> Result<(usize, u64), String> {
+/// The last entry that a snapshot includes. Both numbers are 0 if there is no snapshot.
+#[derive(Clone, Copy, Default)]
+pub(super) struct SnapshotEnd {
+    pub index: usize,
+    pub term: u64,
+}
+
+/// Parses `6 term 2` or `none`.
+fn parse_snapshot(text: &str) -> Result<SnapshotEnd, String> {
     let numbers = match text.split_whitespace().collect::<Vec<_>>()[..] {
-        ["none" | "0"] | ["0", "term", "0"] => return Ok((0, 0)),
+        ["none" | "0"] | ["0", "term", "0"] => return Ok(SnapshotEnd::default()),
         [index, "term", term] => index.parse::<u64>().ok().zip(epoch(term).ok()),
         _ => None,
     };
-    let (index, term) = numbers.filter(|(index, term)| *index > 0 && *term > 0).ok_or_else(|| {
-        format!("`{text}` is not a snapshot: expected the index and the term of its last entry, such as `6 term 2`")
-    })?;
-    let index = usize::try_from(index).ok().filter(|index| *index <= MAX_SNAPSHOT).ok_or_else(|| {
-        format!("a snapshot ends at entry {MAX_SNAPSHOT} or earlier: subtract the same number from all indexes")
-    })?;
-    Ok((index, term))
+    let Some((index @ 1.., term @ 1..)) = numbers else {
+        return Err(format!(
+            "`{text}` is not a snapshot: expected the index and the term of its last entry, such as `6 term 2`"
+        ));
+    };
+    match usize::try_from(index) {
+        Ok(index @ ..=MAX_SNAPSHOT) => Ok(SnapshotEnd { index, term }),
+        _ => Err(format!(
+            "a snapshot ends at entry {MAX_SNAPSHOT} or earlier: subtract the same number from all indexes"
+        )),
+    }
 }
 
 /// Sets a field. Fields come before the entries and are sorted, so that equal states are equal disks.
@@ -85,9 +96,14 @@ pub(super) fn set_field(disk: &mut InitialDisk, slot: Slot) {
     disk.slots.insert(position, slot);
 }
 
-/// The fields of a disk, and the entries of its log.
-pub(super) fn split(disk: &InitialDisk) -> (&[Slot], &[Slot]) {
-    disk.slots.split_at(disk.slots.iter().map_while(field).count())
+/// The slots of a disk that are fields, and not entries.
+pub(super) fn fields(disk: &InitialDisk) -> &[Slot] {
+    &disk.slots[..disk.slots.iter().map_while(field).count()]
+}
+
+/// The entries of a disk's log, which follow its fields.
+pub(super) fn log(disk: &InitialDisk) -> &[Slot] {
+    &disk.slots[fields(disk).len()..]
 }
 
 /// Whether a disk has anything that this module stores.
@@ -97,11 +113,11 @@ pub(super) fn is_extended(disk: &InitialDisk) -> bool {
 
 /// The value of a field.
 fn value<'a>(disk: &'a InitialDisk, name: &str) -> Option<&'a str> {
-    split(disk).0.iter().filter_map(field).find(|(own, _)| *own == name).map(|(_, value)| value)
+    fields(disk).iter().filter_map(field).find(|(own, _)| *own == name).map(|(_, value)| value)
 }
 
-/// The index and the term at which the log of a disk begins.
-pub(super) fn base(disk: &InitialDisk) -> (usize, u64) {
+/// The entry after which the log of a disk begins.
+pub(super) fn base(disk: &InitialDisk) -> SnapshotEnd {
     value(disk, "snapshot").and_then(|text| parse_snapshot(text).ok()).unwrap_or_default()
 }
 
@@ -110,8 +126,10 @@ pub(super) fn states(given: &[(NodeId, InitialDisk)], count: u8) -> Result<Vec<(
     let empty = InitialDisk::default();
     let disk_of = |id| (id, given.iter().find(|(node, _)| *node == id).map_or(&empty, |(_, disk)| disk));
     let mut disks: Vec<(NodeId, &InitialDisk)> = NodeId::all(count).map(disk_of).collect();
-    disks.sort_by_key(|(id, disk)| (base(disk).0, *id));
+    // A snapshot takes its entries from the states that are built before it.
+    disks.sort_by_key(|(id, disk)| (base(disk).index, *id));
     let all = InitialMembers { voters: NodeSet::first(count), ..InitialMembers::default() };
+    // Members that are given for one node are also the default for the others.
     let usual = disks.iter().find_map(|(_, disk)| value(disk, "members")?.parse().ok()).unwrap_or(all);
     let mut states = Vec::new();
     for (id, disk) in disks {
@@ -126,26 +144,32 @@ pub(super) fn error(node: NodeId, why: &str) -> SettingsError {
     SettingsError::value(&format!("given.{node}"), format!("`given.{node}`: {why}"))
 }
 
+/// The state of a node with this disk, in a cluster of `count` nodes. `others` are the states built so far, and `usual`
+/// the members to assume if neither the disk nor its snapshot determines them.
 fn state(
     disk: &InitialDisk,
     others: &[(NodeId, InitialState)],
     usual: InitialMembers,
     count: u8,
 ) -> Result<InitialState, String> {
-    let existing = |text: &str| {
+    let parse_members = |text: &str| {
         let members: InitialMembers = text.parse()?;
         match members.electorate().or(members.learners).minus(NodeSet::first(count)).iter().next() {
             Some(node) => Err(format!("the member {node} does not exist: expected n1 to n{count}, or more nodes")),
             None => Ok(members),
         }
     };
-    let (snapshot, term) = base(disk);
-    let (mut slots, inherited) = replaced_slots(snapshot, term, others);
-    for (term, command) in split(disk).1 {
-        let members = change(command).map(existing).transpose()?;
-        slots.push((*term, members.map_or_else(|| InitialContent::Command(command.clone()), InitialContent::Members)));
+    let end = base(disk);
+    let snapshot = end.index;
+    let (mut slots, inherited) = replaced_slots(end, others);
+    for (term, command) in log(disk) {
+        let content = match change(command) {
+            Some(members) => InitialContent::Members(parse_members(members)?),
+            None => InitialContent::Command(command.clone()),
+        };
+        slots.push((*term, content));
     }
-    let members = value(disk, "members").map(existing).transpose()?.or(inherited).unwrap_or(usual);
+    let members = value(disk, "members").map(parse_members).transpose()?.or(inherited).unwrap_or(usual);
     let commit = value(disk, "commit").unwrap_or("0");
     let Some(commit) = commit.parse::<usize>().ok().filter(|commit| *commit <= slots.len()) else {
         return Err(format!("the commit index {commit} is past the end of the log: expected at most {}", slots.len()));
@@ -154,24 +178,36 @@ fn state(
     Ok(InitialState { epoch: disk.epoch, vote: disk.vote, slots, snapshot, commit, members, overwrites: false })
 }
 
-/// The entries that a snapshot has replaced: those of the log that fits best, and no-ops where that ends. So equal
-/// histories get equal digests. Also returns the members at the end of what this log has contributed.
+/// Makes up the entries that a snapshot has replaced: those of the other log that fits best, and no-ops where that
+/// ends. So equal histories get equal digests. Also returns the members at the end of what this log has contributed.
 fn replaced_slots(
-    index: usize,
-    term: u64,
+    snapshot: SnapshotEnd,
     others: &[(NodeId, InitialState)],
 ) -> (Vec<(u64, InitialContent)>, Option<InitialMembers>) {
-    let fitting = |state: &InitialState| {
-        let fits = |(at, (own, _)): &(usize, &(u64, _))| if at + 1 == index { *own == term } else { *own <= term };
-        state.slots.iter().take(index).enumerate().take_while(fits).count()
-    };
-    let candidates = others.iter().map(|(id, state)| (id, state, fitting(state))).filter(|(.., length)| *length > 0);
-    // Entries of the snapshot's term are certainly in it, and so are committed ones. Others may be.
-    let best = candidates.max_by_key(|(id, state, length)| {
-        let last = state.slots[length - 1].0;
-        (if last == term { *length } else { 0 }, state.commit.min(*length), last, *length, Reverse(**id))
+    let candidates = others.iter().map(|(id, state)| (*id, state, fitting_prefix(state, snapshot)));
+    let best = candidates.filter(|&(_, _, length)| length > 0).max_by_key(|&(id, state, length)| {
+        // Entries of the snapshot's term are certainly in it, and so are committed ones. Others may be.
+        let (last_term, _) = state.slots[length - 1];
+        let certain_by_term = if last_term == snapshot.term { length } else { 0 };
+        let certain_by_commit = state.commit.min(length);
+        (certain_by_term, certain_by_commit, last_term, length, Reverse(id))
     });
-    let mut slots = best.map_or(Vec::new(), |(_, state, length)| state.slots[..length].to_vec());
-    slots.resize(index, (term, InitialContent::Command(Command::Noop)));
-    (slots, best.map(|(_, state, length)| state.members_after(length.max(state.snapshot))))
+
+    let mut slots = Vec::new();
+    let mut members = None;
+    if let Some((_, state, length)) = best {
+        slots.extend_from_slice(&state.slots[..length]);
+        members = Some(state.members_after(length.max(state.snapshot)));
+    }
+    slots.resize(snapshot.index, (snapshot.term, InitialContent::Command(Command::Noop)));
+    (slots, members)
+}
+
+/// How many entries at the start of a log could be in this snapshot. Terms never decrease along a log, so none of them
+/// can be of a later term, and the snapshot's last entry must be of exactly its term.
+fn fitting_prefix(state: &InitialState, snapshot: SnapshotEnd) -> usize {
+    let fits =
+        |index: usize, term: u64| if index == snapshot.index { term == snapshot.term } else { term <= snapshot.term };
+    let entries = (1..=snapshot.index).zip(&state.slots);
+    entries.take_while(|(index, (term, _))| fits(*index, *term)).count()
 }

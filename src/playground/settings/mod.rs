@@ -191,13 +191,13 @@ impl Settings {
         if self.practice {
             choose("preset", P::preset(), "practice")?;
         }
-        for added_rules in [true, false] {
-            for (name, value) in &self.options {
-                let option = P::options().iter().find(|option| option.name == *name);
-                if option.is_some_and(|option| option.group == ADDED_RULES) == added_rules {
-                    choose(name, option, value)?;
-                }
-            }
+        // Options that turn on added rules come first, because they can change which values the others accept.
+        let option_named = |name: &str| P::options().iter().find(|option| option.name == name);
+        let is_added_rule = |name: &str| option_named(name).is_some_and(|option| option.group == ADDED_RULES);
+        let added_rules = self.options.iter().filter(|(name, _)| is_added_rule(name));
+        let other_options = self.options.iter().filter(|(name, _)| !is_added_rule(name));
+        for (name, value) in added_rules.chain(other_options) {
+            choose(name, option_named(name), value)?;
         }
         if let Some(bug) = &self.bug {
             choose("bug", P::bug_option(), bug)?;
@@ -211,20 +211,33 @@ impl Settings {
 impl fmt::Display for Settings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "protocol = {}\nseed = {}", TomlString(&self.protocol), self.seed)?;
-        self.sizes.iter().try_for_each(|(name, size)| writeln!(f, "{name} = {size}"))?;
-        self.requests_per_client.map_or(Ok(()), |n| writeln!(f, "requests_per_client = {n}"))?;
+        for (name, size) in &self.sizes {
+            writeln!(f, "{name} = {size}")?;
+        }
+        if let Some(requests) = self.requests_per_client {
+            writeln!(f, "requests_per_client = {requests}")?;
+        }
         if self.traffic {
             writeln!(f, "traffic = true")?;
         }
-        self.deletes.map_or(Ok(()), |deletes| writeln!(f, "deletes = {deletes}"))?;
+        if let Some(deletes) = self.deletes {
+            writeln!(f, "deletes = {deletes}")?;
+        }
         if self.practice {
             writeln!(f, "preset = \"practice\"")?;
         }
-        self.bug.as_ref().map_or(Ok(()), |bug| writeln!(f, "bug = {}", TomlString(bug)))?;
-        self.options.iter().try_for_each(|(name, value)| {
-            let bare = value.parse::<u64>().is_ok() || value.parse::<bool>().is_ok();
-            if bare { writeln!(f, "{name} = {value}") } else { writeln!(f, "{name} = {}", TomlString(value)) }
-        })
+        if let Some(bug) = &self.bug {
+            writeln!(f, "bug = {}", TomlString(bug))?;
+        }
+        for (name, value) in &self.options {
+            let needs_no_quotes = value.parse::<u64>().is_ok() || value.parse::<bool>().is_ok();
+            if needs_no_quotes {
+                writeln!(f, "{name} = {value}")?;
+            } else {
+                writeln!(f, "{name} = {}", TomlString(value))?;
+            }
+        }
+        Ok(())
     }
 }
 

@@ -82,6 +82,13 @@ impl Position {
     }
 }
 
+/// An epoch, and the position at which it became the highest in the cluster.
+#[derive(Clone, Debug)]
+pub(super) struct EpochStart {
+    pub(super) epoch: Epoch,
+    pub(super) position: Position,
+}
+
 /// One branch of a run.
 #[derive(Debug)]
 pub(super) struct Branch<M> {
@@ -103,8 +110,8 @@ pub(super) struct Branch<M> {
     /// Snapshots in order of time. The first one is the start of the run.
     checkpoints: Vec<Arc<M>>,
     pub(super) key_events: PersistentVec<KeyEvent>,
-    /// Each epoch that became the highest in the cluster, with the time and the number of steps at which it did.
-    pub(super) epochs: Vec<(Time, u64, Epoch)>,
+    /// Each epoch that became the highest in the cluster, in order.
+    pub(super) epochs: Vec<EpochStart>,
     /// How far the branch was simulated.
     pub(super) end: Position,
 }
@@ -155,7 +162,7 @@ impl<M: RunState> Branch<M> {
             played_lines: self.lines_played_by(at).to_vec(),
             checkpoints: self.checkpoints.iter().take_while(|kept| up_to(&kept.steps())).cloned().collect(),
             key_events,
-            epochs: self.epochs.iter().take_while(|(_, steps, _)| up_to(steps)).cloned().collect(),
+            epochs: self.epochs.iter().take_while(|start| up_to(&start.position.steps)).cloned().collect(),
             end: at,
         }
     }
@@ -185,15 +192,22 @@ impl<M: RunState> Branch<M> {
         for kind in run.landmarks() {
             self.key_events.push(KeyEvent { at: position.at, steps: position.steps, kind: *kind });
         }
-        let highest = self.epochs.last().map_or(0, |(_, _, epoch)| epoch.number);
-        self.epochs.extend(run.epoch_above(highest).map(|epoch| (position.at, position.steps, epoch)));
-        let last = self.checkpoints.last().map_or(0, |kept| kept.steps());
-        let idle = self.key_events.last().is_none_or(|event| event.steps <= last);
-        let distance = if idle { CHECKPOINT_EVERY_IDLE } else { CHECKPOINT_EVERY };
-        if last + distance.max(STEPS_PER_RECORDED_STEP * self.script.len() as u64) <= position.steps {
+        let highest = self.epochs.last().map_or(0, |start| start.epoch.number);
+        if let Some(epoch) = run.epoch_above(highest) {
+            self.epochs.push(EpochStart { epoch, position });
+        }
+        if self.next_checkpoint() <= position.steps {
             run.share();
             self.checkpoints.push(Arc::new(run.snapshot()));
         }
+    }
+
+    /// The number of steps after which the next checkpoint is due.
+    fn next_checkpoint(&self) -> u64 {
+        let last = self.checkpoints.last().map_or(0, |kept| kept.steps());
+        let is_idle = self.key_events.last().is_none_or(|event| event.steps <= last);
+        let distance = if is_idle { CHECKPOINT_EVERY_IDLE } else { CHECKPOINT_EVERY };
+        last + distance.max(STEPS_PER_RECORDED_STEP * self.script.len() as u64)
     }
 
     /// Replaces the checkpoint at the start, if the run is there.

@@ -150,6 +150,7 @@ impl EventLog {
         let after = |lines: &VecDeque<Entry>| lines.partition_point(|event| event.number <= since);
         let mut story = self.story.range(after(&self.story)..).peekable();
         let mut details = self.details.range(after(&self.details)..).peekable();
+        // Merges the two sorted queues.
         std::iter::from_fn(move || match (story.peek(), details.peek()) {
             (Some(next), Some(detail)) if next.number < detail.number => story.next(),
             (_, Some(_)) => details.next(),

@@ -51,10 +51,18 @@ pub struct Timeline<M> {
     current: usize,
     /// How many recorded steps of the current branch are before the present.
     replayed: usize,
-    /// For each undo that can be redone: the branch, and the position at which the undo was requested.
-    undone: Vec<(u32, Position)>,
+    /// One for each undo that can be redone, the latest last.
+    undone: Vec<RedoPoint>,
     /// The id of the newest branch. Ids are not reused.
     last_id: u32,
+}
+
+/// Where the run was when an undo was requested.
+#[derive(Clone, Copy, Debug)]
+struct RedoPoint {
+    /// The id of the branch.
+    branch: u32,
+    position: Position,
 }
 
 impl<P: Protocol> Timeline<ObservedRun<P>> {
@@ -205,11 +213,15 @@ impl<M: RunState> Timeline<M> {
     pub(crate) fn try_apply(&mut self, step: Step) -> Result<(), Refusal> {
         let when = self.moment();
         let before = self.position();
+        // This comes first, so that a refused step leaves the branches as they are.
         self.present.try_apply(&step)?;
-        if before.steps < self.branch().end.steps {
+        let is_in_past = before.steps < self.branch().end.steps;
+        if is_in_past {
             self.fork_at(before);
         }
         self.clear_redo();
+
+        // Even without later steps, the branch can reach to a later time and have lines played there. That is dropped.
         let lines = self.branch().lines_played_by(before).len();
         let branch = &mut self.branches[self.current];
         branch.script.truncate(self.replayed);

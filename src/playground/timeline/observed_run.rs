@@ -73,7 +73,7 @@ pub trait RunState {
     fn has_violation(&self) -> bool;
 }
 
-/// So far back the refused commands are known: more than a view shows of the end of a log.
+/// For how many of the latest slots the refused commands are kept: more than a view shows of the end of a log.
 const REFUSED_SLOTS: u64 = 32;
 
 /// A run at one moment.
@@ -229,7 +229,8 @@ impl<P: Protocol> ObservedRun<P> {
     }
 }
 
-/// Every node applies a slot, but the first one tells.
+/// Adds the slot of a write that the store has refused, and forgets old slots. Every node applies the same slot, so
+/// only the first report counts.
 fn remember_refused(slots: &mut Vec<u64>, AppliedRequest { slot, in_log, request, outcome }: &AppliedRequest) {
     let is_write = *in_log && !matches!(request.command, Command::Get { .. });
     if is_write && matches!(outcome, Some(Err(_))) && slots.last() < Some(slot) {

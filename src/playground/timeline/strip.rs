@@ -57,7 +57,7 @@ impl<M: RunState> Timeline<M> {
                 None => key_events.push(KeyEventGroup { at: event.at, steps: event.steps, kind: event.kind, count: 1 }),
             }
         }
-        let epochs = branch.epochs.iter().map(|(at, _, epoch)| EpochSpan { at: *at, epoch: epoch.clone() });
+        let epochs = branch.epochs.iter().map(|start| EpochSpan { at: start.position.at, epoch: start.epoch.clone() });
         Strip { end: branch.end.at, epochs: epochs.collect(), key_events }
     }
 }

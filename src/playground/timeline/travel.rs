@@ -2,7 +2,7 @@
 
 use crate::playground::timeline::branch::{Branch, PlayedLine, Position, RecordedStep};
 use crate::playground::timeline::observed_run::RunState;
-use crate::playground::timeline::{Moment, Timeline};
+use crate::playground::timeline::{Moment, RedoPoint, Timeline};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 
@@ -197,7 +197,7 @@ impl<M: RunState> Timeline<M> {
     ///
     /// If the run has no such moment.
     pub fn rewind_to(&mut self, when: Moment) -> Result<(), Refused> {
-        let from = (self.branch().id, self.position());
+        let from = RedoPoint { branch: self.branch().id, position: self.position() };
         self.seek_moment(when)?;
         self.undone.push(from);
         self.fork_at(self.position());
@@ -212,13 +212,13 @@ impl<M: RunState> Timeline<M> {
     /// If nothing was undone, or a step was applied since.
     pub fn redo(&mut self) -> Result<(), Refused> {
         let nothing = || Refused("there is nothing to redo".to_string());
-        let (id, position) = self.undone.pop().ok_or_else(nothing)?;
+        let RedoPoint { branch: id, position } = self.undone.pop().ok_or_else(nothing)?;
         let target = self.branches.iter().position(|branch| branch.id == id).ok_or_else(nothing)?;
-        let left = std::mem::replace(&mut self.current, target);
+        let previous = std::mem::replace(&mut self.current, target);
         self.restart();
         self.seek_position(position)?;
-        if self.branches[left].created_by_undo {
-            self.remove_branch(self.branches[left].id);
+        if self.branches[previous].created_by_undo {
+            self.remove_branch(self.branches[previous].id);
         }
         Ok(())
     }

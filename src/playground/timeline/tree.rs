@@ -1,5 +1,7 @@
 //! The tree of branches: fork, switch, compare, delete.
 
+use std::cmp::Reverse;
+
 use serde::Serialize;
 
 use crate::playground::timeline::branch::{Branch, Position};
@@ -74,22 +76,27 @@ impl<M: RunState> Timeline<M> {
         self.branch_mut().created_by_undo = false;
         let unused: Vec<u32> =
             self.branches.iter().filter(|branch| branch.created_by_undo).map(|branch| branch.id).collect();
-        unused.into_iter().for_each(|id| self.remove_branch(id));
+        for id in unused {
+            self.remove_branch(id);
+        }
     }
 
     /// Removes a branch, unless it is the current one. Its children move to its parent.
     pub(super) fn remove_branch(&mut self, id: u32) {
         let current = self.branch().id;
-        let Some(index) = self.branches.iter().position(|branch| branch.id == id && id != current) else { return };
+        if id == current {
+            return;
+        }
+        let Some(index) = self.branches.iter().position(|branch| branch.id == id) else { return };
         let removed = self.branches.remove(index);
-        self.branches.iter_mut().filter(|branch| branch.parent == Some(id)).for_each(|branch| {
+        for branch in self.branches.iter_mut().filter(|branch| branch.parent == Some(id)) {
             branch.parent = removed.parent;
             // If the removed branch left the parent earlier, so did its child.
             if removed.fork.steps < branch.fork.steps && removed.parent.is_some() {
                 branch.fork = removed.fork;
             }
-        });
-        self.undone.retain(|(branch, _)| *branch != id);
+        }
+        self.undone.retain(|redo| redo.branch != id);
         self.current = self.branches.iter().position(|branch| branch.id == current).unwrap_or(0);
     }
 
@@ -198,11 +205,13 @@ impl<M: RunState> Timeline<M> {
     pub fn common_steps(&self, left: u32, right: u32) -> Result<u64, Refused> {
         let left = &self.branches[self.index_of(left)?];
         let right = &self.branches[self.index_of(right)?];
-        let mut pairs = (0..).map(|index| (left.script.get(index), right.script.get(index)));
         // They are equal up to the first recorded step that only one of them has, or has at another moment.
-        let (first, second) = pairs.find(|(first, second)| first != second || first.is_none()).unwrap_or_default();
-        let before = |recorded: Option<&RecordedStep>| recorded.map_or(u64::MAX, |recorded| recorded.before);
-        Ok(before(first).min(before(second)).min(left.end.steps).min(right.end.steps))
+        let shared = left.script.iter().zip(&right.script).take_while(|(left, right)| left == right).count();
+        let steps_until_own = |branch: &Branch<M>| match branch.script.get(shared) {
+            Some(first_own) => first_own.before.min(branch.end.steps),
+            None => branch.end.steps,
+        };
+        Ok(steps_until_own(left).min(steps_until_own(right)))
     }
 
     /// A separate timeline with a copy of one branch, at the moment after `steps` steps or at its end.
@@ -239,7 +248,10 @@ impl<M: RunState> Timeline<M> {
             return Some(NextStep { at: recorded.when.at, step: recorded.step.to_string(), by_hand });
         }
         let is_replay = self.position().steps < self.branch().end.steps;
-        let (at, step) = self.present.next_scheduled().filter(|_| is_replay)?;
+        if !is_replay {
+            return None;
+        }
+        let (at, step) = self.present.next_scheduled()?;
         Some(NextStep { at, step: step.to_string(), by_hand: false })
     }
 
@@ -258,10 +270,9 @@ impl<M: RunState> Timeline<M> {
         self.branches.push(branch);
         let common = |branch: &Branch<M>| Some((self.common_steps(branch.id, self.last_id).ok()?, branch.id));
         let rest = &self.branches[..self.branches.len() - 1];
-        let Some((steps, parent)) = rest.iter().filter_map(common).max_by_key(|(steps, id)| (*steps, u32::MAX - id))
-        else {
-            return;
-        };
+        // Among equally close branches, the oldest becomes the parent.
+        let closest = rest.iter().filter_map(common).max_by_key(|&(steps, id)| (steps, Reverse(id)));
+        let Some((steps, parent)) = closest else { return };
         let at = self.branch_copy_at(parent, steps).map_or(Time::START, |copy| copy.present.now());
         if let Some(imported) = self.branches.last_mut() {
             imported.parent = Some(parent);

@@ -68,15 +68,30 @@ struct ActionGroup {
 /// The actions of one step.
 #[derive(Default)]
 struct StepActions {
-    /// For each node its transitions, and then the messages that it sent.
-    nodes: BTreeMap<NodeId, (Vec<Action>, Vec<Action>)>,
+    nodes: BTreeMap<NodeId, NodeActions>,
     duplicated: Vec<Action>,
     lost: Vec<Action>,
 }
 
+/// What one node does in a step. In the trace all its transitions come before the messages that it sent.
+#[derive(Default)]
+struct NodeActions {
+    transitions: Vec<Action>,
+    sent: Vec<Action>,
+}
+
 impl StepActions {
     fn add_transition(&mut self, action: Action) {
-        self.nodes.entry(action.node.expect("an action of a node")).or_default().0.push(action);
+        self.nodes.entry(action.node.expect("an action of a node")).or_default().transitions.push(action);
+    }
+
+    fn add_sent(&mut self, from: NodeId, message: Message) {
+        let action = Action { message: Some(message), ..node_action(Event::Send, from) };
+        self.nodes.entry(from).or_default().sent.push(action);
+    }
+
+    fn add_lost(&mut self, message: Message) {
+        self.lost.push(network_action(Event::Drop, message));
     }
 }
 
@@ -103,14 +118,14 @@ impl TlaTrace {
         }
         assert_eq!(steps + 1, cluster.steps(), "a trace needs every step");
         self.steps = Some(cluster.steps());
-        let learned =
-            || Some(format!("{} learns a term from an answer to a pre-vote", learned_from_pre_vote(cluster)?));
-        if let Some(what) = cluster.events().iter().find_map(not_in_specification).or_else(learned) {
+        if let Some(what) = first_unmodeled_event(cluster) {
             return Err(Refused(format!("{what}, which raft.tla does not model")));
         }
+
         let StepActions { nodes, duplicated, lost } = self.actions_of_last_step(cluster);
+        // Earlier actions that this step has made durable go first, so that only those behind a write stay pending.
         self.write_durable(cluster);
-        for (node, (transitions, sent)) in nodes {
+        for (node, NodeActions { transitions, sent }) in nodes {
             match transitions.as_slice() {
                 [Action { event: Event::Commit, .. }] if !self.nodes[node.index()].pending.is_empty() => {
                     self.commit_before_pending(node, variables(cluster, node).commit);
@@ -150,64 +165,45 @@ impl TlaTrace {
         Ok(())
     }
 
-    /// Converts the events of the last step into actions.
+    /// Converts the events of the last step into actions. Also counts each node's writes, and discards the pending
+    /// actions of a node that has crashed.
     fn actions_of_last_step(&mut self, cluster: &Cluster<Raft>) -> StepActions {
         let mut actions = StepActions::default();
         for event in cluster.events() {
             match event {
                 StepEvent::Persisted(node, write) => {
                     self.nodes[node.index()].writes += 1;
-                    if let (Write::Entries { after, entries, .. }, true) = (write, leads(cluster, *node)) {
-                        // A leader writes only the entries that it proposes.
-                        for (index, entry) in (after.0 + 1..).zip(entries.iter()) {
-                            let value = Some(self.values.propose(index, entry));
-                            actions.add_transition(Action { value, ..node_action(Event::Propose, *node) });
-                        }
+                    if leads(cluster, *node) {
+                        self.add_proposals(*node, write, &mut actions);
                     }
                 }
-                StepEvent::Noted(node, note) => {
-                    match note {
-                        Note::ElectionLost { term, pre: false } => {
-                            self.nodes[node.index()].lost_election_in = Some(*term);
-                        }
-                        Note::LeaderRecognized { .. } => self.nodes[node.index()].lost_election_in = None,
-                        _ => {}
-                    }
-                    let event = match note {
-                        Note::ElectionStarted { .. } => Event::Timeout,
-                        Note::Elected { .. } => Event::Leader,
-                        Note::Committed { led: true, .. } => Event::Commit,
-                        _ => continue,
-                    };
-                    actions.add_transition(node_action(event, *node));
-                }
+                StepEvent::Noted(node, note) => self.add_note(*node, note, &mut actions),
                 StepEvent::Outgoing { from, to, message } => {
                     if let Some(message) = self.message(*from, *to, message) {
-                        let sent = Action { message: Some(message), ..node_action(Event::Send, *from) };
-                        actions.nodes.entry(*from).or_default().1.push(sent);
+                        actions.add_sent(*from, message);
                     }
                 }
                 StepEvent::Delivered(flight) => {
-                    if let (Some(message), Process::Node(node)) = (self.message_of(flight), flight.id.to) {
+                    if let Some(message) = self.message_of(flight)
+                        && let Process::Node(node) = flight.id.to
+                    {
                         actions.add_transition(Action { message: Some(message), ..node_action(Event::Recv, node) });
                     }
                 }
                 StepEvent::Lost(flight, _) => {
-                    actions.lost.extend(self.message_of(flight).map(|message| network_action(Event::Drop, message)));
+                    if let Some(message) = self.message_of(flight) {
+                        actions.add_lost(message);
+                    }
                 }
                 StepEvent::Sim(SimEvent::Duplicated { copy, .. }) => {
                     let flight = cluster.network().flights().find(|flight| flight.id == *copy);
-                    let message = flight.and_then(|flight| self.message_of(flight));
-                    actions.duplicated.extend(message.map(|message| network_action(Event::Dup, message)));
+                    if let Some(message) = flight.and_then(|flight| self.message_of(flight)) {
+                        actions.duplicated.push(network_action(Event::Dup, message));
+                    }
                 }
-                StepEvent::Sim(SimEvent::Crashed(node, _)) => {
-                    // The crash undoes what is not durable. The messages that caused it count as lost.
-                    let undone = self.nodes[node.index()].pending.drain(..).flat_map(|group| group.actions);
-                    let received = undone.filter(|action| action.event == Event::Recv);
-                    let messages = received.filter_map(|action| action.message);
-                    actions.lost.extend(messages.map(|message| network_action(Event::Drop, message)));
-                }
+                StepEvent::Sim(SimEvent::Crashed(node, _)) => self.undo_pending(*node, &mut actions),
                 StepEvent::Sim(SimEvent::Restarted(node)) => {
+                    // In the specification, too, a restarted node is a follower.
                     self.nodes[node.index()].lost_election_in = None;
                     actions.add_transition(node_action(Event::Restart, *node));
                 }
@@ -215,6 +211,39 @@ impl TlaTrace {
             }
         }
         actions
+    }
+
+    /// Adds a proposal for each entry in a leader's write, since a leader writes only the entries that it proposes.
+    fn add_proposals(&mut self, leader: NodeId, write: &Write, actions: &mut StepActions) {
+        let Write::Entries { after, entries, .. } = write else { return };
+        for (index, entry) in (after.0 + 1..).zip(entries.iter()) {
+            let value = Some(self.values.propose(index, entry));
+            actions.add_transition(Action { value, ..node_action(Event::Propose, leader) });
+        }
+    }
+
+    /// Adds the transition that a note reports, if any, and keeps [`PendingNode::lost_election_in`] up to date.
+    fn add_note(&mut self, node: NodeId, note: &Note, actions: &mut StepActions) {
+        match note {
+            Note::ElectionStarted { .. } => actions.add_transition(node_action(Event::Timeout, node)),
+            Note::Elected { .. } => actions.add_transition(node_action(Event::Leader, node)),
+            // A follower commits as a part of receiving a message, which is an action already.
+            Note::Committed { led: true, .. } => actions.add_transition(node_action(Event::Commit, node)),
+            Note::ElectionLost { term, pre: false } => self.nodes[node.index()].lost_election_in = Some(*term),
+            Note::LeaderRecognized { .. } => self.nodes[node.index()].lost_election_in = None,
+            _ => {}
+        }
+    }
+
+    /// Discards the actions of a crashed node that were not durable. The messages that caused them count as lost.
+    fn undo_pending(&mut self, node: NodeId, actions: &mut StepActions) {
+        for action in self.nodes[node.index()].pending.drain(..).flat_map(|group| group.actions) {
+            if action.event == Event::Recv
+                && let Some(message) = action.message
+            {
+                actions.add_lost(message);
+            }
+        }
     }
 
     /// Queues the actions of a node until its writes are durable. The last transition gets the node's state.
@@ -230,6 +259,7 @@ impl TlaTrace {
             last.state = Some(state);
         }
         let pending_node = &mut self.nodes[node.index()];
+        // Without a transition no line shows the log, so the next state must still be compared with the earlier one.
         let log = if transitions.is_empty() { before } else { log };
         transitions.extend(sent);
         pending_node.pending.push_back(ActionGroup { after_writes: pending_node.writes, actions: transitions, log });
@@ -240,7 +270,9 @@ impl TlaTrace {
     fn commit_before_pending(&mut self, node: NodeId, to: LogIndex) {
         let pending_node = &mut self.nodes[node.index()];
         let pending_actions = pending_node.pending.iter_mut().flat_map(|group| &mut group.actions);
-        pending_actions.filter_map(|action| action.state.as_mut()).for_each(|state| state.commit = to.0);
+        for state in pending_actions.filter_map(|action| action.state.as_mut()) {
+            state.commit = to.0;
+        }
         let state = pending_node.last_state.clone().map(|last| State { commit: to.0, ..last });
         let actions = vec![Action { state, ..node_action(Event::Commit, node) }];
         pending_node.pending.push_front(ActionGroup { after_writes: 0, actions, log: pending_node.last_log });
@@ -269,7 +301,8 @@ impl TlaTrace {
             let all = (1..=last.0).filter_map(|index| node.log.get(LogIndex(index)));
             self.values.entries(LogIndex::ZERO, all)
         };
-        let matched = (1..).map(NodeId).zip(node.matched.iter().map(|index| index.0)).collect();
+        let is_leader = !node.matched.is_empty();
+        let matched = || (1..).map(NodeId).zip(node.matched.iter().map(|index| index.0)).collect();
         let state = State {
             term: node.term.0,
             role: node.state,
@@ -277,7 +310,7 @@ impl TlaTrace {
             commit: node.commit.0,
             len: last.0,
             last_term: node.log.last_term().0,
-            matched: Some(matched).filter(|_| !node.matched.is_empty()),
+            matched: is_leader.then(matched),
             log: (digest != before).then(entries),
         };
         (state, digest)
@@ -322,6 +355,15 @@ impl TlaTrace {
             _ => return None,
         })
     }
+}
+
+/// Something in the last step that the specification does not have, as a sentence without a period.
+fn first_unmodeled_event(cluster: &Cluster<Raft>) -> Option<String> {
+    if let Some(what) = cluster.events().iter().find_map(not_in_specification) {
+        return Some(what);
+    }
+    let node = learned_from_pre_vote(cluster)?;
+    Some(format!("{node} learns a term from an answer to a pre-vote"))
 }
 
 /// The node that adopted a later term because its pre-vote was refused.
@@ -384,6 +426,7 @@ fn has_all_as_voters(cluster: &Cluster<Raft>, node: NodeId) -> bool {
     view.is_some_and(|view| view.quorums == [NodeSet::first(cluster.count())])
 }
 
+/// Only a leader has a `matchIndex`.
 fn leads(cluster: &Cluster<Raft>, node: NodeId) -> bool {
     !variables(cluster, node).matched.is_empty()
 }
