@@ -18,7 +18,9 @@ fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
         key => put((n % 150) << 13, &key, "ü").for_store(n.is_multiple_of(5)),
     };
     let mut machine = Machine::default();
-    (0..100).for_each(|n| _ = machine.apply(&request(n)));
+    for n in 0..100 {
+        machine.apply(&request(n));
+    }
     let copy = machine.clone();
     let bytes = machine.encode();
     let mut decoded = Machine::decode(&bytes).unwrap();
@@ -30,7 +32,8 @@ fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
 
 #[test]
 fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
-    // As after so many writes whose IDs are in other shards. The IDs below share one.
+    // Advances the write counter, which is the first field of a snapshot, as if `count` writes had gone to other
+    // shards. The IDs below are all in one shard.
     let skip = |machine: &Machine, count: u64| {
         let bytes = machine.encode();
         let (writes, rest) = postcard::take_from_bytes::<u64>(&bytes).unwrap();

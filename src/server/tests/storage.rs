@@ -11,25 +11,40 @@ use crate::raft::{Base, Disk, Entry, Members, Snapshot, Write};
 use crate::server::{Batch, Folder, Storage, record};
 use crate::types::{LogIndex, NodeId, Term};
 
-/// Batches of writes. An empty one stands for a quiet moment.
+/// Batches of writes that cover every way of changing the files. An empty batch stands for an idle moment, at which the
+/// log is sealed. Some tests pick a prefix by its length, so the batches are numbered.
 fn workload() -> Vec<Vec<Write>> {
     let vote = |term, node| Write::TermAndVote { term: Term(term), vote: Some(NodeId(node)) };
-    let entries = |new: Option<u64>, after, terms: &[u64]| {
+    let entries = |new_term: Option<u64>, after, terms: &[u64]| {
         let entries = terms.iter().map(|term| Entry::plain(Term(*term), put(after, "key", "value"))).collect();
-        Write::Entries { term: new.map(Term), after: LogIndex(after), entries }
+        Write::Entries { term: new_term.map(Term), after: LogIndex(after), entries }
     };
     let start = [vote(1, 1), entries(None, 0, &[1, 1, 1]), entries(Some(2), 2, &[2; 5])];
-    let own = after(&Disk::default(), &start);
-    let far = Base { index: LogIndex(20), term: Term(4), ..Base::default() };
-    let at = |index| own.log().base_at(LogIndex(index)).unwrap();
-    let of = |base: Base| Arc::new(Snapshot::new(base, Members::first(3), format!("{base:?}").as_bytes().into()));
-    let compact = |index, base| Write::Compact { snapshot: of(at(index)), base: LogIndex(base) };
-    let install = |term: Option<u64>, base| Write::Install { term: term.map(Term), snapshot: of(base) };
-    let [first, second, third] = start.map(|write| vec![write]);
-    let own = [vec![compact(3, 2), vote(2, 2)], vec![compact(4, 4), install(None, at(5))]];
-    let conflict = [vec![entries(Some(3), 6, &[3, 3])], vec![install(Some(4), Base { index: LogIndex(7), ..far })]];
-    let last = [vec![vote(5, 3), install(None, far)], vec![entries(None, 20, &[5, 5])], vec![], vec![vote(6, 1)]];
-    [&[first, second, third, vec![]][..], &own, &conflict, &last].concat()
+    let own_disk = after(&Disk::default(), &start);
+    let own_entry = |index| own_disk.log().base_at(LogIndex(index)).unwrap();
+    let unknown_entry = |index| Base { index: LogIndex(index), term: Term(4), ..Base::default() };
+    let snapshot = |base: Base| Arc::new(Snapshot::new(base, Members::first(3), format!("{base:?}").as_bytes().into()));
+    let compact = |index, base| Write::Compact { snapshot: snapshot(own_entry(index)), base: LogIndex(base) };
+    let install = |term: Option<u64>, base| Write::Install { term: term.map(Term), snapshot: snapshot(base) };
+    let [first, second, third] = start;
+    vec![
+        // 1 to 4: a vote, three entries, and five that overwrite the last of them.
+        vec![first],
+        vec![second],
+        vec![third],
+        vec![],
+        // 5 and 6: snapshots that agree with the log.
+        vec![compact(3, 2), vote(2, 2)],
+        vec![compact(4, 4), install(None, own_entry(5))],
+        // 7 and 8: entries, and then a snapshot, that conflict with the log.
+        vec![entries(Some(3), 6, &[3, 3])],
+        vec![install(Some(4), unknown_entry(7))],
+        // 9 to 12: a snapshot far beyond the log, and appends after it.
+        vec![vote(5, 3), install(None, unknown_entry(20))],
+        vec![entries(None, 20, &[5, 5])],
+        vec![],
+        vec![vote(6, 1)],
+    ]
 }
 
 /// A copy of `disk` with these writes applied.
@@ -160,15 +175,17 @@ fn what_a_crash_could_have_left_is_repaired_and_other_damage_is_refused() {
     for (count, name, other) in [(11, "wal", "snapshot"), (12, "wal", "snapshot"), (12, "snapshot", "wal")] {
         // Without the mark, as in the folder of an earlier release.
         let memory = folder(count).with("synced", None);
-        let intact = history[13 - count].len();
+        // The log's length one batch earlier, which is where its last record begins.
+        let last_record = history[13 - count].len();
         let bytes = memory.read(name).unwrap();
         for at in 0..bytes.len() {
+            // A log that is cut off opens as the longest earlier version that fits. A cut snapshot never opens.
             let earlier = history.iter().find(|wal| name == "wal" && wal.len() <= at);
             let expected = earlier.map(|wal| (opened(&memory, name, Some(wal)).unwrap().0, wal.len() < at));
             assert_eq!(opened(&memory, name, Some(&bytes[..at])), expected, "{at} bytes of {name}");
             let flipped = [&bytes[..at], &[bytes[at] ^ 1 << (at % 8)], &bytes[at + 1..]].concat();
             // Only a flipped bit in the last record looks like a torn write.
-            let expected = if at >= intact { expected.map(|(disk, _)| (disk, true)) } else { None };
+            let expected = if at >= last_record { expected.map(|(disk, _)| (disk, true)) } else { None };
             assert_eq!(opened(&memory, name, Some(&flipped)), expected, "byte {at} of {name}");
         }
         let old = [1, 5, 6, 8].map(|count| folder(count).read(name).ok());

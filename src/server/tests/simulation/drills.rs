@@ -136,7 +136,10 @@ fn isolated_follower(drill: &mut Drill<'_>) -> Checked {
     require((REQUEST_TIME..REQUEST_TIME + SECOND / 10).contains(&took), || format!("{answer:?} after {took:?}"))?;
     // By now it knows no leader, so it knows that the request has had no effect.
     drill.expect_unavailable(drill.follower)?;
-    (0..drill.world.dice.pick(&[0, 20])).try_for_each(|_| drill.expect_put(drill.leader, PROMPT_TIME))?;
+    let missed_writes = drill.world.dice.pick(&[0, 20]);
+    for _ in 0..missed_writes {
+        drill.expect_put(drill.leader, PROMPT_TIME)?;
+    }
     drill.expect_return(SECOND)
 }
 
@@ -174,6 +177,7 @@ fn hanging_disk(drill: &mut Drill<'_>) -> Checked {
     drill.expect_put(drill.follower, PROMPT_TIME)
 }
 
+/// A follower that restarts from an old copy of its directory is told by the leader to stop.
 fn old_folder(drill: &mut Drill<'_>) -> Checked {
     let follower = drill.follower;
     let old = drill.world.node(follower).folder.after_kill(None);

@@ -34,14 +34,15 @@ const NODES: u8 = 5;
 const MILLISECOND: Duration = Duration::from_millis(1);
 const SECOND: Duration = Duration::from_secs(1);
 
-/// A sentence about what has gone wrong.
+/// The error describes the violation that was found.
 type Checked<T = ()> = Result<T, String>;
 
-/// Those of the ordinary tests.
+/// How many seeds the ordinary tests run.
 const SEEDS: u64 = 100;
 const FAULT_TIME: Duration = Duration::from_secs(20);
 
-/// With the sizes of a real server, no snapshot would have two parts, and no window would be full.
+/// Chooses random settings, often with tiny limits. With those of a real server, no snapshot would have two parts, and
+/// no window would ever be full.
 fn draw_settings(dice: &Dice, without: Without) -> Settings {
     let every = dice.pick(&[None, Some(3), Some(12), Some(60)]);
     let mut settings = Settings::new(Span::millis(dice.pick(&[120, 300])), every);
@@ -62,6 +63,7 @@ fn draw_settings(dice: &Dice, without: Without) -> Settings {
     settings
 }
 
+/// Simulates one seed: [`FAULT_TIME`] of faults, clients and membership changes, and then the cluster's recovery.
 fn run(seed: u64, without: Without) -> Checked<World> {
     let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
     let settings = draw_settings(&dice, without);
@@ -87,8 +89,11 @@ fn run(seed: u64, without: Without) -> Checked<World> {
         clients.judge(&world)
     };
     let result = catch_unwind(AssertUnwindSafe(&mut simulate)).unwrap_or(Err("a panic".to_string()));
-    let story = || world.printed[world.printed.len().saturating_sub(30)..].join("\n");
-    result.map_err(|why| format!("seed {seed}, at {:?}: {why}\n{}", world.now, story())).map(|()| world)
+    if let Err(why) = result {
+        let last_output = world.printed[world.printed.len().saturating_sub(30)..].join("\n");
+        return Err(format!("seed {seed}, at {:?}: {why}\n{last_output}", world.now));
+    }
+    Ok(world)
 }
 
 #[test]
@@ -97,10 +102,11 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
     for seed in 0..SEEDS {
         let world = run(seed, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
         reached.extend(world.checker.unwrap().frames.into_iter().map(String::from).chain(world.reached));
-        let notices = ["installs a snapshot", "has a slow disk", "waiting for its disk", "the cluster ID"];
-        reached.extend(
-            notices.into_iter().filter(|it| world.printed.iter().any(|line| line.contains(it))).map(Into::into),
-        );
+        for notice in ["installs a snapshot", "has a slow disk", "waiting for its disk", "the cluster ID"] {
+            if world.printed.iter().any(|line| line.contains(notice)) {
+                reached.insert(notice.to_string());
+            }
+        }
     }
     let expected = "PreVote, PreVoteReply, RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot, \
         later part of a snapshot, InstallSnapshotReply, TimeoutNow, Forward, ReadIndex, ReadIndexReply, Goal, LogLost, \
@@ -121,7 +127,7 @@ fn equal_seeds_give_equal_runs() {
     assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
 }
 
-/// Each safeguard, and a word of how a run goes wrong without it. The first four are found within seconds.
+/// Each safeguard, with part of the error that a run gets without it. The first four are found within seconds.
 const SAFEGUARDS: [(Without, &str); 8] = [
     (Without::Fsync("wal"), "is damaged"),
     (Without::Mark, "without something that it has stored"),
@@ -133,13 +139,15 @@ const SAFEGUARDS: [(Without, &str); 8] = [
     (Without::Floor, "without the committed entry"),
 ];
 
+/// For each safeguard, runs seeds without it until one fails in the expected way.
 fn find_each(safeguards: &[(Without, &str)]) {
-    for &(without, sign) in safeguards {
+    for &(without, expected_error) in safeguards {
         let began = Instant::now();
         let first = variable("SEED").unwrap_or(0);
         let mut failures = (first..first + 5000).filter_map(|seed| run(seed, without).err());
-        let found = failures.find_map(|why| why.lines().next().filter(|line| line.contains(sign)).map(String::from));
-        std::println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(sign));
+        let found =
+            failures.find_map(|why| why.lines().next().filter(|line| line.contains(expected_error)).map(String::from));
+        std::println!("Without {without:?}, after {:.1?}: {:.150}", began.elapsed(), found.expect(expected_error));
     }
 }
 

@@ -14,6 +14,8 @@ use crate::types::{NodeId, NodeSet};
 
 const RECOVERY_TIME: Duration = Duration::from_secs(120);
 
+/// Ends all faults, and checks that the members then respond promptly, agree on the store, take their snapshots and go
+/// quiet. A cluster of at least three voters also gets one drill.
 pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
     faults::repair(world);
     settle(world, clients, operator)?;
@@ -36,7 +38,7 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
     if operator.voters.len() < 3 { Ok(()) } else { drills::run_any(world, clients) }
 }
 
-/// The operator's change ends, and all members come to the leader's state.
+/// Runs until the operator's change is done, all members agree with the leader, and that has lasted for a while.
 fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> Checked {
     let began = world.now;
     let mut calm_since = world.now;
@@ -48,17 +50,9 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
         world.run_for(10 * MILLISECOND)?;
         clients.act(world, None)?;
         operator.act(world, false)?;
-        let is_busy = |until: &Duration| *until > world.now + MILLISECOND;
-        let waits = world.network.busy_until.values().chain(world.nodes.iter().map(|it| &it.paused_until)).any(is_busy);
-        let writes = world.nodes.iter().flat_map(|node| &node.process).any(|process| process.is_writing);
         let obstacle = disagreement(world, operator);
-        if waits
-            || world.has_late_frames()
-            || writes
-            || !clients.are_idle()
-            || !operator.is_idle()
-            || obstacle.is_some()
-        {
+        let is_calm = obstacle.is_none() && !has_pending_work(world) && clients.are_idle() && operator.is_idle();
+        if !is_calm {
             calm_since = world.now;
         }
         if world.now > began + RECOVERY_TIME {
@@ -71,20 +65,29 @@ fn settle(world: &mut World, clients: &mut Clients, operator: &mut Operator) -> 
     Ok(())
 }
 
-/// Without clients, a member sends nothing but heartbeats or their answers, and writes nothing.
+/// Whether a fault still holds up a link, a node or a frame, or a disk is still writing.
+fn has_pending_work(world: &World) -> bool {
+    let is_later = |until: Duration| until > world.now + MILLISECOND;
+    let has_stalled_link = world.network.busy_until.values().any(|until| is_later(*until));
+    let has_paused_node = world.nodes.iter().any(|node| is_later(node.paused_until));
+    let is_writing = world.nodes.iter().flat_map(|node| &node.process).any(|process| process.is_writing);
+    has_stalled_link || has_paused_node || is_writing || world.has_late_frames()
+}
+
+/// Without clients, a member sends nothing but heartbeats or their responses, and writes nothing.
 fn stay_idle(world: &mut World, members: NodeSet) -> Checked {
-    let counts = |world: &World| {
-        let count = |id: NodeId| (world.nodes[id.index()].sent_frames, world.nodes[id.index()].folder.size("wal").ok());
-        members.iter().map(count).collect::<Vec<_>>()
-    };
-    let before = counts(world);
+    let sent_frames = |world: &World, id: NodeId| world.nodes[id.index()].sent_frames;
+    let log_size = |world: &World, id: NodeId| world.nodes[id.index()].folder.size("wal").ok();
+    let before: Vec<_> = members.iter().map(|id| (id, sent_frames(world, id), log_size(world, id))).collect();
     world.run_for(10 * Duration::from_micros(world.settings.config.heartbeat.0))?;
-    members.iter().zip(before).zip(counts(world)).try_for_each(|((id, before), after)| {
-        let frames = after.0 - before.0;
+    for (id, frames_before, log_size_before) in before {
+        let frames = sent_frames(world, id) - frames_before;
         let receivers = if world.leader() == Some(id) { NODES - 1 } else { 1 };
+        // Ten intervals can include eleven heartbeats.
         require(frames <= 11 * u64::from(receivers), || format!("{id} sends {frames} frames in ten idle heartbeats"))?;
-        require(before.1 == after.1, || format!("{id} is idle, but writes"))
-    })
+        require(log_size(world, id) == log_size_before, || format!("{id} is idle, but writes"))?;
+    }
+    Ok(())
 }
 
 /// How a member differs from the leader, or the leader from what the operator was told.

@@ -101,16 +101,17 @@ fn last_index(world: &World, id: NodeId) -> u64 {
     world.replica(id).unwrap().core.log().last_index().0
 }
 
+/// Asserts that the scenario passes, and that without a joining node's floor it fails with this message.
 #[track_caller]
-fn assert_needs_the_floor(scene: impl Fn(Without) -> Checked, failure: &str) {
-    assert_eq!(scene(Without::Nothing), Ok(()));
-    let why = scene(Without::Floor).unwrap_err();
+fn assert_needs_the_floor(scenario: impl Fn(Without) -> Checked, failure: &str) {
+    assert_eq!(scenario(Without::Nothing), Ok(()));
+    let why = scenario(Without::Floor).unwrap_err();
     assert!(why.contains(failure), "{why}");
 }
 
 #[test]
 fn an_empty_joiner_does_not_elect_a_node_that_has_missed_its_removal() {
-    let scene = |without| {
+    let scenario = |without| {
         let mut stage = Stage::new(settings(), without, N1);
         stage.world.kill(N2);
         stage.replace_n3_with_n4();
@@ -118,12 +119,12 @@ fn an_empty_joiner_does_not_elect_a_node_that_has_missed_its_removal() {
         stage.world.start(N2)?;
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scene, "without the committed entry");
+    assert_needs_the_floor(scenario, "without the committed entry");
 }
 
 #[test]
 fn neither_does_a_joiner_with_the_beginning_of_the_log_even_after_a_power_cut() {
-    let scene = |without| {
+    let scenario = |without| {
         let mut settings = settings();
         settings.config.batch = 1;
         settings.config.window = 1;
@@ -139,12 +140,12 @@ fn neither_does_a_joiner_with_the_beginning_of_the_log_even_after_a_power_cut() 
         assert_eq!(stage.last_index(N3), 1);
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scene, "without the committed entry");
+    assert_needs_the_floor(scenario, "without the committed entry");
 }
 
 #[test]
 fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
-    let scene = |without| {
+    let scenario = |without| {
         let mut stage = Stage::new(settings(), without, N1);
         // As a new leader, n2 knows nothing of the log of n3, and so cannot notice that it is gone.
         stage.world.network.cuts.insert((N3, N2));
@@ -162,7 +163,7 @@ fn an_empty_joiner_does_not_confirm_a_deposed_leader() {
         stage.world.run_for(now + 20 * SECOND - stage.world.now)?;
         stage.leave_n2_with_n3()
     };
-    assert_needs_the_floor(scene, "not linearizable");
+    assert_needs_the_floor(scenario, "not linearizable");
 }
 
 /// Dissertation, §4.1.
@@ -234,7 +235,8 @@ fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
         let mut clients = Clients::default();
         let end = stage.world.now + 15 * SECOND;
         while stage.world.now < end {
-            stage.world.step(SECOND).and_then(|()| clients.act(&mut stage.world, Some(50 * MILLISECOND))).unwrap();
+            stage.world.step(SECOND).unwrap();
+            clients.act(&mut stage.world, Some(50 * MILLISECOND)).unwrap();
         }
         stage.put(N2, "x", "new");
         let terms = stage.world.replica(N2).unwrap().core.term().0 - term.0;
@@ -295,13 +297,18 @@ fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
             let dice = &world.dice;
             let to = world.dice.pick(&[N1, N2, N3]);
             let Some(status) = world.replica(to).map(|replica| replica.status()) else { continue };
-            let near = |name: &str| status[name].as_u64().unwrap().wrapping_add(dice.pick(&[0, 0, 0, 0, 0, 1, !0]));
+            // Mostly the node's own value, and sometimes one more or, by wrapping around, one less.
+            let near =
+                |name: &str| status[name].as_u64().unwrap().wrapping_add(dice.pick(&[0, 0, 0, 0, 0, 1, u64::MAX]));
             let number = || match dice.below(8) {
                 0 => dice.pick(&[0, 1, 1 << 32, 1 << 60, (1 << 60) + 1, u64::MAX - 1, u64::MAX]),
                 _ => near(dice.pick(&["last_index", "last_index", "commit_index", "term"])),
             };
             let mut all = frames(Term(if dice.one_in(200) { number() } else { near("term") }), dice, &number);
-            let from = NodeId(dice.pick(&[to.0 % 3 + 1, (to.0 + 1) % 3 + 1, to.0 % 3 + 1, 16]));
+            let next_member = to.0 % 3 + 1;
+            let other_member = (to.0 + 1) % 3 + 1;
+            let non_member = 16;
+            let from = NodeId(dice.pick(&[next_member, other_member, next_member, non_member]));
             let forged: Vec<_> = (0..dice.below(4)).map(|_| all.swap_remove(dice.below(all.len()))).collect();
             drop(world.ask(to, move |replica, _, now| {
                 forged.into_iter().for_each(|frame| replica.deliver(from, Packet { frame, trailer: None }, now));
