@@ -39,7 +39,7 @@ export function openCheck(host, { file, isExample } = {}) {
  * @param {string} label
  * @param {() => unknown} action
  */
-const button = (label, action, isOff = false) =>
+const button = (label, action, { isOff = false } = {}) =>
   // Unlike `disabled`, this leaves the focus where it is.
   html`<button type="button" aria-disabled=${isOff} @click=${() => isOff || action()}>${label}</button>`;
 
@@ -48,6 +48,27 @@ const isNarrow = () => innerWidth < 600;
 /** @param {(value: string) => void} action */
 const withValue = (action) => (/** @type {Event} */ event) =>
   action(/** @type {HTMLInputElement} */ (event.target).value);
+
+/**
+ * The requests of a chart as a list. It is the explanation of a contradiction, and otherwise folded away.
+ *
+ * @param {FileReport} report
+ * @param {import('../model/request-chart.js').RequestChart} chart
+ */
+function requestsAsText({ isConflict, heading, why }, chart) {
+  const lines = html`<ul class="request-lines">
+    ${chart.bars.map(({ description }) => html`<li>${description}</li>`)}
+  </ul>`;
+  if (isConflict) {
+    return html`<p>${withCode(heading ?? '')}</p>
+      ${lines}
+      <p><b>${withCode(why ?? '')}</b></p>`;
+  }
+  return html`<details>
+    <summary>These requests as text</summary>
+    ${lines}
+  </details>`;
+}
 
 class CheckDialog {
   #body;
@@ -98,7 +119,9 @@ class CheckDialog {
       return this.#ask({ findsConflict: true }, 'Looking for the requests that contradict each other…');
     }
     this.#render();
-    const [scroll, bar] = ['.scroll', '.bar.contradiction'].map((selector) => this.#body.querySelector(selector));
+    // A new window starts at its first contradicting request, or else at its left edge.
+    const scroll = this.#body.querySelector('.scroll');
+    const bar = this.#body.querySelector('.bar.contradiction');
     if (!status || !scroll) return;
     scroll.scrollLeft = 0;
     if (bar) scroll.scrollLeft = bar.getBoundingClientRect().left - scroll.getBoundingClientRect().left - 24;
@@ -193,56 +216,75 @@ class CheckDialog {
     return verdict === 'undecided' ? button('Try ten times as many steps', () => this.#check(more)) : nothing;
   }
 
-  /** @param {FileReport} report */
+  /**
+   * The requests that are in view: the buttons that choose them, their chart, and the same as text.
+   *
+   * @param {FileReport} report
+   */
   #windowTemplate(report) {
-    const { key, keys, from, total, isConflict, heading, why, requests } = report;
+    const { key, isConflict, requests } = report;
     if (requests.length === 0 && key === '') return nothing;
     const chart = layoutWindow(report, isNarrow());
     const bars = chart.bars.map((bar) => svg`<g class=${barClasses(bar)}>${barShapes(bar)}</g>`);
-    const moveTo = (/** @type {number} */ start) => this.#ask({ key, from: Math.max(0, start), all: !isConflict });
-    const chooseKey = withValue((chosen) => this.#ask({ key: chosen }));
-    const keyMenu = html`<select @change=${chooseKey}>
-      ${keys.map((each) => html`<option value=${each} .selected=${live(each === key)}>${cutMiddle(each, 40)}</option>`)}
-    </select>`;
-    const keyField = html`<input .value=${key} @change=${chooseKey} autocapitalize="off" />`;
-    const lines = html`<ul class="request-lines">
-      ${chart.bars.map(({ description }) => html`<li>${description}</li>`)}
-    </ul>`;
-    const last = total - requests.length;
-    const width = chart.width + 8 + 10 * Math.max(0, ...chart.lanes.map(({ label }) => label.length));
+    const longestName = Math.max(0, ...chart.lanes.map(({ label }) => label.length));
+    const widthWithNames = chart.width + 8 + 10 * longestName;
     return html`<div class="row">
-        ${keys.length === 1 ? nothing : html`<label>Key ${keys.length > 0 ? keyMenu : keyField}</label>`}
-        ${why === undefined ? nothing : button(isConflict ? 'Show all requests' : 'Show the contradiction', () => this.#ask({ all: isConflict }))}
-        ${
-          last > 0
-            ? html`${button('Earlier', () => moveTo(from - requests.length), from === 0)}
-                ${button('Later', () => moveTo(from + requests.length), from >= last)}
-                <input
-                  type="range"
-                  aria-label="First request in view"
-                  min="1"
-                  max=${last + 1}
-                  .value=${live(`${from + 1}`)}
-                  @change=${withValue((first) => moveTo(Number(first) - 1))}
-                />`
-            : nothing
-        }
+        ${this.#keyChooser(report)} ${this.#conflictToggle(report)} ${this.#pager(report)}
         ${button('Save as SVG', () => this.#save('svg', report))}
         ${button('Save as PNG', () => this.#save('png', report))}
       </div>
-      <div .style="--chart-width: ${width}; --smallest: ${isConflict ? 0.4 : 0.65}rem">
+      <div .style="--chart-width: ${widthWithNames}; --smallest: ${isConflict ? 0.4 : 0.65}rem">
         ${chartTemplate(chart, bars, { label: 'The requests as bars' })}
       </div>
       <p class="muted window" role="status">${describeWindow(report)}</p>
-      ${
-        isConflict
-          ? html`<p>${withCode(heading ?? '')}</p>
-              ${lines}
-              <p><b>${withCode(why ?? '')}</b></p>`
-          : html`<details>
-              <summary>These requests as text</summary>
-              ${lines}
-            </details>`
-      }`;
+      ${requestsAsText(report, chart)}`;
+  }
+
+  /**
+   * A menu of the keys, or a text field if there are too many to list. A single key needs neither.
+   *
+   * @param {FileReport} report
+   */
+  #keyChooser({ key, keys }) {
+    if (keys.length === 1) return nothing;
+    const chooseKey = withValue((chosen) => this.#ask({ key: chosen }));
+    const menu = html`<select @change=${chooseKey}>
+      ${keys.map((each) => html`<option value=${each} .selected=${live(each === key)}>${cutMiddle(each, 40)}</option>`)}
+    </select>`;
+    const field = html`<input .value=${key} @change=${chooseKey} autocapitalize="off" />`;
+    return html`<label>Key ${keys.length > 0 ? menu : field}</label>`;
+  }
+
+  /**
+   * Switches between all requests and those that contradict each other, once these are found.
+   *
+   * @param {FileReport} report
+   */
+  #conflictToggle({ why, isConflict }) {
+    if (why === undefined) return nothing;
+    const label = isConflict ? 'Show all requests' : 'Show the contradiction';
+    return button(label, () => this.#ask({ all: isConflict }));
+  }
+
+  /**
+   * Moves the window through the requests, unless it holds them all.
+   *
+   * @param {FileReport} report
+   */
+  #pager({ key, from, total, isConflict, requests }) {
+    const lastStart = total - requests.length;
+    if (lastStart <= 0) return nothing;
+    const moveTo = (/** @type {number} */ start) => this.#ask({ key, from: Math.max(0, start), all: !isConflict });
+    // The slider counts from 1, and the report from 0.
+    return html`${button('Earlier', () => moveTo(from - requests.length), { isOff: from === 0 })}
+      ${button('Later', () => moveTo(from + requests.length), { isOff: from >= lastStart })}
+      <input
+        type="range"
+        aria-label="First request in view"
+        min="1"
+        max=${lastStart + 1}
+        .value=${live(`${from + 1}`)}
+        @change=${withValue((first) => moveTo(Number(first) - 1))}
+      />`;
   }
 }

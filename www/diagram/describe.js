@@ -1,10 +1,18 @@
-// A step of the diagram in one sentence.
+// The times and the steps of the diagram in words.
 
 import { eventSentence } from '../model/captions.js';
 import { commandText, reword } from '../model/names.js';
-import { formatTime } from './picture.js';
 
+/** The weights of events, the most important first. */
 const WEIGHTS = ['key', 'story', 'detail'];
+
+/**
+ * `250 ms`, and `61.25 s` with as many digits as it needs.
+ *
+ * @param {number} micros
+ */
+export const formatTime = (micros) =>
+  micros < 1e6 ? `${Number((micros / 1e3).toFixed(1))} ms` : `${Number((micros / 1e6).toFixed(4))} s`;
 
 /**
  * What arrives or fires, and the most important thing that follows from it.

@@ -37,7 +37,7 @@ export function breakLines(text, width, size = TEXT) {
 }
 
 /**
- * @param {import('./picture.js').Mark[]} marks
+ * @param {import('./canvas.js').Mark[]} marks
  * @param {{ width: number, height: number }} size
  * @param {{ title: string, caption: string, css: string }} options `css` is the text of diagram/styles/diagram-file.css
  */

@@ -11,8 +11,9 @@ import { watchSize } from '../ui/resize.js';
 import { saveFile } from '../ui/save-file.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../ui/svg.js';
 import { Camera } from './camera.js';
-import { describeStep } from './describe.js';
-import { GROUND, LAYERS, MIN_LANE, TOP, drawDiagram, formatTime } from './picture.js';
+import { GROUND, MIN_LANE, TEXT, TOP } from './canvas.js';
+import { describeStep, formatTime } from './describe.js';
+import { LAYERS, drawDiagram } from './picture.js';
 
 /** @typedef {import('./history.js').Step} Step */
 
@@ -36,7 +37,7 @@ const MIN_FIRST_SPAN = 360_000;
 const REACH = 9;
 
 /**
- * @param {import('./picture.js').Target} line
+ * @param {import('./canvas.js').Target} line
  * @param {number} x
  * @param {number} y
  */
@@ -58,7 +59,7 @@ export class Diagram {
   #renderer;
   #figure;
   #frame = 0;
-  /** In the pixels of picture.js; `unit` is one of them on the screen. */
+  /** In the pixels of canvas.js; `unit` is one of them on the screen. */
   #size = { width: 0, height: 0, unit: 1 };
   #zoom = FIRST_ZOOM;
   /** @type {ReturnType<typeof drawDiagram> | undefined} */
@@ -89,7 +90,7 @@ export class Diagram {
     this.#render();
     this.#figure = /** @type {HTMLElement} */ (root.querySelector('.diagram-figure'));
     watchSize(this.#figure, signal, ({ width, height }) => {
-      const unit = parseFloat(getComputedStyle(this.#figure).fontSize) / 12;
+      const unit = parseFloat(getComputedStyle(this.#figure).fontSize) / TEXT;
       this.#size = { width: Math.round(width / unit), height: Math.round(height / unit), unit };
       if (!this.#picture && width > 0) this.#zoom = Math.max(FIRST_ZOOM, MIN_FIRST_SPAN / this.#size.width);
       this.update();
@@ -128,16 +129,21 @@ export class Diagram {
     const causes = this.#isLit && step.number === playhead.step ? history.causesOf(step) : undefined;
     const before = this.#picture;
     this.#picture = drawDiagram(history, camera, {
-      ...{ width, height, causes, words: this.#words, showsHeartbeats: this.#showsHeartbeats },
+      width,
+      height,
+      causes,
+      words: this.#words,
+      showsHeartbeats: this.#showsHeartbeats,
       heads: playhead.heads,
       clients: [...this.#clients].sort(),
       translate: language.translate,
       vocabulary: app.session.vocabulary,
     });
+    // The span of the camera depends on the gutter, which is known only now.
     if (this.#picture.gutter !== before?.gutter) this.update();
     this.#renderer.render(this.#picture.marks, this.#size);
-    const least = `${(TOP + GROUND + MIN_LANE * (this.#clients.size + history.lanes.size)) / 12}em`;
-    if (this.#figure.style.minHeight !== least) this.#figure.style.minHeight = least;
+    const minHeight = `${(TOP + GROUND + MIN_LANE * (this.#clients.size + history.lanes.size)) / TEXT}em`;
+    if (this.#figure.style.minHeight !== minHeight) this.#figure.style.minHeight = minHeight;
     const sentence = causes ? this.#describe(step) : '';
     // A screen reader would never finish while time runs.
     if (!playhead.isMoving) {
@@ -256,10 +262,16 @@ export class Diagram {
     const x = (clientX - box.left) / unit;
     const y = (clientY - box.top) / unit;
     const { targets = [], gutter = 0, scale = 1 } = this.#picture ?? {};
-    let [step, least] = [/** @type {Step | undefined} */ (undefined), REACH];
+    /** @type {Step | undefined} */
+    let step;
+    let nearest = REACH;
+    // The gutter hides the targets that have scrolled behind it.
     for (const target of x < gutter ? [] : targets) {
       const distance = distanceTo(target, x, y);
-      if (distance < least) [step, least] = [target.step, distance];
+      if (distance < nearest) {
+        step = target.step;
+        nearest = distance;
+      }
     }
     return { step, position: this.#camera.left + Math.max(0, x - gutter) / scale };
   }

@@ -54,11 +54,14 @@ export function layoutWindow({ requests }, isNarrow = false) {
   const all = requests.map((_, index) => index);
   const numberOf = (/** @type {number} */ index) => requests[index].number ?? 0;
   const order = all.filter(numberOf).sort((one, other) => numberOf(one) - numberOf(other));
-  const max = isNarrow ? 15 : requests.length > 3 ? 24 : 40;
+  // The letters of a command or an answer on a bar. Few bars leave room for more.
+  const maxIfWide = requests.length > 3 ? 24 : 40;
+  const max = isNarrow ? 15 : maxIfWide;
   const chart = layoutBars(requests, all, order, (index) => {
     const { command, answer = '?', text, place, number, contradicts } = requests[index];
+    const usualKind = number ? 'ordered' : 'plain';
     return {
-      kind: contradicts ? 'contradiction' : number ? 'ordered' : 'plain',
+      kind: contradicts ? 'contradiction' : usualKind,
       label: `${cutMiddle(command, max)} → ${cutMiddle(answer, max)}`,
       description: number ? `${text}; number ${number} in the order` : text,
       place: contradicts ? place : undefined,

@@ -70,6 +70,21 @@ const UNNOTICED = ['message-lost', 'message-held'];
 const stateOf = ({ up, paused, node }) => `${up} ${paused} ${node.role} ${node.epoch?.text}`;
 
 /**
+ * The nodes and clients at which a step happens, each once.
+ *
+ * @param {ReadStep} read
+ * @param {Arrow | undefined} arrow the message that arrives or is lost in it
+ */
+function participantsOf({ handled, delivered, events }, arrow) {
+  const ids = new Set(handled);
+  if (arrow && delivered) ids.add(arrow.message.to);
+  for (const { who, kind } of events) {
+    if (who && !UNNOTICED.includes(kind)) ids.add(who);
+  }
+  return [...ids];
+}
+
+/**
  * The index of the last item whose key is at most `value`, or 0.
  *
  * @template T
@@ -143,32 +158,46 @@ export class History {
     return this.steps[Math.max(0, number - this.first.number)] ?? this.last;
   }
 
-  /** @param {ReadStep} read the step after the last one */
+  /**
+   * Appends a step, with the arrows that it ends and starts and the changes of the lanes.
+   *
+   * @param {ReadStep} read the step after the last one
+   */
   add(read) {
     const { steps: number, now: at, events, delivered } = read;
+    // The view has the messages that the step sent or lost. Those that were in flight already are the lost ones.
     const sent = read.messages.filter(({ id }) => !this.#inFlight.has(id));
-    const ended = delivered ?? read.messages.find(({ id }) => this.#inFlight.has(id))?.id ?? '';
-    const arrow = this.#inFlight.get(ended);
-    const named = events.flatMap(({ who, kind }) => (who && !UNNOTICED.includes(kind) ? who : []));
-    const who = [...new Set([...read.handled, ...(arrow && delivered ? [arrow.message.to] : []), ...named])];
+    const lost = read.messages.find(({ id }) => this.#inFlight.has(id));
+    const arrow = this.#inFlight.get(delivered ?? lost?.id ?? '');
+    const who = participantsOf(read, arrow);
     /** @type {Step} */
     const step = { number, at, x: this.#place(at, who, arrow, events), who, events, arrow, isQuiet: false };
     this.steps.push(step);
-    if (events.some(({ kind, values }) => kind === 'timer-fired' && values.timer === this.#timer)) {
-      step.timerStart = this.#timers.get(who[0])?.step;
+
+    // This must come before `#update`, which restarts the timer.
+    const isMainTimeout = events.some(({ kind, values }) => kind === 'timer-fired' && values.timer === this.#timer);
+    if (isMainTimeout) step.timerStart = this.#timers.get(who[0])?.step;
+    let changesLane = false;
+    for (const card of read.nodes) {
+      if (this.#update(card, step)) changesLane = true;
     }
-    const hasChanged = read.nodes.filter((card) => this.#update(card, step)).length > 0;
-    for (const id of who) this.#latest.set(id, { step, gap: hasChanged ? GAPS.change : GAPS.process });
+    for (const id of who) this.#latest.set(id, { step, gap: changesLane ? GAPS.change : GAPS.process });
+
     if (arrow) {
-      this.#inFlight.delete(ended);
+      this.#inFlight.delete(arrow.message.id);
       arrow.end = step;
       if (!delivered) arrow.loss = String(events.find(({ kind }) => kind === 'message-lost')?.values.why);
     }
-    const arrows = sent.map((message) => this.#send(message, step, arrow?.isHeartbeat ? arrow.message.from : ''));
-    step.sends = arrows.length > 0;
-    const isBusy = arrows.some(({ isHeartbeat }) => !isHeartbeat);
-    if (arrow && (hasChanged || isBusy || read.committed > this.#committed)) arrow.isHeartbeat = false;
-    step.isQuiet = !isBusy && (arrow ? arrow.isHeartbeat : events.every(({ weight }) => weight === 'detail'));
+    const heartbeatSender = arrow?.isHeartbeat ? arrow.message.from : '';
+    const newArrows = sent.map((message) => this.#send(message, step, heartbeatSender));
+    step.sends = newArrows.length > 0;
+
+    // Heartbeats are hidden by default. One that has a visible effect must not be, or that effect would have no cause.
+    const sendsMoreThanHeartbeats = newArrows.some(({ isHeartbeat }) => !isHeartbeat);
+    const hasVisibleEffect = changesLane || sendsMoreThanHeartbeats || read.committed > this.#committed;
+    if (arrow && hasVisibleEffect) arrow.isHeartbeat = false;
+    const hasQuietCause = arrow ? arrow.isHeartbeat : events.every(({ weight }) => weight === 'detail');
+    step.isQuiet = hasQuietCause && !sendsMoreThanHeartbeats;
     this.#commit(read, step);
   }
 
@@ -191,6 +220,8 @@ export class History {
   }
 
   /**
+   * The position of a new step: by its time, or far enough from the steps that it follows from.
+   *
    * @param {number} at
    * @param {string[]} who
    * @param {Arrow | undefined} arrow
@@ -200,7 +231,8 @@ export class History {
     const { last } = this;
     const byTime = last.x + this.#lengthUntil(at);
     const isQuiet = events.every(({ weight }) => weight === 'detail');
-    if (this.#isReal ? isQuiet : at > last.at) return byTime;
+    const needsNoGap = this.#isReal ? isQuiet : at > last.at;
+    if (needsNoGap) return byTime;
     const before = who.flatMap((id) => this.#latest.get(id) ?? []);
     if (arrow) before.push({ step: arrow.start, gap: GAPS.arrow });
     // What comes from outside, such as a crash or a partition, is apart from everything before it.
@@ -210,6 +242,8 @@ export class History {
   }
 
   /**
+   * Notes a restart of a node's main timer, and starts a new period if its state has changed.
+   *
    * @param {NodeCard} card
    * @param {Step} step
    * @returns {boolean} whether its lane changes
@@ -228,13 +262,14 @@ export class History {
   /**
    * @param {MessageCard} message
    * @param {Step} step
-   * @param {string} beating the node whose heartbeat has just arrived
+   * @param {string} heartbeatSender the node whose heartbeat has just arrived
    */
-  #send(message, step, beating) {
+  #send(message, step, heartbeatSender) {
     const { id, from, to, shape, reply, sign } = message;
     // The network copies a message without its sender.
     const original = this.#inFlight.get(id.replace(/\.\d+$/, ''));
-    const isHeartbeat = shape === 'dot' || (reply && shape === 'square' && sign !== 'minus' && to === beating);
+    const acknowledgesHeartbeat = reply && shape === 'square' && sign !== 'minus' && to === heartbeatSender;
+    const isHeartbeat = shape === 'dot' || acknowledgesHeartbeat;
     /** @type {Arrow} */
     const arrow = { message, start: original?.start ?? step, isHeartbeat: original?.isHeartbeat ?? isHeartbeat };
     this.#inFlight.set(id, arrow);
@@ -297,7 +332,8 @@ export class History {
       const { arrow, number } = this.steps[i];
       if (!arrow) continue;
       const { from, to } = arrow.message;
-      if (arrow !== step.arrow && (arrow.loss || number > (upTo.get(to)?.number ?? -1))) continue;
+      const arrivedInTime = !arrow.loss && number <= (upTo.get(to)?.number ?? -1);
+      if (arrow !== step.arrow && !arrivedInTime) continue;
       arrows.add(arrow);
       if (!lastOnLink.has(`${from} ${to}`)) lastOnLink.set(`${from} ${to}`, arrow);
       if (arrow.start.number > (upTo.get(from)?.number ?? -1)) upTo.set(from, arrow.start);
