@@ -72,7 +72,7 @@ export function drawHead({ name, isUp, isPaused, mark, epoch, isDeposed, isBroke
     shapes.push(['path', { class: 'answer-mark', d: `M${round(at - 0.7)} ${round(at - 0.9)}v1.8m1.4 0v-1.8` }]);
   }
   if (isBroken) {
-    // A ring around the head, and a bolt that strikes it.
+    // A ring around the head, and a zigzag at its upper left.
     shapes.push(['circle', { class: 'broken', r: r + 1.2 }]);
     shapes.push(['path', { class: 'broken', d: `M${-r - 4} ${-r - 1}l3 2l-1 2.4l3.4 1.6` }]);
   }

@@ -38,6 +38,8 @@ import { RIM_WIDTH, round } from './geometry.js';
  * @property {number} writes on their way to the disk
  */
 
+/** A disc below this radius has room only for the ID and the number of the epoch. */
+const SMALL_RADIUS = 40;
 /** Font sizes fit a disc of this radius. Larger discs have larger text. */
 const NORMAL_RADIUS = 58;
 export const FONT_SIZE = { name: 28, body: 22, small: 20 };
@@ -130,17 +132,21 @@ function drawDisk(writes, r) {
  * @returns {ElementSpec[]}
  */
 function drawTextOnDisc(face, r, isDense) {
-  const isSmall = r < 40;
+  const isSmall = r < SMALL_RADIUS;
   const tally = isDense && !isSmall ? tallyText(face.tallies) : '';
   const lines = [
     { kind: 'on-disc name', text: face.id, size: FONT_SIZE.name },
     { kind: 'on-disc epoch', text: face.epoch, word: isSmall ? '' : face.epochWord, size: FONT_SIZE.body },
     { kind: 'on-disc value', text: tally || (isSmall ? '' : face.value), size: FONT_SIZE.small },
   ];
-  const baselines = isSmall ? [-4, 27, 27] : face.hasValue || tally ? [-14, 11, 35] : [-4, 22, 22];
+  // For a disc of the normal radius. The first two lines move up if there is a third.
+  let baselines = [-4, 22, 22];
+  if (isSmall) baselines = [-4, 27, 27];
+  else if (face.hasValue || tally) baselines = [-14, 11, 35];
   return lines.flatMap(({ kind, text, word, size }, i) => {
     if (!text) return [];
-    const y = (baselines[i] * Math.max(r, 40)) / NORMAL_RADIUS;
+    const y = (baselines[i] * Math.max(r, SMALL_RADIUS)) / NORMAL_RADIUS;
+    // The disc is narrowest at the edge of the line that is farther from its center.
     const farthest = Math.max(Math.abs(y - size * 0.7), Math.abs(y));
     const width = 2 * Math.sqrt(Math.max(r * r - farthest * farthest, 100)) - 4;
     const long = `${word} ${text}`;
@@ -163,6 +169,40 @@ function tallyText(tallies) {
 const textScale = (r) => Math.max(1, r / NORMAL_RADIUS);
 
 /**
+ * What a node is doing: its role, unless it has crashed or is paused.
+ *
+ * @param {NodeFace} face
+ * @param {number} r
+ * @param {boolean} isDense
+ */
+function stateText({ role, isUp, isPaused, isIsolated, tallies }, r, isDense) {
+  if (!isUp) return 'crashed';
+  if (isPaused) return isDense || isIsolated ? 'paused' : `paused ${role}`.trim();
+  // A dense ring writes a tally on the disc, but a small disc has no room for it.
+  const needsTally = tallies.length > 0 && isDense && r < SMALL_RADIUS;
+  return needsTally ? `${role} ${tallyText(tallies)}` : role;
+}
+
+/**
+ * The line below a node: its state, its vote, whether it is isolated, and the drift of its clock. A dense ring has room
+ * for less.
+ *
+ * @param {NodeFace} face
+ * @param {number} r
+ * @param {boolean} isDense
+ */
+function statusLine(face, r, isDense) {
+  const { votedFor, isIsolated, drift } = face;
+  if (isIsolated && isDense) return 'isolated';
+  const state = stateText(face, r, isDense);
+  const showsVote = votedFor !== '' && !isDense && !isIsolated;
+  const parts = [showsVote ? `${state} ✓${votedFor}` : state, isIsolated ? 'isolated' : '', drift];
+  return parts.filter(Boolean).join(isDense ? ' ' : ' · ');
+}
+
+/**
+ * The status line of a node, and below it the discs of its tallies if there is room for a second line.
+ *
  * @param {NodeFace} face
  * @param {number} r
  * @param {number} width
@@ -171,19 +211,17 @@ const textScale = (r) => Math.max(1, r / NORMAL_RADIUS);
  */
 function drawTextBelow(face, r, width, isDense) {
   const size = FONT_SIZE.body * textScale(r);
-  const y = round(r + RIM_WIDTH + (face.isIsolated ? 6 : 0) + size * 0.9);
-  let state = face.role;
-  if (!face.isUp) state = 'crashed';
-  else if (face.isPaused) state = isDense || face.isIsolated ? 'paused' : `paused ${face.role}`.trim();
-  else if (face.tallies.length > 0 && r < 40 && isDense) state = `${face.role} ${tallyText(face.tallies)}`;
-  if (face.votedFor && !isDense && !face.isIsolated) state = `${state} ✓${face.votedFor}`;
-  const texts = face.isIsolated && isDense ? ['isolated'] : [state, face.isIsolated && 'isolated', face.drift];
-  let text = texts.filter(Boolean).join(isDense ? ' ' : ' · ');
-  // The rim shows the role as well, so the name is more important.
-  if (text === face.role && face.name && text.length > maxLetters(size, width)) text = face.name;
-  const isStrong = face.isUp && !face.isDeposed && (face.mark === 'crown' || face.mark === 'seeking');
-  const className = isStrong ? 'role strong' : 'role';
-  const parts = text ? [drawText(className, text, 0, y, size, width)] : [];
+  const isolationRing = face.isIsolated ? 6 : 0;
+  const y = round(r + RIM_WIDTH + isolationRing + size * 0.9);
+  let text = statusLine(face, r, isDense);
+  // If name and role together are too long, the name stays, because the rim shows the role as well.
+  const isNameAndRole = face.name !== '' && text === face.role;
+  if (isNameAndRole && text.length > maxLetters(size, width)) text = face.name;
+
+  /** @type {ElementSpec[]} */
+  const parts = [];
+  const leadsOrCampaigns = face.isUp && !face.isDeposed && (face.mark === 'crown' || face.mark === 'seeking');
+  if (text) parts.push(drawText(leadsOrCampaigns ? 'role strong' : 'role', text, 0, y, size, width));
   if (face.tallies.length > 0 && !isDense) parts.push(...drawTallies(face.tallies, y + 24, width, r));
   return parts;
 }
@@ -290,7 +328,8 @@ export function drawClient(face, { width, height }, isShort) {
     drawText('name', isShort ? face.name.replace('client ', '') : face.name, left + 21, baseline, FONT_SIZE.body, room),
   ];
   if (isShort) {
-    const [className, text] = face.isWaiting ? [requestClass, face.request] : [answerClass, face.answer];
+    const className = face.isWaiting ? requestClass : answerClass;
+    const text = face.isWaiting ? face.request : face.answer;
     parts.push(drawText(className, text, left + 55, baseline, FONT_SIZE.small, room - 55));
     return parts;
   }

@@ -41,16 +41,37 @@ const ROUTE_GAP = 8;
 /** @type {Record<'wide' | 'largeText' | 'narrow', Viewport>} */
 export const VIEWPORTS = {
   wide: {
-    ...{ name: 'wide', width: 1000, height: 800, maxRadius: 66, gap: 100 },
-    ...{ top: 52, bottom: 736, maxOnCircle: 9, textHeight: 52 },
+    name: 'wide',
+    width: 1000,
+    height: 800,
+    maxRadius: 66,
+    gap: 100,
+    top: 52,
+    bottom: 736,
+    maxOnCircle: 9,
+    textHeight: 52,
   },
   largeText: {
-    ...{ name: 'large-text', width: 860, height: 700, maxRadius: 64, gap: 92 },
-    ...{ top: 52, bottom: 634, maxOnCircle: 9, textHeight: 52 },
+    name: 'large-text',
+    width: 860,
+    height: 700,
+    maxRadius: 64,
+    gap: 92,
+    top: 52,
+    bottom: 634,
+    maxOnCircle: 9,
+    textHeight: 52,
   },
   narrow: {
-    ...{ name: 'narrow', width: 600, height: 640, maxRadius: 46, gap: 70 },
-    ...{ top: 44, bottom: 455, maxOnCircle: 6, textHeight: 30 },
+    name: 'narrow',
+    width: 600,
+    height: 640,
+    maxRadius: 46,
+    gap: 70,
+    top: 44,
+    bottom: 455,
+    maxOnCircle: 6,
+    textHeight: 30,
   },
 };
 

@@ -82,7 +82,8 @@ export function memberSetFigures(view, layout) {
  */
 function drawMemberSetLegend(counts, isNarrow) {
   const left = isNarrow ? -60 : -95;
-  const [top, height] = isNarrow ? [-32, 72] : [-60, 100];
+  const top = isNarrow ? -32 : -60;
+  const height = isNarrow ? 72 : 100;
   const texts = isNarrow ? counts : [`old: ${counts[0]}`, `new: ${counts[1]}`];
   /** @type {ElementSpec[]} */
   const parts = [['rect', { class: 'legend-plate', x: left - 13, y: top, width: -2 * left + 26, height, rx: 12 }]];

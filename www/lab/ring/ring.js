@@ -160,7 +160,8 @@ export class Ring {
     const isLargeText = this.#hasLargeText && (this.#view?.nodes.length ?? 0) <= MAX_LARGE_TEXT_NODES;
     const { narrow, largeText, wide } = VIEWPORTS;
     const isSmall = size.width < MIN_WIDE.width || size.height < MIN_WIDE.height;
-    const viewport = isSmall ? narrow : isLargeText ? largeText : wide;
+    const ifWide = isLargeText ? largeText : wide;
+    const viewport = isSmall ? narrow : ifWide;
     if (viewport === this.#viewport) return;
     this.#viewport = viewport;
     this.#invalidate();
@@ -201,10 +202,12 @@ export class Ring {
     host.addEventListener('click', (event) => {
       this.#isPressed = false;
       const press = endPress();
+      // A long press has opened the menu already.
+      if (press === 'long press') return;
       const thing = this.#renderer.markAt(event.target)?.thing;
-      const opensMenu = thing && (press === 'tap' || (press !== 'long press' && thing.kind === 'node'));
+      const opensMenu = thing && (press === 'tap' || thing.kind === 'node');
       if (opensMenu) this.#openMenu(event.target);
-      else if (press !== 'long press') this.#choose(thing);
+      else this.#choose(thing);
     });
     host.addEventListener('contextmenu', (event) => {
       event.preventDefault();

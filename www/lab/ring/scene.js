@@ -10,6 +10,7 @@ import { clientName, commandText, reword } from '../../model/names.js';
 import { cutDirections, findPartitions } from '../../model/partitions.js';
 import { contradictionOf, findLastKey } from '../../model/selectors.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
+import { headClass } from '../../stage/shapes.js';
 import { crownHeight, drawClient, drawMessage, drawNode, messageMark } from './figures.js';
 import {
   RIM_WIDTH,
@@ -88,6 +89,8 @@ export const FADE_TIME = 40_000;
 const MAX_LABELS = 6;
 /** With more messages than this, they are smaller. */
 const MAX_LARGE_MESSAGES = 60;
+/** Between discs below this radius, messages are smaller too. */
+const MIN_RADIUS_FOR_LARGE_MESSAGES = 30;
 /** How opaque a message is while it passes the text of a node. */
 const PASSING = 0.15;
 /** Messages travel this far to the right of the straight line. */
@@ -110,14 +113,14 @@ export function buildScene(view, options) {
   const marks = markMessages(messages, layout);
   const labels = new Map(view.nodes.map((card) => [card.id, labelBox(card, layout)]));
   const heads = headFrame(view).nodes;
-  const lastKey = findLastKey(view);
+  const context = { view, layout, selected, vocabulary: options.vocabulary, lastKey: findLastKey(view) };
   return {
     viewport: options.viewport,
     partitions: partitions.map((ids, i) => partitionFigure(ids, i, layout)),
     memberSets: memberSetFigures(view, layout),
     links: linkFigures(view, nodeIds, cuts, layout, selected),
     cuts: cutFigures(nodeIds, cuts, partitions, layout),
-    nodes: view.nodes.map((card, i) => nodeFigure(card, heads[i].isDeposed, view, lastKey, layout, options, selected)),
+    nodes: view.nodes.map((card, i) => nodeFigure(card, heads[i], context)),
     clients: view.clients.map((client) => clientFigure(client, layout, selected)),
     messages: messages.map((message, i) => messageFigure(message, marks[i], options.vocabulary, selected)),
     timers: view.nodes.flatMap((card) => timerArc(card, options.vocabulary)),
@@ -152,18 +155,28 @@ function visibleMessages({ messages, now }) {
 }
 
 /**
- * Of a message to several nodes, only the copy that arrives last has a text.
+ * Chooses a mark for each message. If too many deserve a text, none gets one: texts then show on hover.
  *
- * @param {MessageCard[]} messages
+ * @param {MessageCard[]} messages those in flight must be in order of arrival
  * @param {Layout} layout
+ * @returns {Mark[]}
  */
 function markMessages(messages, layout) {
-  if (messages.length > MAX_LARGE_MESSAGES || layout.radius < 30) return messages.map((each) => markOf(each, 'small'));
-  const wordy = messages.filter(
-    ({ shape, reply, lost }) => (shape === 'tag' || (shape !== 'dot' && !reply)) && lost === undefined,
-  );
-  const last = new Set(new Map(wordy.map((each) => [`${each.from} ${each.sent} ${each.label}`, each])).values());
-  return messages.map((each) => markOf(each, last.size <= MAX_LABELS && last.has(each) ? 'words' : 'plain'));
+  const isCrowded = messages.length > MAX_LARGE_MESSAGES || layout.radius < MIN_RADIUS_FOR_LARGE_MESSAGES;
+  if (isCrowded) return messages.map((message) => markOf(message, 'small'));
+
+  // A message to several nodes needs its text only once. The copy that arrives last shows it for the longest time.
+  /** @type {Map<string, MessageCard>} */
+  const lastCopies = new Map();
+  for (const message of messages) {
+    const { from, sent, label, shape, reply, lost } = message;
+    const concernsClient = shape === 'tag';
+    const isRoutine = shape === 'dot' || reply;
+    const deservesText = concernsClient || !isRoutine;
+    if (deservesText && lost === undefined) lastCopies.set(`${from} ${sent} ${label}`, message);
+  }
+  const labeled = new Set(lastCopies.size <= MAX_LABELS ? lastCopies.values() : []);
+  return messages.map((message) => markOf(message, labeled.has(message) ? 'words' : 'plain'));
 }
 
 /** Most messages of a view were in the one before, or look like another one. @type {Map<string, Mark>} */
@@ -181,8 +194,11 @@ function markOf(message, size) {
   let mark = knownMarks.get(content);
   if (!mark) {
     if (knownMarks.size > 1000) knownMarks.clear();
-    const face = frameMessage(label || reply || shape === 'square' ? message : { ...message, label: kind });
-    knownMarks.set(content, (mark = { ...messageMark(face, size), content }));
+    // Replies and entries are recognized by their shape. Any other message without a label shows its type.
+    const needsType = !label && !reply && shape !== 'square';
+    const face = frameMessage(needsType ? { ...message, label: kind } : message);
+    mark = { ...messageMark(face, size), content };
+    knownMarks.set(content, mark);
   }
   return mark;
 }
@@ -196,14 +212,11 @@ function markOf(message, size) {
  */
 function labelBox(card, { nodes, isDense }) {
   const { x, y, r } = nodes.get(card.id) ?? { x: 0, y: 0, r: 0 };
-  const counts = !isDense && (card.node.tally !== undefined || jointTallies(card).length > 0);
-  const height = counts ? 56 : 30;
-  return {
-    x,
-    y: y + r + RIM_WIDTH + height / 2,
-    width: isDense ? 118 : !counts ? 150 : card.node.quorums.length > 1 ? 250 : 190,
-    height,
-  };
+  const hasTally = !isDense && (card.node.tally !== undefined || jointTallies(card).length > 0);
+  const height = hasTally ? 56 : 30;
+  let width = isDense ? 118 : 150;
+  if (hasTally) width = card.node.quorums.length > 1 ? 250 : 190;
+  return { x, y: y + r + RIM_WIDTH + height / 2, width, height };
 }
 
 /**
@@ -243,36 +256,74 @@ function nearestStop(progress) {
 }
 
 /**
+ * What the figures of all nodes share.
+ *
+ * @typedef {object} NodeContext
+ * @property {View} view
+ * @property {Layout} layout
+ * @property {Vocabulary | undefined} vocabulary
+ * @property {string | undefined} selected the key of the selected thing
+ * @property {string | undefined} lastKey the key of the store whose value the discs show
+ */
+
+/**
+ * `x=7`: the value that a node has for the key that the discs show. Empty if it has none.
+ *
  * @param {NodeCard} card
- * @param {boolean} isDeposed
- * @param {View} view
- * @param {string | undefined} lastKey
- * @param {Layout} layout
- * @param {SceneOptions} options
- * @param {string | undefined} selected
+ * @param {NodeContext} context
+ */
+function valueText({ node }, { lastKey, layout }) {
+  const entry = node.store?.find(([key]) => key === lastKey);
+  if (!entry) return '';
+  const [key, value] = entry;
+  // On a small disc, a long key would leave no room for its value.
+  const shownKey = layout.radius < 50 && key.length > 2 ? '…' : key;
+  return truncate(`${shownKey}=${value}`, 10);
+}
+
+/**
+ * The role of a node, after its name if it has one besides its ID.
+ *
+ * @param {NodeCard} card
+ */
+function roleText({ id, name, node: { role } }) {
+  if (name === id) return role;
+  // A name such as "acceptor 2" contains the role.
+  return name.startsWith(role) ? name : `${name} ${role}`;
+}
+
+/**
+ * What a node counts: both majorities during a membership change, or else its one tally, if it has one.
+ *
+ * @param {NodeCard} card
+ */
+function talliesOf(card) {
+  if (!card.up) return [];
+  const joint = jointTallies(card);
+  return joint.length === 0 && card.node.tally ? [card.node.tally] : joint;
+}
+
+/**
+ * @param {NodeCard} card
+ * @param {{ isDeposed: boolean }} head the same node as the stage sees it
+ * @param {NodeContext} context
  * @returns {Figure}
  */
-function nodeFigure(card, isDeposed, view, lastKey, layout, { vocabulary }, selected) {
+function nodeFigure(card, { isDeposed }, context) {
+  const { view, layout, vocabulary, selected, lastKey } = context;
   const { id, name, node } = card;
   const disc = layout.nodes.get(id) ?? { x: 0, y: 0, r: layout.radius };
   const thing = /** @type {Thing} */ ({ kind: 'node', id });
   const contradiction = contradictionOf(view, id);
-  const value = node.store?.find(([key]) => key === lastKey)?.[1];
-  // On a small disc, a long key would leave no room for its value.
-  const key = layout.radius < 50 && `${lastKey}`.length > 2 ? '…' : lastKey;
-  const hasName = name !== id;
-  const jointVotes = jointTallies(card);
-  const tallies = jointVotes.length === 0 && node.tally ? [node.tally] : jointVotes;
   /** @type {import('./figures.js').NodeFace} */
   const face = {
     id,
-    name: hasName ? name : '',
-    // A name such as "acceptor 2" contains the role.
-    role: hasName && !name.startsWith(node.role) ? `${name} ${node.role}` : hasName ? name : node.role,
+    name: name === id ? '' : name,
+    role: roleText(card),
     mark: node.mark,
     epoch: node.epoch?.text ?? '',
     epochWord: vocabulary?.epoch ?? '',
-    value: value === undefined ? '' : truncate(`${key}=${value}`, 10),
+    value: valueText(card, context),
     hasValue: lastKey !== undefined,
     votedFor: node.vote && node.vote !== id ? node.vote : '',
     drift: card.drift ?? '',
@@ -282,12 +333,12 @@ function nodeFigure(card, isDeposed, view, lastKey, layout, { vocabulary }, sele
     isIsolated: card.isolated,
     isContradicting: contradiction !== '',
     hasTimer: timerArc(card, vocabulary).length > 0,
-    tallies: card.up ? tallies : [],
+    tallies: talliesOf(card),
     writes: card.up ? card.unflushed : 0,
   };
   const classes = [
     'thing node',
-    !card.up ? 'crashed' : isDeposed ? 'deposed' : node.mark,
+    headClass(face),
     epochClass(node.epoch),
     card.paused && 'paused',
     card.isolated && 'isolated',
@@ -349,11 +400,9 @@ function clientFigure(client, layout, selected) {
 /** @param {ClientCard} client */
 function answerText({ running, last, queued }) {
   if (running) {
-    const state = running.busy
-      ? 'server is busy'
-      : running.attempts > 1
-        ? `attempt ${running.attempts}`
-        : 'no answer yet';
+    let state = 'no answer yet';
+    if (running.busy) state = 'server is busy';
+    else if (running.attempts > 1) state = `attempt ${running.attempts}`;
     return queued > 0 ? `${state}, +${queued}` : state;
   }
   if (!last) return '';
