@@ -31,54 +31,79 @@ const isLeading = ({ up, node }) => up && node.mark === 'crown';
  * @param {string} leader
  */
 function follows({ nodes }, id, leader) {
-  const [one, other] = [id, leader].map((name) => nodes.find((card) => card.id === name));
-  return one?.node.role === 'follower' && termOf(one) === termOf(other) && one.node.leader === leader;
+  const card = nodes.find((each) => each.id === id);
+  const leaderCard = nodes.find((each) => each.id === leader);
+  return card?.node.role === 'follower' && termOf(card) === termOf(leaderCard) && card.node.leader === leader;
 }
 
 /**
- * What a step is called on its card, and its sentence.
+ * The sides of a partition, the smallest first. The nodes that the step does not name form one more side.
+ *
+ * @param {string[][]} groups
+ * @param {View} view
+ */
+function sidesOf(groups, { nodes }) {
+  const named = groups.flat();
+  const others = nodes.map(({ id }) => id).filter((id) => !named.includes(id));
+  const sides = others.length > 0 ? [...groups, others] : [...groups];
+  return sides.sort((a, b) => a.length - b.length);
+}
+
+/**
+ * What a step is called on its card, and its sentence. A step that has no words of its own appears as it was typed.
  *
  * @param {Step} step
  * @param {View} before
  * @param {Words} words
- * @returns {string[]}
+ * @returns {string[]} the label and the sentence
  */
-export function describeStep({ text, verb, arguments: [first = '', ...rest] = [], link, groups }, before, { steps }) {
+export function describeStep({ text, verb, arguments: args = [], link, groups }, before, { steps }) {
   if (text === '') return steps.wait;
   const asTyped = [text, `${text}.`];
+  // The first argument is the node or the client that the step is about.
+  const [subject = '', ...details] = args;
   switch (verb) {
-    case 'crash':
-      return steps.crash(first, findLeader(before)?.id === first && !before.overtaken?.includes(first));
+    case 'crash': {
+      const isLeader = findLeader(before)?.id === subject && !before.overtaken?.includes(subject);
+      return steps.crash(subject, isLeader);
+    }
     case 'restart':
     case 'pause':
     case 'isolate':
-      return steps[verb](first);
+      return steps[verb](subject);
     case 'resume':
-      return first ? steps.resume(first) : steps.resumeAll;
-    case 'timeout':
-      return rest.length > 0 ? steps.timer(first, rest[0]) : steps.timeout(first);
+      return subject ? steps.resume(subject) : steps.resumeAll;
+    case 'timeout': {
+      const [timer] = details;
+      return timer === undefined ? steps.timeout(subject) : steps.timer(subject, timer);
+    }
     case 'partition': {
       if (!groups) return asTyped;
-      const others = before.nodes.map(({ id }) => id).filter((id) => !groups.flat().includes(id));
-      const sides = [...groups, ...(others.length > 0 ? [others] : [])].sort((a, b) => a.length - b.length);
+      const sides = sidesOf(groups, before);
       return sides.length > 1 ? steps.partition(sides) : steps.healAll;
     }
     case 'heal':
-    case 'cut':
-      if (first === '' || first === 'all') return verb === 'heal' ? steps.healAll : steps.cutAll;
-      return link
-        ? steps[link.is_one_way ? /** @type {const} */ (`${verb}OneWay`) : verb](link.from, link.to)
-        : asTyped;
+    case 'cut': {
+      const isForAllLinks = subject === '' || subject === 'all';
+      if (isForAllLinks) return steps[`${verb}All`];
+      if (!link) return asTyped;
+      const describe = link.is_one_way ? steps[`${verb}OneWay`] : steps[verb];
+      return describe(link.from, link.to);
+    }
     case 'deliver':
     case 'drop':
     case 'duplicate':
     case 'delay':
       return link ? steps[verb](link.from, link.to) : asTyped;
-    case 'put':
-      return steps.put(`${rest[0]}=${rest[1]}`);
+    case 'put': {
+      const [key, value] = details;
+      return steps.put(`${key}=${value}`);
+    }
     case 'get':
-    case 'delete':
-      return steps[verb](rest[0]);
+    case 'delete': {
+      const [key] = details;
+      return steps[verb](key);
+    }
     default:
       return asTyped;
   }
@@ -93,8 +118,9 @@ export function describeStep({ text, verb, arguments: [first = '', ...rest] = []
  * @param {Words} words
  */
 function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcomes }) {
-  const [earlier, client] = [before, after].map(({ clients }) => clients.find((each) => each.id === id));
-  if (!earlier || !client) return undefined;
+  const isClientStep = before.clients.some((each) => each.id === id);
+  const client = after.clients.find((each) => each.id === id);
+  if (!isClientStep || !client) return undefined;
   const { last, running, queued } = client;
   if (!last || running || queued > 0) return outcomes.noAnswer;
   if (!last.ok) return outcomes.notFound;
@@ -110,58 +136,94 @@ function describeAnswer({ verb, arguments: [id] = [] }, before, after, { outcome
 }
 
 /**
- * What has changed in the cluster, the most important first.
+ * Whether a node has removed or replaced an entry that it had.
  *
- * @param {View} before
- * @param {View} after
- * @param {Words} words
+ * @param {NodeCard} old
+ * @param {NodeCard} card the same node later
  */
-function describeChanges(before, after, { outcomes }) {
-  const leader = findLeader(after);
-  const pairs = after.nodes.map((card, at) => ({ card, old: before.nodes[at] }));
-  const isNew = leader && !before.nodes.some((old) => isLeading(old) && termOf(old) === termOf(leader));
-  const changes = isNew ? [outcomes.wins(leader.id, termOf(leader))] : [];
-  const down = pairs.find(({ card, old }) => isLeading(old) && card.up && !isLeading(card));
-  if (down) changes.push(outcomes.stepsDown(down.card.id));
-  const losers = pairs.filter(({ card: { node }, old }) =>
-    old.node.slots.some(({ index, digest }) => {
-      const now = node.slots.find((slot) => slot.index === index);
-      return index > node.last_slot || (now !== undefined && now.digest !== digest);
-    }),
-  );
-  if (losers.length > 0) changes.push(outcomes.loses(losers.map(({ card }) => card.id)));
-  if (!leader) return [...changes, outcomes.noLeader];
-  const committed = leader.node.slots.find(({ index }) => index === after.committed && index > before.committed);
-  const isWrite = committed?.text.startsWith('put ');
-  const caughtUp = pairs.filter(
-    ({ card, old }) => old.node.last_slot < before.committed && card.node.last_slot === leader.node.last_slot,
-  );
-  return [
-    ...changes,
-    ...(committed && isWrite ? [outcomes.commits(requestText(committed.text))] : []),
-    ...(caughtUp.length > 0 && losers.length === 0 ? [outcomes.catchesUp(caughtUp.map(({ card }) => card.id))] : []),
-  ];
+function hasLostEntries(old, { node }) {
+  return old.node.slots.some(({ index, digest }) => {
+    if (index > node.last_slot) return true;
+    // A view has only the newest entries, so one that is missing here need not be gone.
+    const current = node.slots.find((slot) => slot.index === index);
+    return current !== undefined && current.digest !== digest;
+  });
 }
 
 /**
+ * What has changed in the cluster, as sentences, the most important first.
+ *
+ * @param {View} before
+ * @param {View} after with the same nodes
+ * @param {Words} words
+ */
+function describeChanges(before, after, { outcomes }) {
+  /** @param {(old: NodeCard, card: NodeCard) => boolean} test gets a node before and after the scene */
+  const idsWhere = (test) => after.nodes.filter((card, i) => test(before.nodes[i], card)).map(({ id }) => id);
+  const leader = findLeader(after);
+  const changes = [];
+
+  if (leader) {
+    const termHadLeader = before.nodes.some((old) => isLeading(old) && termOf(old) === termOf(leader));
+    if (!termHadLeader) changes.push(outcomes.wins(leader.id, termOf(leader)));
+  }
+  const [steppedDown] = idsWhere((old, card) => isLeading(old) && card.up && !isLeading(card));
+  if (steppedDown) changes.push(outcomes.stepsDown(steppedDown));
+  const lostEntries = idsWhere(hasLostEntries);
+  if (lostEntries.length > 0) changes.push(outcomes.loses(lostEntries));
+  if (!leader) return [...changes, outcomes.noLeader];
+
+  // Of several entries that are committed, the caption names only the last one, and only if it is a write.
+  if (after.committed > before.committed) {
+    const entry = leader.node.slots.find(({ index }) => index === after.committed);
+    if (entry?.text.startsWith('put ')) changes.push(outcomes.commits(requestText(entry.text)));
+  }
+  const caughtUp = idsWhere((old, card) => {
+    const lackedCommittedEntries = old.node.last_slot < before.committed;
+    return lackedCommittedEntries && card.node.last_slot === leader.node.last_slot;
+  });
+  if (caughtUp.length > 0 && lostEntries.length === 0) changes.push(outcomes.catchesUp(caughtUp));
+  return changes;
+}
+
+/**
+ * What to say about a leader if nothing has changed.
+ *
+ * @param {NodeCard | undefined} leader
+ * @param {View} view
+ * @param {Words} words
+ */
+function describeUnchangedLeader(leader, view, { outcomes }) {
+  const id = leader?.id ?? '';
+  if (leader?.paused || view.overtaken?.includes(id)) return outcomes.believes(id);
+  const lacksMajority = frameOf(view).nodes.some((node) => node.id === id && node.isDeposed);
+  return lacksMajority ? outcomes.leadsAlone(id) : outcomes.stillLeads(id);
+}
+
+/**
+ * The action of a scene, followed by its most important consequences.
+ *
  * @param {{ step: Step, isHeld?: boolean }} scene
  * @param {View} before
  * @param {View} after
  * @param {Words} words
  */
 export function writeCaption({ step, isHeld }, before, after, words) {
+  const { outcomes } = words;
   const [, action] = describeStep(step, before, words);
   if (isHeld) return action;
   const answer = describeAnswer(step, before, after, words);
   if (answer) return `${action} ${answer}`;
+
   const [first, second] = describeChanges(before, after, words);
-  const subject = step.verb === 'restart' || step.verb === 'resume' ? step.arguments?.[0] : undefined;
-  if (subject && first === words.outcomes.catchesUp([subject])) return words.outcomes.rejoins(action);
   // Without a change there is a leader, and it has led before.
-  const id = findLeader(after)?.id ?? '';
-  if (subject && !first && follows(after, subject, id)) return words.outcomes.follows(action, id);
-  const isAlone = frameOf(after).nodes.some((node) => node.id === id && node.isDeposed);
-  const isBelief = findLeader(after)?.paused || after.overtaken?.includes(id);
-  const caption = `${action} ${first ?? words.outcomes[isBelief ? 'believes' : isAlone ? 'leadsAlone' : 'stillLeads'](id)}`;
+  const leader = findLeader(after);
+  // If the node that comes back is also the one that changes, one sentence says both.
+  const returning = step.verb === 'restart' || step.verb === 'resume' ? step.arguments?.[0] : undefined;
+  if (returning) {
+    if (first === outcomes.catchesUp([returning])) return outcomes.rejoins(action);
+    if (!first && leader && follows(after, returning, leader.id)) return outcomes.follows(action, leader.id);
+  }
+  const caption = `${action} ${first ?? describeUnchangedLeader(leader, after, words)}`;
   return second && `${caption} ${second}`.length <= SHORT ? `${caption} ${second}` : caption;
 }

@@ -5,43 +5,86 @@ import { epochClass } from '../model/epoch-colors.js';
 import { findPartitions } from '../model/partitions.js';
 import { icon } from '../ui/icons.js';
 
-/** The picture is 200 units wide and this high. */
+/** @typedef {import('../stage/frame.js').FrameNode} FrameNode */
+
+// Lengths in the units of a thumbnail's view box.
+const WIDTH = 200;
 const HEIGHT = 76;
+/** The lower edge of the first row. */
+const FLOOR = HEIGHT - 5;
+const ROW_HEIGHT = 9;
+const CANYON_WIDTH = 12;
+/** Only the newest entries are shown. */
 const ROWS = 4;
-const ROW = 9;
-const CANYON = 12;
 
 /**
- * The marks of the stage without their words.
+ * A disc for a node, with a crown if it leads.
+ *
+ * @param {FrameNode} node
+ * @param {number} x its center
+ */
+function drawHead({ isUp, isDeposed, mark, epoch }, x) {
+  const isCandidate = isUp && mark === 'seeking';
+  const isLeader = isUp && mark === 'crown';
+  const crown = svg`<path class=${isDeposed ? 'deposed' : nothing} d="M${x - 6} 12l-2-8 5 3 3-5 3 5 5-3-2 8z" />`;
+  return svg`<g class=${isUp ? epochClass(epoch) : 'down'}>
+    <circle class=${isCandidate ? 'claimed' : nothing} cx=${x} cy="22" r="9" />
+    ${isLeader ? crown : nothing}
+  </g>`;
+}
+
+/**
+ * One node: the ground up to its last committed entry, its head, and its entries.
+ *
+ * @param {FrameNode} node
+ * @param {{ left: number, width: number, firstRow: number, committed: number }} column `firstRow` is the lowest index
+ *   that is shown, and `committed` the highest that the cluster has committed
+ */
+function drawColumn(node, { left, width, firstRow, committed }) {
+  const topOfRow = (/** @type {number} */ index) => FLOOR - ROW_HEIGHT * Math.max(0, index - firstRow + 1);
+  const lastCommitted = node.entries.filter(({ isCommitted, index }) => isCommitted && index <= committed).at(-1);
+  const groundY = topOfRow(lastCommitted?.index ?? 0) - 1;
+  const drawEntry = (/** @type {import('../stage/frame.js').Entry} */ { index, epoch, isCommitted }) =>
+    svg`<rect class="${epochClass(epoch)} ${isCommitted ? 'settled' : 'claimed'}"
+      x=${left + 4} y=${topOfRow(index) + 1} width=${width - 8} height=${ROW_HEIGHT - 2} rx="2" />`;
+  // The ground is a little wider than its column, so that no seam shows between neighbors.
+  return svg`<rect class="land" x=${left - 0.3} y=${groundY} width=${width + 0.6} height=${HEIGHT - groundY} />
+    ${drawHead(node, left + width / 2)}
+    ${node.entries.filter(({ index }) => index >= firstRow).map(drawEntry)}`;
+}
+
+/**
+ * The marks of the stage without their words. The nodes of a partition stand together, between canyons.
  *
  * @param {import('../stage/frame.js').Frame} frame
  */
 function thumbnail({ nodes, cuts, committed }) {
   const ids = nodes.map(({ id }) => id);
-  const found = findPartitions(ids, new Set(cuts));
-  const groups = found.length > 1 ? found : [ids];
-  const width = (200 - (groups.length - 1) * CANYON) / nodes.length;
-  const first = Math.max(1, Math.max(...nodes.map(({ last }) => last)) - ROWS + 1);
-  const topOf = (/** @type {number} */ index) => HEIGHT - 5 - ROW * Math.max(0, index - first + 1);
-  const column = (
-    /** @type {import('../stage/frame.js').FrameNode} */ { id, isUp, isDeposed, mark, epoch, entries },
-  ) => {
-    const left = groups.flat().indexOf(id) * width + groups.findIndex((group) => group.includes(id)) * CANYON;
-    const x = left + width / 2;
-    const ground =
-      topOf(entries.filter((entry) => entry.isCommitted && entry.index <= committed).at(-1)?.index ?? 0) - 1;
-    const rows = entries.filter(({ index }) => index >= first);
-    return svg`<rect class="land" x=${left - 0.3} y=${ground} width=${width + 0.6} height=${HEIGHT - ground} />
-      <g class=${isUp ? epochClass(epoch) : 'down'}>
-        <circle class=${isUp && mark === 'seeking' ? 'claimed' : nothing} cx=${x} cy="22" r="9" />
-        ${isUp && mark === 'crown' ? svg`<path class=${isDeposed ? 'deposed' : nothing} d="M${x - 6} 12l-2-8 5 3 3-5 3 5 5-3-2 8z" />` : nothing}
-      </g>
-      ${rows.map(
-        (entry) => svg`<rect class="${epochClass(entry.epoch)} ${entry.isCommitted ? 'settled' : 'claimed'}"
-          x=${left + 4} y=${topOf(entry.index) + 1} width=${width - 8} height=${ROW - 2} rx="2" />`,
-      )}`;
-  };
-  return html`<svg class="thumbnail" viewBox="0 0 200 ${HEIGHT}" aria-hidden="true">${nodes.map(column)}</svg>`;
+  const partitions = findPartitions(ids, new Set(cuts));
+  const groups = partitions.length > 1 ? partitions : [ids];
+  const width = (WIDTH - (groups.length - 1) * CANYON_WIDTH) / nodes.length;
+  const lastIndex = Math.max(...nodes.map(({ last }) => last));
+  const firstRow = Math.max(1, lastIndex - ROWS + 1);
+  const columns = nodes.map((node) => {
+    const columnsBefore = groups.flat().indexOf(node.id);
+    const canyonsBefore = groups.findIndex((group) => group.includes(node.id));
+    const left = columnsBefore * width + canyonsBefore * CANYON_WIDTH;
+    return drawColumn(node, { left, width, firstRow, committed });
+  });
+  return html`<svg class="thumbnail" viewBox="0 0 ${WIDTH} ${HEIGHT}" aria-hidden="true">${columns}</svg>`;
+}
+
+/**
+ * The most serious thing that is wrong with a scene, if anything is.
+ *
+ * @param {import('./draft.js').Draft} draft
+ * @param {number} at the index of the scene
+ * @param {import('./texts.js').Words} words
+ */
+function problemOf(draft, at, words) {
+  if (draft.played[at].refusal) return words.cannotPlay;
+  if (draft.hasUnfitQuestion(at)) return words.checkQuestion;
+  return draft.isOutdated(at) ? words.checkCaption : undefined;
 }
 
 /**
@@ -51,11 +94,7 @@ function thumbnail({ nodes, cuts, committed }) {
  */
 export function sceneCards(draft, words, { choose, remove }) {
   const card = (/** @type {import('./draft.js').Played} */ { label, frames, refusal }, /** @type {number} */ at) => {
-    const problem = refusal
-      ? words.cannotPlay
-      : draft.hasUnfitQuestion(at)
-        ? words.checkQuestion
-        : draft.isOutdated(at) && words.checkCaption;
+    const problem = problemOf(draft, at, words);
     const question = draft.story.scenes[at].question?.text;
     const name = words.remove(at + 1);
     return html`<li>

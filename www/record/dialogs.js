@@ -80,7 +80,10 @@ export function askForQuestion(host, { question: words }, choiceWords, offers, o
     return right ? words.answer(right.join(', ') || words.none) : words.answerFollows;
   };
   return ask(host, words.title, (answer, body) => {
-    const choose = (/** @type {typeof chosen} */ offer) => (fieldOf(body, '.wording').value = (chosen = offer).text);
+    const choose = (/** @type {typeof chosen} */ offer) => {
+      chosen = offer;
+      fieldOf(body, '.wording').value = offer.text;
+    };
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
       answer({
@@ -143,87 +146,148 @@ export const askForStory = (host, { another, untitled }, others) =>
   });
 
 /**
- * The story as a link, a file, a figure and a part of a lecture.
+ * A sentence for each kind of problem that the story has, with the numbers of the scenes.
+ *
+ * @param {Draft} draft
+ * @param {Words['result']} words
+ */
+function listWarnings(draft, words) {
+  /** @type {{ warn: (numbers: string) => string, appliesTo: (at: number) => unknown }[]} */
+  const problems = [
+    { warn: words.leftOut, appliesTo: (at) => draft.played[at].refusal },
+    { warn: words.outdated, appliesTo: (at) => draft.isOutdated(at) },
+    { warn: words.unfit, appliesTo: (at) => draft.hasUnfitQuestion(at) },
+    { warn: words.unanswered, appliesTo: (at) => draft.lacksAnswer(at) },
+  ];
+  const warnings = [];
+  for (const { warn, appliesTo } of problems) {
+    const numbers = [...draft.played.keys()].filter(appliesTo).map((at) => at + 1);
+    if (numbers.length > 0) warnings.push(warn(numbers.join(', ')));
+  }
+  return warnings;
+}
+
+/** @typedef {{ onTitle: () => void, addToLecture: () => void }} ResultHandlers */
+
+/** The story as a link, a file, a figure and a part of a lecture. */
+class ResultDialog {
+  #body;
+  #words;
+  #draft;
+  #handlers;
+  #warnings;
+  /** The title when the dialog opened. The current one is cleaned, and would overwrite what is being typed. */
+  #firstTitle;
+  #pageUrl = pageUrl();
+  /** Empty until the first link is encoded. */
+  #link = '';
+  /** What the last button has done, by its section. @type {Record<string, string>} */
+  #status = {};
+
+  /**
+   * @param {HTMLElement} body
+   * @param {Words['result']} words
+   * @param {Draft} draft
+   * @param {ResultHandlers} handlers
+   */
+  constructor(body, words, draft, handlers) {
+    this.#body = body;
+    this.#words = words;
+    this.#draft = draft;
+    this.#handlers = handlers;
+    this.#warnings = listWarnings(draft, words);
+    this.#firstTitle = draft.title;
+    this.#pageUrl.searchParams.set('view', 'stage');
+  }
+
+  /** Encodes the link anew, and then renders the dialog. */
+  async update() {
+    const draft = this.#draft;
+    const { text } = draft;
+    try {
+      const fragment = await encodeLink(text);
+      // If the title has changed meanwhile, a later call has the right link.
+      if (text === draft.text) {
+        this.#link = this.#pageUrl.href + (draft.hasQuestions ? '&questions' : '') + fragment;
+        this.#status = {};
+      }
+    } catch (error) {
+      this.#status = { link: errorMessage(error) };
+    }
+    this.#render();
+  }
+
+  #rename() {
+    this.#draft.setTitle(fieldOf(this.#body, '.story-title').value);
+    this.#handlers.onTitle();
+    this.update();
+  }
+
+  #save() {
+    const name = `${titleAsName(this.#draft.title)}.toml`;
+    saveFile(name, this.#draft.text);
+    this.#status = { file: this.#words.saved(name) };
+    this.#render();
+  }
+
+  /**
+   * One form of the story, with a button that copies it.
+   *
+   * @param {'link' | 'file' | 'figure'} name
+   * @param {string} text
+   * @param {{ rows: number, moreButtons?: unknown }} options
+   */
+  #section(name, text, { rows, moreButtons }) {
+    const words = this.#words[name];
+    const copy = async () => {
+      this.#status = { [name]: await copyText(text, fieldOf(this.#body, `[name="${name}"]`), this.#words) };
+      this.#render();
+    };
+    return html`<section>
+      <h3>${words.name} <span class="muted">${words.use}</span></h3>
+      <textarea name=${name} rows=${rows} readonly wrap="off" aria-label=${words.name} .value=${text}></textarea>
+      <div class="row">
+        <button type="button" class=${name === 'link' ? 'primary' : nothing} ?disabled=${!text} @click=${copy}>
+          ${words.copy}
+        </button>
+        ${moreButtons} <span role="status">${this.#status[name]}</span>
+      </div>
+    </section>`;
+  }
+
+  #render() {
+    const words = this.#words;
+    const { text, hasQuestions } = this.#draft;
+    const watchLink = this.#link ? html`<a href=${this.#link} target="_blank">${words.watch}</a>` : nothing;
+    const saveButton = html`<button type="button" @click=${() => this.#save()}>${words.save}</button>`;
+    render(
+      html`${this.#warnings.map((warning) => html`<p class="error">${warning}</p>`)}
+        <label class="field">
+          ${words.name}
+          <input class="story-title" maxlength=${MAX_TEXT} .value=${this.#firstTitle} @input=${() => this.#rename()} />
+        </label>
+        ${this.#section('link', this.#link, { rows: 1, moreButtons: watchLink })}
+        ${this.#section('file', text, { rows: 6, moreButtons: saveButton })}
+        ${this.#section('figure', elementSnippet({ text, hasQuestions }), { rows: 2 })}
+        <section>
+          <h3>${words.lecture}</h3>
+          <button type="button" @click=${this.#handlers.addToLecture}>${words.addToLecture}</button>
+        </section>`,
+      this.#body,
+    );
+  }
+}
+
+/**
+ * Opens the dialog with the finished story. The promise resolves when it shows, not when it closes.
  *
  * @param {HTMLElement} host
  * @param {Words} words
  * @param {Draft} draft
- * @param {{ onTitle: () => void, addToLecture: () => void }} handlers
+ * @param {ResultHandlers} handlers
  */
-export async function showResult(host, { result: words }, draft, { onTitle, addToLecture }) {
+export async function showResult(host, { result: words }, draft, handlers) {
   const body = openDialog(host, words.title, 'record');
-  const url = pageUrl();
-  url.searchParams.set('view', 'stage');
-  const numbers = (/** @type {(at: number) => unknown} */ has) =>
-    draft.played.flatMap((_, at) => (has(at) ? at + 1 : []));
-  const warnings = /** @type {const} */ ([
-    [words.leftOut, numbers((at) => draft.played[at].refusal)],
-    [words.outdated, numbers((at) => draft.isOutdated(at))],
-    [words.unfit, numbers((at) => draft.hasUnfitQuestion(at))],
-    [words.unanswered, numbers((at) => draft.lacksAnswer(at))],
-  ]).flatMap(([say, scenes]) => (scenes.length > 0 ? say(scenes.join(', ')) : []));
-  const { title } = draft;
-  let link = '';
-  /** What the last button has done, by its section. @type {Record<string, string>} */
-  let done = {};
-  const update = async () => {
-    const { text } = draft;
-    try {
-      const fragment = await encodeLink(text);
-      if (text === draft.text) [link, done] = [url.href + (draft.hasQuestions ? '&questions' : '') + fragment, {}];
-    } catch (error) {
-      done = { link: errorMessage(error) };
-    }
-    draw();
-  };
-  const rename = () => {
-    draft.setTitle(fieldOf(body, '.story-title').value);
-    onTitle();
-    update();
-  };
-  const save = () => {
-    const name = `${titleAsName(draft.title)}.toml`;
-    saveFile(name, draft.text);
-    done = { file: words.saved(name) };
-    draw();
-  };
-  /**
-   * @param {'link' | 'file' | 'figure'} name
-   * @param {string} text
-   * @param {number} rows
-   * @param {unknown} [more] buttons
-   */
-  const section = (name, text, rows, more) => {
-    const copy = async () => {
-      done = { [name]: await copyText(text, fieldOf(body, `[name="${name}"]`), words) };
-      draw();
-    };
-    return html`<section>
-      <h3>${words[name].name} <span class="muted">${words[name].use}</span></h3>
-      <textarea name=${name} rows=${rows} readonly wrap="off" aria-label=${words[name].name} .value=${text}></textarea>
-      <div class="row">
-        <button type="button" class=${name === 'link' ? 'primary' : nothing} ?disabled=${!text} @click=${copy}>
-          ${words[name].copy}
-        </button>
-        ${more} <span role="status">${done[name]}</span>
-      </div>
-    </section>`;
-  };
-  const draw = () =>
-    render(
-      html`${warnings.map((warning) => html`<p class="error">${warning}</p>`)}
-        <label class="field">
-          ${words.name} <input class="story-title" maxlength=${MAX_TEXT} .value=${title} @input=${rename} />
-        </label>
-        ${section('link', link, 1, link ? html`<a href=${link} target="_blank">${words.watch}</a>` : nothing)}
-        ${section('file', draft.text, 6, html`<button type="button" @click=${save}>${words.save}</button>`)}
-        ${section('figure', elementSnippet({ text: draft.text, hasQuestions: draft.hasQuestions }), 2)}
-        <section>
-          <h3>${words.lecture}</h3>
-          <button type="button" @click=${addToLecture}>${words.addToLecture}</button>
-        </section>`,
-      body,
-    );
-  await update();
+  await new ResultDialog(body, words, draft, handlers).update();
   fieldOf(body, '.primary').focus();
 }
