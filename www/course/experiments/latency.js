@@ -12,60 +12,120 @@ import { FOLLOWERS, SLOW_COUNTS, SLOW_LATENCIES, isSlow, writeScenario } from '.
  * @property {number[][]} trips of the first run: when each follower got the entry, and when the leader got its answer
  */
 
+/** The times on the axis, in milliseconds. */
 const TICKS = [0, 50, 100, 150];
-const LEADER = 34;
-const RUNS = 196;
+/** The whole width stands for 180 ms. */
+const MS_PER_PERCENT = 1.8;
+
+// Heights in pixels.
+const LEADER_Y = 34;
+const LANE_HEIGHT = 34;
+/** The dots of the runs start here, each a little below the last. */
+const RUNS_Y = 196;
+const RUN_SPACING = 1.75;
 const BOTTOM = 240;
-const xOf = (/** @type {number} */ ms) => ms / 1.8;
-const yOf = (/** @type {number} */ server) => LEADER + (server - 1) * 34;
+
+const xOf = (/** @type {number} */ ms) => ms / MS_PER_PERCENT;
+const yOf = (/** @type {number} */ server) => LEADER_Y + (server - 1) * LANE_HEIGHT;
+
+/**
+ * The axis of time, and a lane for each server.
+ *
+ * @param {number} slowCount
+ * @param {Record<string, string>} texts
+ * @param {string} tag of a language
+ */
+function drawBackground(slowCount, texts, tag) {
+  const marks = [];
+  for (const ms of TICKS) {
+    const x = xOf(ms);
+    marks.push(line('grid', x, LEADER_Y, x, BOTTOM + 5) + label('middle', x, BOTTOM + 16, formatTime(ms, tag)));
+  }
+  marks.push(line('grid', 0, BOTTOM, 100, BOTTOM), label('middle', 50, BOTTOM + 38, texts.axis));
+  for (const server of [1, ...FOLLOWERS]) {
+    const y = yOf(server);
+    marks.push(line('lane', 0, y, 100, y) + rowLabel(y, `n${server}`, 'strong'));
+  }
+  for (const server of FOLLOWERS) {
+    if (isSlow(server, slowCount)) marks.push(rowLabel(yOf(server) + 13, texts.slow, 'small'));
+  }
+  return marks;
+}
+
+/**
+ * The entry on its way to a follower, and the answer on its way back. An answer after the commit was not needed.
+ *
+ * @param {number} follower its number
+ * @param {number[]} trip see `Writes`
+ * @param {number} committedAt
+ */
+function drawRoundTrip(follower, [storedAt, answeredAt], committedAt) {
+  const y = yOf(follower);
+  const kind = answeredAt <= committedAt ? 'done' : 'late';
+  return [
+    line('message first', 0, LEADER_Y, xOf(storedAt), y),
+    line(`message ${kind}`, xOf(storedAt), y, xOf(answeredAt), LEADER_Y),
+    dot('first', xOf(storedAt), y, 4),
+    dot(kind, xOf(answeredAt), LEADER_Y, 4),
+  ];
+}
+
+/**
+ * The texts at the line of the commit and at the dots of the runs, on the side that has room.
+ *
+ * @param {number[]} times
+ * @param {Record<string, string>} texts
+ * @param {string} tag of a language
+ */
+function drawCommitLabels(times, texts, tag) {
+  const x = xOf(times[0]);
+  const isOnRight = x < 50;
+  const side = isOnRight ? '' : 'before';
+  const direction = isOnRight ? 1 : -1;
+  // Latencies vary by a tenth (see `writeScenario`), and so do the dots, which this text must clear.
+  const edgeOfDots = x * (1 + direction / 10);
+  return [
+    label(`strong ${side}`, x, 8, fill(texts.committed, { time: formatTime(times[0], tag) }), -12 * direction),
+    label(side, edgeOfDots, RUNS_Y + 17, fill(texts.runs, { runs: times.length }), 10 * direction),
+  ];
+}
+
+/**
+ * Whether the commit had to wait for a slow follower. The leader needs two of its four followers.
+ *
+ * @param {number} slowCount
+ * @param {Record<string, string>} texts
+ */
+function conclusion(slowCount, texts) {
+  if (slowCount === 0) return texts.noneSlow;
+  return slowCount > 2 ? texts.needed : texts.notNeeded;
+}
 
 /**
  * @param {Writes[][]} results by the number of slow followers, and by their latency
- * @param {number[]} positions
+ * @param {number[]} positions of the two sliders
  * @param {Record<string, string>} texts
- * @param {string} tag
+ * @param {string} tag of a language
  * @returns {import('./marks.js').Shown}
  */
 export function showLatency(results, [countAt, latencyAt], texts, tag) {
-  const count = SLOW_COUNTS[countAt];
+  const slowCount = SLOW_COUNTS[countAt];
   const latency = SLOW_LATENCIES[latencyAt];
   const { times, trips } = results[countAt][latencyAt];
-  const commit = xOf(times[0]);
-  // Labels stand on the side of the commit that has room.
-  const [side, sign] = commit < 50 ? ['', 1] : ['before', -1];
+  // The lanes show the first run, which has the seed 1.
+  const [committedAt] = times;
   const marks = [
-    ...TICKS.map(
-      (ms) =>
-        line('grid', xOf(ms), LEADER, xOf(ms), BOTTOM + 5) + label('middle', xOf(ms), BOTTOM + 16, formatTime(ms, tag)),
-    ),
-    line('grid', 0, BOTTOM, 100, BOTTOM),
-    label('middle', 50, BOTTOM + 38, texts.axis),
-    ...[1, ...FOLLOWERS].map(
-      (server) => line('lane', 0, yOf(server), 100, yOf(server)) + rowLabel(yOf(server), `n${server}`, 'strong'),
-    ),
-    ...FOLLOWERS.filter((server) => isSlow(server, count)).map((server) =>
-      rowLabel(yOf(server) + 13, texts.slow, 'small'),
-    ),
-    line('commit', commit, LEADER - 14, commit, BOTTOM),
-    ...trips.flatMap(([stored, answered], at) => {
-      const y = yOf(FOLLOWERS[at]);
-      const kind = answered <= times[0] ? 'done' : 'late';
-      return [
-        line('message first', 0, LEADER, xOf(stored), y),
-        line(`message ${kind}`, xOf(stored), y, xOf(answered), LEADER),
-        dot('first', xOf(stored), y, 4),
-        dot(kind, xOf(answered), LEADER, 4),
-      ];
-    }),
-    label(`strong ${side}`, commit, 8, fill(texts.committed, { time: formatTime(times[0], tag) }), -12 * sign),
-    label(side, commit * (1 + sign / 10), RUNS + 17, fill(texts.runs, { runs: times.length }), 10 * sign),
-    ...times.map((ms, at) => dot('done run', xOf(ms), RUNS + at * 1.75, 2.6)),
+    ...drawBackground(slowCount, texts, tag),
+    line('commit', xOf(committedAt), LEADER_Y - 14, xOf(committedAt), BOTTOM),
+    ...trips.flatMap((trip, i) => drawRoundTrip(FOLLOWERS[i], trip, committedAt)),
+    ...drawCommitLabels(times, texts, tag),
+    ...times.map((ms, run) => dot('done run', xOf(ms), RUNS_Y + run * RUN_SPACING, 2.6)),
   ];
   const range = { least: Math.round(Math.min(...times)), most: Math.round(Math.max(...times)) };
   return {
     marks,
-    values: [fill(texts.count, { count }), formatTime(latency, tag)],
-    result: fill(`${texts.result} ${count === 0 ? texts.noneSlow : count > 2 ? texts.needed : texts.notNeeded}`, range),
-    scenario: writeScenario(count, latency, 1),
+    values: [fill(texts.count, { count: slowCount }), formatTime(latency, tag)],
+    result: fill(`${texts.result} ${conclusion(slowCount, texts)}`, range),
+    scenario: writeScenario(slowCount, latency, 1),
   };
 }
