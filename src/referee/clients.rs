@@ -1,4 +1,4 @@
-//! The requests of clients and their answers in Maelstrom's protocol, and whether they are linearizable.
+//! Reads client requests and their answers in Maelstrom's protocol, and checks that they are linearizable.
 
 use std::collections::BTreeMap;
 
@@ -9,11 +9,16 @@ use crate::check::linearizability::{Action, Judgement, Operation, Outcome, Store
 use crate::history::STEPS;
 use crate::types::excerpt;
 
+/// Maelstrom's error code for a key that has no value.
+const KEY_DOES_NOT_EXIST: u64 = 20;
+/// The other error codes with which a node promises that the request never takes effect.
+const DEFINITE_ERRORS: [u64; 8] = [1, 10, 11, 12, 14, 21, 22, 30];
+
 /// What a node's answer tells a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum ClientAnswer {
     Written,
-    /// None if the key has no value.
+    /// `None` if the key has no value.
     Read(Option<String>),
     /// The request had no effect, and will never have one.
     Refused,
@@ -26,92 +31,142 @@ impl ClientAnswer {
         match (body["type"].as_str(), body["code"].as_u64()) {
             (Some("write_ok"), _) => ClientAnswer::Written,
             (Some("read_ok"), _) => {
-                let text = body["value"].as_str().map_or_else(|| body["value"].to_string(), str::to_string);
-                // No client writes these, and a map gives them for a missing key.
-                ClientAnswer::Read(Some(text).filter(|text| !matches!(&**text, "null" | "0" | "")))
+                // A program may return the number 7 as the string "7".
+                let text = match &body["value"] {
+                    Value::String(text) => text.clone(),
+                    other => other.to_string(),
+                };
+                // No client writes these values, but they are what a map returns for a missing key.
+                let is_missing = matches!(text.as_str(), "null" | "0" | "");
+                ClientAnswer::Read(if is_missing { None } else { Some(text) })
             }
-            (Some("error"), Some(20)) => ClientAnswer::Read(None),
-            (Some("error"), Some(1 | 10 | 11 | 12 | 14 | 21 | 22 | 30)) => ClientAnswer::Refused,
+            (Some("error"), Some(KEY_DOES_NOT_EXIST)) => ClientAnswer::Read(None),
+            (Some("error"), Some(code)) if DEFINITE_ERRORS.contains(&code) => ClientAnswer::Refused,
             _ => ClientAnswer::Unknown,
         }
     }
 }
 
-/// A request of a client of its own.
-struct Asked<'a> {
+/// The result of the linearizability check.
+pub(crate) enum HistoryVerdict {
+    /// `answers` is the number of answers that were checked.
+    Linearizable {
+        answers: u64,
+    },
+    Violation(Box<Finding>),
+    /// The search gave up.
+    Undecided,
+}
+
+/// A request and its first answer. Each request comes from a client of its own.
+struct ClientRequest<'a> {
     client: &'a str,
+    /// Its call and return times are indexes of events.
     operation: Operation<Action, Outcome>,
-    /// The IDs of the request and of its first answer.
+    /// The IDs of the request and its answer.
     messages: Vec<u64>,
     answered_by: Option<&'a str>,
     is_refused: bool,
 }
 
-/// The number of answers that were judged, or the finding. None if the search gave up.
-pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> Option<Result<u64, Box<Finding>>> {
-    let (refused, asked): (Vec<_>, Vec<_>) = requests(nodes, events).into_iter().partition(|asked| asked.is_refused);
-    let operations: Vec<_> = asked.iter().map(|asked| asked.operation.clone()).collect();
-    let refutation = match Store::Register.judge(&operations, None, STEPS.into()).judgement {
-        Judgement::Linearizable { .. } => {
-            return Some(Ok(operations.iter().filter(|operation| operation.returned.is_some()).count() as u64));
-        }
-        Judgement::Undecided { .. } => return None,
-        Judgement::NotLinearizable(refutation) => refutation,
-    };
-    let conflict = Store::Register.conflict(&operations, None, &refutation, STEPS.into());
-    let why = Store::Register.explain(&operations, &conflict, &|place| asked[place].client.to_string());
-    let involved = || conflict.requests.iter().map(|place| &asked[*place]);
-    let is_read = |written: &Action| {
-        let reads = |asked: &Asked<'_>| matches!((&asked.operation.returned, written), (Some((_, Outcome::Value(read))), Action::Put(value)) if read == value);
-        involved().any(reads)
-    };
-    let refused_write = refused.iter().find(|refused| is_read(&refused.operation.op));
-    let likely = match refused_write {
-        Some(_) => {
-            "A write was refused with a code which promises that it has no effect, but its entry was already in a \
-             log. Once it is, answer with code 0 or not at all."
-        }
-        None => {
-            "A node answers a read from its own store without confirming that it still leads, or before it has applied \
-             all committed entries. Or it stores or applies an entry twice, applies one that is not committed, or \
-             answers a client for another entry at the same index."
-        }
-    };
-    let answered_at = |asked: &&Asked<'_>| asked.operation.returned.as_ref().map(|(at, _)| *at);
-    let last = involved().max_by_key(answered_at)?;
-    let event = usize::try_from(answered_at(&last)?).ok()?;
-    let proof = involved().chain(refused_write).flat_map(|asked| asked.messages.iter().copied());
-    let text = format!("No order of the requests for key {} explains their answers. {why}", refutation.key);
-    let finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);
-    Some(Err(Box::new(Finding { node: last.answered_by.map(str::to_string), event, ..finding })))
+impl ClientRequest<'_> {
+    /// Whether this is a read that returned the value of `write`.
+    fn has_read(&self, write: &ClientRequest<'_>) -> bool {
+        let Some((_, Outcome::Value(read))) = &self.operation.returned else { return false };
+        matches!(&write.operation.op, Action::Put(written) if read == written)
+    }
 }
 
-/// The time of a call or a return is the place of its event.
-fn requests<'a>(nodes: &[String], events: &'a [Event]) -> Vec<Asked<'a>> {
-    let mut all = Vec::<Asked<'a>>::new();
+/// Checks whether a single server could have given the answers that the clients got in a run.
+pub(crate) fn judge_history(nodes: &[String], events: &[Event]) -> HistoryVerdict {
+    // A refused request is promised to have no effect, so the history must be linearizable without it.
+    let (refused, requests): (Vec<_>, Vec<_>) =
+        client_requests(nodes, events).into_iter().partition(|request| request.is_refused);
+    let operations: Vec<_> = requests.iter().map(|request| request.operation.clone()).collect();
+    let refutation = match Store::Register.judge(&operations, None, STEPS.into()).judgement {
+        Judgement::Linearizable { .. } => {
+            let answers = operations.iter().filter(|operation| operation.returned.is_some()).count();
+            return HistoryVerdict::Linearizable { answers: answers as u64 };
+        }
+        Judgement::Undecided { .. } => return HistoryVerdict::Undecided,
+        Judgement::NotLinearizable(refutation) => refutation,
+    };
+
+    let conflict = Store::Register.conflict(&operations, None, &refutation, STEPS.into());
+    let why = Store::Register.explain(&operations, &conflict, &|index| requests[index].client.to_string());
+    let text = format!("No order of the requests for key {} explains their answers. {why}", refutation.key);
+    let conflicting: Vec<_> = conflict.requests.iter().map(|index| &requests[*index]).collect();
+    match conflict_finding(text, &conflicting, &refused) {
+        Some(finding) => HistoryVerdict::Violation(Box::new(finding)),
+        None => HistoryVerdict::Undecided,
+    }
+}
+
+/// The finding for requests whose answers contradict each other. It blames the node that gave the last of those
+/// answers, so it returns `None` if there is no answer among them.
+fn conflict_finding(
+    text: String,
+    conflicting: &[&ClientRequest<'_>],
+    refused: &[ClientRequest<'_>],
+) -> Option<Finding> {
+    let refused_but_read = refused.iter().find(|write| conflicting.iter().any(|request| request.has_read(write)));
+    let likely = if refused_but_read.is_some() {
+        "A write was refused with a code which promises that it has no effect, but its entry was already in a log. \
+         Once it is, answer with code 0 or not at all."
+    } else {
+        "A node answers a read from its own store without confirming that it still leads, or before it has applied all \
+         committed entries. Or it stores or applies an entry twice, applies one that is not committed, or answers a \
+         client for another entry at the same index."
+    };
+    let involved = conflicting.iter().copied().chain(refused_but_read);
+    let proof = involved.flat_map(|request| request.messages.iter().copied());
+    let mut finding = Finding::new(Rule::Linearizable, text, likely).proved_by(proof);
+
+    let answered_at = |request: &ClientRequest<'_>| request.operation.returned.as_ref().map(|(event, _)| *event);
+    let last_answered = conflicting.iter().max_by_key(|request| answered_at(request))?;
+    finding.node = last_answered.answered_by.map(str::to_string);
+    finding.event = usize::try_from(answered_at(last_answered)?).ok()?;
+    Some(finding)
+}
+
+/// All client requests of a run in the order of sending, each with its first answer.
+fn client_requests<'a>(nodes: &[String], events: &'a [Event]) -> Vec<ClientRequest<'a>> {
+    let mut requests: Vec<ClientRequest<'a>> = Vec::new();
+    // For each client that still waits for an answer, the index of its request.
     let mut waiting = BTreeMap::new();
-    for (now, event) in (0..).zip(events) {
+    for (event_index, event) in (0..).zip(events) {
         let Happening::Send { id, from, to, body } = &event.what else { continue };
-        if !nodes.contains(from) {
+        let is_from_client = !nodes.contains(from);
+        if is_from_client {
             let op = if body["type"] == "write" { Action::Put(body["value"].to_string().into()) } else { Action::Get };
             let key = body["key"].to_string().into();
-            waiting.insert(from, all.len());
-            let operation = Operation { key, op, call: now, returned: None };
-            all.push(Asked { client: from, operation, messages: vec![*id], answered_by: None, is_refused: false });
-        } else if let Some(place) = waiting.remove(to) {
-            let asked = &mut all[place];
-            asked.messages.push(*id);
-            asked.answered_by = Some(from);
+            waiting.insert(from, requests.len());
+            requests.push(ClientRequest {
+                client: from,
+                operation: Operation { key, op, call: event_index, returned: None },
+                messages: vec![*id],
+                answered_by: None,
+                is_refused: false,
+            });
+        } else if let Some(index) = waiting.remove(to) {
+            let request = &mut requests[index];
             let answer = ClientAnswer::of(body);
-            asked.is_refused = answer == ClientAnswer::Refused;
-            let outcome = match (&asked.operation.op, answer) {
-                (Action::Get, ClientAnswer::Read(Some(value))) => Outcome::Value((*excerpt(&value)).into()),
-                (Action::Get, ClientAnswer::Read(None)) => Outcome::NotFound,
-                (Action::Put(_), ClientAnswer::Written) => Outcome::Done,
-                _ => continue,
-            };
-            asked.operation.returned = Some((now, outcome));
+            request.messages.push(*id);
+            request.answered_by = Some(from);
+            request.is_refused = answer == ClientAnswer::Refused;
+            request.operation.returned =
+                outcome_of(&request.operation.op, answer).map(|outcome| (event_index, outcome));
         }
     }
-    all
+    requests
+}
+
+/// Returns `None` if the answer is an error or doesn't fit the request. Such an operation counts as never returning.
+fn outcome_of(action: &Action, answer: ClientAnswer) -> Option<Outcome> {
+    match (action, answer) {
+        (Action::Get, ClientAnswer::Read(Some(value))) => Some(Outcome::Value((*excerpt(&value)).into())),
+        (Action::Get, ClientAnswer::Read(None)) => Some(Outcome::NotFound),
+        (Action::Put(_), ClientAnswer::Written) => Some(Outcome::Done),
+        _ => None,
+    }
 }

@@ -1,48 +1,75 @@
-//! What may be committed in a run, and which writes wait for that.
+//! Upper bounds on what is committed in a run, and the client writes that are waiting for a commit.
+//!
+//! The referee never reads the commands in entries, so it can't tell which entry holds a given write. It only knows
+//! that an entry which had already appeared in an AppendEntries before the client sent the write can't be that one. For
+//! this comparison, it measures time by the index of an event in the run.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::numbering::Slice;
-use super::reigns::Position;
+use super::leader_terms::Position;
+use super::numbering::LogSlice;
 
-pub(super) struct Commits {
-    /// A correct node may take entries up to this index for committed, and no more.
-    pub(super) allowed: i64,
-    /// The last event that first showed one of those entries.
-    pub(super) newest_allowed: usize,
-    /// For each entry, the event that first showed it.
-    first_shown: BTreeMap<Position, usize>,
-    /// For each client that waits for a write: the ID of its request, and the event that sent it.
-    pub(super) writes: BTreeMap<String, (u64, usize)>,
-    /// For each leader's term, the last AppendEntries with a new entry.
-    pub(super) latest_entries: BTreeMap<i64, u64>,
+#[derive(Default)]
+pub(super) struct CommitBounds {
+    /// No correct node can have a higher commit index than this.
+    pub(super) max_commit_index: i64,
+    /// The latest event at which an entry that may be committed first appeared. A write that a client sent after that
+    /// event can't be committed yet.
+    pub(super) newest_committable_event: usize,
+    /// For each entry, the event at which it first appeared in an AppendEntries.
+    first_appearances: BTreeMap<Position, usize>,
+    /// The writes that have no answer yet, by client.
+    pub(super) open_writes: BTreeMap<String, OpenWrite>,
+    /// For each term, the ID of the last AppendEntries that carried a new entry. Findings cite it.
+    pub(super) last_append_with_new_entry: BTreeMap<i64, u64>,
 }
 
-impl Commits {
-    pub(super) fn new() -> Commits {
-        let (first_shown, writes, latest_entries) = Default::default();
-        Commits { allowed: 0, newest_allowed: 0, first_shown, writes, latest_entries }
-    }
+pub(super) struct OpenWrite {
+    /// The ID of the client's message.
+    pub(super) request: u64,
+    /// The event at which the client sent it.
+    pub(super) sent_at: usize,
+}
 
-    pub(super) fn note_request(&mut self, id: u64, client: &str, body: &Value, now: usize) {
+/// The log of the leader of `term` up to `index`, which a follower may have stored.
+#[derive(Clone, Copy)]
+pub(super) struct StoredPrefix {
+    pub(super) term: i64,
+    pub(super) index: i64,
+}
+
+impl CommitBounds {
+    pub(super) fn note_client_request(&mut self, id: u64, client: &str, body: &Value, event_index: usize) {
         if body["type"] == "write" {
-            self.writes.insert(client.to_string(), (id, now));
+            self.open_writes.insert(client.to_string(), OpenWrite { request: id, sent_at: event_index });
         }
     }
 
-    pub(super) fn note_shown(&mut self, id: u64, term: i64, slice: &Slice, now: usize) {
+    /// Records the entries of an AppendEntries that the leader of `term` sends at the current event.
+    pub(super) fn note_entries_sent(&mut self, id: u64, term: i64, slice: &LogSlice, event_index: usize) {
         for entry in &slice.entries {
-            if *self.first_shown.entry(*entry).or_insert(now) == now {
-                self.latest_entries.insert(term, id);
+            let first_appearance = *self.first_appearances.entry(*entry).or_insert(event_index);
+            let is_new = first_appearance == event_index;
+            if is_new {
+                self.last_append_with_new_entry.insert(term, id);
             }
         }
     }
 
-    /// A log can have the entry of a request only if its last entry was first shown after that request was sent. That
-    /// is all the referee knows about a request's entry, since it never reads commands.
-    pub(super) fn shown_at(&self, entry: Position, now: usize) -> usize {
-        if entry == Position::START { 0 } else { self.first_shown.get(&entry).copied().unwrap_or(now) }
+    /// Raises the bounds, because a correct leader may now commit its log up to `entry`.
+    pub(super) fn allow_commit_of(&mut self, entry: Position, event_index: usize) {
+        self.max_commit_index = self.max_commit_index.max(entry.index);
+        self.newest_committable_event = self.newest_committable_event.max(self.first_appearance(entry, event_index));
+    }
+
+    /// The event at which an entry first appeared. One that the referee has never seen counts as appearing at the
+    /// current event, which favors the program: such an entry may hold any write so far.
+    pub(super) fn first_appearance(&self, entry: Position, event_index: usize) -> usize {
+        if entry == Position::EMPTY {
+            return 0;
+        }
+        self.first_appearances.get(&entry).copied().unwrap_or(event_index)
     }
 }

@@ -1,129 +1,251 @@
-//! The rules of commitment (§5.3, §5.4.2).
+//! The checks for commitment (§5.3, §5.4.2).
 //!
-//! Programs differ in what an answer acknowledges: the request, or an index that the answer names. So the referee
-//! grants a leader all that it *could* know: any answer from a follower, except a vote, may tell what the follower had
-//! stored when it sent it.
+//! Programs differ in what a reply acknowledges: the entries of its request, or an index that the reply names. So the
+//! referee credits a leader with everything that it *could* know. Any message from a follower, other than a Raft
+//! request or a vote, may tell the leader all that the follower could have stored when it sent that message.
+//!
+//! A correct leader's `matchIndex` can't exceed that estimate. So if the estimate doesn't justify a commit, the
+//! leader's real knowledge doesn't either.
 
 use serde_json::Value;
 
-use super::reigns::Position;
-use super::request::{Asks, Request};
+use super::commit_bounds::StoredPrefix;
+use super::leader_terms::{Acknowledged, Position};
+use super::request::{Request, Rpc};
 use super::{ClientAnswer, Finding, Kind, Referee, Rule};
 
+/// A message in which a node treats an entry as committed.
+struct CommitClaim {
+    node: usize,
+    /// The term of the leader that is taken to have committed the entry.
+    term: i64,
+    source: ClaimSource,
+    /// Whether the leader of `term` can know that a majority stores the entry. That alone is not enough for an entry of
+    /// an earlier term (Figure 8).
+    is_on_majority: bool,
+    /// Whether some correct leader could have committed the entry by now.
+    is_justified: bool,
+}
+
+/// The messages that make a claim, by their IDs.
+#[derive(Clone, Copy)]
+enum ClaimSource {
+    /// An AppendEntries whose `leaderCommit` points at `entry`.
+    LeaderCommit { append: u64, entry: Position },
+    /// A client's write, and the answer that reports its success.
+    WriteAnswer { request: u64, answer: u64 },
+}
+
 impl Referee {
-    /// The last index that a follower may have by carrying out this request.
+    /// The highest index that a follower can get by executing this request, or 0 if it offers no known entries.
     pub(super) fn offered_index(&self, request: &Request) -> i64 {
-        match &request.asks {
-            Asks::Append { slice: Some(slice) } => slice.end().index,
-            Asks::Snapshot => self.commits.allowed,
+        match &request.rpc {
+            Rpc::Append { slice: Some(slice) } => slice.end().index,
+            // A snapshot covers only committed entries.
+            Rpc::Snapshot => self.commits.max_commit_index,
             _ => 0,
         }
     }
 
-    /// The last term that `leader` has led, and how many of its entries `node` may have stored.
-    pub(super) fn stored_for(&self, node: usize, leader: usize) -> Option<(i64, i64)> {
-        let (term, reign) = self.reigns.0.iter().rfind(|(_, reign)| reign.leader == leader)?;
-        let pending = self.shadows[node].pending.iter().map(|pending| &pending.request);
-        let offered = pending.filter(|request| request.term == *term).map(|request| self.offered_index(request));
-        Some((*term, offered.fold(reign.stored[node], i64::max)))
+    /// An upper bound on how much `follower` has stored of the log from the last term that `leader` won. Returns `None`
+    /// if `leader` has never won a term.
+    pub(super) fn maybe_stored_prefix(&self, follower: usize, leader: usize) -> Option<StoredPrefix> {
+        let (term, won) = self.leader_terms.last_won_by(leader)?;
+        let mut index = won.maybe_stored[follower];
+        // The follower may also have executed requests to which it has not replied yet.
+        for pending in &self.evidence[follower].pending {
+            if pending.request.term == term {
+                index = index.max(self.offered_index(&pending.request));
+            }
+        }
+        Some(StoredPrefix { term, index })
     }
 
-    /// The leader of a term can now know that a follower has stored its entries up to an index.
-    pub(super) fn learn_stored(&mut self, id: u64, term: i64, follower: usize, index: i64) {
-        let Some(reign) = self.reigns.0.get_mut(&term) else { return };
-        reign.known[follower] = (reign.known[follower].0.max(index), Some(id));
-        let by_majority = self.stored_by(term, self.majority()).filter(|entry| entry.term == term);
-        // An entry that all nodes have is safe whatever its term (§5.4.2).
-        if let Some(safe) = by_majority.max(self.stored_by(term, self.names.len())) {
-            let commits = &mut self.commits;
-            commits.allowed = commits.allowed.max(safe.index);
-            commits.newest_allowed = commits.newest_allowed.max(commits.shown_at(safe, self.now));
+    /// Credits the leader of `stored.term` with knowing that `follower` has stored that much of its log, as message
+    /// `id` may have told it. Then raises the bounds on what is committed as far as that leader could go.
+    pub(super) fn on_acknowledgment_received(&mut self, id: u64, follower: usize, stored: StoredPrefix) {
+        let term = stored.term;
+        let Some(won) = self.leader_terms.by_term.get_mut(&term) else { return };
+        let acknowledged = &mut won.acknowledged[follower];
+        // Messages can arrive out of order, and an old one doesn't make the leader forget anything.
+        acknowledged.index = acknowledged.index.max(stored.index);
+        acknowledged.last_message = Some(id);
+
+        // A majority commits only an entry of the leader's own term, but an entry that all nodes have is safe whatever
+        // its term (§5.4.2).
+        let own_entry_on_majority = self.last_entry_known_on(self.majority(), term).filter(|entry| entry.term == term);
+        let entry_on_all_nodes = self.last_entry_known_on(self.names.len(), term);
+        if let Some(committable) = own_entry_on_majority.max(entry_on_all_nodes) {
+            self.commits.allow_commit_of(committable, self.event_index);
         }
     }
 
-    /// The last entry that the leader of a term can know to be on so many nodes, itself included.
-    fn stored_by(&self, term: i64, nodes: usize) -> Option<Position> {
-        let reign = self.reigns.0.get(&term)?;
-        let followers = reign.known.iter().enumerate().filter(|(node, _)| *node != reign.leader);
-        let mut indexes: Vec<i64> = followers.map(|(_, (index, _))| *index).collect();
-        indexes.sort_unstable_by(|one, other| other.cmp(one));
-        let index = *indexes.get(nodes.checked_sub(2)?)?;
-        Some(self.reigns.entry_at(Position::all_of(term), index).unwrap_or(Position::new(index, term)))
+    /// The last entry that the leader of `term` can know to be stored on `node_count` nodes, counting itself as one.
+    /// Returns `None` if the term has no leader, or if `node_count` is below 2 or above the size of the cluster.
+    fn last_entry_known_on(&self, node_count: usize, term: i64) -> Option<Position> {
+        let won = self.leader_terms.by_term.get(&term)?;
+        let followers = won.acknowledged.iter().enumerate().filter(|(node, _)| *node != won.leader);
+        let mut highest_first: Vec<i64> = followers.map(|(_, acknowledged)| acknowledged.index).collect();
+        highest_first.sort_unstable_by(|one, other| other.cmp(one));
+        // The leader has all its entries. Of the followers that are needed besides, the last one sets the limit.
+        let followers_needed = node_count.checked_sub(1)?;
+        let index = *highest_first.get(followers_needed.checked_sub(1)?)?;
+        Some(self.leader_entry_at(term, index))
     }
 
-    /// A leader sends its commit index.
-    pub(super) fn announce_commit(&mut self, id: u64, node: usize, term: i64, commit: i64) {
+    /// The entry at `index` in the log of the leader of `term`. If that is unknown, it is assumed to be of the leader's
+    /// own term, which is the case that allows a commit.
+    fn leader_entry_at(&self, term: i64, index: i64) -> Position {
+        self.leader_terms.entry_at(Position::leader_log(term), index).unwrap_or(Position::new(index, term))
+    }
+
+    /// Checks the `leaderCommit` of an AppendEntries, and records what it implies about the leader's disk.
+    pub(super) fn on_commit_announced(&mut self, id: u64, node: usize, term: i64, commit_index: i64) {
         if self.ignores_commit_index || self.ignored.contains(&Rule::MajorityToCommit) {
             return;
         }
-        let entry = self.reigns.entry_at(Position::all_of(term), commit).unwrap_or(Position::new(commit, term));
-        let is_counted = self.stored_by(term, self.majority()).is_some_and(|stored| stored.index >= commit);
-        let is_allowed = commit <= self.commits.allowed;
-        let does = format!("announces that {} is committed", self.entry_text(entry));
-        if commit > 0 {
-            self.check_commit(node, term, &[id], &does, is_allowed, is_counted);
+        let entry = self.leader_entry_at(term, commit_index);
+        let is_known_on =
+            |node_count| self.last_entry_known_on(node_count, term).is_some_and(|last| last.index >= commit_index);
+        let is_on_majority = is_known_on(self.majority());
+        let is_on_majority_without_leader = is_known_on(self.majority() + 1);
+
+        if commit_index > 0 {
+            self.check_commit(&CommitClaim {
+                node,
+                term,
+                source: ClaimSource::LeaderCommit { append: id, entry },
+                is_on_majority,
+                // The bound covers all leaders, since this one may have learned the index from a predecessor.
+                is_justified: commit_index <= self.commits.max_commit_index,
+            });
         }
-        let needs_own_copy = self.stored_by(term, self.majority() + 1).is_none_or(|stored| stored.index < commit);
-        if entry.term == term && needs_own_copy {
-            self.shadows[node].counted_own.raise(entry, &[id]);
+        // If the leader needed its own copy to reach a majority, that copy must survive a crash.
+        if entry.term == term && !is_on_majority_without_leader {
+            self.evidence[node].self_counted_entry.raise(entry, &[id]);
         }
     }
 
-    /// A node sends something to a client.
-    pub(super) fn answer_client(&mut self, id: u64, node: usize, client: &str, body: &Value) {
-        let Some((asked, sent)) = self.commits.writes.remove(client) else { return };
-        let Some((_, term)) = self.leader().filter(|_| ClientAnswer::of(body) == ClientAnswer::Written) else { return };
-        let own_term = self.reigns.0.iter().rfind(|(_, reign)| reign.leader == node).map_or(term, |(own, _)| *own);
-        let is_allowed = self.commits.newest_allowed > sent;
-        let is_counted =
-            self.stored_by(own_term, self.majority()).is_some_and(|log| self.commits.shown_at(log, self.now) > sent);
-        self.check_commit(
-            node,
-            own_term,
-            &[asked, id],
-            "tells a client that its write is done",
-            is_allowed,
-            is_counted,
-        );
-    }
-
-    /// `is_counted`: whether a majority has the entry, which is not enough for one of an earlier term.
-    fn check_commit(&mut self, node: usize, term: i64, by: &[u64], does: &str, is_allowed: bool, is_counted: bool) {
-        // Entries may have been sent or acknowledged in words that the referee does not know.
-        let is_readable = self.unknown.is_empty() || self.granted.contains(&Kind::Append) && self.numbering.is_known();
-        let rule = if is_counted { Rule::CommitOwnTerm } else { Rule::MajorityToCommit };
-        if is_readable && is_counted {
-            self.applies(Rule::MajorityToCommit);
-        }
-        if !is_readable || !self.applies(rule) || is_allowed {
+    /// Checks a message from a node to a client. If it reports that a write succeeded, the write must be committed.
+    ///
+    /// The referee doesn't know which entry holds the write, so it accepts any committable entry that first appeared
+    /// after the client sent its request. That holds for the write's own entry, and for every entry after it.
+    pub(super) fn on_client_answer(&mut self, id: u64, node: usize, client: &str, body: &Value) {
+        let Some(write) = self.commits.open_writes.remove(client) else { return };
+        if ClientAnswer::of(body) != ClientAnswer::Written {
             return;
         }
-        let name = &self.names[node];
-        let needed = self.majority();
-        let count = self.names.len();
-        let (text, likely) = if is_counted {
-            (
-                format!("{name} leads term {term} and {does}, but no entry of term {term} is on a majority yet."),
-                "The leader advances commitIndex to N without checking that log[N].term is currentTerm.",
-            )
-        } else {
-            (
-                format!("{name} {does}, but it cannot know that {needed} of the {count} nodes store the entry."),
-                "matchIndex is set from the leader's or the follower's whole log, and not to prevLogIndex plus the \
-                 number of entries in the answered request. Or the majority is too small, or an answer counts twice \
-                 or in a later term, or the client is answered before the entry is committed.",
-            )
+        let Some(latest_leader) = self.leader() else { return };
+        // A node that has never won a term can only be passing on a leader's answer.
+        let term = self.leader_terms.last_won_by(node).map_or(latest_leader.term, |(term, _)| term);
+
+        let may_hold_write = |entry| self.commits.first_appearance(entry, self.event_index) > write.sent_at;
+        let claim = CommitClaim {
+            node,
+            term,
+            source: ClaimSource::WriteAnswer { request: write.request, answer: id },
+            is_on_majority: self.last_entry_known_on(self.majority(), term).is_some_and(may_hold_write),
+            is_justified: self.commits.newest_committable_event > write.sent_at,
         };
-        // The last word from each follower, with the request that it answers.
-        let heard = self.reigns.0.get(&term).into_iter().flat_map(|reign| &reign.known).filter_map(|(_, heard)| *heard);
-        let heard = heard.flat_map(|id| self.meaning(id).answers.map(|(request, _)| [request, id])).flatten();
-        let proof = heard.chain(self.commits.latest_entries.get(&term).copied()).chain(by.iter().copied());
-        let mut finding = Finding::new(rule, text, likely).proved_by(proof);
-        // The answer to a write is early however entries are numbered, as long as they are recognised or nobody has
-        // answered.
-        let mut known = self.reigns.0.get(&term).into_iter().flat_map(|reign| &reign.known);
-        let is_plain = self.numbering.is_known() || known.all(|(_, heard)| *heard < by.first().copied());
-        finding.reads_indexes = by.len() == 1 || !is_plain;
-        self.accuse(node, finding);
+        self.check_commit(&claim);
+    }
+
+    /// Reports a claim that no correct leader could make yet, and counts the checks for the report.
+    ///
+    /// This can't accuse a correct node, because `is_justified` comes from an upper bound on what leaders can know. But
+    /// that bound holds only if the referee has seen every acknowledgment, so nothing is checked if it may have missed
+    /// one.
+    fn check_commit(&mut self, claim: &CommitClaim) {
+        // Unknown messages may carry entries or acknowledgments, unless the program's form of both has been recognized.
+        let is_replication_recognized =
+            self.recognition.positive_replies.contains(&Kind::Append) && self.numbering.is_known();
+        if !self.recognition.is_complete() && !is_replication_recognized {
+            return;
+        }
+
+        let rule_at_stake = if claim.is_on_majority {
+            // The claim has passed this rule, which counts as a check. It can still break the stricter one.
+            self.count_if_enabled(Rule::MajorityToCommit);
+            Rule::CommitOwnTerm
+        } else {
+            Rule::MajorityToCommit
+        };
+        let is_enabled = self.count_if_enabled(rule_at_stake);
+        if is_enabled && !claim.is_justified {
+            let finding = self.early_commit_finding(claim, rule_at_stake);
+            self.accuse(claim.node, finding);
+        }
+    }
+
+    /// Words the finding for an unjustified claim, and collects the messages that prove it.
+    fn early_commit_finding(&self, claim: &CommitClaim, rule: Rule) -> Finding {
+        let name = &self.names[claim.node];
+        let term = claim.term;
+        let action = match claim.source {
+            ClaimSource::LeaderCommit { entry, .. } => {
+                format!("announces that {} is committed", self.entry_text(entry))
+            }
+            ClaimSource::WriteAnswer { .. } => "tells a client that its write is done".to_string(),
+        };
+        let mut finding = if rule == Rule::CommitOwnTerm {
+            let text =
+                format!("{name} leads term {term} and {action}, but no entry of term {term} is on a majority yet.");
+            let likely = "The leader advances commitIndex to N without checking that log[N].term is currentTerm.";
+            Finding::new(rule, text, likely)
+        } else {
+            let needed = self.majority();
+            let count = self.names.len();
+            let text =
+                format!("{name} {action}, but it cannot know that {needed} of the {count} nodes store the entry.");
+            let likely = "matchIndex is set from the leader's or the follower's whole log, and not to prevLogIndex plus \
+                          the number of entries in the answered request. Or the majority is too small, or an answer \
+                          counts twice or in a later term, or the client is answered before the entry is committed.";
+            Finding::new(rule, text, likely)
+        };
+        finding.depends_on_numbering = self.claim_depends_on_numbering(claim);
+        finding.proved_by(self.early_commit_proof(claim))
+    }
+
+    /// The IDs of the messages that show what the leader knew: the last reply from each follower with its request, the
+    /// leader's newest entries, and the claim itself.
+    fn early_commit_proof(&self, claim: &CommitClaim) -> Vec<u64> {
+        let mut proof = Vec::new();
+        for acknowledged in self.acknowledged_in(claim.term) {
+            if let Some(reply) = acknowledged.last_message
+                && let Some(reply_to) = self.meaning(reply).reply_to
+            {
+                proof.extend([reply_to.request, reply]);
+            }
+        }
+        proof.extend(self.commits.last_append_with_new_entry.get(&claim.term));
+        match claim.source {
+            ClaimSource::LeaderCommit { append, .. } => proof.push(append),
+            ClaimSource::WriteAnswer { request, answer } => proof.extend([request, answer]),
+        }
+        proof
+    }
+
+    /// Whether an unjustified claim could turn out to be fine if the referee has misread the program's indexes.
+    fn claim_depends_on_numbering(&self, claim: &CommitClaim) -> bool {
+        match claim.source {
+            ClaimSource::LeaderCommit { .. } => true,
+            // An answer to a client names no index. It is too early under any numbering, provided that entries are
+            // recognized at all, or that the leader has heard from no follower since the write.
+            ClaimSource::WriteAnswer { request, .. } => {
+                // Message IDs increase in the order of sending.
+                let is_after_write =
+                    |acknowledged: &Acknowledged| acknowledged.last_message.is_some_and(|id| id >= request);
+                let has_heard_since_write = self.acknowledged_in(claim.term).iter().any(is_after_write);
+                !self.numbering.is_known() && has_heard_since_write
+            }
+        }
+    }
+
+    /// What the leader of `term` can know about each node. Empty if the term has no leader.
+    fn acknowledged_in(&self, term: i64) -> &[Acknowledged] {
+        match self.leader_terms.by_term.get(&term) {
+            Some(won) => &won.acknowledged,
+            None => &[],
+        }
     }
 }

@@ -1,45 +1,56 @@
-//! Judges somebody else's Raft by the messages that its nodes exchange. The command `test` feeds it while the program
-//! runs, and the page with a saved run. It has no input or output of its own.
+//! Checks a user's Raft implementation against the messages that its nodes exchange. The `test` command feeds the
+//! referee events while the program runs, and the web app feeds it a saved run. It does no I/O of its own.
 //!
 //! # What a message proves
 //!
-//! The referee cannot see a node's state, so it keeps a *shadow* of each node with bounds: what the node must have, and
-//! what it may have. It accuses only if no correct node could have sent the message. Real programs make that harder
-//! than Figure 2 suggests:
+//! The referee cannot see a node's state, so it keeps bounds on that state in a [`evidence::NodeEvidence`]: what the
+//! node must have (lower bounds), and what it may have (upper bounds). A check reports a violation only if a message
+//! falls outside these bounds, which means that no node that follows Figure 2 could have sent it. So whenever the
+//! referee is in doubt, it must widen an upper bound or leave a lower bound where it is, and a comparison with an
+//! unknown result must count in the node's favor.
 //!
-//! - Threads write their messages late. So an answer is judged by what was certain when its request arrived.
-//! - A delivered answer may be ignored, because its caller gave up. It permits an action and never demands one.
-//! - A node may refuse for reasons of its own, such as a lease. So a refusal proves at most the term that it names.
-//! - A positive answer often carries term 0 or the old term, so the term of its request counts.
+//! Real programs leave more doubt than Figure 2 suggests:
 //!
-//! After a finding the shadows are wrong, so a run ends with its first one.
+//! - A thread may write a message long after it read the node's state. So a reply is checked only against what was
+//!   already certain when its request arrived.
+//! - A node may ignore a reply, because the caller has timed out. So a delivered reply permits an action but never
+//!   requires one.
+//! - A node may reject a request for reasons of its own, such as a lease. So a rejection proves at most its term.
+//! - A positive reply often carries term 0 or the node's previous term, so the referee uses the term of the request.
+//!
+//! The bounds assume that every node has been correct so far, so a run ends with its first finding.
 //!
 //! | file | content |
 //! | --- | --- |
-//! | `record.rs` | the events of a run, and its file |
-//! | `fields.rs`, `message.rs` | what a field is called; which message it is |
-//! | `numbering.rs`, `request.rs` | where a program's log begins; a request in the paper's numbers |
-//! | `reigns.rs`, `shadow.rs`, `commit_bounds.rs` | the logs of all leaders; what is known of one node; what may be committed |
-//! | `judge.rs`, `pairing.rs` | follows the messages; finds the request of an answer |
-//! | `votes.rs`, `appends.rs`, `commits.rs` | the rules of Figure 2 |
-//! | `clients.rs` | the history of the clients |
-//! | `rule.rs` | the name, sentence and lesson of each rule |
-//! | `show/` | a saved run as views and scenes for the page |
+//! | `record.rs` | the events of a run, and the file in which they are saved |
+//! | `fields.rs`, `message.rs` | which Raft field a name stands for; which Raft message a JSON body is |
+//! | `recognition.rs` | which of the program's messages have been understood so far |
+//! | `numbering.rs`, `request.rs` | how the program numbers its entries; a request with the paper's indexes |
+//! | `leader_terms.rs` | the logs of all leaders |
+//! | `evidence.rs`, `commit_bounds.rs` | the bounds on one node's state; the bounds on what is committed |
+//! | `judge.rs` | the referee's state, and its entry point |
+//! | `dispatch.rs`, `pairing.rs` | passes each message to its checks; finds the request that a reply belongs to |
+//! | `votes.rs`, `appends.rs`, `commits.rs` | the checks for the rules of Figure 2 |
+//! | `clients.rs` | the linearizability check of the clients' history |
+//! | `rule.rs` | the name, description and lesson of each rule |
+//! | `show/` | a saved run as views and scenes for the web app |
 
 mod appends;
 mod clients;
 mod commit_bounds;
 mod commits;
+mod dispatch;
+mod evidence;
 mod fields;
 mod judge;
+mod leader_terms;
 mod message;
 mod numbering;
 mod pairing;
+mod recognition;
 mod record;
-mod reigns;
 mod request;
 mod rule;
-mod shadow;
 // Natively, `serve` only checks that a file opens.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod show;
@@ -47,9 +58,10 @@ pub(crate) mod show;
 mod tests;
 mod votes;
 
-pub(crate) use clients::{ClientAnswer, judge_history};
+pub(crate) use clients::{ClientAnswer, HistoryVerdict, judge_history};
 pub(crate) use fields::{Dialect, Field};
-pub(crate) use judge::Referee;
+pub(crate) use judge::{Leader, Referee};
+pub(crate) use leader_terms::NO_TERM;
 pub(crate) use record::{Event, Finding, Happening, Record};
 pub(crate) use request::{Kind, Meaning};
 pub(crate) use rule::Rule;

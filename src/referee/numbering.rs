@@ -1,101 +1,147 @@
-//! Learns where a program's log begins, and turns its numbers into those of the paper, whose first entry has index 1.
+//! Learns how a program numbers its entries, and converts its indexes to those of the paper, where the first entry has
+//! index 1.
 //!
 //! Programs give an empty log the index −1, 0 or 1, and not always the same one in RequestVote and AppendEntries. Some
-//! keep a dummy entry there and send it. The first messages of a run show all this, because every log is empty then.
+//! keep a dummy entry at that index and send it. The first messages of a run reveal these conventions, because every
+//! log is still empty then.
 
+use super::leader_terms::Position;
 use super::message::Append;
-use super::reigns::Position;
 
+/// The conventions learned so far. All numbers in here are the program's own.
 #[derive(Default)]
 pub(super) struct Numbering {
-    /// `lastLogIndex` and `lastLogTerm` of an empty log.
-    empty: Option<(i64, i64)>,
-    /// No real entry has a lower term.
+    empty_log: Option<EmptyLog>,
+    /// The lowest term of any RequestVote or AppendEntries. No leader can have created an entry with a lower term.
     first_term: Option<i64>,
     /// `leaderCommit` while nothing is committed.
-    no_commit: Option<i64>,
-    /// `prevLogIndex` before the first real entry.
-    before_first: Option<i64>,
-    /// Whether `entries` begins with the entry at `prevLogIndex`.
+    initial_commit: Option<i64>,
+    /// The `prevLogIndex` of the first real entry.
+    index_before_first: Option<i64>,
+    /// Whether `entries` begins with the entry at `prevLogIndex`, instead of the one after it.
     repeats_previous: bool,
+    /// Whether any AppendEntries has carried a real entry.
     has_seen_entries: bool,
 }
 
-/// What an AppendEntries says about the leader's log.
+/// How a RequestVote describes an empty log.
+#[derive(Clone, Copy)]
+struct EmptyLog {
+    last_index: i64,
+    last_term: i64,
+}
+
+/// The part of a leader's log that an AppendEntries shows, with the paper's indexes.
 #[derive(Clone, Debug)]
-pub(super) struct Slice {
+pub(super) struct LogSlice {
     pub(super) prev: Position,
     pub(super) entries: Vec<Position>,
     pub(super) commit: i64,
 }
 
-impl Slice {
+impl LogSlice {
+    /// The last entry, or the previous one if there are no entries.
     pub(super) fn end(&self) -> Position {
         *self.entries.last().unwrap_or(&self.prev)
     }
 }
 
 impl Numbering {
-    /// The candidate's last entry. None if a leader made entries before anybody asked for a vote.
-    pub(super) fn last_entry(&mut self, term: i64, index: i64, last_term: i64) -> Option<Position> {
-        self.see_term(term);
+    /// Learns from a RequestVote, and returns the candidate's log. Returns `None` if a leader sent entries before any
+    /// node asked for a vote, since no RequestVote is then known to describe an empty log.
+    pub(super) fn read_request_vote(&mut self, term: i64, last_index: i64, last_term: i64) -> Option<Position> {
+        self.note_term(term);
         if !self.has_seen_entries {
-            self.empty.get_or_insert((index, last_term));
+            self.empty_log.get_or_insert(EmptyLog { last_index, last_term });
         }
-        Some(Position::new(index - self.empty?.0, last_term))
+        Some(Position::new(last_index - self.empty_log?.last_index, last_term))
     }
 
-    /// None until the first entry of the log has been sent.
-    pub(super) fn slice(&mut self, append: &Append) -> Option<Slice> {
-        self.see_term(append.term);
-        let no_commit = *self.no_commit.get_or_insert(append.commit.unwrap_or(0));
-        let dummies = append.entries.iter().take_while(|term| !self.is_real(**term)).count();
-        let has_entries = dummies < append.entries.len();
-        self.has_seen_entries |= has_entries;
-        let is_at_empty_index = self.empty.is_some_and(|(index, _)| index == append.prev_index);
-        let begins_log = is_at_empty_index || !self.is_real(append.prev_term) || self.empty.is_none();
-        if has_entries && begins_log && self.before_first.is_none() {
-            self.repeats_previous = dummies > 0 && is_at_empty_index;
-            self.before_first = Some(append.prev_index + dummies as i64 - i64::from(self.repeats_previous));
-        }
-        let Some(before_first) = self.before_first else {
-            return (!self.has_seen_entries).then_some(Slice { prev: Position::START, entries: Vec::new(), commit: 0 });
+    /// Learns from an AppendEntries, and returns the part of the log that it shows. Returns `None` if entries have been
+    /// sent but the first entry of the log was not among them, so that the indexes can't be converted yet.
+    pub(super) fn read_append(&mut self, append: &Append) -> Option<LogSlice> {
+        self.note_term(append.term);
+        let initial_commit = *self.initial_commit.get_or_insert(append.commit.unwrap_or(0));
+        self.learn_start_of_log(append);
+        let Some(index_before_first) = self.index_before_first else {
+            if self.has_seen_entries {
+                return None;
+            }
+            // Until some leader has sent an entry, a heartbeat is taken to show an empty log.
+            return Some(LogSlice { prev: Position::EMPTY, entries: Vec::new(), commit: 0 });
         };
-        let prev = append.prev_index - before_first;
-        let numbered = (prev + 1..).zip(append.entries.iter().skip(self.repeats_previous.into()));
-        // Some heartbeats have a placeholder for an entry, or zeros for a position.
-        let entries = numbered.filter(|(index, term)| *index > 0 && self.is_real(**term));
-        Some(Slice {
-            prev: if self.is_real(append.prev_term) { Position::new(prev, append.prev_term) } else { Position::START },
-            entries: entries.map(|(index, term)| Position::new(index, *term)).collect(),
-            commit: append.commit.map_or(0, |commit| commit - no_commit.max(before_first)),
-        })
+
+        // Some heartbeats carry zeros instead of a position, or a placeholder instead of an entry. Their terms give
+        // them away.
+        let prev_index = append.prev_index - index_before_first;
+        let is_prev_real = self.is_real_term(append.prev_term);
+        let prev = if is_prev_real { Position::new(prev_index, append.prev_term) } else { Position::EMPTY };
+        let terms_after_prev = append.entries.iter().skip(usize::from(self.repeats_previous));
+        let entries = (prev_index + 1..)
+            .zip(terms_after_prev)
+            .filter(|(index, term)| *index > 0 && self.is_real_term(**term))
+            .map(|(index, term)| Position::new(index, *term))
+            .collect();
+
+        // The commit index need not start at the same number as the log. Subtracting the higher of the two gives the
+        // lower commit index, which is the reading that favors the leader.
+        let commit = append.commit.map_or(0, |commit| commit - initial_commit.max(index_before_first));
+        Some(LogSlice { prev, entries, commit })
     }
 
-    /// The program's own index for one of the paper, so that a finding agrees with the messages that it shows.
-    pub(super) fn own_index(&self, index: i64) -> i64 {
-        index + self.before_first.unwrap_or(0)
+    /// The first AppendEntries that carries the log's first real entry settles how all of them are numbered.
+    fn learn_start_of_log(&mut self, append: &Append) {
+        let dummies = append.entries.iter().take_while(|term| !self.is_real_term(**term)).count();
+        let has_real_entries = dummies < append.entries.len();
+        if !has_real_entries {
+            return;
+        }
+        self.has_seen_entries = true;
+
+        let is_at_empty_index = self.empty_log.is_some_and(|empty| empty.last_index == append.prev_index);
+        let follows_no_real_entry = !self.is_real_term(append.prev_term);
+        // A first leader that was never elected leaves no RequestVote to compare with.
+        let had_no_election = self.empty_log.is_none();
+        let starts_log = is_at_empty_index || follows_no_real_entry || had_no_election;
+        if starts_log && self.index_before_first.is_none() {
+            // A dummy entry sits at the index of the empty log. If that is `prevLogIndex` and the dummy is sent anyway,
+            // the program includes the previous entry in `entries`.
+            self.repeats_previous = dummies > 0 && is_at_empty_index;
+            let dummies_after_prev = dummies as i64 - i64::from(self.repeats_previous);
+            self.index_before_first = Some(append.prev_index + dummies_after_prev);
+        }
     }
 
-    /// The index that a RequestVote has for this entry, if it differs from that in an AppendEntries.
-    pub(super) fn own_last_index(&self, index: i64) -> Option<i64> {
-        Some(index + self.empty?.0).filter(|own| *own != self.own_index(index))
+    /// Converts an index of the paper to the one in the program's AppendEntries, so that the text of a finding agrees
+    /// with the messages below it.
+    pub(super) fn program_index(&self, index: i64) -> i64 {
+        index + self.index_before_first.unwrap_or(0)
     }
 
+    /// Converts an index of the paper to the program's `lastLogIndex`. Returns `None` unless that is known and differs
+    /// from [`Self::program_index`].
+    pub(super) fn differing_last_log_index(&self, index: i64) -> Option<i64> {
+        let last_log_index = index + self.empty_log?.last_index;
+        (last_log_index != self.program_index(index)).then_some(last_log_index)
+    }
+
+    /// Whether the first entry of the log has been seen, so that every AppendEntries can be converted.
     pub(super) fn is_known(&self) -> bool {
-        self.before_first.is_some()
+        self.index_before_first.is_some()
     }
 
-    /// Whether the first RequestVote had entries, which a node can only have read from an earlier run.
+    /// Whether the first RequestVote described a log that is not empty under any convention. A node can only have read
+    /// such a log from the files of an earlier run.
     pub(super) fn began_with_entries(&self) -> bool {
-        self.empty.is_some_and(|(index, term)| index > 1 || term > 1)
+        self.empty_log.is_some_and(|empty| empty.last_index > 1 || empty.last_term > 1)
     }
 
-    fn see_term(&mut self, term: i64) {
+    fn note_term(&mut self, term: i64) {
         self.first_term = Some(self.first_term.map_or(term, |first| first.min(term)));
     }
 
-    fn is_real(&self, term: i64) -> bool {
+    /// Whether a leader can have created an entry with this term. If not, the entry is a dummy or a placeholder.
+    fn is_real_term(&self, term: i64) -> bool {
         self.first_term.is_some_and(|first| term >= first)
     }
 }

@@ -1,57 +1,86 @@
-//! Finds the request that an answer belongs to: by `in_reply_to`, and in a program without IDs by order.
+//! Finds the request that a reply belongs to: by `in_reply_to`, or by order if the program doesn't use message IDs.
 //!
-//! Order is only a guess once two requests wait, because a node may leave one unanswered or answer the second first.
-//! Such an answer permits whatever either request would, and proves nothing.
+//! Once two requests are pending, their order is only a guess, because a node may never reply to one, or reply to the
+//! second one first. Such a reply permits whatever either request would, and proves nothing.
 
 use serde_json::Value;
 
-use super::shadow::Pending;
-use super::{Kind, Referee};
+use super::Referee;
+use super::evidence::PendingRequest;
+use super::message::Reply;
+use super::request::Request;
 
-/// So many earlier requests can be what an answer belongs to.
-const MAX_DOUBLES: usize = 8;
+/// The most requests that a pending request remembers as its `alternatives`.
+const MAX_ALTERNATIVES: usize = 8;
 
 impl Referee {
-    /// The pending requests of which this answers one. The oldest stops being pending. `term` is that of a positive
-    /// answer.
-    pub(super) fn take_answered(
+    /// Returns the pending requests that a reply from `node` to `requester` may belong to, oldest first. The oldest one
+    /// is taken to be the right one and stops being pending. The others stay, and remember that this was a guess.
+    pub(super) fn take_replied_requests(
         &mut self,
         node: usize,
-        to: usize,
+        requester: usize,
         body: &Value,
-        is_vote: bool,
-        term: Option<i64>,
-    ) -> Vec<Pending> {
-        let pending = &mut self.shadows[node].pending;
-        let mut fitting: Vec<usize> = (0..pending.len()).filter(|place| pending[*place].request.from == to).collect();
-        let request = |place: &usize| &pending[*place].request;
-        let named = body.get("in_reply_to").filter(|id| !id.is_null());
-        if named.is_some() && fitting.iter().any(|place| request(place).msg_id.is_some()) {
-            fitting.retain(|place| request(place).msg_id.as_ref() == named);
-        }
-        let is_for_vote = |place: &usize| matches!(request(place).kind(), Kind::Vote | Kind::PreVote);
-        if is_vote || fitting.iter().any(|place| !is_for_vote(place)) {
-            fitting.retain(|place| is_for_vote(place) == is_vote);
-        }
-        // A node that accepts a request of this term has left those of earlier terms unanswered, or answers them late.
-        let is_current = |place: &usize| Some(request(place).term) == term;
-        let first_current = fitting.iter().position(is_current).unwrap_or(0);
-        let is_skipped = fitting[..first_current].iter().all(|place| Some(request(place).term) < term);
-        let skipped: Vec<usize> = fitting.drain(..if is_skipped { first_current } else { 0 }).collect();
+        reply: Reply,
+    ) -> Vec<PendingRequest> {
+        let pending = &mut self.evidence[node].pending;
+        let matching = matching_indexes(pending, requester, body, reply);
+        let (superseded, candidates) = matching.split_at(count_superseded(pending, &matching, reply));
+        let Some((&oldest, later)) = candidates.split_first() else { return Vec::new() };
+        let result = candidates.iter().map(|index| pending[*index].clone()).collect();
 
-        let requests: Vec<Pending> = fitting.iter().map(|place| pending[*place].clone()).collect();
-        let Some(oldest) = requests.first() else { return requests };
-        for place in &fitting[1..] {
-            let doubles = oldest
-                .doubles
-                .iter()
-                .chain([&oldest.request])
-                .skip((oldest.doubles.len() + 1).saturating_sub(MAX_DOUBLES));
-            pending[*place].doubles = doubles.cloned().collect();
+        // If the guess is wrong, the next reply may be for the oldest request, or for one of its own alternatives.
+        let PendingRequest { request, mut alternatives, .. } = pending[oldest].clone();
+        alternatives.push(request);
+        let newest_alternatives: &[Request] = &alternatives[alternatives.len().saturating_sub(MAX_ALTERNATIVES)..];
+        for index in later {
+            pending[*index].alternatives = newest_alternatives.to_vec();
         }
-        pending.remove(fitting[0]);
-        let skipped: Vec<Pending> = skipped.iter().rev().map(|place| pending.remove(*place)).collect();
-        skipped.iter().for_each(|pending| self.may_have_accepted(node, pending));
-        requests
+
+        // Removing from back to front keeps the remaining indexes valid.
+        pending.remove(oldest);
+        for index in superseded.iter().rev() {
+            let dropped = self.evidence[node].pending.remove(*index);
+            // No reply will be paired with it anymore, but the node may have executed it.
+            self.note_maybe_executed(node, &dropped.request);
+        }
+        result
     }
+}
+
+/// The indexes of the pending requests whose sender, message ID and kind fit a reply, in ascending order.
+fn matching_indexes(pending: &[PendingRequest], requester: usize, body: &Value, reply: Reply) -> Vec<usize> {
+    let request = |index: &usize| &pending[*index].request;
+    let mut matching: Vec<usize> = (0..pending.len()).filter(|index| request(index).from == requester).collect();
+
+    // `in_reply_to` means something only if the requests have IDs that it can refer to.
+    let in_reply_to = body.get("in_reply_to").filter(|id| !id.is_null());
+    if in_reply_to.is_some() && matching.iter().any(|index| request(index).msg_id.is_some()) {
+        matching.retain(|index| request(index).msg_id.as_ref() == in_reply_to);
+    }
+
+    // A reply that doesn't look like a vote can still be one, for example if its result is called `success`. It is
+    // taken for a vote only if no other kind of request matches.
+    let asks_for_vote = |index: &usize| request(index).kind().is_vote_or_pre_vote();
+    if reply.is_vote {
+        matching.retain(asks_for_vote);
+    } else if !matching.iter().all(asks_for_vote) {
+        matching.retain(|index| !asks_for_vote(index));
+    }
+    matching
+}
+
+/// How many of the `matching` requests, counted from the oldest, a reply skips.
+///
+/// A positive reply that has the term of a pending request is taken to be for that term. If all requests before that
+/// one have lower terms, the node has left them without a reply, or will reply to them late.
+fn count_superseded(pending: &[PendingRequest], matching: &[usize], reply: Reply) -> usize {
+    if !reply.is_positive() {
+        return 0;
+    }
+    let Some(term) = reply.term else { return 0 };
+    let term_of = |index: &usize| pending[*index].request.term;
+    let Some(first_of_term) = matching.iter().position(|index| term_of(index) == term) else { return 0 };
+    let are_all_older = matching[..first_of_term].iter().all(|index| term_of(index) < term);
+    if are_all_older { first_of_term } else { 0 }
 }

@@ -1,6 +1,7 @@
 //! One run of a test as it is saved: messages, faults and findings.
 //!
-//! The format is kept for ever, so it has only what happened, and no number or state of the referee's own.
+//! Every later release must be able to read the format, so it holds only what happened, and none of the referee's
+//! internal state.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -9,7 +10,7 @@ use super::{Dialect, Rule};
 use crate::sim::Refused;
 use crate::types::excerpt;
 
-/// The value of the field `format`, which tells this file from a history.
+/// The value of the field `format`, which distinguishes this file from a history.
 const FORMAT: &str = "raft-playground-test";
 const VERSION: u64 = 1;
 
@@ -22,7 +23,7 @@ pub(crate) struct Record {
     /// The command line that runs this test again.
     pub(crate) command: String,
     pub(crate) nodes: Vec<String>,
-    /// The spellings that the user has named.
+    /// The meanings that the user has given with `--field`.
     #[serde(default)]
     pub(crate) fields: Dialect,
     pub(crate) findings: Vec<Finding>,
@@ -40,7 +41,8 @@ pub(crate) struct Event {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 pub(crate) enum Happening {
-    /// `from` is the node or client that wrote the message, whichever name it gave.
+    /// `from` is the node or client that really wrote the message. Its `src` may differ, since followers forward
+    /// requests under the client's name.
     Send {
         id: u64,
         from: String,
@@ -60,7 +62,7 @@ pub(crate) enum Happening {
     Restart {
         node: String,
     },
-    /// Without groups, the network is whole again. Only for display: each lost message has its own event.
+    /// An empty list of groups heals the partition. This event is only for display: each lost message has its own.
     Partition {
         groups: Vec<Vec<String>>,
     },
@@ -70,10 +72,11 @@ pub(crate) enum Happening {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Finding {
     pub(crate) rule: Rule,
-    /// If not, it is a question: the program may follow a convention that the referee does not know.
+    /// If false, the report words it as a question: the program may follow a convention that the referee does not know.
     pub(crate) certain: bool,
+    /// The name of the accused node.
     pub(crate) node: Option<String>,
-    /// The place of the event that shows it.
+    /// The index of the event that reveals it.
     pub(crate) event: usize,
     /// What happened.
     pub(crate) text: String,
@@ -83,19 +86,28 @@ pub(crate) struct Finding {
     pub(crate) likely: String,
     /// The last lines that the node printed.
     pub(crate) output: Vec<String>,
-    /// Whether it is wrong if the referee has misread the program's indexes.
+    /// Whether the finding could be false if the referee has misread how the program numbers its entries.
     #[serde(skip)]
-    pub(crate) reads_indexes: bool,
+    pub(crate) depends_on_numbering: bool,
 }
 
 impl Finding {
+    /// A certain finding without a proof. The caller fills in the node and the event.
     pub(crate) fn new(rule: Rule, text: String, likely: &str) -> Finding {
-        let (node, event, messages, output) = Default::default();
-        let likely = likely.to_string();
-        let reads_indexes = rule.reads_indexes();
-        Finding { rule, certain: true, node, event, text, messages, likely, output, reads_indexes }
+        Finding {
+            rule,
+            certain: true,
+            node: None,
+            event: 0,
+            text,
+            messages: Vec::new(),
+            likely: likely.to_string(),
+            output: Vec::new(),
+            depends_on_numbering: rule.depends_on_numbering(),
+        }
     }
 
+    /// Adds messages to the proof, in any order. IDs increase in the order of sending, so sorting restores that order.
     pub(crate) fn proved_by(mut self, messages: impl IntoIterator<Item = u64>) -> Finding {
         self.messages.extend(messages);
         self.messages.sort_unstable();
@@ -108,9 +120,16 @@ impl Record {
     pub(crate) const MAX_MEGABYTES: u64 = 64;
 
     pub(crate) fn new(test: &str, command: String, nodes: Vec<String>, fields: Dialect) -> Record {
-        let format = FORMAT.to_string();
-        let test = test.to_string();
-        Record { format, version: VERSION, test, command, nodes, fields, findings: Vec::new(), events: Vec::new() }
+        Record {
+            format: FORMAT.to_string(),
+            version: VERSION,
+            test: test.to_string(),
+            command,
+            nodes,
+            fields,
+            findings: Vec::new(),
+            events: Vec::new(),
+        }
     }
 
     /// Whether a text is meant to be such a file, even if it is damaged.
@@ -118,6 +137,7 @@ impl Record {
         text.trim_start().starts_with('{') && text.contains(&format!("\"{FORMAT}\""))
     }
 
+    /// `name` is what error messages call the file.
     pub(crate) fn parse(name: &str, text: &str) -> Result<Record, Refused> {
         #[derive(Deserialize)]
         struct Head {
@@ -127,7 +147,7 @@ impl Record {
             let what = excerpt(what);
             Refused(format!("{name} is damaged ({what}): expected a run as `raft-playground test` saves it"))
         };
-        // First the version alone, because a newer file may differ in everything else.
+        // Read the version by itself first, because a newer file may differ in everything else.
         let Head { version } = serde_json::from_str(text).map_err(|error| damaged(&error.to_string()))?;
         if version > VERSION {
             return Err(Refused(format!(
@@ -140,14 +160,13 @@ impl Record {
 
     /// JSON with one line for each event, so that `grep` can follow a message.
     pub(crate) fn to_text(&self) -> String {
-        let head = Record { findings: self.findings.clone(), ..self.without_run() };
-        let head = serde_json::to_string(&head).expect("a record is plain data");
+        let mut without_events = Record::new(&self.test, self.command.clone(), self.nodes.clone(), self.fields.clone());
+        without_events.findings = self.findings.clone();
+        let without_events = serde_json::to_string(&without_events).expect("a record is plain data");
+        // `events` is the last field, so the text ends in `"events":[]}`. Reopen that list, and append the events.
+        let head = without_events.trim_end_matches("]}");
         let line = |event| serde_json::to_string(event).expect("an event is plain data");
         let lines: Vec<String> = self.events.iter().map(line).collect();
-        format!("{}\n{}\n]}}\n", head.trim_end_matches("]}"), lines.join(",\n"))
-    }
-
-    fn without_run(&self) -> Record {
-        Record::new(&self.test, self.command.clone(), self.nodes.clone(), self.fields.clone())
+        format!("{head}\n{}\n]}}\n", lines.join(",\n"))
     }
 }

@@ -1,23 +1,47 @@
-//! A request of one node to another, in the paper's numbers.
+//! A request from one node to another, with its indexes converted to those of the paper.
 
 use serde_json::Value;
 
-use super::numbering::Slice;
-use super::reigns::Position;
+use super::leader_terms::Position;
+use super::numbering::LogSlice;
 
-/// What a message is, for those who filter or show messages.
+/// A summary of a message between two nodes, for code that filters or displays messages. A reply has the values of the
+/// request that it belongs to.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Meaning {
-    /// Of the request, also in an answer.
     pub(crate) kind: Kind,
     pub(crate) term: i64,
-    /// The index before the entries of an AppendEntries, and that of the last one; counted as in the paper.
-    pub(crate) prev: i64,
-    pub(crate) end: i64,
-    /// In an answer: the ID of its request, and whether it is positive.
-    pub(crate) answers: Option<(u64, bool)>,
+    /// For an AppendEntries: `prevLogIndex`, counted as in the paper. Otherwise 0.
+    pub(crate) prev_index: i64,
+    /// For an AppendEntries: the index of its last entry, or `prev_index` if it has none. Otherwise 0. In a positive
+    /// reply that names a lower `matchIndex`, it is that index.
+    pub(crate) end_index: i64,
+    /// `None` unless this is a reply whose request was found.
+    pub(crate) reply_to: Option<ReplyTo>,
 }
 
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReplyTo {
+    /// The ID of the request.
+    pub(crate) request: u64,
+    pub(crate) is_positive: bool,
+}
+
+impl Meaning {
+    pub(crate) fn is_reply(&self) -> bool {
+        self.reply_to.is_some()
+    }
+
+    pub(crate) fn is_rejection(&self) -> bool {
+        self.reply_to.is_some_and(|reply| !reply.is_positive)
+    }
+
+    pub(crate) fn has_entries(&self) -> bool {
+        self.end_index > self.prev_index
+    }
+}
+
+/// The RPC that a request or reply belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) enum Kind {
     Vote,
@@ -28,54 +52,69 @@ pub(crate) enum Kind {
     Other,
 }
 
-/// A request of Figure 2 or 13, with the paper's indexes. A position is None if it is unknown.
+impl Kind {
+    pub(crate) fn is_vote_or_pre_vote(self) -> bool {
+        matches!(self, Kind::Vote | Kind::PreVote)
+    }
+}
+
+/// The arguments of an RPC from Figure 2 or 13. A log or slice is `None` if the program's indexes can't be converted.
 #[derive(Clone, Debug)]
-pub(super) enum Asks {
-    Vote { last: Option<Position> },
+pub(super) enum Rpc {
+    Vote { candidate_log: Option<Position> },
     PreVote,
-    Append { slice: Option<Slice> },
+    Append { slice: Option<LogSlice> },
     Snapshot,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Request {
+    /// The ID that the network gave the message.
     pub(super) id: u64,
     pub(super) from: usize,
-    /// The sender's own number for it, which the answer may name.
+    /// The sender's own ID for the message, which the reply may repeat as `in_reply_to`.
     pub(super) msg_id: Option<Value>,
     pub(super) term: i64,
-    pub(super) asks: Asks,
+    pub(super) rpc: Rpc,
 }
 
 impl Request {
     pub(super) fn kind(&self) -> Kind {
-        match self.asks {
-            Asks::Vote { .. } => Kind::Vote,
-            Asks::PreVote => Kind::PreVote,
-            Asks::Append { .. } => Kind::Append,
-            Asks::Snapshot => Kind::Snapshot,
+        match self.rpc {
+            Rpc::Vote { .. } => Kind::Vote,
+            Rpc::PreVote => Kind::PreVote,
+            Rpc::Append { .. } => Kind::Append,
+            Rpc::Snapshot => Kind::Snapshot,
         }
     }
 
-    pub(super) fn slice(&self) -> Option<&Slice> {
-        if let Asks::Append { slice } = &self.asks { slice.as_ref() } else { None }
+    pub(super) fn slice(&self) -> Option<&LogSlice> {
+        if let Rpc::Append { slice } = &self.rpc { slice.as_ref() } else { None }
     }
 
-    pub(super) fn previous(&self) -> Option<Position> {
+    /// The entry at `prevLogIndex`, if this is an AppendEntries whose indexes are understood.
+    pub(super) fn previous_entry(&self) -> Option<Position> {
         self.slice().map(|slice| slice.prev)
     }
 
-    /// The log that the receiver may get by it.
-    pub(super) fn offered(&self) -> Option<Position> {
-        match &self.asks {
-            Asks::Append { slice: Some(slice) } => Some(slice.end()),
-            Asks::Append { slice: None } | Asks::Snapshot => Some(Position::all_of(self.term)),
-            Asks::Vote { .. } | Asks::PreVote => None,
+    /// The longest log that the receiver can get from this request, or `None` if the request can't change a log.
+    pub(super) fn offered_log(&self) -> Option<Position> {
+        match &self.rpc {
+            Rpc::Append { slice: Some(slice) } => Some(slice.end()),
+            // The referee doesn't know how far these reach, so it allows any part of the leader's log.
+            Rpc::Append { slice: None } | Rpc::Snapshot => Some(Position::leader_log(self.term)),
+            Rpc::Vote { .. } | Rpc::PreVote => None,
         }
     }
 
     pub(super) fn meaning(&self) -> Meaning {
-        let (prev, end) = self.slice().map_or((0, 0), |slice| (slice.prev.index, slice.end().index));
-        Meaning { kind: self.kind(), term: self.term, prev, end, answers: None }
+        let slice = self.slice();
+        Meaning {
+            kind: self.kind(),
+            term: self.term,
+            prev_index: slice.map_or(0, |slice| slice.prev.index),
+            end_index: slice.map_or(0, |slice| slice.end().index),
+            reply_to: None,
+        }
     }
 }

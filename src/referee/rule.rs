@@ -1,4 +1,4 @@
-//! The rules by which a program is judged. Their names stand in saved runs, so they never change.
+//! The rules that a program is checked against. Saved runs contain their names, so those must never change.
 
 use serde::{Deserialize, Serialize};
 
@@ -19,13 +19,13 @@ pub(crate) enum Rule {
     KeepRunning,
 }
 
-/// What a finding tells about its rule.
-pub(crate) struct About {
+/// What a report says about a rule.
+pub(crate) struct RuleDescription {
     pub(crate) name: &'static str,
     pub(crate) sentence: &'static str,
-    /// In the Raft paper.
+    /// The section of the Raft paper.
     pub(crate) section: &'static str,
-    /// The address of a lesson of the course.
+    /// The course lesson that explains it, as in `learn/NAME.html`.
     pub(crate) lesson: &'static str,
     /// An injected bug whose recorded run shows the harm.
     pub(crate) bug: Option<&'static str>,
@@ -47,47 +47,47 @@ impl Rule {
         Rule::KeepRunning,
     ];
 
-    /// Whether the verdict depends on how the program numbers its entries.
-    pub(crate) fn reads_indexes(self) -> bool {
+    /// Whether checking it relies on the referee having understood how the program numbers its entries.
+    pub(crate) fn depends_on_numbering(self) -> bool {
         use Rule::*;
         matches!(self, UpToDateVote | PreviousEntry | KeepEntries | PossibleLog | MajorityToCommit | CommitOwnTerm)
     }
 
     pub(crate) fn name(self) -> &'static str {
-        self.about().name
+        self.description().name
     }
 
-    pub(crate) fn about(self) -> About {
+    pub(crate) fn description(self) -> RuleDescription {
         match self {
-            Rule::OneVotePerTerm => About {
+            Rule::OneVotePerTerm => RuleDescription {
                 name: "one-vote-per-term",
                 sentence: "A node votes for at most one candidate in a term, and a candidate has voted for itself.",
                 section: "§5.2",
                 lesson: "election",
                 bug: Some("ignore_voted_for"),
             },
-            Rule::UpToDateVote => About {
+            Rule::UpToDateVote => RuleDescription {
                 name: "up-to-date-vote",
                 sentence: "A node votes only for a candidate whose log is at least as up to date as its own.",
                 section: "§5.4.1",
                 lesson: "who-may-win",
                 bug: Some("skip_up_to_date"),
             },
-            Rule::CurrentTerm => About {
+            Rule::CurrentTerm => RuleDescription {
                 name: "current-term",
                 sentence: "A node's term never falls, and the node refuses every request of an earlier term.",
                 section: "§5.1",
                 lesson: "partition",
                 bug: Some("accept_old_term_appends"),
             },
-            Rule::MajorityToLead => About {
+            Rule::MajorityToLead => RuleDescription {
                 name: "majority-to-lead",
                 sentence: "A node leads a term only after a majority of all nodes has voted for it in this term.",
                 section: "§5.2",
                 lesson: "election",
                 bug: Some("count_votes_of_old_term"),
             },
-            Rule::PreviousEntry => About {
+            Rule::PreviousEntry => RuleDescription {
                 name: "previous-entry",
                 sentence: "A follower accepts an AppendEntries only if it has an entry at prevLogIndex whose term is \
                            prevLogTerm.",
@@ -95,7 +95,7 @@ impl Rule {
                 lesson: "log-repair",
                 bug: Some("skip_prev_log_term"),
             },
-            Rule::KeepEntries => About {
+            Rule::KeepEntries => RuleDescription {
                 name: "keep-entries",
                 sentence: "A node keeps the entries that it has acknowledged, unless they conflict with those of a \
                            later leader.",
@@ -103,7 +103,7 @@ impl Rule {
                 lesson: "log-repair",
                 bug: Some("always_truncate"),
             },
-            Rule::PossibleLog => About {
+            Rule::PossibleLog => RuleDescription {
                 name: "possible-log",
                 sentence: "A node's log has only entries that it made as leader or accepted from a leader, and none \
                            that conflict with entries which it accepted later.",
@@ -111,7 +111,7 @@ impl Rule {
                 lesson: "log-repair",
                 bug: Some("never_truncate"),
             },
-            Rule::MajorityToCommit => About {
+            Rule::MajorityToCommit => RuleDescription {
                 name: "majority-to-commit",
                 sentence: "A leader commits an entry, and answers its client, only once it knows that a majority \
                            stores the entry.",
@@ -119,28 +119,28 @@ impl Rule {
                 lesson: "commit",
                 bug: Some("match_is_leader_last"),
             },
-            Rule::CommitOwnTerm => About {
+            Rule::CommitOwnTerm => RuleDescription {
                 name: "commit-own-term",
                 sentence: "A leader commits by counting copies only an entry of its own term.",
                 section: "§5.4.2",
                 lesson: "figure-8",
                 bug: Some("commit_old_term"),
             },
-            Rule::Linearizable => About {
+            Rule::Linearizable => RuleDescription {
                 name: "linearizable",
                 sentence: "Clients get answers that a single server could have given, one request at a time.",
                 section: "§8",
                 lesson: "partition",
                 bug: Some("local_read"),
             },
-            Rule::Progress => About {
+            Rule::Progress => RuleDescription {
                 name: "progress",
                 sentence: "While a majority of the nodes can reach each other, they elect a leader and answer clients.",
                 section: "§2",
                 lesson: "election",
                 bug: None,
             },
-            Rule::KeepRunning => About {
+            Rule::KeepRunning => RuleDescription {
                 name: "keep-running",
                 sentence: "A node keeps running when messages are lost, late or repeated.",
                 section: "§2",

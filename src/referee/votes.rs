@@ -1,205 +1,296 @@
-//! The rules of terms and elections (§5.1, §5.2, §5.4.1).
+//! The checks for terms and elections (§5.1, §5.2, §5.4.1).
+//!
+//! In this file and its siblings, `id` is the ID of the message that is being sent, and `node` is its sender.
 
 use std::collections::BTreeSet;
 
-use super::reigns::{Position, Reign};
-use super::shadow::{Campaign, Grant, Pending, Proved};
+use super::evidence::{Campaign, GrantedVote, PendingRequest, Proved};
+use super::leader_terms::{Acknowledged, LeaderTerm, Position};
 use super::{Finding, Kind, Referee, Rule};
 
 const TERM_NOT_STORED: &str = "currentTerm is not on disk before the node answers, or is not read after a restart.";
 const VOTE_NOT_STORED: &str = "votedFor is not on disk before the node answers, or is not read after a restart.";
 
 impl Referee {
-    /// A node asks for votes.
-    pub(super) fn campaign(&mut self, id: u64, node: usize, term: i64, last: Option<Position>) {
-        let stored = self.shadows[node].stored_term.clone();
-        if stored.is_before_crash && self.applies(Rule::CurrentTerm) && term <= stored.value {
-            let name = &self.names[node];
-            let before = stored.value;
-            let text = format!("{name} was in term {before} before its crash, and starts an election for term {term}.");
-            self.accuse(node, Finding::new(Rule::CurrentTerm, text, TERM_NOT_STORED).proved_by(with(&stored.by, id)));
+    /// Checks a RequestVote and records the campaign. `log` is the log that the request describes, if it is known.
+    pub(super) fn on_request_vote(&mut self, id: u64, node: usize, term: i64, log: Option<Position>) {
+        self.check_term_survived_crash(id, node, term);
+        // If the node has already followed a leader of this term or a later one, a thread has written this request
+        // late. It then describes the log as it was before that leader's entries, so there is nothing to check.
+        let may_be_outdated = self.evidence[node].followed_term.value >= term;
+        if !may_be_outdated && let Some(log) = log {
+            self.check_candidate_log(id, node, log);
         }
-        // A request that a thread writes late may show the log from before later entries.
-        if let Some(last) = last.filter(|_| self.shadows[node].followed.value < term) {
-            self.show_last_entry(id, node, last);
-        }
-        let shadow = &mut self.shadows[node];
-        shadow.term.raise(term, &[id]);
-        let campaign = shadow.campaigns.entry(term).or_insert(Campaign { id, last, is_before_crash: false });
-        if campaign.is_before_crash {
-            *campaign = Campaign { id, last, is_before_crash: false };
-        } else if campaign.last != last {
-            campaign.last = None;
-        }
-    }
 
-    /// A node grants its vote, for a candidate with this last entry.
-    pub(super) fn grant_vote(&mut self, id: u64, node: usize, pending: &Pending, last: Option<Position>) {
-        let request = &pending.request;
-        let by = [pending.request.id, id];
-        self.check_term(id, node, pending, "grants a vote");
-        let own = pending.own_campaign.map(|own| Proved::new(node, &[own]));
-        self.vote(node, request.term, request.from, &by, own);
-        if let Some(last) = last {
-            self.check_up_to_date(node, pending, last, &by);
-        }
-        self.shadows[node].show_stored_term(request.term, &by);
-    }
-
-    /// A node sends a positive answer.
-    pub(super) fn check_term(&mut self, id: u64, node: usize, pending: &Pending, does: &str) {
-        let request = &pending.request;
-        let own = &pending.term;
-        if self.applies(Rule::CurrentTerm) && request.term < own.value {
-            let name = &self.names[node];
-            let term = request.term;
-            let text = format!("{name} {does} for term {term}, although it was already in term {}.", own.value);
-            let unchecked = "The handler does not begin by refusing a term below currentTerm, or the node's term can \
-                             fall: it must take over only a higher one.";
-            let likely = if own.is_before_crash { TERM_NOT_STORED } else { unchecked };
-            let proof = own.by.iter().copied().chain([request.id, id]);
-            self.accuse(node, Finding::new(Rule::CurrentTerm, text, likely).proved_by(proof));
-        }
-    }
-
-    /// `own`: the node's vote for itself, if that is certain.
-    fn vote(&mut self, node: usize, term: i64, candidate: usize, by: &[u64], own: Option<Proved<usize>>) {
-        let first = self.shadows[node].votes.entry(term).or_insert(own.unwrap_or(Proved::new(candidate, by))).clone();
-        if self.applies(Rule::OneVotePerTerm) && first.value != candidate {
-            let whom = |other: usize| if other == node { "itself" } else { &self.names[other] };
-            let name = &self.names[node];
-            let one = whom(first.value);
-            let other = whom(candidate);
-            let text = format!("{name} votes for {one} and then for {other} in term {term}.");
-            let likely = match first.value {
-                _ if first.is_before_crash => VOTE_NOT_STORED,
-                _ if candidate == node => {
-                    "An election uses a term that it did not start, because a thread reads currentTerm too late, or \
-                     the node counts votes although it is no longer a candidate."
+        let evidence = &mut self.evidence[node];
+        evidence.min_term.raise(term, &[id]);
+        match evidence.campaigns.get_mut(&term) {
+            Some(campaign) if !campaign.is_before_crash => {
+                // If the requests of one campaign disagree, there is no telling which log the node would lead with.
+                if campaign.log != log {
+                    campaign.log = None;
                 }
-                _ => {
-                    "votedFor is not checked or not set, or it is cleared within a term, for example when the node \
-                     steps down or hears from the leader. Clear it only when the term rises."
-                }
-            };
-            let proof = first.by.iter().chain(by).copied();
-            self.accuse(node, Finding::new(Rule::OneVotePerTerm, text, likely).proved_by(proof));
+            }
+            // A node that crashed before it had persisted the term may campaign in it again, with another log.
+            _ => {
+                evidence.campaigns.insert(term, Campaign { first_request: id, log, is_before_crash: false });
+            }
         }
     }
 
-    fn check_up_to_date(&mut self, node: usize, pending: &Pending, last: Position, by: &[u64]) {
-        let own = &pending.kept;
-        if !self.applies(Rule::UpToDateVote) || last >= own.value {
+    /// After a restart, a node's first election must be for a term above the one that it had to persist.
+    ///
+    /// Without a crash, a RequestVote with an old term proves nothing, since a thread may have written it late. But no
+    /// thread survives a crash, and a correct node restarts with at least its durable term and then increments it.
+    fn check_term_survived_crash(&mut self, id: u64, node: usize, term: i64) {
+        let durable_term = self.evidence[node].durable_term.clone();
+        if !durable_term.is_before_crash || !self.count_if_enabled(Rule::CurrentTerm) {
+            return;
+        }
+        let before = durable_term.value;
+        if term > before {
+            return;
+        }
+        let name = &self.names[node];
+        let text = format!("{name} was in term {before} before its crash, and starts an election for term {term}.");
+        let finding = Finding::new(Rule::CurrentTerm, text, TERM_NOT_STORED);
+        self.accuse(node, finding.proved_by(durable_term.proof).proved_by([id]));
+    }
+
+    /// Checks and records a reply that certainly grants the vote that `pending` asks for.
+    pub(super) fn on_vote_granted(
+        &mut self,
+        id: u64,
+        node: usize,
+        pending: &PendingRequest,
+        candidate_log: Option<Position>,
+    ) {
+        let request = &pending.request;
+        let proof = [request.id, id];
+        self.check_request_term(id, node, pending, "grants a vote");
+        // A candidate votes for itself without sending a message. Record that vote first, so that this one conflicts.
+        if let Some(own_request) = pending.own_campaign {
+            self.evidence[node].voted_for.entry(request.term).or_insert(Proved::new(node, &[own_request]));
+        }
+        self.check_and_record_vote(node, request.term, request.from, &proof);
+        if let Some(candidate_log) = candidate_log {
+            self.check_up_to_date(id, node, pending, candidate_log);
+        }
+        self.evidence[node].raise_durable_term(request.term, &proof);
+    }
+
+    /// A node must not reply positively to a request from an earlier term (§5.1). `action` words the reply for the
+    /// finding, such as "grants a vote".
+    ///
+    /// The request is compared with the term that the node had shown before the request arrived, not with its term
+    /// now: a correct node may accept a request, move on to a later term, and only then write its reply.
+    pub(super) fn check_request_term(&mut self, id: u64, node: usize, pending: &PendingRequest, action: &str) {
+        if !self.count_if_enabled(Rule::CurrentTerm) {
+            return;
+        }
+        let term = pending.request.term;
+        let term_on_arrival = &pending.min_term;
+        if term >= term_on_arrival.value {
+            return;
+        }
+        let name = &self.names[node];
+        let text =
+            format!("{name} {action} for term {term}, although it was already in term {}.", term_on_arrival.value);
+        let likely = if term_on_arrival.is_before_crash {
+            TERM_NOT_STORED
+        } else {
+            "The handler does not begin by refusing a term below currentTerm, or the node's term can fall: it must \
+             take over only a higher one."
+        };
+        let proof = term_on_arrival.proof.iter().copied().chain([pending.request.id, id]);
+        self.accuse(node, Finding::new(Rule::CurrentTerm, text, likely).proved_by(proof));
+    }
+
+    /// Records that `node` votes for `candidate`, which may be itself, and checks that it has voted for no one else in
+    /// this term (§5.2). `proof` holds the IDs of the messages that show this vote.
+    ///
+    /// Neither timing nor a crash excuses a second vote, because a node must persist its vote before it acts on it.
+    fn check_and_record_vote(&mut self, node: usize, term: i64, candidate: usize, proof: &[u64]) {
+        let first_vote = self.evidence[node].voted_for.entry(term).or_insert(Proved::new(candidate, proof)).clone();
+        if !self.count_if_enabled(Rule::OneVotePerTerm) {
+            return;
+        }
+        if first_vote.value == candidate {
+            return;
+        }
+        let name_of = |voted_for: usize| if voted_for == node { "itself" } else { &self.names[voted_for] };
+        let name = &self.names[node];
+        let first = name_of(first_vote.value);
+        let second = name_of(candidate);
+        let text = format!("{name} votes for {first} and then for {second} in term {term}.");
+        let likely = if first_vote.is_before_crash {
+            VOTE_NOT_STORED
+        } else if candidate == node {
+            "An election uses a term that it did not start, because a thread reads currentTerm too late, or the node \
+             counts votes although it is no longer a candidate."
+        } else {
+            "votedFor is not checked or not set, or it is cleared within a term, for example when the node steps down \
+             or hears from the leader. Clear it only when the term rises."
+        };
+        let both_votes = first_vote.proof.iter().chain(proof).copied();
+        self.accuse(node, Finding::new(Rule::OneVotePerTerm, text, likely).proved_by(both_votes));
+    }
+
+    /// A node must not vote for a candidate whose log is less up to date than its own (§5.4.1).
+    ///
+    /// The candidate's log is compared with `min_log`, which the voter had for as long as the request was pending. The
+    /// voter's real log was at least as up to date as that, whenever it handled the request. As in Figure 2, this also
+    /// applies to a vote that the node has already granted once.
+    fn check_up_to_date(&mut self, id: u64, node: usize, pending: &PendingRequest, candidate_log: Position) {
+        if !self.count_if_enabled(Rule::UpToDateVote) {
+            return;
+        }
+        let voter_log = &pending.min_log;
+        if candidate_log >= voter_log.value {
             return;
         }
         let name = &self.names[node];
         let candidate = &self.names[pending.request.from];
-        let log = self.log_text(last);
-        let entry = self.entry_text(own.value);
+        let log = self.log_text(candidate_log);
+        let entry = self.entry_text(voter_log.value);
         let text = format!("{name} votes for {candidate}, which has {log}, although {name} has stored {entry}.");
+
         let mut likely = "The vote does not compare the last terms first, and the lengths only if those are equal. \
                           Compare the term of the last entry, not currentTerm."
             .to_string();
-        let late = self.shadows[node].late_append.filter(|(_, end)| *end <= last);
-        if own.is_before_crash {
+        // The comparison may be right and the log wrong, if a late AppendEntries cut it short enough for this vote.
+        let late_append = self.evidence[node].late_append.filter(|late| late.end <= candidate_log);
+        if voter_log.is_before_crash {
             likely += " Or the node lost entries in its crash.";
-        } else if late.is_some() {
+        } else if late_append.is_some() {
             likely += " Or the late AppendEntries below made the node delete entries that did not conflict.";
         }
-        let proof = own.by.iter().chain(by).copied().chain(late.map(|(late, _)| late));
-        self.accuse(node, Finding::new(Rule::UpToDateVote, text, &likely).proved_by(proof));
-    }
-
-    /// A node sends an AppendEntries.
-    pub(super) fn lead(&mut self, id: u64, node: usize, term: i64) {
-        if self.reigns.0.get(&term).is_some_and(|reign| reign.is_shown && reign.leader == node) {
-            return;
-        }
-        // Some programs name their first leader without an election.
-        let is_decreed = self.reigns.0.is_empty() && self.shadows[node].campaigns.is_empty() && term <= 1;
-        // Votes may have been granted in words that the referee does not know.
-        let are_votes_readable = self.granted.contains(&Kind::Vote) || self.unknown.is_empty();
-        let asked = self.shadows[node].campaigns.get(&term).map(|campaign| campaign.id);
-        if !is_decreed && are_votes_readable {
-            self.check_majority(id, node, term, asked);
-            self.vote(node, term, node, &[asked.unwrap_or(id), id], None);
-        }
-        self.begin_reign(node, term, true);
-        if is_decreed {
-            self.reigns.0.entry(term).and_modify(|reign| reign.base = Some(Position::START));
-        }
-        let shadow = &mut self.shadows[node];
-        shadow.show_stored_term(term, &[id]);
-        shadow.followed.raise(term, &[id]);
-    }
-
-    /// A vote reaches its candidate.
-    pub(super) fn count_vote(&mut self, node: usize, grant: Grant) {
-        let term = grant.term;
-        self.shadows[node].grants.push(grant);
-        if !self.reigns.0.contains_key(&term) && self.voters(node, term).len() >= self.majority() {
-            self.begin_reign(node, term, false);
-        }
-    }
-
-    fn voters(&self, node: usize, term: i64) -> BTreeSet<usize> {
-        let grants = self.shadows[node].grants.iter().filter(|grant| grant.term == term);
-        grants.map(|grant| grant.voter).chain([node]).collect()
-    }
-
-    fn begin_reign(&mut self, node: usize, term: i64, is_shown: bool) {
-        let campaign = self.shadows[node].campaigns.get(&term);
-        let base = campaign.and_then(|campaign| campaign.last);
-        let shown_by = campaign.map(|campaign| campaign.id);
-        let stored = vec![0; self.names.len()];
-        let known = vec![(0, None); self.names.len()];
-        self.reigns.0.insert(term, Reign { leader: node, is_shown, base, shown_by, stored, known });
-        self.shadows[node].add_tip(Position::all_of(term), &self.reigns);
-    }
-
-    fn check_majority(&mut self, id: u64, node: usize, term: i64, asked: Option<u64>) {
-        if !self.applies(Rule::MajorityToLead) {
-            return;
-        }
-        let grants = &self.shadows[node].grants;
-        let own: Vec<_> = grants.iter().filter(|grant| grant.term == term && grant.voter != node).collect();
-        let voters = self.voters(node, term);
-        if voters.len() >= self.majority() {
-            return;
-        }
-        let late = grants.last().filter(|grant| grant.term < term && asked.is_some_and(|asked| grant.by[0] < asked));
-        let likely = match late {
-            _ if asked.is_none() => {
-                "A leader that has moved to a higher term still sends AppendEntries. Become a follower whenever the \
-                 term rises, and check the role and read the term under one lock before each send."
-            }
-            _ if own.len() >= voters.len() => {
-                "A repeated answer is counted twice. Keep the set of voters, not a count."
-            }
-            _ if voters.len() * 2 == self.names.len() => "Half is taken for a majority, which needs more than half.",
-            Some(_) => {
-                "A vote for an earlier election is counted. Before you count an answer, check that the node is still \
-                 a candidate in the term of the request."
-            }
-            None => "The majority is computed from too few nodes, or refusals or old votes are counted.",
-        };
-        let names: Vec<&str> = voters.iter().map(|voter| &*self.names[*voter]).collect();
-        let name = &self.names[node];
-        let count = self.names.len();
-        let needed = self.majority();
-        let text = match asked {
-            Some(_) => format!(
-                "{name} leads term {term} with the votes of only {}, although it needs {needed} of {count}.",
-                names.join(" and ")
-            ),
-            None => format!("{name} leads term {term} without having asked for votes in it."),
-        };
-        let proof = own.iter().copied().chain(late).flat_map(|grant| grant.by).chain(asked).chain([id]);
-        let finding = Finding::new(Rule::MajorityToLead, text, likely).proved_by(proof);
+        let finding = Finding::new(Rule::UpToDateVote, text, &likely)
+            .proved_by(voter_log.proof.iter().copied())
+            .proved_by([pending.request.id, id])
+            .proved_by(late_append.map(|late| late.id));
         self.accuse(node, finding);
     }
-}
 
-pub(super) fn with(messages: &[u64], last: u64) -> impl Iterator<Item = u64> {
-    messages.iter().copied().chain([last])
+    /// Handles the claim to leadership that every AppendEntries makes. The first one from a node in a term is checked
+    /// against the votes that the node has received, and registers it as that term's leader.
+    pub(super) fn on_acting_as_leader(&mut self, id: u64, node: usize, term: i64) {
+        let known_term = self.leader_terms.by_term.get(&term);
+        let is_already_leading = known_term.is_some_and(|won| won.has_sent_append && won.leader == node);
+        if is_already_leading {
+            return;
+        }
+
+        // Some programs appoint their very first leader, in term 0 or 1, without an election.
+        let campaigns = &self.evidence[node].campaigns;
+        let is_appointed = self.leader_terms.by_term.is_empty() && campaigns.is_empty() && term <= 1;
+        // Until a granted vote has been recognized, any unknown message may be one.
+        let are_votes_understood =
+            self.recognition.positive_replies.contains(&Kind::Vote) || self.recognition.is_complete();
+        if !is_appointed && are_votes_understood {
+            let request_vote = campaigns.get(&term).map(|campaign| campaign.first_request);
+            self.check_majority(id, node, term, request_vote);
+            // The majority included the leader's own vote, so it must not have voted for anyone else.
+            self.check_and_record_vote(node, term, node, &[request_vote.unwrap_or(id), id]);
+        }
+
+        let won = self.register_winner(node, term);
+        won.has_sent_append = true;
+        if is_appointed {
+            // No RequestVote shows its log, but before the first leader, every log is empty.
+            won.base = Some(Position::EMPTY);
+        }
+        let evidence = &mut self.evidence[node];
+        evidence.raise_durable_term(term, &[id]);
+        evidence.followed_term.raise(term, &[id]);
+    }
+
+    /// Records a vote that reaches its candidate. With a majority, the candidate may become leader and append entries,
+    /// even if it is deposed before it sends any. So it is registered now, or those entries would look impossible.
+    pub(super) fn on_vote_received(&mut self, candidate: usize, vote: GrantedVote) {
+        self.evidence[candidate].received_votes.push(vote);
+        let has_winner = self.leader_terms.by_term.contains_key(&vote.term);
+        if !has_winner && self.voters(candidate, vote.term).len() >= self.majority() {
+            self.register_winner(candidate, vote.term);
+        }
+    }
+
+    /// The nodes whose votes for `term` have reached `candidate`, and the candidate itself.
+    fn voters(&self, candidate: usize, term: i64) -> BTreeSet<usize> {
+        let votes = self.evidence[candidate].received_votes.iter().filter(|vote| vote.term == term);
+        votes.map(|vote| vote.voter).chain([candidate]).collect()
+    }
+
+    /// Makes `node` the winner of `term`, replacing any earlier record of that term, and returns the new record.
+    fn register_winner(&mut self, node: usize, term: i64) -> &mut LeaderTerm {
+        let campaign = self.evidence[node].campaigns.get(&term);
+        let won = LeaderTerm {
+            leader: node,
+            has_sent_append: false,
+            base: campaign.and_then(|campaign| campaign.log),
+            base_shown_by: campaign.map(|campaign| campaign.first_request),
+            maybe_stored: vec![0; self.names.len()],
+            acknowledged: vec![Acknowledged::default(); self.names.len()],
+        };
+        self.leader_terms.by_term.insert(term, won);
+        // From now on, the node may append any number of entries of this term.
+        self.evidence[node].add_possible_log(Position::leader_log(term), &self.leader_terms);
+        self.leader_terms.by_term.get_mut(&term).expect("the term has just been inserted")
+    }
+
+    /// A node may lead a term only with the votes of a majority (§5.2). `request_vote` is the ID of its first
+    /// RequestVote in that term, if it sent one.
+    ///
+    /// A correct node can only count votes that were delivered to it. The referee counts all of those, including the
+    /// ones that merely may be for this term, so its count is never lower than a correct node's.
+    fn check_majority(&mut self, id: u64, node: usize, term: i64, request_vote: Option<u64>) {
+        if !self.count_if_enabled(Rule::MajorityToLead) {
+            return;
+        }
+        let voters = self.voters(node, term);
+        let needed = self.majority();
+        if voters.len() >= needed {
+            return;
+        }
+
+        // The rule is broken. The rest of this function words the finding and guesses the mistake.
+        let name = &self.names[node];
+        let count = self.names.len();
+        let received = &self.evidence[node].received_votes;
+        let votes_from_others: Vec<&GrantedVote> =
+            received.iter().filter(|vote| vote.term == term && vote.voter != node).collect();
+        // `voters` has each voter once, plus the node itself.
+        let has_duplicate_vote = votes_from_others.len() >= voters.len();
+        let has_exactly_half = voters.len() * 2 == count;
+        // If the last vote to arrive was for an earlier campaign, it is probably the one that tipped the count.
+        let predates_campaign = |vote: &GrantedVote| request_vote.is_some_and(|first| vote.request < first);
+        let stale_vote = received.last().filter(|vote| vote.term < term && predates_campaign(vote));
+        let likely = if request_vote.is_none() {
+            "A leader that has moved to a higher term still sends AppendEntries. Become a follower whenever the term \
+             rises, and check the role and read the term under one lock before each send."
+        } else if has_duplicate_vote {
+            "A repeated answer is counted twice. Keep the set of voters, not a count."
+        } else if has_exactly_half {
+            "Half is taken for a majority, which needs more than half."
+        } else if stale_vote.is_some() {
+            "A vote for an earlier election is counted. Before you count an answer, check that the node is still a \
+             candidate in the term of the request."
+        } else {
+            "The majority is computed from too few nodes, or refusals or old votes are counted."
+        };
+
+        let text = if request_vote.is_some() {
+            let names: Vec<&str> = voters.iter().map(|voter| self.names[*voter].as_str()).collect();
+            let names = names.join(" and ");
+            format!("{name} leads term {term} with the votes of only {names}, although it needs {needed} of {count}.")
+        } else {
+            format!("{name} leads term {term} without having asked for votes in it.")
+        };
+        let shown_votes = votes_from_others.into_iter().chain(stale_vote);
+        let finding = Finding::new(Rule::MajorityToLead, text, likely)
+            .proved_by(shown_votes.flat_map(|vote| [vote.request, vote.reply]))
+            .proved_by(request_vote)
+            .proved_by([id]);
+        self.accuse(node, finding);
+    }
 }

@@ -64,15 +64,17 @@ fn check_understood(network: &Network<'_>, kind: Kind) -> Result<(), Stop> {
         Kind::Vote => ("RequestVote", &["lastLogIndex", "lastLogTerm", "term"], &["voteGranted"]),
         _ => ("AppendEntries", &["prevLogIndex", "prevLogTerm", "entries", "term"], &["success"]),
     };
-    let has_entries = network.packets.iter().any(|packet| packet.meaning.end > 0);
+    let has_entries = network.packets.iter().any(|packet| packet.meaning.end_index > 0);
     let (what, needed) = match kind {
-        _ if referee.unknown.is_empty() => return Ok(()),
-        _ if !referee.asked.contains(&kind) || !has_entries => (name.to_string(), fields),
-        _ if !referee.granted.contains(&kind) => (format!("a positive answer to {name}"), verdict),
+        _ if referee.recognition.is_complete() => return Ok(()),
+        _ if !referee.recognition.requests.contains(&kind) || !has_entries => (name.to_string(), fields),
+        _ if !referee.recognition.positive_replies.contains(&kind) => (format!("a positive answer to {name}"), verdict),
         _ => return Ok(()),
     };
     let bodies = network.record.events.iter().filter_map(|Event { what, .. }| match what {
-        Happening::Send { id, body, .. } if referee.unknown.values().any(|unknown| unknown == id) => Some(body),
+        Happening::Send { id, body, .. } if referee.recognition.unknown.values().any(|unknown| unknown == id) => {
+            Some(body)
+        }
         _ => None,
     });
     // The message that lacks the fewest fields is most likely the one.

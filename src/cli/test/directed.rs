@@ -6,8 +6,8 @@
 use super::network::Network;
 use super::packet::{Fate, Packet};
 use super::setup::Stop;
-use super::steps::{KEY, Leader};
-use crate::referee::Kind;
+use super::steps::KEY;
+use crate::referee::{Kind, Leader};
 
 type Steps = Result<(), Stop>;
 
@@ -50,7 +50,7 @@ fn rivals(network: &mut Network<'_>) -> Result<[Packet; 2], Stop> {
         })?;
         let Some([first, second]) = pair else { continue };
         network.put(first)?;
-        if network.held().any(|held| held.meaning.answers == Some((first.id, true))) {
+        if network.held().any(|held| held.is_positive_reply_to(&first)) {
             return Ok([first, second]);
         }
     }
@@ -61,7 +61,7 @@ pub(super) fn two_candidates(network: &mut Network<'_>) -> Steps {
     let [first, second] = rivals(network)?;
     network.cut_off(&[second.from])?;
     network.filter(|_| Fate::Pass);
-    network.release(|held| held.meaning.answers == Some((first.id, true)))?;
+    network.release(|held| held.is_positive_reply_to(&first))?;
     let is_heard = |packet: &Packet| packet.grants(Kind::Append) && packet.meaning.term >= first.meaning.term;
     if network.seen("the voter to follow the winner", is_heard)?.meaning.term > first.meaning.term {
         return Err(Stop::Missed("the first candidate to win".to_string()));
@@ -121,7 +121,9 @@ pub(super) fn minority(network: &mut Network<'_>) -> Steps {
     network.cut_off(&[leader.node, partner])?;
     let last = network.last_index(leader.term);
     network.strand(leader, 1)?;
-    network.seen("one follower to store a write", |packet| packet.grants(Kind::Append) && packet.meaning.end > last)?;
+    network.seen("one follower to store a write", |packet| {
+        packet.grants(Kind::Append) && packet.meaning.end_index > last
+    })?;
     network.linger()?;
 
     // Nobody has a better log than the partner.
@@ -182,11 +184,11 @@ pub(super) fn late_append(network: &mut Network<'_>) -> Steps {
     let mut is_caught = false;
     network.filter(move |packet| {
         let is_held = !is_caught && packet.to == follower && packet.is(Kind::Append);
-        is_caught |= is_held && packet.meaning.end > packet.meaning.prev;
+        is_caught |= is_held && packet.meaning.has_entries();
         hold_if(is_held)
     });
     network.commit(&[leader.node, other])?;
-    let late = network.caught("an AppendEntries with entries", |held| held.meaning.end > held.meaning.prev)?;
+    let late = network.caught("an AppendEntries with entries", |held| held.meaning.has_entries())?;
     network.commit(&network.all())?;
     network.catch_up(follower)?;
     network.cut_off(&[follower])?;
@@ -220,15 +222,16 @@ fn count_old_entry(network: &mut Network<'_>, is_stored: bool) -> Steps {
     if is_stored {
         network.filter(move |packet| if packet.to == follower { Fate::Pass } else { Fate::Lose });
         network.strand(old, 1)?;
-        network
-            .seen("a follower to store a write", |packet| packet.grants(Kind::Append) && packet.meaning.end > last)?;
+        network.seen("a follower to store a write", |packet| {
+            packet.grants(Kind::Append) && packet.meaning.end_index > last
+        })?;
         network.filter(usual);
     } else {
         network.filter(usual);
         network.strand(old, 1)?;
     }
     let has_old_entry = move |packet: &Packet| {
-        packet.grants(Kind::Append) && packet.meaning.term > old.term && packet.meaning.end > last
+        packet.grants(Kind::Append) && packet.meaning.term > old.term && packet.meaning.end_index > last
     };
     let copied = network.prompted("a new leader to copy an old entry", has_old_entry);
     if let Err(Stop::Missed(_)) = copied {
@@ -279,7 +282,7 @@ pub(super) fn second_reign(network: &mut Network<'_>) -> Steps {
     let partner = followers[0];
     let last = network.last_index(old.term);
     let is_ack =
-        move |packet: &Packet| packet.from == partner && packet.grants(Kind::Append) && packet.meaning.end > last;
+        move |packet: &Packet| packet.from == partner && packet.grants(Kind::Append) && packet.meaning.end_index > last;
     network.cut_off(&[old.node, partner])?;
     network.filter(|packet| if packet.is_campaign() { Fate::Lose } else { Fate::Pass });
     network.strand(old, 6)?;
@@ -294,7 +297,7 @@ pub(super) fn second_reign(network: &mut Network<'_>) -> Steps {
     network.cut_off(&[old.node, followers[1]])?;
     let last = network.last_index(again.term);
     network.strand(again, 1)?;
-    let is_new = |packet: &Packet| packet.meaning.term == again.term && packet.meaning.end > last;
+    let is_new = |packet: &Packet| packet.meaning.term == again.term && packet.meaning.end_index > last;
     network.seen("one follower to store a new write", |packet| packet.grants(Kind::Append) && is_new(packet))?;
     network.release(|_| true)?;
     network.linger()

@@ -140,7 +140,7 @@ impl<'a> Network<'a> {
         let output = self.nodes[node].output.clone();
         let mut lost = std::mem::replace(&mut self.nodes[node], Node { life, output, ..Node::default() }).waiting;
         // The new process numbers its requests anew, and would take an old answer for that to a new request.
-        let is_stale = |sent: &Packet| if sent.meaning.answers.is_some() { sent.to == node } else { sent.from == node };
+        let is_stale = |sent: &Packet| if sent.meaning.is_reply() { sent.to == node } else { sent.from == node };
         lost.extend(self.take_flights(|flight| is_stale(&flight.packet)));
         self.note(Happening::Crash { node: self.name(node) })?;
         lost.iter().try_for_each(|flight| self.note(Happening::Lose { id: flight.packet.id }))
@@ -273,7 +273,7 @@ impl<'a> Network<'a> {
         message["id"] = id.into();
         let packet = Packet { id, from, to, meaning: self.referee.meaning(id) };
         self.packets.push(packet);
-        let answered = packet.meaning.answers.map(|(request, _)| request);
+        let answered = packet.meaning.reply_to.map(|reply_to| reply_to.request);
         self.nodes[from].busy.take_if(|(request, _)| Some(*request) == answered);
         self.route(packet, message.to_string())
     }
@@ -340,7 +340,7 @@ impl<'a> Network<'a> {
     /// Requests wait for their turn, so that the referee can tell what a node knew when it answered.
     fn arrive(&mut self, flight: Flight) -> Result<(), Stop> {
         let Packet { id, to, meaning, .. } = flight.packet;
-        if meaning.answers.is_some() || meaning.kind == Kind::Other || self.nodes[to].process.is_none() {
+        if meaning.is_reply() || meaning.kind == Kind::Other || self.nodes[to].process.is_none() {
             return self.write(to, id, &flight.line);
         }
         let waiting = &mut self.nodes[to].waiting;
@@ -383,7 +383,7 @@ impl<'a> Network<'a> {
                     .to_string(),
             ));
         }
-        if let [one, other, ..] = Vec::from_iter(&self.referee.vote_types)[..] {
+        if let [one, other, ..] = Vec::from_iter(&self.referee.recognition.vote_types)[..] {
             return Err(Stop::Unusable(format!(
                 "the types `{one}` and `{other}` both look like RequestVote: say which is the pre-vote, with \
                  `--field TYPE=preVote`"

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::referee::{Kind, Meaning};
+use crate::referee::{Kind, Meaning, NO_TERM};
 
 /// A message between two nodes.
 #[derive(Clone, Copy, Debug)]
@@ -15,7 +15,7 @@ pub(super) struct Packet {
 
 impl Packet {
     pub(super) fn is(&self, kind: Kind) -> bool {
-        self.meaning.kind == kind && self.meaning.answers.is_none()
+        self.meaning.kind == kind && !self.meaning.is_reply()
     }
 
     /// Whether it asks for a vote or a pre-vote.
@@ -25,15 +25,23 @@ impl Packet {
 
     /// Whether it may be a leader's word to a follower. A program may have heartbeats that the referee does not know.
     pub(super) fn leads(&self) -> bool {
-        self.is(Kind::Append) || self.is(Kind::Snapshot) || self.is(Kind::Other) && self.meaning.term != i64::MIN
+        self.is(Kind::Append) || self.is(Kind::Snapshot) || self.is(Kind::Other) && self.meaning.term != NO_TERM
     }
 
     pub(super) fn answers(&self, kind: Kind) -> bool {
-        self.meaning.kind == kind && self.meaning.answers.is_some()
+        self.meaning.kind == kind && self.meaning.is_reply()
     }
 
     pub(super) fn grants(&self, kind: Kind) -> bool {
-        self.meaning.kind == kind && self.meaning.answers.is_some_and(|(_, is_yes)| is_yes)
+        self.meaning.kind == kind && self.meaning.reply_to.is_some_and(|reply_to| reply_to.is_positive)
+    }
+
+    pub(super) fn is_reply_to(&self, request: &Packet) -> bool {
+        self.meaning.reply_to.is_some_and(|reply_to| reply_to.request == request.id)
+    }
+
+    pub(super) fn is_positive_reply_to(&self, request: &Packet) -> bool {
+        self.is_reply_to(request) && !self.meaning.is_rejection()
     }
 
     pub(super) fn touches(&self, node: usize) -> bool {

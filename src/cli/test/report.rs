@@ -174,7 +174,7 @@ impl Report {
     }
 
     pub(super) fn finding_text(&self, outcome: &Outcome, finding: &Finding) -> String {
-        let about = finding.rule.about();
+        let about = finding.rule.description();
         let record = &outcome.record;
         let head =
             if finding.certain { "Broken rule" } else { "A mistake, or a convention that is unknown here? Rule" };
@@ -221,7 +221,7 @@ impl Report {
             let messages = record.events.iter().filter(|event| is_proof(&event.what, finding));
             Some(json!({
                 "test": outcome.case.name, "rule": finding.rule, "certain": finding.certain, "node": finding.node,
-                "sentence": finding.rule.about().sentence, "text": finding.text, "likely": finding.likely,
+                "sentence": finding.rule.description().sentence, "text": finding.text, "likely": finding.likely,
                 "messages": messages.collect::<Vec<_>>(), "output": finding.output,
                 "lesson": lesson(finding.rule), "command": record.command,
             }))
@@ -238,7 +238,7 @@ impl Report {
 }
 
 fn lesson(rule: Rule) -> String {
-    format!("learn/{}.html", rule.about().lesson)
+    format!("learn/{}.html", rule.description().lesson)
 }
 
 fn is_proof(what: &Happening, finding: &Finding) -> bool {

@@ -6,18 +6,11 @@ use std::time::{Duration, Instant};
 use super::network::Network;
 use super::packet::{Fate, Packet};
 use super::setup::Stop;
-use crate::referee::{ClientAnswer, Finding, Kind, Rule};
+use crate::referee::{ClientAnswer, Finding, Kind, Leader, Rule};
 
 pub(super) const START_TIME: Duration = Duration::from_secs(20);
 /// The key of all writes that a test reads again.
 pub(super) const KEY: u64 = 1;
-
-/// A leader and its term.
-#[derive(Clone, Copy)]
-pub(super) struct Leader {
-    pub(super) node: usize,
-    pub(super) term: i64,
-}
 
 impl Network<'_> {
     pub(super) fn all(&self) -> Vec<usize> {
@@ -86,7 +79,7 @@ impl Network<'_> {
             return Err(Stop::Missed("the moment to deliver a held request".to_string()));
         }
         self.release(|held| held.id == request.id)?;
-        let is_answer = |packet: &&Packet| packet.meaning.answers.is_some_and(|(id, _)| id == request.id);
+        let is_answer = |packet: &&Packet| packet.is_reply_to(&request);
         self.run(self.timeout, |network| network.packets.iter().rfind(is_answer).copied()).map(drop)
     }
 
@@ -99,13 +92,13 @@ impl Network<'_> {
     /// The last index that the leader of a term has sent.
     pub(super) fn last_index(&self, term: i64) -> i64 {
         let appends = self.packets.iter().filter(|packet| packet.is(Kind::Append) && packet.meaning.term == term);
-        appends.map(|packet| packet.meaning.end).max().unwrap_or(0)
+        appends.map(|packet| packet.meaning.end_index).max().unwrap_or(0)
     }
 
     /// Commits a write among these nodes, which are a connected majority.
     pub(super) fn commit(&mut self, among: &[usize]) -> Result<Leader, Stop> {
         self.succeed(among, true)?;
-        let leader = self.referee.leader().map(|(node, term)| Leader { node, term });
+        let leader = self.referee.leader();
         leader.filter(|leader| among.contains(&leader.node)).ok_or_else(|| Stop::Missed("a stable leader".to_string()))
     }
 
@@ -123,10 +116,10 @@ impl Network<'_> {
             } else if start.elapsed() > patience {
                 break;
             }
-            let leader = self.referee.leader().map(|(node, _)| node).filter(|leader| among.contains(leader));
+            let leader = self.referee.leader().map(|leader| leader.node).filter(|leader| among.contains(leader));
             // If its messages are not understood, a leader is found only by asking.
-            let guess =
-                (!self.referee.unknown.is_empty() || start.elapsed() > timeout * 4).then(|| among[turn % among.len()]);
+            let guess = (!self.referee.recognition.is_complete() || start.elapsed() > timeout * 4)
+                .then(|| among[turn % among.len()]);
             if let Some(node) = leader.or(guess) {
                 let request = self.ask(node, is_write, KEY)?;
                 let is_over = |network: &Self| (is_done(network) || network.answers[&request].is_some()).then_some(());
@@ -148,7 +141,7 @@ impl Network<'_> {
         let lately = |is_wanted: fn(&Packet) -> bool| last.iter().any(|packet| is_wanted(packet));
         let likely = if ever(|packet| packet.grants(Kind::Vote)) && !ever(|packet| packet.is(Kind::Append)) {
             "Votes are granted, but no winner sends AppendEntries. A new leader must send heartbeats at once."
-        } else if !ever(|packet| packet.meaning.end > 0) && lately(|packet| packet.grants(Kind::Append)) {
+        } else if !ever(|packet| packet.meaning.end_index > 0) && lately(|packet| packet.grants(Kind::Append)) {
             "Elections and heartbeats work, but the leader does not append a client's request, or never sends entries."
         } else if lately(|packet| packet.grants(Kind::Append)) {
             "The leader does not advance commitIndex, or does not apply entries and answer their clients."
@@ -159,7 +152,7 @@ impl Network<'_> {
              timeouts are not random, or a timer is reset without a vote, or a lock is held during a call."
         };
         let finding = Finding::new(Rule::Progress, text, likely).proved_by(last.iter().map(|packet| packet.id));
-        let node = Some(self.name(self.referee.leader().map_or(among[0], |(leader, _)| leader)));
+        let node = Some(self.name(self.referee.leader().map_or(among[0], |leader| leader.node)));
         Stop::Found(Box::new(Finding { node, event: self.record.events.len().saturating_sub(1), ..finding }))
     }
 
@@ -175,14 +168,14 @@ impl Network<'_> {
         let what = "a follower to have the leader's entries";
         // While it waits, the leader may change or get more entries.
         for _ in 0..4 {
-            let term = self.referee.leader().map_or(0, |(_, term)| term);
+            let term = self.referee.leader().map_or(0, |leader| leader.term);
             let last = self.last_index(term);
             let has_all = |packet: &Packet| {
-                packet.meaning.term > term || packet.meaning.term == term && packet.meaning.end >= last
+                packet.meaning.term > term || packet.meaning.term == term && packet.meaning.end_index >= last
             };
             let ack =
                 self.prompted(what, |packet| packet.from == node && packet.grants(Kind::Append) && has_all(packet))?;
-            if ack.meaning.end >= self.last_index(ack.meaning.term) {
+            if ack.meaning.end_index >= self.last_index(ack.meaning.term) {
                 return Ok(());
             }
         }
@@ -209,7 +202,7 @@ impl Network<'_> {
 
     /// Lets only this node ask for votes and send entries, until it leads the latest term.
     pub(super) fn elect(&mut self, node: usize) -> Result<Leader, Stop> {
-        let before = self.referee.leader().map_or(0, |(leader, term)| term - i64::from(leader == node));
+        let before = self.referee.leader().map_or(0, |leader| leader.term - i64::from(leader.node == node));
         let is_newest = move |packet: &Packet| packet.from == node && packet.meaning.term > before;
         self.filter(move |packet| match packet {
             _ if packet.is_campaign() && packet.from != node || packet.leads() && !is_newest(packet) => Fate::Lose,

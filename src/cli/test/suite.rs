@@ -10,7 +10,7 @@ use super::network::{MAX_MEGABYTES, Network, Oddities};
 use super::setup::{Setup, Stop};
 use super::steps::START_TIME;
 use super::{calm, directed, random};
-use crate::referee::{Finding, Kind, Record, Rule, judge_history};
+use crate::referee::{Finding, HistoryVerdict, Kind, Record, Rule, judge_history};
 
 /// Tests mostly wait, so several run at once.
 const AT_ONCE: usize = 5;
@@ -145,14 +145,14 @@ pub(super) fn run_calm(setup: &mut Setup, report: &(dyn Fn(&Outcome) + Sync)) ->
         outcome = Some(repeat(CASES[0], setup, &alone)).filter(|second| !second.ends_all()).unwrap_or(outcome);
     }
     let mut outcomes = Vec::new();
-    while let Some(finding) = outcome.record.findings.first_mut().filter(|finding| finding.reads_indexes) {
+    while let Some(finding) = outcome.record.findings.first_mut().filter(|finding| finding.depends_on_numbering) {
         // What goes wrong without faults may be a way to number entries that the referee does not know.
         finding.certain = false;
         outcome.verdict = Verdict::Question;
         if matches!(finding.rule, Rule::MajorityToCommit | Rule::CommitOwnTerm) && !setup.ignores_commit_index {
             setup.ignores_commit_index = true;
         } else {
-            setup.ignored.extend(Rule::ALL.into_iter().filter(|rule| rule.reads_indexes()));
+            setup.ignored.extend(Rule::ALL.into_iter().filter(|rule| rule.depends_on_numbering()));
         }
         outcomes.push(std::mem::replace(&mut outcome, repeat(CASES[0], setup, &alone)));
     }
@@ -249,8 +249,8 @@ fn attempt(case: Case, setup: &Setup) -> Outcome {
     let Network { referee, record, oddities, nodes, folder, .. } = network;
     let seen = Seen {
         judged: referee.judged,
-        kinds: referee.asked,
-        unknown_types: referee.unknown.into_keys().map(|(_, name)| name).collect(),
+        kinds: referee.recognition.requests,
+        unknown_types: referee.recognition.unknown.into_keys().map(|unknown| unknown.name).collect(),
         oddities,
         has_persisted: record.nodes.iter().any(|name| folder.path().join(name).join("persister").exists()),
         output: nodes.iter().map(|node| node.output.last(OUTPUT_LINES)).max_by_key(Vec::len).unwrap_or_default(),
@@ -291,9 +291,11 @@ fn judge_clients(network: &mut Network<'_>, end: Result<(), Stop>) -> Result<(),
         return end;
     }
     match judge_history(&network.record.nodes, &network.record.events) {
-        Some(Ok(answers)) => count(Rule::Linearizable, answers),
-        Some(Err(finding)) => return Err(Stop::Found(finding)),
-        None => return end.and(Err(Stop::Missed("a history that is simple enough to check".to_string()))),
+        HistoryVerdict::Linearizable { answers } => count(Rule::Linearizable, answers),
+        HistoryVerdict::Violation(finding) => return Err(Stop::Found(finding)),
+        HistoryVerdict::Undecided => {
+            return end.and(Err(Stop::Missed("a history that is simple enough to check".to_string())));
+        }
     }
     end
 }

@@ -1,32 +1,43 @@
-//! What the picture shows of each node.
+//! The state of each node as the web app draws it.
 //!
-//! The referee keeps bounds, because it must never accuse wrongly. A picture needs one state, and takes the last one
-//! that the node has shown. So it lags behind the program: a deposed leader keeps its crown until it sends something
-//! else.
+//! The referee keeps bounds, because it must never accuse wrongly. A picture needs one definite state, so it uses the
+//! last one that a node has revealed. It therefore lags behind the program: a deposed leader keeps its crown until it
+//! sends a message that shows otherwise.
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
+use crate::referee::leader_terms::Position;
 use crate::referee::message::Message;
-use crate::referee::reigns::Position;
-use crate::referee::{Happening, Kind, Record, Referee};
+use crate::referee::{Happening, Kind, NO_TERM, Record, Referee};
 use crate::types::{NodeId, NodeSet};
 
-/// The cluster from each step on in which it changes.
-pub(super) struct Inferred(Vec<(usize, Cluster)>);
+/// The inferred state of the cluster throughout a run.
+pub(super) struct Inferred {
+    /// In ascending order of their steps. The first one is for step 0.
+    changes: Vec<Change>,
+}
+
+/// A step that changes the cluster, and the state after it.
+struct Change {
+    step: usize,
+    cluster: Cluster,
+}
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Cluster {
     pub(super) nodes: Vec<Node>,
     /// The longest log that a leader has announced as committed.
     pub(super) committed: Position,
-    /// The step of the last partition, or 0.
-    pub(super) partition: usize,
+    /// The step of the latest partition event, or 0 if there was none.
+    pub(super) partition_step: usize,
 }
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Node {
     pub(super) is_up: bool,
-    /// None until it has shown one.
+    /// `None` until the node has revealed one.
     pub(super) term: Option<i64>,
     pub(super) role: Role,
     pub(super) vote: Option<NodeId>,
@@ -36,10 +47,14 @@ pub(super) struct Node {
 #[derive(Clone, PartialEq)]
 pub(super) enum Role {
     Follower,
-    /// With the votes that have reached it.
-    Candidate(NodeSet),
-    /// With the last index that it can know each node to have.
-    Leader(Vec<i64>),
+    Candidate {
+        /// The nodes whose votes have reached it, including itself.
+        votes: NodeSet,
+    },
+    Leader {
+        /// For each node, the highest index that the leader can know it to have.
+        match_indexes: Vec<i64>,
+    },
 }
 
 /// Views number the nodes from 1, whatever the program calls them.
@@ -48,79 +63,71 @@ pub(super) fn node_id(node: usize) -> NodeId {
 }
 
 impl Inferred {
+    /// Passes all events of a run through `referee`, which must be new, and records each change in the cluster.
     pub(super) fn follow(record: &Record, referee: &mut Referee) -> Inferred {
-        let node = Node { is_up: true, term: None, role: Role::Follower, vote: None, log: Position::START };
-        let mut cluster = Cluster { nodes: vec![node; record.nodes.len()], committed: Position::START, partition: 0 };
-        let mut changes = vec![(0, cluster.clone())];
-        let mut bases = BTreeMap::new();
-        for (step, event) in (1..).zip(&record.events) {
-            let is_wrong = referee.observe(event).is_some() && record.findings.iter().any(|own| own.event == step - 1);
+        let node = Node { is_up: true, term: None, role: Role::Follower, vote: None, log: Position::EMPTY };
+        let nodes = vec![node; record.nodes.len()];
+        let mut cluster = Cluster { nodes, committed: Position::EMPTY, partition_step: 0 };
+        let mut changes = vec![Change { step: 0, cluster: cluster.clone() }];
+        // For each term, the log with which its first leader was elected.
+        let mut first_bases = BTreeMap::new();
+        for (event_index, event) in record.events.iter().enumerate() {
+            let step = event_index + 1;
+            // This referee also checks rules that the run ignored, so only a finding that was saved counts.
+            let has_finding = referee.observe(event).is_some();
+            let breaks_rule = has_finding && record.findings.iter().any(|saved| saved.event == event_index);
             match &event.what {
                 Happening::Send { id, from, body, .. } => {
                     if let Some(node) = referee.node(from) {
-                        cluster.note_send(referee, node, *id, is_wrong);
-                        cluster.note_commit(referee, *id, || Message::read(body, &record.fields));
+                        cluster.nodes[node].note_send(referee, node, *id, breaks_rule);
+                        cluster.note_commit(referee, *id, body);
                     }
                 }
                 Happening::Crash { node } => {
-                    referee.node(node).into_iter().for_each(|node| cluster.nodes[node].role = Role::Follower);
+                    if let Some(node) = referee.node(node) {
+                        cluster.nodes[node].role = Role::Follower;
+                    }
                 }
-                Happening::Partition { .. } => cluster.partition = step,
+                Happening::Partition { .. } => cluster.partition_step = step,
                 Happening::Deliver { .. } | Happening::Lose { .. } | Happening::Restart { .. } => {}
             }
-            cluster.nodes.iter_mut().enumerate().for_each(|(node, own)| own.update(referee, node));
-            if changes.last().is_some_and(|(_, last)| *last != cluster) {
-                changes.push((step, cluster.clone()));
+            for (index, node) in cluster.nodes.iter_mut().enumerate() {
+                node.update_from_evidence(referee, index);
             }
-            if let Some((term, reign)) = referee.reigns.0.last_key_value() {
-                bases.entry(*term).or_insert(reign.base);
+            if changes.last().is_some_and(|last| last.cluster != cluster) {
+                changes.push(Change { step, cluster: cluster.clone() });
+            }
+            if let Some((term, won)) = referee.leader_terms.by_term.last_key_value() {
+                first_bases.entry(*term).or_insert(won.base);
             }
         }
-        // Views read all logs from the referee's last state, in which a second leader of a term has replaced the first.
-        for (term, reign) in &mut referee.reigns.0 {
-            reign.base = bases.get(term).copied().unwrap_or(reign.base);
+
+        // Views look up the entries of every log in the referee's final state. If a faulty program had two leaders in
+        // one term, the second has replaced the first there, which would change the logs shown for earlier steps.
+        for (term, won) in &mut referee.leader_terms.by_term {
+            if let Some(base) = first_bases.get(term) {
+                won.base = *base;
+            }
         }
-        Inferred(changes)
+        Inferred { changes }
     }
 
+    /// The state of the cluster after a step.
     pub(super) fn after(&self, step: usize) -> &Cluster {
-        &self.0[self.0.partition_point(|(first, _)| *first <= step) - 1].1
+        let changes_so_far = self.changes.partition_point(|change| change.step <= step);
+        &self.changes[changes_so_far - 1].cluster
     }
 }
 
 impl Cluster {
-    /// `is_wrong`: whether the message breaks a rule, so that an answer tells nothing about the log.
-    fn note_send(&mut self, referee: &Referee, node: usize, id: u64, is_wrong: bool) {
-        let own = &mut self.nodes[node];
-        let shadow = &referee.shadows[node];
-        let meaning = referee.meaning(id);
-        let is_current_request = meaning.answers.is_none() && meaning.term == shadow.term.value;
-        let campaign = shadow.campaigns.get(&meaning.term).filter(|campaign| campaign.id == id);
-        if let Some(campaign) = campaign.filter(|_| is_current_request) {
-            own.log = campaign.last.unwrap_or(own.log);
-            own.term = Some(meaning.term);
-            own.role = Role::Candidate(NodeSet::EMPTY);
-            return;
-        }
-        if is_current_request && meaning.kind == Kind::Append {
-            own.term = Some(meaning.term);
-            own.role = Role::Leader(Vec::new());
-        }
-        // The referee forgets a tail as soon as it may be gone, and the picture when another entry takes its place.
-        let kept = shadow.kept.value;
-        let is_shown = meaning.kind == Kind::Append && meaning.answers.is_none_or(|(_, is_yes)| is_yes && !is_wrong);
-        if is_shown && referee.reigns.has(own.log, kept) != Some(true) {
-            own.log = kept;
-        }
-    }
-
-    fn note_commit(&mut self, referee: &mut Referee, id: u64, read: impl FnOnce() -> Message) {
+    /// Advances `committed` if this message is an AppendEntries that announces a higher commit index.
+    fn note_commit(&mut self, referee: &mut Referee, id: u64, body: &Value) {
         let meaning = referee.meaning(id);
         if meaning.kind == Kind::Append
-            && let Message::Append(append) = read()
-            && let Some(slice) = referee.numbering.slice(&append)
+            && let Message::Append(append) = Message::read(body, &referee.dialect)
+            && let Some(slice) = referee.numbering.read_append(&append)
             && slice.commit > self.committed.index
-            && let Some(entry) = referee.reigns.entry_at(Position::all_of(meaning.term), slice.commit)
+            && let Some(entry) = referee.leader_terms.entry_at(Position::leader_log(meaning.term), slice.commit)
         {
             self.committed = entry;
         }
@@ -128,27 +135,74 @@ impl Cluster {
 }
 
 impl Node {
-    fn update(&mut self, referee: &Referee, node: usize) {
-        let shadow = &referee.shadows[node];
-        let term = shadow.term.value;
-        let has_lost = matches!(self.role, Role::Candidate(_)) && shadow.followed.value >= term;
-        if has_lost || self.term != Some(term) {
+    /// Updates the role and the log from a message that this node, whose index is `me`, has just sent.
+    fn note_send(&mut self, referee: &Referee, me: usize, id: u64, breaks_rule: bool) {
+        let evidence = &referee.evidence[me];
+        let meaning = referee.meaning(id);
+        // A request of an earlier term was written late, and says nothing about the node's role now.
+        let is_current_request = !meaning.is_reply() && meaning.term == evidence.min_term.value;
+        if is_current_request
+            && let Some(campaign) = evidence.campaigns.get(&meaning.term)
+            && campaign.first_request == id
+        {
+            self.log = campaign.log.unwrap_or(self.log);
+            self.term = Some(meaning.term);
+            self.role = Role::Candidate { votes: NodeSet::EMPTY };
+            return;
+        }
+        if meaning.kind != Kind::Append {
+            return;
+        }
+        if is_current_request {
+            self.term = Some(meaning.term);
+            self.role = Role::Leader { match_indexes: Vec::new() };
+        }
+
+        // A rejection reveals nothing about the log, and neither does an acknowledgment that breaks a rule.
+        let is_false_acknowledgment = meaning.is_reply() && breaks_rule;
+        if meaning.is_rejection() || is_false_acknowledgment {
+            return;
+        }
+        // The referee drops entries from `min_log` as soon as they may be gone. The picture keeps showing them until
+        // other entries take their place.
+        let min_log = evidence.min_log.value;
+        if !referee.leader_terms.certainly_contains(self.log, min_log) {
+            self.log = min_log;
+        }
+    }
+
+    /// Copies the term, the vote and the details of the role from the referee. Call it after every event, since a
+    /// candidate's votes are collected one at a time. `me` is this node's index.
+    fn update_from_evidence(&mut self, referee: &Referee, me: usize) {
+        let evidence = &referee.evidence[me];
+        let term = evidence.min_term.value;
+        let has_lost_election = matches!(self.role, Role::Candidate { .. }) && evidence.followed_term.value >= term;
+        let has_changed_term = self.term != Some(term);
+        if has_lost_election || has_changed_term {
             self.role = Role::Follower;
         }
-        self.is_up = !shadow.is_down;
-        self.term = Some(term).filter(|term| *term != i64::MIN);
-        self.vote = shadow.votes.get(&term).map(|vote| node_id(vote.value));
+        self.is_up = !evidence.is_down;
+        self.term = (term != NO_TERM).then_some(term);
+        self.vote = evidence.voted_for.get(&term).map(|vote| node_id(vote.value));
         match &mut self.role {
             Role::Follower => {}
-            Role::Candidate(votes) => {
-                let last = shadow.grants.last().filter(|grant| grant.term == term);
-                *votes = votes.with(node_id(node)).with(node_id(last.map_or(node, |grant| grant.voter)));
-                self.vote = Some(node_id(node));
+            Role::Candidate { votes } => {
+                // No message shows a candidate's vote for itself.
+                self.vote = Some(node_id(me));
+                *votes = votes.with(node_id(me));
+                if let Some(latest) = evidence.received_votes.last()
+                    && latest.term == term
+                {
+                    *votes = votes.with(node_id(latest.voter));
+                }
             }
-            Role::Leader(known) => {
-                let reign = referee.reigns.0.get(&term).filter(|reign| reign.leader == node);
-                known.clear();
-                known.extend(reign.iter().flat_map(|reign| &reign.known).map(|(index, _)| *index));
+            Role::Leader { match_indexes } => {
+                match_indexes.clear();
+                if let Some(won) = referee.leader_terms.by_term.get(&term)
+                    && won.leader == me
+                {
+                    match_indexes.extend(won.acknowledged.iter().map(|acknowledged| acknowledged.index));
+                }
             }
         }
     }

@@ -1,8 +1,8 @@
-//! A saved run of `test` as the page shows it: the same [`View`](crate::playground::view::View)s as those of a
-//! simulation, and scenes of them.
+//! Presents a saved run of `test` in the web app, as scenes made of the same [`View`](crate::playground::view::View)s
+//! that a simulation produces.
 //!
-//! A *step* is an event of the file, and step 0 is the start. One pass of the referee notes each change of the cluster,
-//! so any moment of a long run is then as quick to show as the first.
+//! Step 0 is the start of the run, and *step* n is its nth event. Opening a run passes it through the referee once and
+//! records every change in the cluster, so any step of a long run is as quick to show as the first.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -23,7 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Finding, Happening, Meaning, Record, Referee, Rule};
+use super::{Finding, Happening, Kind, Meaning, Record, Referee, Rule};
 use crate::sim::Refused;
 use crate::types::{MAX_NODES, excerpt};
 use inferred::Inferred;
@@ -34,32 +34,32 @@ use words::TestMessage;
 /// A saved run that is ready to be shown.
 pub(crate) struct TestRun {
     record: Record,
-    /// It has seen all events.
+    /// In its state after the last event.
     referee: Referee,
     inferred: Inferred,
-    /// By their IDs.
-    messages: BTreeMap<u64, Sent>,
-    /// The IDs of the messages that prove a finding.
+    /// When each message was sent and received, by ID.
+    messages: BTreeMap<u64, MessageSteps>,
+    /// The IDs of the messages that prove any finding.
     proofs: BTreeSet<u64>,
     /// The first step of each scene of the whole run.
     starts: Vec<usize>,
 }
 
-/// What has happened to a message.
-struct Sent {
-    step: usize,
-    /// The steps in which it arrived or was lost. There are several if the network has repeated it.
+/// The steps in which something happens to a message.
+struct MessageSteps {
+    sent: usize,
+    /// The steps in which it arrived or was lost, in ascending order. There are several if the network repeated it.
     ends: Vec<usize>,
 }
 
-/// A message of the file.
-struct Letter<'a> {
+/// Everything that is known about one message of the run.
+struct RecordedMessage<'a> {
     id: u64,
     from: &'a str,
     to: &'a str,
     body: &'a Value,
     meaning: Meaning,
-    sent: &'a Sent,
+    steps: &'a MessageSteps,
 }
 
 /// What the page needs to open a saved run of `test`. Not a stable interface.
@@ -111,13 +111,13 @@ pub(crate) struct TestRule {
 }
 
 impl TestRun {
-    /// `name` is what errors call the file.
+    /// Reads and validates a saved run. `name` is what error messages call the file.
     pub(crate) fn open(name: &str, text: &str) -> Result<TestRun, Refused> {
         if !Record::is_record(text) {
             return Err(Refused(format!("{name} is not a saved run: expected a file of `raft-playground test`")));
         }
         let record = Record::parse(name, text)?;
-        let messages = check(&record).map_err(|what| {
+        let messages = validate_and_index(&record).map_err(|what| {
             Refused(format!("{name} is damaged ({what}): expected a run as `raft-playground test` saves it"))
         })?;
         let mut referee = Referee::new(&record.nodes, record.fields.clone());
@@ -129,47 +129,49 @@ impl TestRun {
     }
 
     pub(crate) fn outline(&self) -> TestOutline {
-        let Record { test, command, findings, events, .. } = &self.record;
-        let findings = findings.iter().map(|finding| self.finding(finding)).collect();
-        let test = test.clone();
-        let command = command.clone();
-        let starts = self.starts.clone();
-        TestOutline { test, command, steps: events.len(), starts, findings }
+        TestOutline {
+            test: self.record.test.clone(),
+            command: self.record.command.clone(),
+            steps: self.record.events.len(),
+            starts: self.starts.clone(),
+            findings: self.record.findings.iter().map(|finding| self.describe_finding(finding)).collect(),
+        }
     }
 
-    fn finding(&self, finding: &Finding) -> TestFinding {
-        let about = finding.rule.about();
+    fn describe_finding(&self, finding: &Finding) -> TestFinding {
+        let description = finding.rule.description();
         TestFinding {
             rule: TestRule {
-                name: about.name,
-                sentence: about.sentence,
-                section: about.section,
-                lesson: about.lesson,
-                bug: about.bug,
-                figure_2: self.in_figure_2(finding),
+                name: description.name,
+                sentence: description.sentence,
+                section: description.section,
+                lesson: description.lesson,
+                bug: description.bug,
+                figure_2: self.figure_2_rule(finding),
             },
             certain: finding.certain,
             node: finding.node.clone(),
             step: self.step_of(finding),
             text: finding.text.clone(),
-            messages: finding.messages.iter().map(|id| self.message_text(*id)).collect(),
+            messages: finding.messages.iter().map(|id| self.describe_message(*id)).collect(),
             likely: finding.likely.clone(),
             output: finding.output.clone(),
-            starts: self.proof(finding).iter().map(|scene| scene.first).collect(),
+            starts: self.proof_scenes(finding).iter().map(|scene| scene.first_step).collect(),
         }
     }
 
-    /// The names are those of `www/rules/figure-2.js`, and `state` is what must be on disk.
-    fn in_figure_2(&self, finding: &Finding) -> Option<&'static str> {
-        let shown = self.letter_at(self.step_of(finding)).map(|letter| letter.meaning).unwrap_or_default();
-        let is_vote = shown.kind == super::Kind::Vote;
-        let is_crash = |cut: &scenes::Cut| matches!(self.event(cut.first), Some(Happening::Crash { .. }));
-        let has_crashed = self.proof(finding).iter().any(is_crash);
+    /// The part of Figure 2 that a finding violates, by its name in `www/rules/figure-2.js`. There, `state` is the list
+    /// of what must be persisted.
+    fn figure_2_rule(&self, finding: &Finding) -> Option<&'static str> {
+        let offending = self.message_at(self.step_of(finding)).map(|message| message.meaning).unwrap_or_default();
+        let is_crash = |step| matches!(self.event(step), Some(Happening::Crash { .. }));
+        let has_crashed = self.proof_scenes(finding).iter().any(|scene| is_crash(scene.first_step));
         match finding.rule {
             Rule::OneVotePerTerm | Rule::CurrentTerm | Rule::KeepEntries if has_crashed => Some("state"),
             Rule::OneVotePerTerm | Rule::UpToDateVote => Some("vote"),
-            Rule::CurrentTerm if shown.answers.is_none() => Some("startElection"),
-            Rule::CurrentTerm => Some(if is_vote { "voteTerm" } else { "appendTerm" }),
+            Rule::CurrentTerm if !offending.is_reply() => Some("startElection"),
+            Rule::CurrentTerm if offending.kind == Kind::Vote => Some("voteTerm"),
+            Rule::CurrentTerm => Some("appendTerm"),
             Rule::MajorityToLead => Some("countVotes"),
             Rule::PreviousEntry => Some("previousEntry"),
             Rule::KeepEntries | Rule::PossibleLog => Some("conflict"),
@@ -178,67 +180,92 @@ impl TestRun {
         }
     }
 
-    /// A finding about the whole run may name the place after its last event.
+    /// The step that reveals a finding, or the last step if the finding points beyond the end of the run.
     fn step_of(&self, finding: &Finding) -> usize {
         finding.event.saturating_add(1).min(self.record.events.len())
     }
 
+    /// What happens in a step. Returns `None` for step 0 and for steps beyond the end.
     fn event(&self, step: usize) -> Option<&Happening> {
         Some(&self.record.events.get(step.checked_sub(1)?)?.what)
     }
 
-    /// Every ID in the file has its message, as [`check`] has seen.
-    fn letter(&self, id: u64) -> Letter<'_> {
-        let sent = &self.messages[&id];
-        let Some(Happening::Send { from, to, body, .. }) = self.event(sent.step) else {
+    /// `id` must occur in the run. [`validate_and_index`] has made sure that every such ID belongs to a message.
+    fn message(&self, id: u64) -> RecordedMessage<'_> {
+        let steps = &self.messages[&id];
+        let Some(Happening::Send { from, to, body, .. }) = self.event(steps.sent) else {
             unreachable!("a message begins with its sending")
         };
-        Letter { id, from, to, body, meaning: self.referee.meaning(id), sent }
+        RecordedMessage { id, from, to, body, meaning: self.referee.meaning(id), steps }
     }
 
-    /// The message that leaves, arrives or is lost in a step.
-    fn letter_at(&self, step: usize) -> Option<Letter<'_>> {
+    /// Every name that is not a node's belongs to a client.
+    fn is_client(&self, name: &str) -> bool {
+        self.referee.node(name).is_none()
+    }
+
+    /// The message that is sent, delivered or lost in a step.
+    fn message_at(&self, step: usize) -> Option<RecordedMessage<'_>> {
         match self.event(step)? {
-            Happening::Send { id, .. } | Happening::Deliver { id } | Happening::Lose { id } => Some(self.letter(*id)),
+            Happening::Send { id, .. } | Happening::Deliver { id } | Happening::Lose { id } => Some(self.message(*id)),
             Happening::Crash { .. } | Happening::Restart { .. } | Happening::Partition { .. } => None,
         }
     }
 }
 
-/// Checks that the parts of a file fit each other, and lists its messages.
-fn check(record: &Record) -> Result<BTreeMap<u64, Sent>, String> {
-    let names: BTreeSet<&String> = record.nodes.iter().collect();
-    if names.len() != record.nodes.len() || !(1..=usize::from(MAX_NODES)).contains(&names.len()) {
+/// Checks that the parts of a file are consistent, and returns the steps of each message by its ID. The error says what
+/// is wrong.
+///
+/// The file may have been edited, and the rest of this module looks up nodes and messages without further checks.
+fn validate_and_index(record: &Record) -> Result<BTreeMap<u64, MessageSteps>, String> {
+    let nodes: BTreeSet<&String> = record.nodes.iter().collect();
+    let has_duplicates = nodes.len() != record.nodes.len();
+    if has_duplicates || nodes.is_empty() || nodes.len() > usize::from(MAX_NODES) {
         return Err(format!("`nodes` must have 1 to {MAX_NODES} different names"));
     }
-    let mut messages: BTreeMap<u64, Sent> = BTreeMap::new();
-    let mut now = 0;
+
+    let mut messages: BTreeMap<u64, MessageSteps> = BTreeMap::new();
+    let mut previous_time = 0;
     for (step, event) in (1..).zip(&record.events) {
-        if event.at < now {
+        if event.at < previous_time {
             return Err(format!("event {step} is earlier than the one before it"));
         }
-        now = event.at;
-        let stranger = match &event.what {
-            Happening::Send { id, from, to, .. } => {
-                if messages.insert(*id, Sent { step, ends: Vec::new() }).is_some() {
+        previous_time = event.at;
+        match &event.what {
+            Happening::Send { id, .. } => {
+                if messages.contains_key(id) {
                     return Err(format!("event {step} sends message {id} a second time"));
                 }
-                Some(from).filter(|from| !names.contains(from) && !names.contains(to))
+                messages.insert(*id, MessageSteps { sent: step, ends: Vec::new() });
             }
             Happening::Deliver { id } | Happening::Lose { id } => {
-                let unsent = || format!("event {step} names message {id}, which was not sent before");
-                messages.get_mut(id).ok_or_else(unsent)?.ends.push(step);
-                None
+                let Some(message) = messages.get_mut(id) else {
+                    return Err(format!("event {step} names message {id}, which was not sent before"));
+                };
+                message.ends.push(step);
             }
-            Happening::Crash { node } | Happening::Restart { node } => Some(node).filter(|node| !names.contains(node)),
-            Happening::Partition { groups } => groups.iter().flatten().find(|node| !names.contains(node)),
-        };
-        if let Some(name) = stranger {
+            Happening::Crash { .. } | Happening::Restart { .. } | Happening::Partition { .. } => {}
+        }
+        if let Some(name) = unknown_node(&event.what, &nodes) {
             return Err(format!("event {step} names `{}`, which is not among the nodes", excerpt(name)));
         }
     }
-    match record.findings.iter().flat_map(|finding| &finding.messages).find(|id| !messages.contains_key(id)) {
-        Some(id) => Err(format!("a finding names message {id}, which was never sent")),
-        None => Ok(messages),
+
+    let mut cited = record.findings.iter().flat_map(|finding| &finding.messages);
+    if let Some(id) = cited.find(|id| !messages.contains_key(id)) {
+        return Err(format!("a finding names message {id}, which was never sent"));
+    }
+    Ok(messages)
+}
+
+/// A name in an event that should be one of `nodes` but isn't.
+fn unknown_node<'a>(what: &'a Happening, nodes: &BTreeSet<&String>) -> Option<&'a String> {
+    let is_unknown = |name: &String| !nodes.contains(name);
+    match what {
+        // One end of a message may be a client, but not both.
+        Happening::Send { from, to, .. } if is_unknown(from) && is_unknown(to) => Some(from),
+        Happening::Crash { node } | Happening::Restart { node } if is_unknown(node) => Some(node),
+        Happening::Partition { groups } => groups.iter().flatten().find(|node| is_unknown(node)),
+        _ => None,
     }
 }

@@ -1,4 +1,4 @@
-//! Cuts a run into scenes: a few for the proof of a finding, and one for each piece of news in the whole run.
+//! Divides a run into scenes: a few that prove a finding, or one for each notable step of the whole run.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use super::words::TestMessage;
 use crate::playground::view::View;
 use crate::referee::{Finding, Happening, Kind, Rule};
 
-/// A scene has a fixed time, so more steps would be too fast to see.
+/// A scene plays for a fixed time, so more steps than this would pass too quickly to see.
 const MAX_STEPS: usize = 40;
 
 /// A scene of a saved run of `test`.
@@ -23,107 +23,141 @@ pub(crate) struct TestScene {
     pub(super) messages: Vec<TestMessage>,
 }
 
-/// A scene of a proof: one step, or the sending of a message and its end.
-pub(super) struct Cut {
-    pub(super) first: usize,
-    end: Option<usize>,
+/// The outline of one scene in a proof. It shows a single step, or a message from its sending to its delivery or loss.
+pub(super) struct ProofScene {
+    pub(super) first_step: usize,
+    /// The delivery or loss of the message that `first_step` sends, if nothing else in the proof happens in between.
+    second_step: Option<usize>,
     sentence: String,
 }
 
 impl TestRun {
-    /// A scene of a finding's proof or else of the whole run, by their indexes. None if there is no such scene.
+    /// Scene number `index` of the proof of finding number `finding`, or of the whole run if `finding` is `None`. Both
+    /// count from 0. Returns `None` if there is no such scene.
     pub(crate) fn scene(&self, finding: Option<usize>, index: usize) -> Option<TestScene> {
         let Some(finding) = finding else { return self.scene_of_run(index) };
         let finding = self.record.findings.get(finding)?;
-        let Cut { first, end, sentence } = self.proof(finding).into_iter().nth(index)?;
-        let steps: Vec<usize> = [first].into_iter().chain(end).collect();
-        Some(self.film(sentence, &steps, &finding.messages))
+        let scene = self.proof_scenes(finding).into_iter().nth(index)?;
+        let mut steps = vec![scene.first_step];
+        steps.extend(scene.second_step);
+        Some(self.build_scene(scene.sentence, &steps, &finding.messages))
     }
 
-    /// One step as a scene.
+    /// A scene that shows one step, or the last one if `step` is beyond the end.
     pub(crate) fn moment(&self, step: usize) -> TestScene {
         let step = step.min(self.record.events.len());
-        self.film(self.headline(step), &[step], &[])
+        self.build_scene(self.headline(step), &[step], &[])
     }
 
-    /// First the finding, then its messages with the crashes of its node, in the order of time.
-    pub(super) fn proof(&self, finding: &Finding) -> Vec<Cut> {
-        let last = self.step_of(finding);
-        let messages = finding.messages.iter().map(|id| &self.messages[id]);
-        let mut steps: BTreeSet<usize> =
-            messages.flat_map(|sent| sent.ends.iter().chain([&sent.step])).copied().collect();
-        let is_own_fault = |step: &usize| match self.event(*step) {
-            Some(Happening::Crash { node } | Happening::Restart { node }) => finding.node.as_ref() == Some(node),
-            _ => false,
-        };
-        steps.extend((steps.first().copied().unwrap_or(last)..last).filter(is_own_fault));
+    /// The scenes that prove a finding. The first one states the finding, the following ones show the evidence in
+    /// chronological order, and the last one returns to the violation.
+    pub(super) fn proof_scenes(&self, finding: &Finding) -> Vec<ProofScene> {
+        let finding_step = self.step_of(finding);
+        let statement = || ProofScene { first_step: finding_step, second_step: None, sentence: finding.text.clone() };
+        // If the cluster is stuck or a process has exited, the proof merely lists the last messages. None is at fault.
+        let blames_a_message = finding.certain && !matches!(finding.rule, Rule::Progress | Rule::KeepRunning);
 
-        let verdict = || Cut { first: last, end: None, sentence: finding.text.clone() };
-        // A cluster that is stuck or has lost a process merely has some last messages.
-        let is_by_message = finding.certain && !matches!(finding.rule, Rule::Progress | Rule::KeepRunning);
-        let mut cuts = vec![verdict()];
-        let mut has_ended = false;
-        let mut steps = steps.range(..=last).copied().peekable();
-        while let Some(first) = steps.next() {
-            let sent = self.letter_at(first).map(|letter| letter.sent).filter(|sent| sent.step == first);
-            let end = steps.next_if(|next| sent.is_some_and(|sent| sent.ends.first() == Some(next)));
-            let before = if cuts.len() == 1 && first < last { "It begins earlier: " } else { "" };
-            has_ended = is_by_message && first == last;
-            let after = if has_ended { " That breaks the rule." } else { "" };
-            cuts.push(Cut { first, end, sentence: format!("{before}{}.{after}", self.sentence(first)) });
+        let mut evidence = Vec::new();
+        let mut ends_with_violation = false;
+        let mut steps = self.proof_steps(finding).into_iter().peekable();
+        while let Some(first_step) = steps.next() {
+            let sent_here = self.message_at(first_step).filter(|message| message.steps.sent == first_step);
+            let first_end = sent_here.and_then(|message| message.steps.ends.first().copied());
+            let second_step = steps.next_if(|next| Some(*next) == first_end);
+
+            let jumps_back = evidence.is_empty() && first_step < finding_step;
+            ends_with_violation = blames_a_message && first_step == finding_step;
+            let prefix = if jumps_back { "It begins earlier: " } else { "" };
+            let suffix = if ends_with_violation { " That breaks the rule." } else { "" };
+            let sentence = format!("{prefix}{}.{suffix}", self.sentence(first_step));
+            evidence.push(ProofScene { first_step, second_step, sentence });
         }
-        if cuts.len() > 1 && !has_ended {
-            cuts.push(verdict());
+        if !evidence.is_empty() && !ends_with_violation {
+            evidence.push(statement());
         }
-        cuts
+        [statement()].into_iter().chain(evidence).collect()
     }
 
-    /// News is a fault, a finding, what clients ask and hear, and a request of Raft that its node has not made before.
+    /// The steps up to a finding in which one of its messages is sent, delivered or lost, together with any crash or
+    /// restart of the accused node after the first of them.
+    fn proof_steps(&self, finding: &Finding) -> BTreeSet<usize> {
+        let finding_step = self.step_of(finding);
+        let mut steps = BTreeSet::new();
+        for id in &finding.messages {
+            let message = &self.messages[id];
+            steps.insert(message.sent);
+            steps.extend(&message.ends);
+        }
+        steps.retain(|step| *step <= finding_step);
+
+        let first_step = steps.first().copied().unwrap_or(finding_step);
+        for step in first_step..finding_step {
+            if let Some(Happening::Crash { node } | Happening::Restart { node }) = self.event(step)
+                && finding.node.as_ref() == Some(node)
+            {
+                steps.insert(step);
+            }
+        }
+        steps
+    }
+
+    /// The steps at which the scenes of the whole run begin: the start, each fault, each finding, each message from or
+    /// to a client, and each Raft request that its sender has not made before.
     pub(super) fn find_starts(&self) -> Vec<usize> {
-        let mut known = BTreeSet::new();
-        let mut is_news = |step: usize| {
-            let Some(letter) = self.letter_at(step) else { return true };
-            let meaning = letter.meaning;
-            if letter.sent.step != step || meaning.answers.is_some() {
+        let mut earlier_requests = BTreeSet::new();
+        let mut is_notable = |step: usize| {
+            // A step without a message is the start or a fault.
+            let Some(message) = self.message_at(step) else { return true };
+            let meaning = message.meaning;
+            if message.steps.sent != step || meaning.is_reply() {
                 return false;
             }
-            let end = if meaning.end > meaning.prev { meaning.end } else { 0 };
-            match meaning.kind {
-                Kind::Other => [letter.from, letter.to].iter().any(|name| self.referee.node(name).is_none()),
-                kind => known.insert((letter.from, kind as u8, meaning.term, end)),
+            if meaning.kind == Kind::Other {
+                return self.is_client(message.from) || self.is_client(message.to);
             }
+            // The key leaves out the receiver, so that a broadcast counts once. So do all heartbeats of a term.
+            let last_entry = if meaning.has_entries() { meaning.end_index } else { 0 };
+            earlier_requests.insert((message.from, meaning.kind, meaning.term, last_entry))
         };
-        (0..=self.record.events.len()).filter(|step| is_news(*step) || self.findings_at(*step).count() > 0).collect()
+        let steps = 0..=self.record.events.len();
+        steps.filter(|step| is_notable(*step) || self.findings_at(*step).next().is_some()).collect()
     }
 
     pub(super) fn findings_at(&self, step: usize) -> impl Iterator<Item = &Finding> {
         self.record.findings.iter().filter(move |finding| self.step_of(finding) == step)
     }
 
+    /// The caption of a scene that begins with this step.
     fn headline(&self, step: usize) -> String {
-        self.findings_at(step)
-            .next()
-            .map_or_else(|| format!("{}.", self.sentence(step)), |finding| finding.text.clone())
+        match self.findings_at(step).next() {
+            Some(finding) => finding.text.clone(),
+            None => format!("{}.", self.sentence(step)),
+        }
     }
 
+    /// A scene of the whole run. It shows the steps up to the next scene, except for routine heartbeats.
     fn scene_of_run(&self, index: usize) -> Option<TestScene> {
-        let first = *self.starts.get(index)?;
-        let next = self.starts.get(index + 1).copied().unwrap_or(self.record.events.len() + 1);
-        // A heartbeat that is news has its whole way shown.
-        let own = self.letter_at(first).map(|letter| letter.id);
-        let is_shown = |step: &usize| {
-            self.letter_at(*step).is_none_or(|letter| Some(letter.id) == own || !self.is_routine(&letter))
+        let start = *self.starts.get(index)?;
+        let next_start = self.starts.get(index + 1).copied().unwrap_or(self.record.events.len() + 1);
+        // If the scene begins with a heartbeat, that one is shown all the way to its receiver.
+        let opening_message = self.message_at(start).map(|message| message.id);
+        let is_shown = |step: &usize| match self.message_at(*step) {
+            Some(message) => Some(message.id) == opening_message || !self.is_routine(&message),
+            None => true,
         };
-        let steps: Vec<usize> = (first..next).filter(is_shown).take(MAX_STEPS).collect();
-        Some(self.film(self.headline(first), &steps, &[]))
+        let steps: Vec<usize> = (start..next_start).filter(is_shown).take(MAX_STEPS).collect();
+        Some(self.build_scene(self.headline(start), &steps, &[]))
     }
 
-    /// `steps` is not empty. Besides their own messages, `waiting` ones are in the air.
-    fn film(&self, sentence: String, steps: &[usize], waiting: &[u64]) -> TestScene {
-        let own: BTreeSet<u64> = steps.iter().filter_map(|step| Some(self.letter_at(*step)?.id)).collect();
-        let shown: BTreeSet<u64> = own.iter().chain(waiting).copied().collect();
-        let before = steps[0].saturating_sub(1);
-        let views = [before].iter().chain(steps).map(|step| self.view(*step, shown.iter().copied())).collect();
-        TestScene { sentence, views, messages: own.into_iter().map(|id| self.message_text(id)).collect() }
+    /// A scene with a view before the first of `steps`, which must not be empty, and one after each of them. The views
+    /// show the messages of those steps, and also `extra_messages` while they are in flight.
+    fn build_scene(&self, sentence: String, steps: &[usize], extra_messages: &[u64]) -> TestScene {
+        let own_messages: BTreeSet<u64> =
+            steps.iter().filter_map(|step| self.message_at(*step)).map(|message| message.id).collect();
+        let shown_messages: BTreeSet<u64> = own_messages.iter().chain(extra_messages).copied().collect();
+        let view_after = |step: usize| self.view(step, shown_messages.iter().copied());
+        let mut views = vec![view_after(steps[0].saturating_sub(1))];
+        views.extend(steps.iter().map(|step| view_after(*step)));
+        TestScene { sentence, views, messages: own_messages.into_iter().map(|id| self.describe_message(id)).collect() }
     }
 }

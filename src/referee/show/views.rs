@@ -1,6 +1,6 @@
 //! The view after a step, for the stage and the space-time diagram.
 //!
-//! Every request has a client of its own. A view has only one, which stands for all of them.
+//! In a test, every request comes from a new client. A view shows a single client that stands for all of them.
 
 use std::collections::BTreeMap;
 
@@ -8,17 +8,19 @@ use serde::Serialize;
 
 use super::inferred::{Cluster, Node, Role, node_id};
 use super::words::{answer_text, request_label, type_of};
-use super::{Letter, TestRun};
+use super::{MessageSteps, RecordedMessage, TestRun};
 use crate::playground::view::{ClientCard, LinkCard, LinkProperties, MessageCard, NodeCard, TimelineStatus, View};
 use crate::protocol::view::{Epoch, Landmark, NodeView, Peer, RoleMark, Shape, Sign, Slot, SlotKind, Tally, Weight};
+use crate::referee::leader_terms::Position;
 use crate::referee::{Happening, Kind};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
 const CLIENT: ClientId = ClientId(1);
-/// The stage shows so many entries of a log.
-const ROWS: i64 = 12;
+/// How many entries at the end of a log the stage shows.
+const SHOWN_ENTRIES: i64 = 12;
 
-/// What `www/diagram/history.js` reads of a step. The view has only the messages that it sends or loses.
+/// One step in the form that `www/diagram/history.js` reads. Its view holds only the messages that are sent or lost in
+/// that step.
 #[derive(Serialize)]
 pub(crate) struct ReadStep {
     #[serde(flatten)]
@@ -48,21 +50,28 @@ fn epoch(term: i64) -> Epoch {
     Epoch { number: term.unsigned_abs(), text: term.to_string() }
 }
 
-fn count(index: i64) -> u64 {
+/// Views have unsigned indexes, so a negative one becomes 0.
+fn unsigned(index: i64) -> u64 {
     index.try_into().unwrap_or(0)
 }
 
 impl TestRun {
     pub(super) fn time_of(&self, step: usize) -> Time {
-        Time(step.checked_sub(1).map_or(0, |index| self.record.events[index].at)).min(Time::END)
+        let micros = if step == 0 { 0 } else { self.record.events[step - 1].at };
+        Time(micros).min(Time::END)
     }
 
-    /// The cluster after a step, with those of some messages that are then on their way.
+    /// The cluster after a step. Of the messages in `shown`, it includes those that are in flight at that moment.
     pub(super) fn view(&self, step: usize, shown: impl IntoIterator<Item = u64>) -> View {
         let cluster = self.inferred.after(step);
         let nodes: Vec<NodeCard> = (0..cluster.nodes.len()).map(|node| self.node_card(cluster, node)).collect();
-        let (latency, loss, duplication, reordering) = Default::default();
-        let network = LinkProperties { latency, loss, duplication, reordering };
+        // The network of a test has no fixed properties that could be shown.
+        let network = LinkProperties {
+            latency: String::new(),
+            loss: String::new(),
+            duplication: String::new(),
+            reordering: String::new(),
+        };
         let cut = |(from, to)| LinkCard { from, to, cut: true, words: network.clone() };
         View {
             now: self.time_of(step),
@@ -74,11 +83,11 @@ impl TestRun {
             traffic: false,
             last_slot: nodes.iter().map(|card| card.node.last_slot).max().unwrap_or(0),
             nodes,
-            messages: shown.into_iter().flat_map(|id| self.cards(&self.letter(id), step)).collect(),
-            links: self.cuts(cluster).into_iter().map(cut).collect(),
+            messages: shown.into_iter().flat_map(|id| self.message_cards(&self.message(id), step)).collect(),
+            links: self.cut_links(cluster).into_iter().map(cut).collect(),
             network,
             clients: vec![ClientCard { id: CLIENT, leader: None, running: None, queued: 0, answered: 0, last: None }],
-            committed: count(cluster.committed.index),
+            committed: unsigned(cluster.committed.index),
             violation: None,
             broken: Vec::new(),
             timeline: TimelineStatus::default(),
@@ -87,53 +96,62 @@ impl TestRun {
 
     /// The view after `from` steps, and what each of the next `count` steps changes.
     pub(crate) fn read_steps(&self, from: usize, count: usize) -> Vec<ReadStep> {
-        let from = from.min(self.record.events.len());
-        // Those that never arrive would fill the diagram with lines from its left edge.
-        let ends_later = self.messages.iter().filter(|(_, sent)| sent.step <= from && sent.ends.last() > Some(&from));
-        let mut view = self.view(from, ends_later.map(|(id, _)| *id));
+        let last_step = self.record.events.len();
+        let from = from.min(last_step);
+        // Messages that never arrive are left out. They would fill the diagram with lines from its left edge.
+        let is_in_flight =
+            |steps: &MessageSteps| steps.sent <= from && steps.ends.last().is_some_and(|end| *end > from);
+        let in_flight = self.messages.iter().filter(|(_, steps)| is_in_flight(steps)).map(|(id, _)| *id);
+        let mut view = self.view(from, in_flight);
         view.messages.retain(|card| card.lost.is_none());
-        let start = ReadStep { view, events: Vec::new(), handled: Vec::new(), delivered: None };
-        let later = from + 1..=from.saturating_add(count).min(self.record.events.len());
-        [start].into_iter().chain(later.map(|step| self.read_step(step))).collect()
+
+        let mut steps = vec![ReadStep { view, events: Vec::new(), handled: Vec::new(), delivered: None }];
+        let to = from.saturating_add(count).min(last_step);
+        steps.extend((from + 1..=to).map(|step| self.read_step(step)));
+        steps
     }
 
+    /// What one step changes in the diagram, with an event for the step itself and one for each finding in it.
     fn read_step(&self, step: usize) -> ReadStep {
         let mut read = ReadStep { view: self.view(step, []), events: Vec::new(), handled: Vec::new(), delivered: None };
+        // The arms below adjust this event where the diagram needs a more specific one.
         let mut event = StepEvent::new("fault", Weight::Story, self.sentence(step));
-        match (self.event(step), self.letter_at(step)) {
-            (Some(Happening::Send { .. }), Some(letter)) => {
-                read.handled.push(self.process(letter.from));
-                read.view.messages = self.cards(&letter, step);
+        match self.event(step) {
+            Some(Happening::Send { id, from, .. }) => {
+                read.handled.push(self.process(from));
+                read.view.messages = self.message_cards(&self.message(*id), step);
             }
-            (Some(Happening::Deliver { .. }), Some(letter)) => {
-                read.delivered = letter.sent.ends.binary_search(&step).ok().map(|copy| self.message_id(&letter, copy));
-                // The diagram says by itself what a node receives.
-                if self.referee.node(letter.to).is_some() {
-                    let values = self.values(&letter);
+            Some(Happening::Deliver { id }) => {
+                let message = self.message(*id);
+                let copy = message.steps.ends.binary_search(&step).ok();
+                read.delivered = copy.map(|copy| self.message_id(&message, copy));
+                // The diagram already says which message a node receives, so the event only adds its fields.
+                if !self.is_client(message.to) {
+                    let values = self.fields_text(&message);
                     event.kind = if values.is_empty() { "message-received" } else { "values" };
                     event.text = format!("It has {values}");
                 }
             }
-            (_, Some(letter)) => {
-                read.view.messages = self.cards(&letter, step).into_iter().filter(|card| card.lost.is_some()).collect();
+            Some(Happening::Lose { id }) => {
+                read.view.messages = self.message_cards(&self.message(*id), step);
+                read.view.messages.retain(|card| card.lost.is_some());
             }
-            (Some(Happening::Crash { node }), _) => {
-                event = StepEvent {
-                    who: Some(self.process(node)),
-                    ..StepEvent::new("crashed", Weight::Key, "is killed".into())
-                };
+            Some(Happening::Crash { node }) => {
+                event = StepEvent::new("crashed", Weight::Key, "is killed".into());
+                event.who = Some(self.process(node));
             }
-            (Some(Happening::Restart { node }), _) => read.handled.push(self.process(node)),
-            (Some(Happening::Partition { groups }), _) => {
+            Some(Happening::Restart { node }) => read.handled.push(self.process(node)),
+            Some(Happening::Partition { groups }) => {
                 event.kind = if groups.is_empty() { "links-healed" } else { "partitioned" };
                 event.weight = Weight::Key;
             }
-            _ => {}
+            None => {}
         }
-        if self.letter_at(step).is_some_and(|letter| self.is_routine(&letter)) {
+        if self.message_at(step).is_some_and(|message| self.is_routine(&message)) {
             event.weight = Weight::Detail;
         }
         read.events.push(event);
+
         for finding in self.findings_at(step) {
             let event = StepEvent::new("finding", Weight::Key, finding.text.clone());
             read.events.push(StepEvent { landmark: finding.certain.then_some(Landmark::Violation), ..event });
@@ -141,23 +159,30 @@ impl TestRun {
         read
     }
 
-    /// Whether it is a heartbeat or the yes to one, and proves nothing.
-    pub(super) fn is_routine(&self, letter: &Letter<'_>) -> bool {
-        let meaning = letter.meaning;
-        let is_heartbeat = meaning.kind == Kind::Append && meaning.end == meaning.prev;
-        is_heartbeat && meaning.answers.is_none_or(|(_, is_yes)| is_yes) && !self.proofs.contains(&letter.id)
+    /// Whether a message is a heartbeat or a positive reply to one, and is not part of any proof.
+    pub(super) fn is_routine(&self, message: &RecordedMessage<'_>) -> bool {
+        let meaning = message.meaning;
+        let is_heartbeat = meaning.kind == Kind::Append && meaning.end_index == meaning.prev_index;
+        is_heartbeat && !meaning.is_rejection() && !self.proofs.contains(&message.id)
     }
 
     fn process(&self, name: &str) -> Process {
         self.referee.node(name).map_or(Process::Client(CLIENT), |node| node_id(node).into())
     }
 
-    fn cuts(&self, cluster: &Cluster) -> Vec<(Process, Process)> {
-        let Some(Happening::Partition { groups }) = self.event(cluster.partition) else { return Vec::new() };
+    /// The directed links, as (sender, receiver), that the current partition cuts.
+    fn cut_links(&self, cluster: &Cluster) -> Vec<(Process, Process)> {
+        let Some(Happening::Partition { groups }) = self.event(cluster.partition_step) else { return Vec::new() };
         let group_of = |name: &String| groups.iter().position(|group| group.contains(name));
-        let pairs = self.record.nodes.iter().flat_map(|from| self.record.nodes.iter().map(move |to| (from, to)));
-        let apart = pairs.filter(|(from, to)| group_of(from) != group_of(to));
-        apart.map(|(from, to)| (self.process(from), self.process(to))).collect()
+        let mut links = Vec::new();
+        for from in &self.record.nodes {
+            for to in &self.record.nodes {
+                if group_of(from) != group_of(to) {
+                    links.push((self.process(from), self.process(to)));
+                }
+            }
+        }
+        links
     }
 
     fn node_card(&self, cluster: &Cluster, node: usize) -> NodeCard {
@@ -165,34 +190,23 @@ impl TestRun {
         let all: NodeSet = (0..cluster.nodes.len()).map(node_id).collect();
         let mut view = match role {
             Role::Follower => NodeView::new("follower", RoleMark::Plain),
-            Role::Candidate(granted) => {
+            Role::Candidate { votes } => {
                 let needed = u32::try_from(self.referee.majority()).unwrap_or(u32::MAX);
-                let tally = Some(Tally { voters: all, granted: *granted, refused: NodeSet::EMPTY, needed });
+                let tally = Some(Tally { voters: all, granted: *votes, refused: NodeSet::EMPTY, needed });
                 NodeView { tally, ..NodeView::new("candidate", RoleMark::Seeking) }
             }
-            Role::Leader(known) => {
-                let others = known.iter().enumerate().filter(|(other, _)| *other != node);
-                let peers = others.map(|(other, index)| peer(node_id(other), count(*index))).collect();
-                let committed = count(cluster.committed.index);
+            Role::Leader { match_indexes } => {
+                let others = match_indexes.iter().enumerate().filter(|(other, _)| *other != node);
+                let peers = others.map(|(other, index)| peer(node_id(other), unsigned(*index))).collect();
+                let committed = unsigned(cluster.committed.index);
                 NodeView { peers, committed, ..NodeView::new("leader", RoleMark::Crown) }
             }
         };
-        let reigns = &self.referee.reigns;
-        let entries = ((log.index - ROWS).max(0) + 1..=log.index).filter_map(|index| reigns.entry_at(*log, index));
-        let slots = entries.map(|entry| Slot {
-            index: count(entry.index),
-            epoch: epoch(entry.term),
-            kind: SlotKind::Command,
-            // The referee reads no commands.
-            text: format!("entry {}", self.referee.numbering.own_index(entry.index)),
-            digest: format!("{} {}", entry.index, entry.term),
-            committed: reigns.has(cluster.committed, entry) == Some(true),
-        });
         view.epoch = term.map(epoch);
         view.vote = *vote;
         view.quorums = vec![all];
-        view.slots = slots.collect();
-        view.last_slot = count(log.index);
+        view.slots = self.last_slots(*log, cluster.committed);
+        view.last_slot = unsigned(log.index);
         NodeCard {
             id: node_id(node),
             name: self.record.nodes[node].clone(),
@@ -207,58 +221,96 @@ impl TestRun {
         }
     }
 
-    /// `copy` counts from 0.
-    fn message_id(&self, letter: &Letter<'_>, copy: usize) -> MessageId {
+    /// The entries at the end of `log`, as far as they are known. `committed` is the log that is committed.
+    fn last_slots(&self, log: Position, committed: Position) -> Vec<Slot> {
+        let leader_terms = &self.referee.leader_terms;
+        let first_index = (log.index - SHOWN_ENTRIES).max(0) + 1;
+        let entries = (first_index..=log.index).filter_map(|index| leader_terms.entry_at(log, index));
+        let slot = |entry: Position| Slot {
+            index: unsigned(entry.index),
+            epoch: epoch(entry.term),
+            kind: SlotKind::Command,
+            // The referee never reads commands, so an entry is labeled with its index.
+            text: format!("entry {}", self.referee.numbering.program_index(entry.index)),
+            digest: format!("{} {}", entry.index, entry.term),
+            committed: leader_terms.certainly_contains(committed, entry),
+        };
+        entries.map(slot).collect()
+    }
+
+    /// The ID of one copy of a message in a view. `copy` counts from 0, whereas IDs number the original 0 and its
+    /// duplicates from 2.
+    fn message_id(&self, message: &RecordedMessage<'_>, copy: usize) -> MessageId {
         MessageId {
-            from: self.process(letter.from),
-            to: self.process(letter.to),
-            serial: u32::try_from(letter.sent.step).unwrap_or(u32::MAX),
+            from: self.process(message.from),
+            to: self.process(message.to),
+            serial: u32::try_from(message.steps.sent).unwrap_or(u32::MAX),
             copy: if copy == 0 { 0 } else { u8::try_from(copy + 1).unwrap_or(u8::MAX) },
         }
     }
 
-    /// The copies of a message that are on their way after a step, or are lost in it. All leave together.
-    fn cards(&self, letter: &Letter<'_>, step: usize) -> Vec<MessageCard> {
-        let Letter { meaning, sent, .. } = letter;
-        let is_lost = |end: usize| end == step && matches!(self.event(end), Some(Happening::Lose { .. }));
-        let copies = (0..sent.ends.len().max(1)).map(|copy| (copy, *sent.ends.get(copy).unwrap_or(&usize::MAX)));
-        let card = |(copy, end)| {
-            let id = self.message_id(letter, copy);
-            let (shape, label) = self.look(letter);
-            MessageCard {
-                id,
-                from: id.from,
-                to: id.to,
-                sent: self.time_of(sent.step),
-                // The diagram stretches time until each message is due, and the test holds some for seconds.
-                arrives: self.time_of(sent.step),
-                held: false,
-                lost: is_lost(end).then(|| self.time_of(end)),
-                kind: self.kind_of(letter),
-                shape,
-                reply: meaning.answers.is_some() || id.to.node().is_none(),
-                sign: meaning.answers.map(|(_, is_yes)| if is_yes { Sign::Plus } else { Sign::Minus }),
-                epoch: (meaning.kind != Kind::Other).then(|| epoch(meaning.term)),
-                label,
+    /// A card for each copy of a message that is in flight after `step`, or is lost in it. All copies leave together.
+    fn message_cards(&self, message: &RecordedMessage<'_>, step: usize) -> Vec<MessageCard> {
+        let MessageSteps { sent, ends } = message.steps;
+        if step < *sent {
+            return Vec::new();
+        }
+        // A message that is neither delivered nor lost stays in flight until the run ends.
+        if ends.is_empty() {
+            return vec![self.message_card(message, 0)];
+        }
+        let mut cards = Vec::new();
+        for (copy, &end) in ends.iter().enumerate() {
+            let is_lost_now = end == step && matches!(self.event(end), Some(Happening::Lose { .. }));
+            if is_lost_now {
+                cards.push(MessageCard { lost: Some(self.time_of(end)), ..self.message_card(message, copy) });
+            } else if step < end {
+                cards.push(self.message_card(message, copy));
             }
-        };
-        copies.filter(|(_, end)| sent.step <= step && (step < *end || is_lost(*end))).map(card).collect()
+        }
+        cards
     }
 
-    fn look(&self, letter: &Letter<'_>) -> (Shape, String) {
-        let meaning = letter.meaning;
+    /// The card for one copy of a message while it is in flight.
+    fn message_card(&self, message: &RecordedMessage<'_>, copy: usize) -> MessageCard {
+        let meaning = message.meaning;
+        let id = self.message_id(message, copy);
+        let sent = self.time_of(message.steps.sent);
+        let (shape, label) = self.shape_and_label(message);
+        MessageCard {
+            id,
+            from: id.from,
+            to: id.to,
+            sent,
+            // Not the real arrival: the diagram extends its time axis until every message is due, and a test holds
+            // some messages for seconds.
+            arrives: sent,
+            held: false,
+            lost: None,
+            kind: self.type_name(message),
+            shape,
+            reply: meaning.is_reply() || self.is_client(message.to),
+            sign: meaning.reply_to.map(|reply_to| if reply_to.is_positive { Sign::Plus } else { Sign::Minus }),
+            epoch: (meaning.kind != Kind::Other).then(|| epoch(meaning.term)),
+            label,
+        }
+    }
+
+    fn shape_and_label(&self, message: &RecordedMessage<'_>) -> (Shape, String) {
+        let meaning = message.meaning;
+        let entry_count = meaning.end_index - meaning.prev_index;
         match meaning.kind {
-            _ if self.is_routine(letter) => (Shape::Dot, String::new()),
-            _ if meaning.answers.is_some() => (Shape::Square, String::new()),
+            _ if self.is_routine(message) => (Shape::Dot, String::new()),
+            _ if meaning.is_reply() => (Shape::Square, String::new()),
             Kind::Vote => (Shape::Triangle, "vote?".into()),
             Kind::PreVote => (Shape::Triangle, "pre-vote?".into()),
-            Kind::Append if meaning.end == meaning.prev => (Shape::Diamond, "heartbeat".into()),
-            Kind::Append if meaning.end == meaning.prev + 1 => (Shape::Square, self.content(letter)),
-            Kind::Append => (Shape::Square, format!("{} entries", meaning.end - meaning.prev)),
+            Kind::Append if entry_count == 0 => (Shape::Diamond, "heartbeat".into()),
+            Kind::Append if entry_count == 1 => (Shape::Square, self.payload_text(message)),
+            Kind::Append => (Shape::Square, format!("{entry_count} entries")),
             Kind::Snapshot => (Shape::Diamond, "snapshot".into()),
-            Kind::Other if self.referee.node(letter.from).is_none() => (Shape::Tag, request_label(letter.body)),
-            Kind::Other if self.referee.node(letter.to).is_none() => (Shape::Tag, answer_text(letter.body)),
-            Kind::Other => (Shape::Diamond, type_of(letter.body).unwrap_or_default()),
+            Kind::Other if self.is_client(message.from) => (Shape::Tag, request_label(message.body)),
+            Kind::Other if self.is_client(message.to) => (Shape::Tag, answer_text(message.body)),
+            Kind::Other => (Shape::Diamond, type_of(message.body).unwrap_or_default()),
         }
     }
 }

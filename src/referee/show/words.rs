@@ -1,17 +1,17 @@
-//! A message or a fault in words. Indexes are the program's own, as in a finding.
+//! Describes messages and faults in words. As in a finding, indexes are the program's own.
 
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Letter, TestRun};
+use super::{RecordedMessage, TestRun};
 use crate::protocol::listed;
-use crate::referee::message::Message;
+use crate::referee::message::{Append, Message};
 use crate::referee::{Happening, Kind, Meaning};
 use crate::types::{Time, excerpt};
 
-/// A longer body is cut, in characters. One with a whole log can have megabytes.
-const MAX_BODY: usize = 20_000;
-/// Of so many entries in a message the terms are listed.
+/// Longer bodies are truncated, since one that carries a whole log can run to megabytes.
+const MAX_BODY_CHARS: usize = 20_000;
+/// The most entries of one message whose terms are listed.
 const MAX_TERMS: usize = 8;
 
 /// A message of a saved run of `test`.
@@ -30,35 +30,32 @@ pub(crate) struct TestMessage {
 }
 
 impl TestRun {
-    pub(super) fn message_text(&self, id: u64) -> TestMessage {
-        let letter = self.letter(id);
-        let mut body = format!("{:#}", letter.body);
-        if let Some((end, _)) = body.char_indices().nth(MAX_BODY) {
+    pub(super) fn describe_message(&self, id: u64) -> TestMessage {
+        let message = self.message(id);
+        let mut body = format!("{:#}", message.body);
+        if let Some((end, _)) = body.char_indices().nth(MAX_BODY_CHARS) {
             body.replace_range(end.., " …");
         }
-        let step = letter.sent.step;
-        let text = self.sending(&letter);
-        let values = self.values(&letter);
+        let step = message.steps.sent;
+        let text = self.sending_text(&message);
+        let values = self.fields_text(&message);
         TestMessage { step, at: self.time_of(step), text, values, body }
     }
 
-    /// What happens in a step, without a full stop.
+    /// What happens in a step, without a final period.
     pub(super) fn sentence(&self, step: usize) -> String {
-        let message = |id: &u64| {
-            let letter = self.letter(*id);
-            let again = if letter.sent.ends.first() == Some(&step) { "" } else { " again" };
-            (format!("{}'s {}", letter.from, self.noun(&letter)), letter.to, again)
-        };
         match self.event(step) {
             None => format!("The test starts {}", listed(self.record.nodes.iter())),
-            Some(Happening::Send { id, .. }) => self.sending(&self.letter(*id)),
+            Some(Happening::Send { id, .. }) => self.sending_text(&self.message(*id)),
             Some(Happening::Deliver { id }) => {
-                let (message, to, again) = message(id);
-                format!("Now {to} receives {message}{again}")
+                let message = self.message(*id);
+                let is_first_copy = message.steps.ends.first() == Some(&step);
+                let again = if is_first_copy { "" } else { " again" };
+                format!("Now {} receives {}{again}", message.to, self.noun_phrase(&message))
             }
             Some(Happening::Lose { id }) => {
-                let (message, to, _) = message(id);
-                format!("{message} is lost on its way to {to}")
+                let message = self.message(*id);
+                format!("{} is lost on its way to {}", self.noun_phrase(&message), message.to)
             }
             Some(Happening::Crash { node }) => format!("The test kills {node}"),
             Some(Happening::Restart { node }) => format!("The test starts {node} again"),
@@ -70,98 +67,115 @@ impl TestRun {
         }
     }
 
-    fn sending(&self, letter: &Letter<'_>) -> String {
-        let Letter { from, to, meaning: Meaning { kind, term, answers, .. }, body, .. } = letter;
-        let vote = if *kind == Kind::Vote { "vote" } else { "pre-vote" };
-        let verdict = |is_yes, yes| if is_yes { yes } else { "refuses" };
-        match (kind, *answers) {
+    /// What the sender does by sending a message, such as "n1 asks n2 for its vote in term 3".
+    fn sending_text(&self, message: &RecordedMessage<'_>) -> String {
+        let RecordedMessage { from, to, body, .. } = *message;
+        let Meaning { kind, term, reply_to, .. } = message.meaning;
+        let vote = if kind == Kind::Vote { "vote" } else { "pre-vote" };
+        match (kind, reply_to) {
             (Kind::Vote | Kind::PreVote, None) => format!("{from} asks {to} for its {vote} in term {term}"),
-            (Kind::Vote | Kind::PreVote, Some((_, is_yes))) => {
-                format!("{from} {} {to} its {vote} in term {term}", verdict(is_yes, "grants"))
+            (Kind::Vote | Kind::PreVote, Some(reply_to)) => {
+                let verb = if reply_to.is_positive { "grants" } else { "refuses" };
+                format!("{from} {verb} {to} its {vote} in term {term}")
             }
             (Kind::Append | Kind::Snapshot, None) => {
-                format!("{from}, as leader of term {term}, sends {to} {}", self.content(letter))
+                format!("{from}, as leader of term {term}, sends {to} {}", self.payload_text(message))
             }
-            (Kind::Append | Kind::Snapshot, Some((request, is_yes))) => {
-                let content = self.content(&self.letter(request));
-                format!("{from} {} {content} from {to}, the leader of term {term}", verdict(is_yes, "accepts"))
+            (Kind::Append | Kind::Snapshot, Some(reply_to)) => {
+                let verb = if reply_to.is_positive { "accepts" } else { "refuses" };
+                let payload = self.payload_text(&self.message(reply_to.request));
+                format!("{from} {verb} {payload} from {to}, the leader of term {term}")
             }
-            (Kind::Other, _) => match (self.referee.node(from), self.referee.node(to)) {
-                (None, _) => format!("Client {from} asks {to} to {}", request_text(body)),
-                (_, None) => format!("{from} answers client {to}: {}", answer_text(body)),
-                _ => {
-                    format!("{from} sends {to} {}", type_of(body).map_or("a message".into(), |own| format!("“{own}”")))
-                }
+            (Kind::Other, _) if self.is_client(from) => format!("Client {from} asks {to} to {}", request_text(body)),
+            (Kind::Other, _) if self.is_client(to) => format!("{from} answers client {to}: {}", answer_text(body)),
+            (Kind::Other, _) => match type_of(body) {
+                Some(name) => format!("{from} sends {to} “{name}”"),
+                None => format!("{from} sends {to} a message"),
             },
         }
     }
 
-    /// What a request of a leader carries.
-    pub(super) fn content(&self, letter: &Letter<'_>) -> String {
-        let Meaning { prev, end, .. } = letter.meaning;
-        let [first, last] = [prev + 1, end].map(|index| self.referee.numbering.own_index(index));
-        match self.read(letter) {
+    /// What a leader's request carries, such as "entries 3 to 5".
+    pub(super) fn payload_text(&self, message: &RecordedMessage<'_>) -> String {
+        let first = self.referee.numbering.program_index(message.meaning.prev_index + 1);
+        let last = self.referee.numbering.program_index(message.meaning.end_index);
+        match self.parse(message) {
             Message::Snapshot { .. } => "a snapshot".to_string(),
             _ if first == last => format!("entry {last}"),
             _ if first < last => format!("entries {first} to {last}"),
             Message::Append(append) if append.entries.is_empty() => "a heartbeat".to_string(),
+            // Its entries are placeholders, or their indexes could not be converted.
             _ => "an AppendEntries".to_string(),
         }
     }
 
-    fn noun(&self, letter: &Letter<'_>) -> String {
-        let name = self.kind_of(letter);
-        let Meaning { kind, term, prev, end, answers } = letter.meaning;
-        match kind {
-            Kind::Other => name.into(),
-            Kind::Append if answers.is_none() && prev < end => format!("{name} with {}", self.content(letter)),
-            _ => format!("{name} of term {term}"),
+    /// Such as "n1's RequestVote of term 3".
+    fn noun_phrase(&self, message: &RecordedMessage<'_>) -> String {
+        let from = message.from;
+        let name = self.type_name(message);
+        let meaning = message.meaning;
+        match meaning.kind {
+            Kind::Other => format!("{from}'s {name}"),
+            Kind::Append if !meaning.is_reply() && meaning.has_entries() => {
+                format!("{from}'s {name} with {}", self.payload_text(message))
+            }
+            _ => format!("{from}'s {name} of term {}", meaning.term),
         }
     }
 
-    pub(super) fn kind_of(&self, letter: &Letter<'_>) -> &'static str {
-        let (request, answer) = match letter.meaning.kind {
+    /// The standard name of a Raft message, whatever the program calls it, or a generic noun for any other message.
+    pub(super) fn type_name(&self, message: &RecordedMessage<'_>) -> &'static str {
+        let (request, reply) = match message.meaning.kind {
             Kind::Vote => ("RequestVote", "RequestVoteReply"),
             Kind::PreVote => ("PreVote", "PreVoteReply"),
             Kind::Append => ("AppendEntries", "AppendEntriesReply"),
             Kind::Snapshot => ("InstallSnapshot", "InstallSnapshotReply"),
-            Kind::Other if self.referee.node(letter.from).is_none() => return "request",
-            Kind::Other if self.referee.node(letter.to).is_none() => return "answer",
+            Kind::Other if self.is_client(message.from) => return "request",
+            Kind::Other if self.is_client(message.to) => return "answer",
             Kind::Other => return "message",
         };
-        if letter.meaning.answers.is_some() { answer } else { request }
+        if message.meaning.is_reply() { reply } else { request }
     }
 
-    /// The fields that the referee has read, under the paper's names.
-    pub(super) fn values(&self, letter: &Letter<'_>) -> String {
-        match self.read(letter) {
+    /// The fields that the referee has read from a message, under the paper's names. May be empty.
+    pub(super) fn fields_text(&self, message: &RecordedMessage<'_>) -> String {
+        match self.parse(message) {
             Message::Vote { term, last_index, last_term, .. } => {
                 format!("term {term}, lastLogIndex {last_index}, lastLogTerm {last_term}")
             }
-            Message::Append(append) => {
-                let terms: Vec<String> = append.entries.iter().take(MAX_TERMS).map(i64::to_string).collect();
-                let more = if append.entries.len() > MAX_TERMS { " …" } else { "" };
-                let commit = append.commit.map(|commit| format!(", leaderCommit {commit}")).unwrap_or_default();
-                let term = append.term;
-                let index = append.prev_index;
-                let prev_term = append.prev_term;
+            Message::Append(Append { term, prev_index, prev_term, entries, commit }) => {
+                let terms: Vec<String> = entries.iter().take(MAX_TERMS).map(i64::to_string).collect();
+                let more = if entries.len() > MAX_TERMS { " …" } else { "" };
                 let entries = format!("terms of entries [{}{more}]", terms.join(" "));
-                format!("term {term}, prevLogIndex {index}, prevLogTerm {prev_term}, {entries}{commit}")
+                let commit = commit.map(|commit| format!(", leaderCommit {commit}")).unwrap_or_default();
+                format!("term {term}, prevLogIndex {prev_index}, prevLogTerm {prev_term}, {entries}{commit}")
             }
-            Message::Answer { term, is_yes, .. } => {
-                let is_vote = matches!(letter.meaning.kind, Kind::Vote | Kind::PreVote);
-                let verdict = is_yes.map(|yes| format!("{} {yes}", if is_vote { "voteGranted" } else { "success" }));
-                term.map(|term| format!("term {term}")).into_iter().chain(verdict).collect::<Vec<_>>().join(", ")
+            Message::Reply(reply) => {
+                let mut fields = Vec::new();
+                if let Some(term) = reply.term {
+                    fields.push(format!("term {term}"));
+                }
+                if let Some(result) = reply.result {
+                    let name = if message.meaning.kind.is_vote_or_pre_vote() { "voteGranted" } else { "success" };
+                    fields.push(format!("{name} {result}"));
+                }
+                fields.join(", ")
             }
-            _ => String::new(),
+            Message::Snapshot { .. } | Message::Other { .. } => String::new(),
         }
     }
 
-    fn read(&self, letter: &Letter<'_>) -> Message {
-        Message::read(if letter.meaning.kind == Kind::Other { &Value::Null } else { letter.body }, &self.record.fields)
+    /// Reads a body again, to get the program's own numbers. A message that the referee did not treat as part of Raft,
+    /// such as a client's or a reply without a request, stays `Other` whatever its fields look like.
+    fn parse(&self, message: &RecordedMessage<'_>) -> Message {
+        if message.meaning.kind == Kind::Other {
+            return Message::Other { term: None, has_entries: false };
+        }
+        Message::read(message.body, &self.record.fields)
     }
 }
 
+/// The program's own name for a message, shortened if necessary.
 pub(super) fn type_of(body: &Value) -> Option<String> {
     body["type"].as_str().map(|name| excerpt(name).to_string())
 }
@@ -178,7 +192,7 @@ fn request_text(body: &Value) -> String {
     }
 }
 
-/// As a step of a script names it, which the stage shortens to `1=5`.
+/// A client request in the syntax of a scenario script, such as `put 1 5`, which the stage shortens to `1=5`.
 pub(super) fn request_label(body: &Value) -> String {
     match body["type"].as_str() {
         Some("write") => format!("put {} {}", short(&body["key"]), short(&body["value"])),

@@ -1,4 +1,4 @@
-//! The rules without processes: on the messages of the simulation, on single spellings, and on written-out runs.
+//! Tests the referee without processes: on messages from the simulation, on single messages, and on scripted runs.
 
 mod run_tests;
 mod simulation_tests;

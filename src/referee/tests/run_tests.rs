@@ -1,8 +1,8 @@
-//! Runs that are written out: habits of real programs which look like mistakes, each beside the mistake.
+//! Scripted runs. Most tests pair a harmless habit of real programs with the mistake that it resembles.
 
 use serde_json::{Value, json};
 
-use crate::referee::{Dialect, Event, Happening, Record, Referee, Rule, judge_history};
+use crate::referee::{Dialect, Event, Happening, HistoryVerdict, Record, Referee, Rule, judge_history};
 
 /// Three nodes. Each message is delivered at once.
 struct Run {
@@ -205,8 +205,11 @@ fn a_refused_write_that_is_read_later_is_named_as_the_likely_mistake() {
         run.send("n1", "c1", json!({ "type": "error", "code": code }));
         run.send("c2", "n1", json!({ "type": "read", "key": 1 }));
         run.send("n2", "c2", json!({ "type": "read_ok", "value": "7" }));
-        let finding = judge_history(&run.record.nodes, &run.record.events).expect("a verdict").err();
-        let proof = finding.filter(|finding| finding.likely.contains("refused")).map(|finding| finding.messages);
+        let proof = match judge_history(&run.record.nodes, &run.record.events) {
+            HistoryVerdict::Violation(finding) if finding.likely.contains("refused") => Some(finding.messages),
+            HistoryVerdict::Violation(_) | HistoryVerdict::Linearizable { .. } => None,
+            HistoryVerdict::Undecided => panic!("the history has no verdict"),
+        };
         assert_eq!(proof, is_found.then(|| vec![1, 3, 5, 7]));
     }
 }
@@ -228,9 +231,15 @@ fn each_rule_has_its_lesson_its_bug_and_one_name() {
     let lessons = std::fs::read_dir("www/course/lessons").expect("the lessons").flatten();
     let lessons: Vec<String> = lessons.map(|file| file.file_name().to_string_lossy().into_owned()).collect();
     for rule in Rule::ALL {
-        let about = rule.about();
-        assert_eq!(json!(rule), about.name);
-        assert!(lessons.iter().any(|file| file.get(3..) == Some(&format!("{}.md", about.lesson))), "{}", about.lesson);
-        assert!(about.bug.is_none_or(|bug| std::path::Path::new(&format!("src/host/bug_runs/{bug}.toml")).exists()));
+        let description = rule.description();
+        assert_eq!(json!(rule), description.name);
+        assert!(
+            lessons.iter().any(|file| file.get(3..) == Some(&format!("{}.md", description.lesson))),
+            "{}",
+            description.lesson
+        );
+        assert!(
+            description.bug.is_none_or(|bug| std::path::Path::new(&format!("src/host/bug_runs/{bug}.toml")).exists())
+        );
     }
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::kv::Command;
 use crate::protocol::{Answer, Bugs, Protocol};
 use crate::raft::{AppendResult, Config, Message, Raft};
-use crate::referee::{Dialect, Event, Finding, Happening, Referee, Rule, judge_history};
+use crate::referee::{Dialect, Event, Finding, Happening, HistoryVerdict, Referee, Rule, judge_history};
 use crate::sim::{Cluster, Payload, Setup, SimEvent, StepEvent, faults, schedule};
 use crate::types::{MessageId, NodeId, Span, Time};
 
@@ -20,10 +20,18 @@ struct Listener {
     base: i64,
     has_ids: bool,
     ids: BTreeMap<MessageId, u64>,
-    /// Answers that wait for the disk, each with the ID of its request.
-    unsent: Vec<(NodeId, NodeId, Message, u64)>,
+    unsent: Vec<UnsentReply>,
     /// The store of the simulation also deletes. Here that is a write of this value, which each key begins with.
     keys: BTreeSet<String>,
+}
+
+/// A reply that waits for its sender's disk.
+struct UnsentReply {
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    /// The ID of its request.
+    request: u64,
 }
 
 const DELETED: &str = "deleted";
@@ -83,8 +91,9 @@ impl Listener {
                 StepEvent::Outgoing { from, to, message } => {
                     let is_answer =
                         matches!(message, Message::RequestVoteReply { .. } | Message::AppendEntriesReply { .. });
-                    self.unsent
-                        .extend(handled.filter(|_| is_answer).map(|request| (*from, *to, message.clone(), request)));
+                    if is_answer && let Some(request) = handled {
+                        self.unsent.push(UnsentReply { from: *from, to: *to, message: message.clone(), request });
+                    }
                 }
                 StepEvent::Sim(event) => self.listen_to_machines(cluster, event),
                 _ => {}
@@ -97,15 +106,16 @@ impl Listener {
             SimEvent::Sent(id) => {
                 let flight = cluster.network().flight(*id).expect("it has just been sent");
                 let Payload::Protocol(message) = &flight.payload else { return };
-                let is_it = |(from, to, unsent, _): &(NodeId, NodeId, Message, u64)| {
-                    (id.from.node(), id.to.node()) == (Some(*from), Some(*to)) && unsent == message
+                let is_this_message = |reply: &UnsentReply| {
+                    id.from.node() == Some(reply.from) && id.to.node() == Some(reply.to) && reply.message == *message
                 };
-                let request = self.unsent.iter().position(is_it).map(|place| self.unsent.remove(place).3);
+                let request =
+                    self.unsent.iter().position(is_this_message).map(|index| self.unsent.remove(index).request);
                 let sent = self.send(id.from.to_string(), id.to.to_string(), self.body(message, request));
                 self.ids.insert(*id, sent);
             }
             SimEvent::Crashed(node, _) | SimEvent::Torn(node, _) => {
-                self.unsent.retain(|(from, ..)| from != node);
+                self.unsent.retain(|reply| reply.from != *node);
                 self.note(Happening::Crash { node: node.to_string() });
             }
             SimEvent::RequestSent { request, to, attempt: 1, .. } => {
@@ -138,7 +148,11 @@ impl Listener {
             self.send(names[0].clone(), key, json!({ "type": "write_ok" }));
         }
         self.events.extend(run);
-        judge_history(names, &self.events).expect("three clients are easy").err().map(|finding| *finding)
+        match judge_history(names, &self.events) {
+            HistoryVerdict::Linearizable { .. } => None,
+            HistoryVerdict::Violation(finding) => Some(*finding),
+            HistoryVerdict::Undecided => panic!("the history of three clients should be easy to check"),
+        }
     }
 }
 
@@ -154,10 +168,16 @@ fn referee(seed: u64, config: Config) -> (Option<Finding>, BTreeMap<Rule, u64>) 
     let has_ids = seed % 4 != 3 || config.bugs.any() || config.snapshot_every > 0;
     let mut cluster = Cluster::<Raft>::new(Setup { traffic: true, ..Setup::new(seed, config) });
     cluster.record();
-    let (events, found, ids, unsent, keys) = Default::default();
-    let referee = Referee::new(&names, Dialect::default());
-    let base = (seed / 4 % 3).cast_signed() - 1;
-    let mut listener = Listener { referee, events, found, base, has_ids, ids, unsent, keys };
+    let mut listener = Listener {
+        referee: Referee::new(&names, Dialect::default()),
+        events: Vec::new(),
+        found: None,
+        base: (seed / 4 % 3).cast_signed() - 1,
+        has_ids,
+        ids: BTreeMap::new(),
+        unsent: Vec::new(),
+        keys: BTreeSet::new(),
+    };
     for (at, fault) in faults::plan_without_admin(seed, nodes, end) {
         while listener.found.is_none() && schedule::step_until(&mut cluster, at).expect("a valid step") {
             listener.listen(&cluster);

@@ -1,6 +1,6 @@
-//! Which message a body is.
+//! Tests that each Raft message is recognized under the many spellings that real programs use.
 
-use crate::referee::message::{Append, Message};
+use crate::referee::message::{Append, Message, Reply};
 use crate::referee::{Dialect, Field};
 
 fn read(body: &str) -> Message {
@@ -49,7 +49,7 @@ fn a_heartbeat_of_its_own_kind_is_an_append_without_a_position() {
 
 #[test]
 fn an_answer_is_no_request_whatever_it_repeats() {
-    let answer = |is_yes, is_vote| Message::Answer { term: Some(3), is_yes, is_vote, matched: None };
+    let answer = |result, is_vote| Message::Reply(Reply { term: Some(3), result, is_vote, match_index: None });
     assert_eq!(read(r#"{"term":3,"success":false,"prev_log_index":5,"ConflictTerm":1}"#), answer(Some(false), false));
     assert_eq!(read(r#"{"term":3,"VoteGranted":true,"last_log_index":5}"#), answer(Some(true), true));
     assert_eq!(read(r#"{"type":"request_vote_res","term":3,"success":true}"#), answer(Some(true), true));

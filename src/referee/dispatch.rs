@@ -1,0 +1,195 @@
+//! Passes each message between two nodes to the checks that apply to it.
+//!
+//! Sending a message reveals something about the sender, so that is when the rules are checked. Delivering it only
+//! changes what the receiver may do from then on.
+
+use serde_json::Value;
+
+use super::Referee;
+use super::evidence::{GrantedVote, PendingRequest};
+use super::judge::SentMessage;
+use super::leader_terms::{NO_TERM, Position};
+use super::message::{Message, Reply};
+use super::request::{Kind, Meaning, ReplyTo, Request, Rpc};
+
+/// Limits the memory used for a node that never replies. Older requests count as possibly executed.
+const MAX_PENDING: usize = 64;
+/// The types of client requests and responses, which nodes may forward to each other.
+const FORWARDED_TYPES: [&str; 5] = ["read", "read_ok", "write", "write_ok", "error"];
+
+impl Referee {
+    /// Checks a message that one node sends to another, and records what the receiver will be able to learn from it.
+    pub(super) fn on_send(&mut self, id: u64, from: usize, to: usize, body: &Value) {
+        let mut sent =
+            SentMessage { from, to, meaning: Meaning::default(), request: None, votes: Vec::new(), stored: None };
+        let request = |term, rpc| Request { id, from, msg_id: body.get("msg_id").cloned(), term, rpc };
+        match Message::read(body, &self.dialect) {
+            // Pre-votes and snapshots are not checked. They are recorded so that their replies can be paired.
+            Message::Vote { term, is_pre: true, .. } => sent.request = Some(request(term, Rpc::PreVote)),
+            Message::Snapshot { term } => sent.request = Some(request(term, Rpc::Snapshot)),
+            Message::Vote { term, last_index, last_term, is_pre: false } => {
+                let candidate_log = self.numbering.read_request_vote(term, last_index, last_term);
+                self.recognition.note_request_vote(body);
+                self.on_request_vote(id, from, term, candidate_log);
+                sent.request = Some(request(term, Rpc::Vote { candidate_log }));
+            }
+            Message::Append(append) => {
+                let slice = self.numbering.read_append(&append);
+                self.on_acting_as_leader(id, from, append.term);
+                if let Some(slice) = &slice {
+                    self.on_leader_log_shown(id, from, append.term, slice);
+                    self.on_commit_announced(id, from, append.term, slice.commit);
+                }
+                sent.request = Some(request(append.term, Rpc::Append { slice }));
+            }
+            // It belongs to an unknown request, so it must not be paired with one of Raft's.
+            Message::Reply(_) if self.recognition.is_reply_to_unknown(body) => {}
+            Message::Reply(reply) => self.on_reply(id, &mut sent, body, reply),
+            Message::Other { term, has_entries } => {
+                sent.meaning.term = term.unwrap_or(NO_TERM);
+                // A request with a term and entries may be an AppendEntries under unfamiliar names.
+                self.recognition.are_logs_unknown |= term.is_some() && has_entries;
+                if !FORWARDED_TYPES.iter().any(|name| body["type"] == *name) {
+                    self.recognition.note_unknown(id, Kind::Other, body);
+                }
+            }
+        }
+        if let Some(request) = &sent.request {
+            sent.meaning = request.meaning();
+            self.recognition.requests.insert(request.kind());
+        } else if !sent.meaning.kind.is_vote_or_pre_vote() {
+            // Anything else that a follower sends may tell its leader what it has stored (see `commits.rs`).
+            sent.stored = self.maybe_stored_prefix(from, to);
+        }
+        self.sent.insert(id, sent);
+    }
+
+    /// Pairs a reply with its request and checks it. Fills in the meaning and the votes of `sent`.
+    fn on_reply(&mut self, id: u64, sent: &mut SentMessage, body: &Value, reply: Reply) {
+        let candidates = self.take_replied_requests(sent.from, sent.to, body, reply);
+        if !candidates.is_empty() {
+            self.on_paired_reply(id, sent, &candidates, reply);
+        } else if reply.is_vote && reply.is_positive() {
+            // Its request may have had a reply already, or have been dropped because too many were pending. Counting
+            // the vote for the candidate's current term keeps a rightful winner from being accused.
+            sent.votes = vec![GrantedVote { term: self.term_of(sent.to), voter: sent.from, request: id, reply: id }];
+        }
+        // A reply without a result is usually a rejection whose `false` was omitted. But until a positive reply has
+        // been recognized, it may also be one that says yes in a field with an unfamiliar name.
+        let kind = sent.meaning.kind;
+        if reply.result.is_none() && !self.recognition.positive_replies.contains(&kind) {
+            self.recognition.note_unknown(id, kind, body);
+        }
+    }
+
+    /// Checks a reply to one of `candidates`, which is not empty and begins with the oldest request.
+    ///
+    /// If it is unclear which request is meant, the reply only permits things (a vote counts, entries may be stored)
+    /// and is not checked, since a wrong guess could accuse a correct node.
+    fn on_paired_reply(&mut self, id: u64, sent: &mut SentMessage, candidates: &[PendingRequest], reply: Reply) {
+        let node = sent.from;
+        let oldest = &candidates[0];
+        let is_positive = reply.is_positive();
+        let possible_requests = || candidates.iter().map(|pending| &pending.request).chain(&oldest.alternatives);
+
+        let reply_to = ReplyTo { request: oldest.request.id, is_positive };
+        sent.meaning = Meaning { reply_to: Some(reply_to), ..oldest.request.meaning() };
+        if is_positive {
+            self.recognition.note_positive_reply(oldest.request.kind());
+            sent.votes = possible_requests()
+                .filter(|request| request.kind() == Kind::Vote)
+                .map(|request| GrantedVote { term: request.term, voter: node, request: request.id, reply: id })
+                .collect();
+        }
+
+        // Copies of a request that the network has repeated share its ID, and it doesn't matter which one is meant.
+        let is_unambiguous = possible_requests().all(|request| request.id == oldest.request.id);
+        let certainly_accepts = is_positive && is_unambiguous;
+        // With several candidates, this rejection may be for another one, while the oldest is accepted.
+        let certainly_rejects = !is_positive && is_unambiguous && candidates.len() == 1;
+        match &oldest.request.rpc {
+            Rpc::Vote { candidate_log } if certainly_accepts => self.on_vote_granted(id, node, oldest, *candidate_log),
+            Rpc::Append { .. } if certainly_accepts => {
+                // A follower that replies before its disk has caught up vouches only for the index that it names.
+                let match_index = reply.match_index.map_or(i64::MAX, |index| index - self.numbering.program_index(0));
+                sent.meaning.end_index = sent.meaning.end_index.min(match_index);
+                self.on_append_accepted(id, node, oldest, match_index);
+            }
+            Rpc::Append { .. } if !certainly_rejects => self.note_maybe_executed(node, &oldest.request),
+            // In Figure 13, the reply doesn't say whether the snapshot was installed.
+            Rpc::Snapshot => self.note_maybe_executed(node, &oldest.request),
+            _ => {}
+        }
+
+        // Some rejections merely echo the term of the request. Only a higher term is certainly the node's own.
+        if !is_positive
+            && let Some(term) = reply.term
+            && possible_requests().all(|request| term > request.term)
+        {
+            self.evidence[node].min_term.raise(term, &[id]);
+        }
+    }
+
+    /// Credits the receiver of a message with everything that the message could tell it.
+    pub(super) fn on_deliver(&mut self, id: u64) {
+        // Messages from and to clients are not in the map.
+        let Some(sent) = self.sent.get(&id) else { return };
+        let SentMessage { from, to, stored, .. } = *sent;
+        // These are cloned and not taken, because the network may deliver the message again.
+        let request = sent.request.clone();
+        let votes = sent.votes.clone();
+
+        for vote in votes {
+            self.on_vote_received(to, vote);
+        }
+        if let Some(stored) = stored {
+            self.on_acknowledgment_received(id, from, stored);
+        }
+        if let Some(request) = request {
+            self.on_request_received(to, request);
+        }
+    }
+
+    /// Adds a request to the node's pending ones, along with the bounds against which its reply will be checked. The
+    /// node may execute it at any moment from now on, so the bounds are first widened to cover its effects.
+    fn on_request_received(&mut self, node: usize, request: Request) {
+        let evidence = &mut self.evidence[node];
+        let leader_terms = &self.leader_terms;
+        match request.rpc {
+            // Unless it must reject the term, a follower may delete any entry that this leader lacks.
+            Rpc::Append { .. } if request.term >= evidence.min_term.value => {
+                evidence.allow_truncation_to(Position::leader_log(request.term), leader_terms);
+            }
+            // Installing a snapshot may discard the whole log (Figure 13).
+            Rpc::Snapshot => evidence.allow_truncation_to(Position::EMPTY, leader_terms),
+            _ => {}
+        }
+
+        // A request can't supply its own previous entry, so this is decided before the request joins the pending ones.
+        let may_have_previous = request.previous_entry().is_none_or(|prev| evidence.may_have(prev, leader_terms));
+        if let Some(offered) = request.offered_log() {
+            evidence.newest_leader_term = evidence.newest_leader_term.max(request.term);
+            // It can supply the previous entry of an earlier request, though, if the node handles them out of order.
+            for earlier in &mut evidence.pending {
+                let prev = earlier.request.previous_entry();
+                earlier.may_have_previous |= prev.is_some_and(|prev| leader_terms.may_contain(offered, prev));
+            }
+        }
+
+        // A candidate may crash before it has persisted its vote for itself, and is then free to vote for another.
+        let own_campaign = evidence.campaigns.get(&request.term).filter(|campaign| !campaign.is_before_crash);
+        let pending = PendingRequest {
+            request,
+            min_term: evidence.min_term.clone(),
+            min_log: evidence.min_log.clone(),
+            may_have_previous,
+            own_campaign: own_campaign.map(|campaign| campaign.first_request),
+            alternatives: Vec::new(),
+        };
+        evidence.pending.push(pending);
+        if evidence.pending.len() > MAX_PENDING {
+            let oldest = evidence.pending.remove(0);
+            self.note_maybe_executed(node, &oldest.request);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! Tracks which of a program's messages the referee has understood.
+//!
+//! A check that looks for a missing message, such as a vote or an acknowledgment, is sound only if that message could
+//! not have been sent in a form that the referee doesn't recognize. Such checks consult this first.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::request::Kind;
+use crate::types::excerpt;
+
+/// Further types are dropped, so that a program can't fill the memory or the report with them.
+const MAX_UNKNOWN_TYPES: usize = 16;
+
+#[derive(Default)]
+pub(crate) struct Recognition {
+    /// The kinds of requests that have been recognized.
+    pub(crate) requests: BTreeSet<Kind>,
+    /// The kinds of requests for which a positive reply has been recognized.
+    pub(crate) positive_replies: BTreeSet<Kind>,
+    /// The types of messages that were not understood but may be part of Raft, each with the ID of its latest message.
+    pub(crate) unknown: BTreeMap<UnknownType, u64>,
+    /// The `type` of each RequestVote. If there are two, one of them is a pre-vote that was not recognized as such.
+    pub(crate) vote_types: BTreeSet<String>,
+    /// Whether an unknown request has carried entries, so that nothing is certain about any log.
+    pub(super) are_logs_unknown: bool,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct UnknownType {
+    /// The kind of request that it replies to, or `Other` if it is not known to be a reply.
+    replies_to: Kind,
+    pub(crate) name: String,
+}
+
+impl Recognition {
+    /// Whether every message that may be part of Raft has been understood.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.unknown.is_empty()
+    }
+
+    pub(super) fn note_request_vote(&mut self, body: &Value) {
+        self.vote_types.insert(excerpt(type_name(body)).into_owned());
+    }
+
+    /// Now that the program's way to say yes is known, its earlier replies without a result must have been rejections.
+    pub(super) fn note_positive_reply(&mut self, kind: Kind) {
+        self.positive_replies.insert(kind);
+        self.unknown.retain(|unknown, _| unknown.replies_to != kind);
+    }
+
+    pub(super) fn note_unknown(&mut self, id: u64, replies_to: Kind, body: &Value) {
+        let unknown = UnknownType { replies_to, name: excerpt(type_name(body)).into_owned() };
+        if self.unknown.len() < MAX_UNKNOWN_TYPES || self.unknown.contains_key(&unknown) {
+            self.unknown.insert(unknown, id);
+        }
+    }
+
+    /// Whether the `type` of a reply extends that of an unknown request, as `ping_ok` extends `ping`.
+    pub(super) fn is_reply_to_unknown(&self, body: &Value) -> bool {
+        let name = type_name(body);
+        let extends = |request: &str| !request.is_empty() && name.len() > request.len() && name.starts_with(request);
+        self.unknown.keys().any(|unknown| unknown.replies_to == Kind::Other && extends(&unknown.name))
+    }
+}
+
+fn type_name(body: &Value) -> &str {
+    body["type"].as_str().unwrap_or_default()
+}
