@@ -1,395 +1,524 @@
-//! Tests that force one hard situation each. They only steer messages: the referee judges.
+//! Tests that each force one difficult situation. They only steer messages, and leave all checking to the referee.
 //!
-//! A test takes the leader that it gets, because to choose one takes many elections. Pre-votes pass wherever that keeps
-//! the situation possible.
+//! A test works with whichever leader it gets, because choosing one takes many elections. Pre-votes are let through
+//! wherever that keeps the situation possible.
 
-use super::network::Network;
-use super::packet::{Fate, Packet};
+use super::network::{ClientOp, Network};
+use super::packet::{Delivery, Packet};
 use super::setup::Stop;
-use super::steps::KEY;
+use super::steps::{FILLER_KEY, KEY};
 use crate::referee::{Kind, Leader};
 
-type Steps = Result<(), Stop>;
-
-/// Settles a cluster of three, and returns its leader and the two followers.
-fn three(network: &mut Network<'_>) -> Result<(Leader, usize, usize), Stop> {
+/// Settles a cluster of three, and returns its leader and its two followers.
+fn settle_three(network: &mut Network<'_>) -> Result<(Leader, [usize; 2]), Stop> {
     let leader = network.settle()?;
     let followers = network.others(leader.node);
-    Ok((leader, followers[0], followers[1]))
+    Ok((leader, [followers[0], followers[1]]))
 }
 
-fn hold_if(is_held: bool) -> Fate {
-    if is_held { Fate::Hold } else { Fate::Pass }
+fn hold_if(condition: bool) -> Delivery {
+    if condition { Delivery::Hold } else { Delivery::Pass }
 }
 
-/// Both followers campaign in one term, and the later one, which has the most time left, gets the old leader's vote.
-/// Returns both requests. The vote and the second request are held. A leader has no timer that could make it a third
-/// candidate, but it may refuse until it has noticed that nobody follows it.
-fn rivals(network: &mut Network<'_>) -> Result<[Packet; 2], Stop> {
+fn lose_if(condition: bool) -> Delivery {
+    if condition { Delivery::Lose } else { Delivery::Pass }
+}
+
+/// Two RequestVotes of the same term, from different candidates to the same voter.
+struct RivalRequests {
+    /// The one to deliver first. It was sent later, so its candidate has the most time left before it gives up.
+    first: Packet,
+    second: Packet,
+}
+
+/// Makes both followers campaign in the same term, and gets the old leader to vote for one of them. On return, that
+/// vote and the other candidate's request are held.
+///
+/// The old leader is the voter because it has no election timer that could make it a third candidate. But it may refuse
+/// to vote until it has noticed that nobody follows it, so this can take several rounds.
+fn vote_for_one_of_two_rivals(network: &mut Network<'_>) -> Result<RivalRequests, Stop> {
     const ROUNDS: usize = 4;
-    let (Leader { node: voter, .. }, one, other) = three(network)?;
-    network.filter(|packet| match packet {
-        _ if packet.is_campaign() || packet.grants(Kind::Vote) => Fate::Hold,
-        _ if packet.answers(Kind::PreVote) => Fate::Pass,
-        _ => Fate::Lose,
+    let (old_leader, followers) = settle_three(network)?;
+    let voter = old_leader.node;
+    // Losing the heartbeats makes the followers time out, and holding the votes keeps either from winning.
+    network.set_filter(|packet| {
+        if packet.is_campaign() || packet.is_positive_reply(Kind::Vote) {
+            Delivery::Hold
+        } else if packet.is_reply(Kind::PreVote) {
+            Delivery::Pass
+        } else {
+            Delivery::Lose
+        }
     });
     for _ in 0..ROUNDS {
-        // This brings both into one term again.
-        network.release(|held| held.is(Kind::Vote) && !held.touches(voter))?;
-        let old = network.packets.last().map_or(0, |packet| packet.id);
-        for node in [one, other] {
-            network
-                .caught("both followers to campaign", |held| held.from == node && held.to != voter && held.id > old)?;
+        // The followers' terms may have drifted apart. Seeing each other's requests brings them to the same one.
+        network.release(|held| held.is_request(Kind::Vote) && !held.involves(voter))?;
+        let round_start = network.last_packet_id();
+        let is_new_between_followers = |held: &Packet| held.id > round_start && !held.involves(voter);
+        for follower in followers {
+            network.await_held("both followers to campaign", |held| {
+                held.from == follower && is_new_between_followers(held)
+            })?;
         }
-        network.release(|held| held.is(Kind::PreVote) && held.id > old && !held.touches(voter))?;
-        let pair = network.run(network.timeout * 2, |network| {
-            let asks = |held: &Packet| held.is(Kind::Vote) && held.to == voter;
-            let later = network.held().rfind(|held| asks(held) && held.id > old)?;
-            let is_rival = |held: &Packet| held.from != later.from && held.meaning.term == later.meaning.term;
-            Some([later, network.held().find(|held| asks(held) && is_rival(held))?])
-        })?;
-        let Some([first, second]) = pair else { continue };
-        network.put(first)?;
-        if network.held().any(|held| held.is_positive_reply_to(&first)) {
-            return Ok([first, second]);
+        // With pre-vote, each of them needs the other's consent before it asks for real votes.
+        network.release(|held| held.is_request(Kind::PreVote) && is_new_between_followers(held))?;
+
+        let found = network.run_until(network.timeout * 2, |network| held_rivals(network, voter, round_start))?;
+        let Some(rivals) = found else { continue };
+        network.deliver_and_await_answer(rivals.first)?;
+        if network.held().any(|held| held.is_positive_reply_to(&rivals.first)) {
+            return Ok(rivals);
         }
     }
     Err(Stop::Missed("a vote for one of two candidates in a term".to_string()))
 }
 
-pub(super) fn two_candidates(network: &mut Network<'_>) -> Steps {
-    let [first, second] = rivals(network)?;
-    network.cut_off(&[second.from])?;
-    network.filter(|_| Fate::Pass);
-    network.release(|held| held.is_positive_reply_to(&first))?;
-    let is_heard = |packet: &Packet| packet.grants(Kind::Append) && packet.meaning.term >= first.meaning.term;
-    if network.seen("the voter to follow the winner", is_heard)?.meaning.term > first.meaning.term {
-        return Err(Stop::Missed("the first candidate to win".to_string()));
-    }
-    network.put(second)
+/// The latest held RequestVote to `voter` whose ID is above `after_id`, paired with a held one from another candidate
+/// of the same term. Returns `None` if there is no such pair.
+fn held_rivals(network: &Network<'_>, voter: usize, after_id: u64) -> Option<RivalRequests> {
+    let requests = || network.held().filter(|held| held.is_request(Kind::Vote) && held.to == voter);
+    let first = requests().rfind(|request| request.id > after_id)?;
+    let second = requests().find(|request| request.from != first.from && request.meaning.term == first.meaning.term)?;
+    Some(RivalRequests { first, second })
 }
 
-pub(super) fn late_vote(network: &mut Network<'_>) -> Steps {
-    let (_, candidate, _) = three(network)?;
-    network.filter(move |packet| match packet {
-        _ if packet.to == candidate && packet.grants(Kind::Vote) => Fate::Hold,
-        _ if packet.from == candidate && packet.is_campaign() || packet.answers(Kind::PreVote) => Fate::Pass,
-        // A refusal tells the candidate the term of the others.
-        _ if packet.answers(Kind::Vote) => Fate::Pass,
-        _ => Fate::Lose,
+/// A second candidate asks a voter that already follows the winner of the same term. This catches a node that clears
+/// its vote when it hears from the leader.
+pub(super) fn two_candidates(network: &mut Network<'_>) -> Result<(), Stop> {
+    let RivalRequests { first, second } = vote_for_one_of_two_rivals(network)?;
+    let term = first.meaning.term;
+    network.cut_off(&[second.from])?;
+    network.pass_all();
+    network.release(|held| held.is_positive_reply_to(&first))?;
+    let ack = network.await_sent("the voter to follow the winner", |packet| {
+        packet.is_positive_reply(Kind::Append) && packet.meaning.term >= term
+    })?;
+    if ack.meaning.term > term {
+        return Err(Stop::Missed("the first candidate to win".to_string()));
+    }
+    network.deliver_and_await_answer(second)
+}
+
+/// A vote reaches its candidate only after that has started its next election, where it must not count.
+pub(super) fn late_vote(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (_, [candidate, _]) = settle_three(network)?;
+    network.set_filter(move |packet| {
+        let is_vote_for_candidate = packet.to == candidate && packet.is_positive_reply(Kind::Vote);
+        let is_own_campaign = packet.from == candidate && packet.is_campaign();
+        // The other replies pass, because a rejection tells the candidate the term of the other nodes.
+        let is_election_reply = packet.is_reply(Kind::PreVote) || packet.is_reply(Kind::Vote);
+        if is_vote_for_candidate {
+            Delivery::Hold
+        } else if is_own_campaign || is_election_reply {
+            Delivery::Pass
+        } else {
+            Delivery::Lose
+        }
     });
-    let vote = network.caught("a granted vote", |_| true)?;
-    let is_next = |packet: &Packet| packet.from == candidate && packet.is(Kind::Vote);
-    network.seen("the next election", |packet| is_next(packet) && packet.meaning.term > vote.meaning.term)?;
+    let vote = network.await_held("a granted vote", |_| true)?;
+    network.await_sent("the next election", |packet| {
+        packet.from == candidate && packet.is_request(Kind::Vote) && packet.meaning.term > vote.meaning.term
+    })?;
     network.release(|held| held.id == vote.id)?;
     network.linger()
 }
 
-/// The voter is the old leader, which has no timer, and so enters the later term without a vote.
-pub(super) fn late_request(network: &mut Network<'_>) -> Steps {
-    let (old, candidate, _) = three(network)?;
-    let mut first_term = None;
-    network.filter(move |packet| match packet {
-        _ if packet.is_campaign() && packet.from != candidate => Fate::Lose,
-        _ if packet.is(Kind::Vote) && packet.to == old.node => Fate::Hold,
-        _ if packet.is(Kind::Vote) && *first_term.get_or_insert(packet.meaning.term) == packet.meaning.term => {
-            Fate::Lose
+/// A RequestVote arrives when the voter is in a later term in which it has not voted, so only the term can make it
+/// refuse. The voter is the old leader, which has no election timer and so never votes for itself.
+pub(super) fn late_request(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (old, [candidate, _]) = settle_three(network)?;
+    let mut first_election_term = None;
+    network.set_filter(move |packet| {
+        if packet.is_campaign() && packet.from != candidate {
+            return Delivery::Lose;
         }
-        _ if packet.leads() && packet.meaning.term <= old.term => Fate::Lose,
-        _ => Fate::Pass,
+        if packet.is_request(Kind::Vote) {
+            if packet.to == old.node {
+                return Delivery::Hold;
+            }
+            // The candidate must lose its first election, so that it wins in a later term than the held request's.
+            let first_term = *first_election_term.get_or_insert(packet.meaning.term);
+            return lose_if(packet.meaning.term == first_term);
+        }
+        lose_if(packet.may_be_from_leader() && packet.meaning.term <= old.term)
     });
-    let late = network.caught("a request for a vote", |_| true)?;
-    let follows = |packet: &Packet| packet.from == old.node && packet.grants(Kind::Append);
-    network.seen("the voter to follow a later leader", |packet| {
-        follows(packet) && packet.meaning.term > late.meaning.term
+    let late = network.await_held("a request for a vote", |_| true)?;
+    network.await_sent("the voter to follow a later leader", |packet| {
+        packet.from == old.node && packet.is_positive_reply(Kind::Append) && packet.meaning.term > late.meaning.term
     })?;
-    network.put(late)
+    network.deliver_and_await_answer(late)
 }
 
-/// Two nodes are no majority of four or five, even if each of their answers arrives twice.
-pub(super) fn minority(network: &mut Network<'_>) -> Steps {
-    let answer = if network.nodes.len() == 5 { Fate::Repeat } else { Fate::Pass };
+/// Two nodes are no majority of four or five, so they must neither commit an entry nor elect a leader.
+pub(super) fn minority(network: &mut Network<'_>) -> Result<(), Stop> {
+    // Among four nodes, this catches a program that takes half for a majority. Among five, each positive reply arrives
+    // twice, which catches one that counts replies instead of nodes.
+    let positive_reply_delivery = if network.nodes.len() == 5 { Delivery::Repeat } else { Delivery::Pass };
     let leader = network.settle()?;
     let followers = network.others(leader.node);
     let partner = followers[0];
     let voter = followers[1];
-    network.filter(move |packet| match packet {
-        _ if packet.is_campaign() => Fate::Lose,
-        _ if packet.grants(Kind::Append) => answer,
-        _ => Fate::Pass,
+
+    // First the commit: only the partner stores a write. Nobody can campaign, so the leader stays in office.
+    network.set_filter(move |packet| {
+        if packet.is_positive_reply(Kind::Append) { positive_reply_delivery } else { lose_if(packet.is_campaign()) }
     });
     network.cut_off(&[leader.node, partner])?;
-    let last = network.last_index(leader.term);
-    network.strand(leader, 1)?;
-    network.seen("one follower to store a write", |packet| {
-        packet.grants(Kind::Append) && packet.meaning.end_index > last
-    })?;
+    let last_before = network.last_index(leader.term);
+    network.give_uncommittable_writes(leader, 1)?;
+    network.await_sent("one follower to store a write", |packet| packet.acknowledges_beyond(last_before))?;
     network.linger()?;
 
-    // Nobody has a better log than the partner.
-    network.cut_off(&[])?;
-    network.filter(move |packet| match packet {
-        _ if packet.is(Kind::PreVote) && packet.from == partner || packet.answers(Kind::PreVote) => Fate::Pass,
-        _ if packet.meaning.kind != Kind::Vote || !packet.touches(partner) || !packet.touches(voter) => Fate::Lose,
-        _ if packet.grants(Kind::Vote) => answer,
-        _ => Fate::Pass,
+    // Then the election: only the partner and one voter can exchange votes. No node has a better log than the partner,
+    // so it can get that vote. Its pre-votes reach everyone, or it would never start a real election.
+    network.heal()?;
+    network.set_filter(move |packet| {
+        let is_partner_pre_vote = packet.from == partner && packet.is_request(Kind::PreVote);
+        if is_partner_pre_vote || packet.is_reply(Kind::PreVote) {
+            return Delivery::Pass;
+        }
+        let is_between_the_two = packet.involves(partner) && packet.involves(voter);
+        if packet.meaning.kind != Kind::Vote || !is_between_the_two {
+            return Delivery::Lose;
+        }
+        if packet.is_positive_reply(Kind::Vote) { positive_reply_delivery } else { Delivery::Pass }
     });
-    network.next("one node to vote for another", |packet| packet.grants(Kind::Vote) && packet.touches(voter))?;
+    network.await_next("one node to vote for another", |packet| {
+        packet.is_positive_reply(Kind::Vote) && packet.involves(voter)
+    })?;
     network.linger()
 }
 
-/// Holds the campaigns of a node until it asks a voter in a term above the voter's, and delivers that request.
-fn ask_in_later_term(network: &mut Network<'_>, candidate: usize, voter: usize) -> Steps {
-    let request = network.wait("a campaign in a later term", |network| {
-        let asks = |held: &Packet| held.from == candidate && held.to == voter && held.is_campaign();
-        let is_later = |held: &Packet| held.is(Kind::PreVote) || held.meaning.term > network.referee.term_of(voter);
-        network.held().rfind(|held| asks(held) && is_later(held))
+/// Waits until `candidate` asks `voter` in a term above the voter's, and delivers that request, so that only the logs
+/// can decide the vote. A pre-vote of any term will do. The caller's filter must hold the candidate's campaigns.
+fn ask_in_later_term(network: &mut Network<'_>, candidate: usize, voter: usize) -> Result<(), Stop> {
+    let request = network.await_condition("a campaign in a later term", |network| {
+        network.held().rfind(|held| {
+            let asks_voter = held.from == candidate && held.to == voter && held.is_campaign();
+            let is_in_later_term = held.meaning.term > network.referee.term_of(voter);
+            asks_voter && (is_in_later_term || held.is_request(Kind::PreVote))
+        })
     })?;
-    network.put(request)
+    network.deliver_and_await_answer(request)
 }
 
-pub(super) fn shorter_log(network: &mut Network<'_>) -> Steps {
-    let (leader, behind, voter) = three(network)?;
+/// A candidate that has missed a committed entry asks for a vote.
+pub(super) fn shorter_log(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (leader, [behind, voter]) = settle_three(network)?;
     network.cut_off(&[behind])?;
-    network.filter(move |packet| hold_if(packet.from == behind && packet.is_campaign()));
+    network.set_filter(move |packet| hold_if(packet.from == behind && packet.is_campaign()));
     network.commit(&[leader.node, voter])?;
     ask_in_later_term(network, behind, voter)
 }
 
-pub(super) fn figure_7(network: &mut Network<'_>) -> Steps {
-    let (old, one, other) = three(network)?;
+/// As in Figure 7 of the paper, a node has a log that is longer than the others' but ends in an older term. It must be
+/// refused a vote, and must drop its extra entries when a leader repairs its log.
+pub(super) fn figure_7(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (old, [one, other]) = settle_three(network)?;
     network.cut_off(&[old.node])?;
-    network.filter(move |packet| hold_if(packet.to == old.node && packet.is(Kind::Vote)));
-    network.strand(old, 4)?;
+    network.set_filter(move |packet| hold_if(packet.to == old.node && packet.is_request(Kind::Vote)));
+    network.give_uncommittable_writes(old, 4)?;
     let new = network.commit(&[one, other])?;
     let voter = if new.node == one { other } else { one };
 
-    // The old leader learns of the new term, but gets no entries.
-    network.cut_off(&[])?;
-    network.filter(move |packet| match packet {
-        _ if packet.to == old.node && packet.leads() => Fate::Lose,
-        _ => hold_if(packet.from == old.node && packet.is_campaign()),
+    // The old leader learns the new term from the held RequestVotes, but gets no entries.
+    network.heal()?;
+    network.set_filter(move |packet| {
+        if packet.to == old.node && packet.may_be_from_leader() {
+            return Delivery::Lose;
+        }
+        hold_if(packet.from == old.node && packet.is_campaign())
     });
     network.release(|held| held.to == old.node)?;
     ask_in_later_term(network, old.node, voter)?;
 
     network.repair(old.node)?;
-    // Its campaign shows its log, and a read what it has applied.
+    // Its campaign reveals its log, and a read reveals what it has applied.
     network.elect(old.node)?;
-    network.succeed(&network.all(), false)
+    network.await_success(&network.all(), ClientOp::Read)
 }
 
-pub(super) fn late_append(network: &mut Network<'_>) -> Steps {
-    let (leader, follower, other) = three(network)?;
-    let mut is_caught = false;
-    network.filter(move |packet| {
-        let is_held = !is_caught && packet.to == follower && packet.is(Kind::Append);
-        is_caught |= is_held && packet.meaning.has_entries();
+/// An old AppendEntries arrives after newer ones. The follower must keep the entries that came in between.
+pub(super) fn late_append(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (leader, [follower, other]) = settle_three(network)?;
+    // Hold every AppendEntries to the follower, up to and including the first one with entries.
+    let mut is_holding = true;
+    network.set_filter(move |packet| {
+        let is_held = is_holding && packet.to == follower && packet.is_request(Kind::Append);
+        if is_held && packet.meaning.has_entries() {
+            is_holding = false;
+        }
         hold_if(is_held)
     });
     network.commit(&[leader.node, other])?;
-    let late = network.caught("an AppendEntries with entries", |held| held.meaning.has_entries())?;
+    let late = network.await_held("an AppendEntries with entries", |held| held.meaning.has_entries())?;
     network.commit(&network.all())?;
     network.catch_up(follower)?;
+    // Cut off from the leader, the follower can't get back any entries that it deletes.
     network.cut_off(&[follower])?;
     network.release(|held| held.id != late.id)?;
-    network.put(late)?;
-    // Only its campaign shows whether it still has all entries.
-    network.cut_off(&[])?;
+    network.deliver_and_await_answer(late)?;
+    // Only its campaign reveals whether it still has all entries.
+    network.heal()?;
     network.elect(follower)?;
-    network.succeed(&network.all(), false)
+    network.await_success(&network.all(), ClientOp::Read)
 }
 
-/// The new leader has to send the old entry.
-pub(super) fn figure_8(network: &mut Network<'_>) -> Steps {
-    count_old_entry(network, false)
+/// Where an uncommitted entry is stored when its leader's term ends.
+#[derive(Clone, Copy)]
+enum OldEntry {
+    /// The new leader has to send it.
+    OnLeaderOnly,
+    /// The follower already has it, so the new leader can learn that from a heartbeat.
+    OnFollowerToo,
 }
 
-/// The follower has the old entry already, so a heartbeat tells the new leader.
-pub(super) fn figure_8_stored(network: &mut Network<'_>) -> Steps {
-    count_old_entry(network, true)
+pub(super) fn figure_8(network: &mut Network<'_>) -> Result<(), Stop> {
+    put_old_entry_on_majority(network, OldEntry::OnLeaderOnly)
 }
 
-fn count_old_entry(network: &mut Network<'_>, is_stored: bool) -> Steps {
-    let (old, follower, absent) = three(network)?;
-    let last = network.last_index(old.term);
-    // The third node takes no part, because an entry that all nodes have is safe.
-    let usual = move |packet: &Packet| match packet {
-        _ if packet.meaning.kind == Kind::PreVote => Fate::Pass,
-        _ if packet.touches(absent) || packet.leads() && packet.meaning.term <= old.term => Fate::Lose,
-        _ => Fate::Pass,
+pub(super) fn figure_8_stored(network: &mut Network<'_>) -> Result<(), Stop> {
+    put_old_entry_on_majority(network, OldEntry::OnFollowerToo)
+}
+
+/// As in Figure 8 of the paper, a new leader learns that a majority stores an entry of an earlier term. It must not
+/// commit that entry by counting replicas (§5.4.2).
+fn put_old_entry_on_majority(network: &mut Network<'_>, old_entry: OldEntry) -> Result<(), Stop> {
+    let (old, [follower, absent]) = settle_three(network)?;
+    let last_committed = network.last_index(old.term);
+    // This filter silences the old term, which forces a new election. It also keeps the third node out of everything
+    // but pre-votes, because an entry that all nodes have may safely be committed.
+    let two_nodes_in_new_term = move |packet: &Packet| {
+        if packet.meaning.kind == Kind::PreVote {
+            return Delivery::Pass;
+        }
+        let is_from_old_leader = packet.may_be_from_leader() && packet.meaning.term <= old.term;
+        lose_if(packet.involves(absent) || is_from_old_leader)
     };
-    if is_stored {
-        network.filter(move |packet| if packet.to == follower { Fate::Pass } else { Fate::Lose });
-        network.strand(old, 1)?;
-        network.seen("a follower to store a write", |packet| {
-            packet.grants(Kind::Append) && packet.meaning.end_index > last
-        })?;
-        network.filter(usual);
-    } else {
-        network.filter(usual);
-        network.strand(old, 1)?;
+
+    // Leave an uncommitted entry behind in the old term.
+    match old_entry {
+        OldEntry::OnLeaderOnly => {
+            network.set_filter(two_nodes_in_new_term);
+            network.give_uncommittable_writes(old, 1)?;
+        }
+        OldEntry::OnFollowerToo => {
+            // The follower gets the entry, but its acknowledgment is lost.
+            network.set_filter(move |packet| lose_if(packet.to != follower));
+            network.give_uncommittable_writes(old, 1)?;
+            network.await_sent("a follower to store a write", |packet| packet.acknowledges_beyond(last_committed))?;
+            network.set_filter(two_nodes_in_new_term);
+        }
     }
-    let has_old_entry = move |packet: &Packet| {
-        packet.grants(Kind::Append) && packet.meaning.term > old.term && packet.meaning.end_index > last
-    };
-    let copied = network.prompted("a new leader to copy an old entry", has_old_entry);
-    if let Err(Stop::Missed(_)) = copied {
-        // The two are a majority, so the reason may be that they make no progress.
-        network.filter(|_| Fate::Pass);
+
+    // A leader that counts replicas of any entry commits the old one as soon as this acknowledgment arrives.
+    let acknowledges_old_entry =
+        move |packet: &Packet| packet.meaning.term > old.term && packet.acknowledges_beyond(last_committed);
+    let ack = network.await_sent_while_writing("a new leader to copy an old entry", acknowledges_old_entry);
+    if let Err(Stop::Missed(_)) = ack {
+        // The two nodes are a majority. If they can't commit anything, report that instead of a missed situation.
+        network.pass_all();
         network.cut_off(&[absent])?;
         network.commit(&[old.node, follower])?;
     }
-    let copied = copied?;
+    let ack = ack?;
     network.linger()?;
 
-    // Again, but now the leader's last entry is of its own term.
-    network.filter(move |packet| if has_old_entry(packet) { Fate::Hold } else { usual(packet) });
-    // There is none if heartbeats have no position.
-    network.run(network.timeout, |network| network.held().next())?;
-    network.filter(|_| Fate::Lose);
-    network.strand(Leader { node: copied.to, term: copied.meaning.term }, 1)?;
+    // A leader may also go wrong by checking the term of its last entry instead of the acknowledged one. So hold
+    // another acknowledgment, and deliver it once the leader has appended an entry of its own term.
+    network.set_filter(
+        move |packet| {
+            if acknowledges_old_entry(packet) { Delivery::Hold } else { two_nodes_in_new_term(packet) }
+        },
+    );
+    // Getting none is no error: there is no such acknowledgment if the program's heartbeats carry no position.
+    network.run_until(network.timeout, |network| network.held().next())?;
+    network.lose_all();
+    let new = Leader { node: ack.to, term: ack.meaning.term };
+    network.give_uncommittable_writes(new, 1)?;
     network.release(|_| true)?;
     network.linger()
 }
 
-/// As from (b) to (c) in Figure 8, where the leader then also reaches the node with the entry of the later term.
-pub(super) fn older_entry_wins(network: &mut Network<'_>) -> Steps {
-    let (first, ..) = three(network)?;
+/// A leader's entry of an earlier term must replace a follower's entry of a later one. This is the step from (b) to (c)
+/// in Figure 8, except that the leader then also reaches the node with the later entry.
+pub(super) fn older_entry_wins(network: &mut Network<'_>) -> Result<(), Stop> {
+    // Two leaders in a row each append an entry that reaches no other node.
+    let (first, _) = settle_three(network)?;
     network.cut_off(&[first.node])?;
-    network.filter(|packet| if packet.leads() { Fate::Lose } else { Fate::Pass });
-    network.strand(first, 1)?;
-    let sent =
-        network.prompted("a second leader", |packet| packet.is(Kind::Append) && packet.meaning.term > first.term)?;
-    let second = Leader { node: sent.from, term: sent.meaning.term };
+    network.set_filter(|packet| lose_if(packet.may_be_from_leader()));
+    network.give_uncommittable_writes(first, 1)?;
+    let append = network.await_sent_while_writing("a second leader", |packet| {
+        packet.is_request(Kind::Append) && packet.meaning.term > first.term
+    })?;
+    let second = Leader { node: append.from, term: append.meaning.term };
     network.cut_off(&[second.node])?;
-    network.strand(second, 1)?;
-    // The voter deposes the first leader, by a refusal or a campaign, and then has the shorter log.
-    network.filter(|_| Fate::Pass);
-    let is_third =
-        |packet: &Packet| packet.from == first.node && packet.is(Kind::Append) && packet.meaning.term > second.term;
-    network.prompted("the first leader to be elected again", is_third)?;
-    network.cut_off(&[])?;
+    network.give_uncommittable_writes(second, 1)?;
+
+    // The third node deposes the first leader, by a rejection or a campaign. But it has the shorter log, so only the
+    // first leader can win the next election.
+    network.pass_all();
+    network.await_sent_while_writing("the first leader to be elected again", |packet| {
+        packet.from == first.node && packet.is_request(Kind::Append) && packet.meaning.term > second.term
+    })?;
+    network.heal()?;
     network.repair(second.node)?;
+
     network.cut_off(&[second.node])?;
-    network.next("a campaign that shows the log", |packet| packet.from == second.node && packet.is_campaign()).map(drop)
+    network.await_next("a campaign that shows the log", |packet| packet.from == second.node && packet.is_campaign())?;
+    Ok(())
 }
 
-/// What a follower acknowledged to a leader says nothing about that leader's log in a later term.
-pub(super) fn second_reign(network: &mut Network<'_>) -> Steps {
+/// A leader loses entries that one follower has acknowledged, and is elected again. Those acknowledgments say nothing
+/// about its new log, so they must not count toward a majority for a new entry.
+pub(super) fn second_reign(network: &mut Network<'_>) -> Result<(), Stop> {
     let old = network.settle()?;
     let followers = network.others(old.node);
     let partner = followers[0];
-    let last = network.last_index(old.term);
-    let is_ack =
-        move |packet: &Packet| packet.from == partner && packet.grants(Kind::Append) && packet.meaning.end_index > last;
+    let majority = &followers[1..];
+    let last_committed = network.last_index(old.term);
+
+    // The partner acknowledges several writes, which raises its `matchIndex`. A further acknowledgment is held.
     network.cut_off(&[old.node, partner])?;
-    network.filter(|packet| if packet.is_campaign() { Fate::Lose } else { Fate::Pass });
-    network.strand(old, 6)?;
+    network.set_filter(|packet| lose_if(packet.is_campaign()));
+    network.give_uncommittable_writes(old, 6)?;
     network.pause(network.timeout / 2)?;
     network.catch_up(partner)?;
-    network.filter(move |packet| hold_if(is_ack(packet)));
-    network.ask(old.node, true, KEY + 1)?;
-    network.commit(&followers[1..])?;
+    network.set_filter(move |packet| hold_if(packet.from == partner && packet.acknowledges_beyond(last_committed)));
+    network.ask(old.node, ClientOp::Write, FILLER_KEY)?;
+
+    // The other three overwrite those entries, and then elect the old leader again.
+    network.commit(majority)?;
     network.cut_off(&[partner])?;
     network.repair(old.node)?;
-    let again = network.elect(old.node)?;
-    network.cut_off(&[old.node, followers[1]])?;
-    let last = network.last_index(again.term);
-    network.strand(again, 1)?;
-    let is_new = |packet: &Packet| packet.meaning.term == again.term && packet.meaning.end_index > last;
-    network.seen("one follower to store a new write", |packet| packet.grants(Kind::Append) && is_new(packet))?;
+    let reelected = network.elect(old.node)?;
+
+    // A new write reaches two of the five nodes. Counting the partner would make that a majority.
+    network.cut_off(&[old.node, majority[0]])?;
+    let last_before = network.last_index(reelected.term);
+    network.give_uncommittable_writes(reelected, 1)?;
+    network.await_sent("one follower to store a new write", |packet| {
+        packet.meaning.term == reelected.term && packet.acknowledges_beyond(last_before)
+    })?;
     network.release(|_| true)?;
     network.linger()
 }
 
-pub(super) fn deposed_leader(network: &mut Network<'_>) -> Steps {
-    let (old, one, other) = three(network)?;
-    network.filter(move |packet| hold_if(packet.to == old.node));
-    network.caught("an answer to the leader", |_| true)?;
+/// A leader that has been replaced without knowing it must not answer a read with its stale value, and the other nodes
+/// must reject its entries.
+pub(super) fn deposed_leader(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (old, followers) = settle_three(network)?;
+    network.set_filter(move |packet| hold_if(packet.to == old.node));
+    network.await_held("an answer to the leader", |_| true)?;
     network.cut_off(&[old.node])?;
-    network.filter(move |packet| hold_if(packet.from == old.node && packet.is(Kind::Append)));
-    network.strand(old, 1)?;
-    network.commit(&[one, other])?;
-    let read = network.ask(old.node, false, KEY)?;
-    // Answers from before the read do not confirm that it still leads.
+    network.set_filter(move |packet| hold_if(packet.from == old.node && packet.is_request(Kind::Append)));
+    network.give_uncommittable_writes(old, 1)?;
+    network.commit(&followers)?;
+
+    // The held replies arrive after the read, but were sent before it, so they don't confirm that the node still leads.
+    let read = network.ask(old.node, ClientOp::Read, KEY)?;
     network.pause(network.timeout / 10)?;
     network.release(|held| held.to == old.node)?;
     network.await_answers(&[read])?;
-    for node in [one, other] {
-        let late = network.caught("an AppendEntries of the old leader", |held| held.to == node)?;
-        network.put(late)?;
+
+    for follower in followers {
+        let late = network.await_held("an AppendEntries of the old leader", |held| held.to == follower)?;
+        network.deliver_and_await_answer(late)?;
     }
     Ok(())
 }
 
-pub(super) fn stale_tail(network: &mut Network<'_>) -> Steps {
-    let (old, one, other) = three(network)?;
+/// A follower with leftover entries acknowledges a new leader, and that reply arrives after a new write. A leader that
+/// sets `matchIndex` from the length of either log would commit the write.
+pub(super) fn stale_tail(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (old, followers) = settle_three(network)?;
     network.cut_off(&[old.node])?;
-    network.strand(old, 3)?;
-    let is_new = move |packet: &Packet| packet.meaning.kind == Kind::Append && packet.meaning.term > old.term;
-    network.seen("a new leader", |packet| is_new(packet) && [one, other].contains(&packet.from))?;
-    network.cut_off(&[])?;
-    network.filter(move |packet| match packet {
-        _ if packet.from == old.node && packet.is_campaign() => Fate::Lose,
-        _ => hold_if(packet.from == old.node && is_new(packet) && packet.grants(Kind::Append)),
+    network.give_uncommittable_writes(old, 3)?;
+    network.await_sent("a new leader", |packet| {
+        packet.meaning.kind == Kind::Append && packet.meaning.term > old.term && followers.contains(&packet.from)
+    })?;
+
+    network.heal()?;
+    network.set_filter(move |packet| {
+        if packet.from != old.node {
+            return Delivery::Pass;
+        }
+        let follows_new_leader = packet.is_positive_reply(Kind::Append) && packet.meaning.term > old.term;
+        if follows_new_leader { Delivery::Hold } else { lose_if(packet.is_campaign()) }
     });
-    let ack = network.caught("the old leader to follow the new one", |_| true)?;
-    network.filter(|_| Fate::Lose);
-    network.strand(Leader { node: ack.to, term: ack.meaning.term }, 1)?;
+    let ack = network.await_held("the old leader to follow the new one", |_| true)?;
+    network.lose_all();
+    let new = Leader { node: ack.to, term: ack.meaning.term };
+    network.give_uncommittable_writes(new, 1)?;
     network.release(|_| true)?;
     network.linger()
 }
 
-pub(super) fn late_refusals(network: &mut Network<'_>) -> Steps {
+/// Several rejections of the same position arrive together. A leader that lowers `nextIndex` for each of them can run
+/// past the start of its log.
+pub(super) fn late_refusals(network: &mut Network<'_>) -> Result<(), Stop> {
     const REFUSALS: usize = 6;
-    let (old, behind, next) = three(network)?;
+    let (old, [behind, next_leader]) = settle_three(network)?;
     network.cut_off(&[behind])?;
-    network.commit(&[old.node, next])?;
-    network.filter(|packet| hold_if(packet.answers(Kind::Append) && !packet.grants(Kind::Append)));
+    network.commit(&[old.node, next_leader])?;
+    network.set_filter(|packet| hold_if(packet.is_reply(Kind::Append) && packet.meaning.is_rejection()));
     network.cut_off(&[old.node])?;
-    // A leader that sends its whole log is never refused.
-    network.next("a new leader to reach a follower", |packet| packet.from == behind && packet.answers(Kind::Append))?;
-    network.run(network.timeout * 3, |network| network.held().nth(REFUSALS - 1))?;
-    network.filter(|_| Fate::Pass);
+    // Wait for any reply, and don't insist on rejections: a leader that sends its whole log never gets one.
+    network.await_next("a new leader to reach a follower", |packet| {
+        packet.from == behind && packet.is_reply(Kind::Append)
+    })?;
+    network.run_while(network.timeout * 3, |network| network.held().count() < REFUSALS)?;
+    network.pass_all();
     network.release(|_| true)?;
-    network.commit(&[behind, next]).map(drop)
+    network.commit(&[behind, next_leader])?;
+    Ok(())
 }
 
-pub(super) fn lonely_follower(network: &mut Network<'_>) -> Steps {
-    let (leader, lonely, other) = three(network)?;
+/// A follower that is cut off gets a read and a write. The reads at the end let the linearizability check compare its
+/// answers with what the cluster really stores.
+pub(super) fn lonely_follower(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (leader, [lonely, other]) = settle_three(network)?;
     network.cut_off(&[lonely])?;
     network.commit(&[leader.node, other])?;
-    let requests = [network.ask(lonely, false, KEY)?, network.ask(lonely, true, KEY)?];
-    network.await_answers(&requests)?;
-    network.succeed(&[leader.node, other], false)?;
-    network.cut_off(&[])?;
-    network.succeed(&network.all(), false)
+    let read = network.ask(lonely, ClientOp::Read, KEY)?;
+    let write = network.ask(lonely, ClientOp::Write, KEY)?;
+    network.await_answers(&[read, write])?;
+    network.await_success(&[leader.node, other], ClientOp::Read)?;
+    network.heal()?;
+    network.await_success(&network.all(), ClientOp::Read)
 }
 
-pub(super) fn restart_voter(network: &mut Network<'_>) -> Steps {
-    let [first, second] = rivals(network)?;
-    network.crash(first.to)?;
-    network.start_all(&[first.to])?;
-    network.put(second)
+/// A voter restarts between the requests of two candidates in the same term, and must remember its vote.
+pub(super) fn restart_voter(network: &mut Network<'_>) -> Result<(), Stop> {
+    let RivalRequests { first, second } = vote_for_one_of_two_rivals(network)?;
+    let voter = first.to;
+    network.crash(voter)?;
+    network.start_all(&[voter])?;
+    network.deliver_and_await_answer(second)
 }
 
-pub(super) fn restart_all(network: &mut Network<'_>) -> Steps {
-    let (leader, follower, behind) = three(network)?;
-    // Now the leader's own copy counts.
+/// All nodes restart after a commit, and must still have their terms and the committed entry.
+pub(super) fn restart_all(network: &mut Network<'_>) -> Result<(), Stop> {
+    let (leader, [follower, behind]) = settle_three(network)?;
+    // With one follower cut off, the leader has to count its own copy, so that one must be on disk too.
     network.cut_off(&[behind])?;
     network.commit(&[leader.node, follower])?;
-    network.next("a heartbeat", |packet| packet.is(Kind::Append))?;
-    network.filter(|packet| if packet.meaning.kind == Kind::PreVote { Fate::Pass } else { Fate::Lose });
-    network.cut_off(&[])?;
-    network.all().into_iter().try_for_each(|node| network.crash(node))?;
-    let restart = network.packets.last().map_or(0, |packet| packet.id);
+    // The referee learns of the commit from this message.
+    network.await_next("a heartbeat", |packet| packet.is_request(Kind::Append))?;
+
+    // Nobody may win an election, and repair the others' logs, until both nodes have revealed theirs in a campaign.
+    network.set_filter(|packet| lose_if(packet.meaning.kind != Kind::PreVote));
+    network.heal()?;
+    for node in network.all() {
+        network.crash(node)?;
+    }
+    let last_before_restart = network.last_packet_id();
     network.start_all(&network.all())?;
     for node in [leader.node, follower] {
-        network.seen("a campaign after the restart", |sent| {
-            sent.id > restart && sent.from == node && sent.is_campaign()
+        network.await_sent("a campaign after the restart", |packet| {
+            packet.id > last_before_restart && packet.from == node && packet.is_campaign()
         })?;
     }
-    network.filter(|_| Fate::Pass);
-    network.succeed(&network.all(), false)
+    network.pass_all();
+    network.await_success(&network.all(), ClientOp::Read)
 }

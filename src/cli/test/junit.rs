@@ -2,47 +2,72 @@
 
 use std::fmt::Write;
 
-use super::report::{Report, seconds};
-use super::suite::{Outcome, Verdict};
+use super::report::{OverallVerdict, Report, seconds};
+use super::suite::{TestResult, Verdict};
 use crate::host::output::printable;
 
+/// How JUnit reports a test that has not passed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Problem {
+    Failure,
+    Error,
+    Skipped,
+}
+
+impl Problem {
+    fn element_name(self) -> &'static str {
+        match self {
+            Problem::Failure => "failure",
+            Problem::Error => "error",
+            Problem::Skipped => "skipped",
+        }
+    }
+}
+
 impl Report {
-    /// An inconclusive test is an error there, so that no grader takes it for a pass.
     pub(super) fn junit(&self) -> String {
-        let element = |outcome: &Outcome| match outcome.verdict {
-            Verdict::Passed => None,
-            Verdict::Failed => Some("failure"),
-            Verdict::NotRun if self.verdict() == "failed" => Some("skipped"),
-            _ => Some("error"),
-        };
-        let count = |name| self.outcomes.iter().filter(|outcome| element(outcome) == Some(name)).count();
+        let count = |problem| self.results.iter().filter(|result| self.junit_problem(result) == Some(problem)).count();
         let mut xml = format!(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"raft-playground test\" tests=\"{}\" \
              failures=\"{}\" errors=\"{}\" skipped=\"{}\" time=\"{}\">\n",
-            self.outcomes.len(),
-            count("failure"),
-            count("error"),
-            count("skipped"),
+            self.results.len(),
+            count(Problem::Failure),
+            count(Problem::Error),
+            count(Problem::Skipped),
             seconds(self.time)
         );
-        for (place, outcome) in self.outcomes.iter().enumerate() {
-            let repeats =
-                self.outcomes[..place].iter().filter(|earlier| earlier.case.name == outcome.case.name).count();
-            let number = if repeats > 0 { format!("-{}", repeats + 1) } else { String::new() };
-            let name = outcome.case.name;
-            let time = seconds(outcome.time);
+        for (index, result) in self.results.iter().enumerate() {
+            // `random` and `calm` can run several times, and a number tells those test cases apart.
+            let name = result.case.name;
+            let earlier_runs = self.results[..index].iter().filter(|earlier| earlier.case.name == name).count();
+            let number = if earlier_runs > 0 { format!("-{}", earlier_runs + 1) } else { String::new() };
+            let time = seconds(result.time);
             let _ = write!(xml, "  <testcase classname=\"raft\" name=\"{name}{number}\" time=\"{time}\">");
-            if let Some(element) = element(outcome) {
-                let details = outcome.finding().map(|finding| self.finding_text(outcome, finding));
-                let [message, details] = [outcome.reason(), details].map(|text| escaped(&text.unwrap_or_default()));
+            if let Some(problem) = self.junit_problem(result) {
+                let element = problem.element_name();
+                let message = escaped(&result.reason().unwrap_or_default());
+                let details = result.finding().map(|finding| self.finding_text(result, finding));
+                let details = escaped(&details.unwrap_or_default());
                 let _ = write!(xml, "<{element} message=\"{message}\">{details}</{element}>");
             }
             xml += "</testcase>\n";
         }
         xml + "</testsuite>\n"
     }
+
+    /// An inconclusive test is an error, so that no grader takes it for a pass. For the same reason, a test that did
+    /// not run counts as skipped only if another one has failed.
+    fn junit_problem(&self, result: &TestResult) -> Option<Problem> {
+        match result.verdict {
+            Verdict::Passed => None,
+            Verdict::Failed => Some(Problem::Failure),
+            Verdict::NotRun if self.verdict() == OverallVerdict::Failed => Some(Problem::Skipped),
+            Verdict::NotRun | Verdict::Question | Verdict::Missed(_) | Verdict::Unusable(_) => Some(Problem::Error),
+        }
+    }
 }
 
+/// Makes any text safe for XML, which forbids U+FFFE, U+FFFF and most control characters even in escaped form.
 fn escaped(text: &str) -> String {
     let text = printable(text).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}");
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")

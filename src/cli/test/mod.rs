@@ -37,9 +37,15 @@ use crate::referee::{Dialect, Field, Rule};
 use crate::sim::Refused;
 use crate::types::did_you_mean;
 use process::Program;
-use report::Report;
-use setup::Setup;
-use suite::{CASES, Case, Outcome, Verdict};
+use report::{OverallVerdict, Report};
+use setup::{CommandLine, Setup};
+use suite::{CASES, Case, TestResult, Verdict};
+
+/// The default of `--seconds`.
+const DEFAULT_SECONDS: u64 = 10;
+/// With more `--seconds` than this, runs that pass are not kept for `--save`, because all rounds together would fill
+/// the memory.
+const MAX_SECONDS_TO_KEEP_RUNS: u64 = 60;
 
 const EXAMPLES: &str = "\
 The program speaks Maelstrom's protocol: JSON lines on standard input and output. Each
@@ -67,7 +73,7 @@ pub(crate) struct Test {
     #[arg(long)]
     crashes: bool,
     /// The duration of the random faults
-    #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u64).range(..=86_400))]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_SECONDS, value_parser = clap::value_parser!(u64).range(..=86_400))]
     seconds: u64,
     /// Run only this test, after the calm one
     #[arg(long, value_name = "TEST", hide_possible_values = true,
@@ -102,8 +108,12 @@ impl Test {
         let junit = outputs.optional(&self.junit)?;
         let dialect = self.dialect()?;
         stop::catch_interrupt();
-        let built = self.mit.as_ref().map(|folder| build_solution(folder)).transpose()?;
-        let words = built.as_ref().map_or(self.command.clone(), |(program, _)| vec![program.into()]);
+        // This must live until the tests have ended, since dropping it deletes the program.
+        let built = self.mit.as_deref().map(build_solution).transpose()?;
+        let words = match &built {
+            Some(built) => vec![built.program.clone().into_os_string()],
+            None => self.command.clone(),
+        };
         let mut report = self.run_tests(Setup {
             program: Program::new(&words),
             command: self.command_line(),
@@ -113,59 +123,66 @@ impl Test {
             ignores_commit_index: false,
             crashes: self.crashes,
             first_number: 1,
-            // Until it is measured.
+            // A guess, until the calm test has measured it.
             timeout: Duration::from_millis(500),
             is_decided: false.into(),
         });
-        // The finding matters more than its file.
-        report.saved =
-            self.save_run(&report, save, &mut outputs).inspect_err(|why| output::report(why)).unwrap_or(None);
+        // The finding matters more than its file, so a failure to save doesn't stop the report.
+        match self.save_run(&report, save, &mut outputs) {
+            Ok(saved) => report.saved = saved,
+            Err(why) => output::report(why),
+        }
         if self.json {
             println!("{}", report.json());
         } else {
             println!("\n{}", report.text());
         }
-        let unwritten = junit.and_then(|file| file.write(&report.junit()).err());
-        unwritten.iter().for_each(output::report);
-        let unusable = report.outcomes.iter().find_map(|outcome| match &outcome.verdict {
-            Verdict::Unusable(why) => Some(why.clone()),
-            _ => None,
-        });
+        let junit_error = junit.and_then(|file| file.write(&report.junit()).err());
+        if let Some(why) = &junit_error {
+            output::report(why);
+        }
         match report.verdict() {
-            "passed" if unwritten.is_none() => Ok(ExitCode::SUCCESS),
-            "failed" => Ok(ExitCode::from(1)),
+            OverallVerdict::Failed => Ok(ExitCode::from(1)),
+            OverallVerdict::Passed if junit_error.is_none() => Ok(ExitCode::SUCCESS),
             _ if report.is_interrupted => Ok(ExitCode::from(stop::INTERRUPTED)),
-            _ => unusable.map_or(Ok(ExitCode::from(2)), |why| Err(Refused(why))),
+            _ => match report.why_unusable() {
+                Some(why) => Err(Refused(why.to_string())),
+                None => Ok(ExitCode::from(2)),
+            },
         }
     }
 
+    /// Runs the calm test and then all other selected ones, and prints a line for each as it ends.
     fn run_tests(&self, mut setup: Setup) -> Report {
         let start = Instant::now();
-        let print = |outcome: &Outcome| {
-            if !self.json && outcome.verdict != Verdict::NotRun {
-                println!("{}", outcome.line());
+        let print = |result: &TestResult| {
+            if !self.json && result.verdict != Verdict::NotRun {
+                println!("{}", result.line());
             }
         };
-        let mut outcomes = suite::run_calm(&mut setup, &print);
-        let calm = outcomes.last().expect("the calm test has run");
-        let is_chosen = |case: &Case| self.only.iter().any(|name| name == case.name);
-        setup.crashes |= self.mit.is_some() && calm.seen.has_persisted;
-        setup.crashes |= CASES.iter().any(|case| case.needs_crashes() && is_chosen(case));
+        let mut results = suite::run_calm(&mut setup, &print);
+        let calm = results.last().expect("the calm test has run");
+        // If the calm test has not passed, this cancels the others at their start, and they are listed as not run.
         *setup.is_decided.get_mut() = calm.verdict != Verdict::Passed;
-        let is_wanted =
-            |case: &Case| (self.only.is_empty() || is_chosen(case)) && (setup.crashes || !case.needs_crashes());
-        let cases: Vec<Case> = CASES[1..].iter().copied().filter(is_wanted).collect();
-        // The runs of many rounds would fill the memory.
-        let may_save_any = self.save.is_some() && self.seconds <= 60;
-        outcomes.extend(suite::run(&cases, Duration::from_secs(self.seconds), &setup, &|outcome| {
-            print(outcome);
-            if outcome.verdict == Verdict::Passed && !may_save_any {
-                outcome.record.events = Vec::new();
+
+        // Crashes don't need `--crashes` if an MIT solution persists its state, or if `--only` names a crash test.
+        let solution_persists = self.mit.is_some() && calm.observed.has_persisted;
+        let names_crash_test = CASES.iter().any(|case| case.needs_crashes() && self.is_named_by_only(case));
+        setup.crashes |= solution_persists || names_crash_test;
+
+        let keeps_passed_runs = self.save.is_some() && self.seconds <= MAX_SECONDS_TO_KEEP_RUNS;
+        let on_result = |result: &mut TestResult| {
+            print(result);
+            if result.verdict == Verdict::Passed && !keeps_passed_runs {
+                result.record.events = Vec::new();
             }
-        }));
+        };
+        let cases = self.cases_after_calm(&setup);
+        results.extend(suite::run(&cases, Duration::from_secs(self.seconds), &setup, &on_result));
+
         let no_crashes = if self.mit.is_some() { "the solution has never saved its state" } else { "add --crashes" };
         Report {
-            outcomes,
+            results,
             ignored: setup.ignored,
             no_crashes: (!setup.crashes).then_some(no_crashes),
             is_partial: !self.only.is_empty(),
@@ -176,58 +193,101 @@ impl Test {
         }
     }
 
+    fn is_named_by_only(&self, case: &Case) -> bool {
+        self.only.iter().any(|name| name == case.name)
+    }
+
+    /// The tests to run after the calm one, which is the first in [`CASES`].
+    fn cases_after_calm(&self, setup: &Setup) -> Vec<Case> {
+        let is_selected = |case: &Case| self.only.is_empty() || self.is_named_by_only(case);
+        let can_run = |case: &Case| setup.crashes || !case.needs_crashes();
+        CASES[1..].iter().copied().filter(|case| is_selected(case) && can_run(case)).collect()
+    }
+
+    /// Parses the `--field` options.
     fn dialect(&self) -> Result<Dialect, Refused> {
         let mut dialect = Dialect::default();
         for pair in &self.field {
             let (name, meaning) = pair.rsplit_once('=').unwrap_or(("", ""));
-            let Some(field) = Field::named(meaning).filter(|_| !name.is_empty()) else {
+            if !name.is_empty()
+                && let Some(field) = Field::named(meaning)
+            {
+                dialect.add(name, field);
+            } else {
                 let names = Field::ALL.map(|(name, _)| name);
                 let all = names.join(", ");
                 let advice = did_you_mean(meaning, names);
                 return Err(Refused(format!(
                     "`--field {pair}` is not understood: expected NAME=MEANING, with one of the meanings {all}{advice}"
                 )));
-            };
-            dialect.add(name, field);
+            }
         }
         Ok(dialect)
     }
 
-    /// The options that decide what a test does, and the program.
-    fn command_line(&self) -> [String; 2] {
-        let mut words = vec!["raft-playground test".to_string()];
-        words.extend(self.crashes.then(|| "--crashes".to_string()));
-        words.extend((self.seconds > 10).then(|| format!("--seconds {}", self.seconds)));
-        words.extend(self.field.iter().map(|pair| format!("--field {}", quoted(pair))));
-        words.extend(self.ignore.iter().map(|rule| format!("--ignore {rule}")));
+    /// The command line for "Run it again". It leaves out the options that only affect the output.
+    fn command_line(&self) -> CommandLine {
+        let mut options = vec!["raft-playground test".to_string()];
+        if self.crashes {
+            options.push("--crashes".to_string());
+        }
+        if self.seconds > DEFAULT_SECONDS {
+            options.push(format!("--seconds {}", self.seconds));
+        }
+        options.extend(self.field.iter().map(|pair| format!("--field {}", quoted(pair))));
+        options.extend(self.ignore.iter().map(|rule| format!("--ignore {rule}")));
         let program = match &self.mit {
             Some(folder) => format!("--mit {}", quoted_path(folder)),
             None => self.command.iter().fold("--".to_string(), |line, word| format!("{line} {}", quoted(word))),
         };
-        [words.join(" "), program]
+        CommandLine { options: options.join(" "), program }
     }
 
+    /// Saves the run that went worst. If none went wrong, it saves the last run that was kept, but only with `--save`,
+    /// whose file is `requested_file`. Returns the path if it has saved a run.
     fn save_run(
         &self,
         report: &Report,
-        file: Option<OutputFile>,
+        requested_file: Option<OutputFile>,
         outputs: &mut Outputs,
     ) -> Result<Option<PathBuf>, Refused> {
-        let last = report.outcomes.iter().rfind(|outcome| !outcome.record.events.is_empty());
-        let Some(outcome) = report.worst().or(last.filter(|_| file.is_some())) else { return Ok(None) };
-        // An earlier run may be the only one that showed a rare failure.
-        let numbered = (2..).map(|number| format!("failed-{}-{number}.json", outcome.case.name));
-        let mut names = [format!("failed-{}.json", outcome.case.name)].into_iter().chain(numbered).map(PathBuf::from);
-        let path = self.save.clone().or_else(|| names.find(|path| !path.exists())).unwrap_or_default();
-        file.map_or_else(|| outputs.file(&path), Ok)?.write(&outcome.record.to_text())?;
+        let mut to_save = report.worst();
+        if to_save.is_none() && requested_file.is_some() {
+            to_save = report.results.iter().rfind(|result| !result.record.events.is_empty());
+        }
+        let Some(result) = to_save else { return Ok(None) };
+        let path = self.save.clone().unwrap_or_else(|| unused_path_for_failure(result.case.name));
+        let file = match requested_file {
+            Some(file) => file,
+            None => outputs.file(&path)?,
+        };
+        file.write(&result.record.to_text())?;
         Ok(Some(path))
     }
 }
 
-/// The program, and the folder that must stay while it runs.
-fn build_solution(solution: &Path) -> Result<(PathBuf, tempfile::TempDir), Refused> {
+/// `failed-TEST.json`, with a number if that file exists. It may hold the only run that showed a rare failure.
+fn unused_path_for_failure(test: &str) -> PathBuf {
+    let mut path = PathBuf::from(format!("failed-{test}.json"));
+    let mut number = 1;
+    while path.exists() {
+        number += 1;
+        path = PathBuf::from(format!("failed-{test}-{number}.json"));
+    }
+    path
+}
+
+/// A compiled solution of MIT's course.
+struct BuiltSolution {
+    program: PathBuf,
+    /// It contains the program, and is deleted when this value is dropped.
+    _folder: tempfile::TempDir,
+}
+
+fn build_solution(solution: &Path) -> Result<BuiltSolution, Refused> {
     let folder = tempfile::Builder::new().prefix("raft-playground-build-").tempdir().map_err(|error| {
         Refused(format!("no temporary folder can be made ({error}): set TMPDIR to a folder that can be written"))
     })?;
-    Ok((mit::build(solution, folder.path())?, folder))
+    let program = mit::build(solution, folder.path())?;
+    Ok(BuiltSolution { program, _folder: folder })
 }

@@ -1,7 +1,7 @@
 //! Plays the network between the nodes of one test, and shows every event to the referee.
 //!
-//! It never makes up or changes a node's message, and only loses, delays or repeats it. So every run could have
-//! happened.
+//! It only loses, delays or repeats a node's messages, and never invents or alters one. So every run could also have
+//! happened on a real network.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -10,53 +10,81 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::packet::{Fate, Packet};
+use super::packet::{Delivery, Packet};
 use super::process::{Line, Output, Process};
 use super::setup::{Setup, Stop};
 use crate::referee::{ClientAnswer, Event, Finding, Happening, Kind, Record, Referee, Rule};
 use crate::types::excerpt;
 
-/// The most that the messages of one test may have, in megabytes.
+/// The limit on the total size of one test's messages, in megabytes.
 pub(super) const MAX_MEGABYTES: usize = 16;
-/// Of the requests from one node to another, so many in a tenth of a second are taken. The rest leave no trace.
-const BURST: (u32, Duration) = (30, Duration::from_millis(100));
-/// So many requests wait for a node, and so many messages are held. Older ones are lost.
+/// Roughly what the events of one message add to a saved run, besides its body.
+const BYTES_PER_MESSAGE: usize = 150;
+/// The rate limit for requests from one node to another. Requests beyond it are dropped without a trace in the run.
+const MAX_REQUESTS_PER_WINDOW: u32 = 30;
+const RATE_WINDOW: Duration = Duration::from_millis(100);
+/// The most requests that can wait for one node. Beyond that, the oldest is lost.
 const MAX_WAITING: usize = 32;
+/// The most messages that can be held or delayed at once. Beyond that, the oldest is lost.
 const MAX_HELD: usize = 500;
-/// A node gets its next request when it has answered the last one, or after this time.
-const ANSWER_TIME: Duration = Duration::from_millis(30);
+/// A node gets its next request once it has replied to the last one, or after this time.
+const REPLY_TIMEOUT: Duration = Duration::from_millis(30);
+/// The longest that the network waits for output before it checks its timers and the processes.
 const TICK: Duration = Duration::from_millis(2);
 /// The client that sends `init`.
-const STARTER: &str = "c0";
+const INIT_CLIENT: &str = "c0";
 
+/// What a client asks for.
+#[derive(Clone, Copy)]
+pub(super) enum ClientOp {
+    Read,
+    Write,
+}
+
+/// A message on its way to a node.
 struct Flight {
     packet: Packet,
+    /// The JSON that the receiver will read.
     line: String,
-    /// None while it is held.
+    /// When a delayed message arrives. `None` for one that is held.
     due: Option<Instant>,
+}
+
+/// A request that a node has been given and has not replied to yet.
+#[derive(Clone, Copy)]
+struct OpenRequest {
+    id: u64,
+    delivered_at: Instant,
+}
+
+/// The requests on one link in the current window of the rate limit.
+struct RateWindow {
+    start: Instant,
+    requests: u32,
 }
 
 #[derive(Default)]
 pub(super) struct Node {
-    /// None while it is down.
+    /// `None` while the node is down.
     process: Option<Process>,
-    life: u32,
+    /// How often it has been crashed. This tells the output of its current process from that of earlier ones.
+    incarnation: u32,
     /// Whether it has answered `init`.
     pub(super) is_ready: bool,
+    /// Requests that have arrived, and wait until the node has dealt with `open_request`.
     waiting: VecDeque<Flight>,
-    /// The request that it is handling, and since when.
-    busy: Option<(u64, Instant)>,
+    open_request: Option<OpenRequest>,
     pub(super) output: Output,
 }
 
-/// What a program did besides Raft.
+/// Unusual behavior that breaks no rule, but that the report mentions.
 #[derive(Clone, Default)]
 pub(super) struct Oddities {
-    /// The first line on standard output that was no message.
+    /// The first line on standard output that was not a message.
     pub(super) other_line: Option<String>,
     /// The first receiver that is neither a node nor a client.
-    pub(super) stranger: Option<String>,
-    /// Whether a node sent more requests than are taken.
+    pub(super) unknown_receiver: Option<String>,
+    /// Whether a node exceeded the rate limit.
     pub(super) floods: bool,
 }
 
@@ -69,29 +97,34 @@ pub(super) struct Network<'a> {
     pub(super) record: Record,
     /// All messages between nodes so far.
     pub(super) packets: Vec<Packet>,
-    /// For each request of a client, its first answer.
+    /// The first answer to each client request, by the request's number. `None` while there is none.
     pub(super) answers: BTreeMap<u64, Option<ClientAnswer>>,
     pub(super) oddities: Oddities,
-    /// Decides about the messages that no partition stops.
-    filter: Box<dyn FnMut(&Packet) -> Fate>,
-    /// The nodes that are cut off from the others.
-    apart: Vec<usize>,
+    /// Decides what happens to each message between two nodes.
+    filter: Box<dyn FnMut(&Packet) -> Delivery>,
+    /// The nodes that are cut off from the others. They can still reach each other.
+    cut_off: Vec<usize>,
+    /// The messages that are held or delayed, in the order of sending.
     flights: VecDeque<Flight>,
-    bursts: BTreeMap<(usize, usize), (u32, Instant)>,
-    lines: (SyncSender<Line>, Receiver<Line>),
+    /// By sender and receiver.
+    rate_windows: BTreeMap<(usize, usize), RateWindow>,
+    /// The channel through which all processes deliver their standard output.
+    line_sender: SyncSender<Line>,
+    line_receiver: Receiver<Line>,
     start: Instant,
     next_id: u64,
     bytes: usize,
-    /// Last, so that it is removed when the processes have ended.
+    /// Fields are dropped in order, so this one comes last: the processes must end before their folder is removed.
     pub(super) folder: TempDir,
 }
 
 impl<'a> Network<'a> {
-    /// Its nodes are still down.
+    /// A network whose nodes have not been started yet.
     pub(super) fn new(setup: &'a Setup, record: Record, folder: TempDir) -> Self {
         let mut referee = Referee::new(&record.nodes, record.fields.clone());
         referee.ignored.clone_from(&setup.ignored);
         referee.ignores_commit_index = setup.ignores_commit_index;
+        let (line_sender, line_receiver) = sync_channel(16);
         Network {
             setup,
             timeout: setup.timeout,
@@ -101,11 +134,12 @@ impl<'a> Network<'a> {
             packets: Vec::new(),
             answers: BTreeMap::new(),
             oddities: Oddities::default(),
-            filter: Box::new(|_| Fate::Pass),
-            apart: Vec::new(),
+            filter: Box::new(|_| Delivery::Pass),
+            cut_off: Vec::new(),
             flights: VecDeque::new(),
-            bursts: BTreeMap::new(),
-            lines: sync_channel(16),
+            rate_windows: BTreeMap::new(),
+            line_sender,
+            line_receiver,
             start: Instant::now(),
             next_id: 1,
             bytes: 0,
@@ -120,136 +154,187 @@ impl<'a> Network<'a> {
     /// Starts a node's process, and sends it `init`.
     pub(super) fn start(&mut self, node: usize) -> Result<(), Stop> {
         let name = self.name(node);
-        let lines = self.lines.0.clone();
-        let life = self.nodes[node].life;
+        let incarnation = self.nodes[node].incarnation;
         let folder = self.folder.path().join(&name);
-        let deliver = move |text| lines.send(Line { node, life, text }).is_ok();
         let output = self.nodes[node].output.clone();
-        let started = std::fs::create_dir_all(&folder)
-            .and_then(|()| Process::start(&self.setup.program, &folder, output, deliver));
-        let process = started.map_err(|error| self.setup.cannot_start(&error))?;
+        let line_sender = self.line_sender.clone();
+        let on_line = move |text| line_sender.send(Line { node, incarnation, text }).is_ok();
+        let cannot_start = |error| self.setup.cannot_start(&error);
+        std::fs::create_dir_all(&folder).map_err(cannot_start)?;
+        let process = Process::start(&self.setup.program, &folder, output, on_line).map_err(cannot_start)?;
+
         let body = json!({ "type": "init", "msg_id": 1, "node_id": name, "node_ids": self.record.nodes });
-        process.write(&json!({ "id": 0, "src": STARTER, "dest": name, "body": body }).to_string());
+        process.write(&json!({ "id": 0, "src": INIT_CLIENT, "dest": name, "body": body }).to_string());
         self.nodes[node].process = Some(process);
-        if life > 0 { self.note(Happening::Restart { node: name }) } else { Ok(()) }
+        if incarnation > 0 {
+            self.record_event(Happening::Restart { node: name })?;
+        }
+        Ok(())
     }
 
-    /// Kills a node's process. Its files stay.
+    /// Kills a node's process. Its files and its output so far are kept.
     pub(super) fn crash(&mut self, node: usize) -> Result<(), Stop> {
-        let life = self.nodes[node].life + 1;
+        let mut lost = std::mem::take(&mut self.nodes[node].waiting);
+        let incarnation = self.nodes[node].incarnation + 1;
         let output = self.nodes[node].output.clone();
-        let mut lost = std::mem::replace(&mut self.nodes[node], Node { life, output, ..Node::default() }).waiting;
-        // The new process numbers its requests anew, and would take an old answer for that to a new request.
-        let is_stale = |sent: &Packet| if sent.meaning.is_reply() { sent.to == node } else { sent.from == node };
+        // Dropping the old state kills the process.
+        self.nodes[node] = Node { incarnation, output, ..Node::default() };
+
+        // The next process numbers its requests from the start again, and would mistake a reply to an old request for
+        // the reply to a new one. So the node's requests in flight are lost, along with the replies on their way to it.
+        let is_stale =
+            |packet: &Packet| if packet.meaning.is_reply() { packet.to == node } else { packet.from == node };
         lost.extend(self.take_flights(|flight| is_stale(&flight.packet)));
-        self.note(Happening::Crash { node: self.name(node) })?;
-        lost.iter().try_for_each(|flight| self.note(Happening::Lose { id: flight.packet.id }))
+        self.record_event(Happening::Crash { node: self.name(node) })?;
+        for flight in lost {
+            self.record_event(Happening::Lose { id: flight.packet.id })?;
+        }
+        Ok(())
     }
 
-    pub(super) fn filter(&mut self, filter: impl FnMut(&Packet) -> Fate + 'static) {
+    /// Replaces the filter for all messages that are sent from now on. Messages that are already held stay held.
+    pub(super) fn set_filter(&mut self, filter: impl FnMut(&Packet) -> Delivery + 'static) {
         self.filter = Box::new(filter);
     }
 
-    /// Cuts these nodes off from all others, and heals an earlier partition.
-    pub(super) fn cut_off(&mut self, apart: &[usize]) -> Result<(), Stop> {
-        self.apart = apart.to_vec();
-        let side = |is_apart| {
-            let nodes = (0..self.nodes.len()).filter(|node| apart.contains(node) == is_apart);
-            nodes.map(|node| self.name(node)).collect()
-        };
-        let groups = if apart.is_empty() { Vec::new() } else { vec![side(true), side(false)] };
-        self.note(Happening::Partition { groups })
+    /// Removes the filter. A partition still applies.
+    pub(super) fn pass_all(&mut self) {
+        self.set_filter(|_| Delivery::Pass);
     }
 
-    /// Delivers the held messages that are wanted, in their order.
+    pub(super) fn lose_all(&mut self) {
+        self.set_filter(|_| Delivery::Lose);
+    }
+
+    /// Cuts these nodes off from all others. This replaces any earlier partition.
+    pub(super) fn cut_off(&mut self, nodes: &[usize]) -> Result<(), Stop> {
+        self.cut_off = nodes.to_vec();
+        let (inside, outside): (Vec<_>, Vec<_>) = (0..self.nodes.len()).partition(|node| nodes.contains(node));
+        let names = |side: Vec<usize>| side.into_iter().map(|node| self.name(node)).collect();
+        let groups = if nodes.is_empty() { Vec::new() } else { vec![names(inside), names(outside)] };
+        self.record_event(Happening::Partition { groups })
+    }
+
+    /// Ends the partition. The filter still applies.
+    pub(super) fn heal(&mut self) -> Result<(), Stop> {
+        self.cut_off(&[])
+    }
+
+    /// Delivers the held messages that are wanted, in the order of sending. They cross any partition.
     pub(super) fn release(&mut self, is_wanted: impl Fn(&Packet) -> bool) -> Result<(), Stop> {
-        let released = self.take_flights(|flight| flight.due.is_none() && is_wanted(&flight.packet));
-        released.into_iter().try_for_each(|flight| self.arrive(flight))
+        for flight in self.take_flights(|flight| flight.due.is_none() && is_wanted(&flight.packet)) {
+            self.arrive(flight)?;
+        }
+        Ok(())
     }
 
+    /// The messages that are held, oldest first.
     pub(super) fn held(&self) -> impl DoubleEndedIterator<Item = Packet> {
         self.flights.iter().filter(|flight| flight.due.is_none()).map(|flight| flight.packet)
     }
 
-    /// Sends a request from a new client, and returns its number. That is also the value of a write, so none is used
-    /// twice.
-    pub(super) fn ask(&mut self, node: usize, is_write: bool, key: u64) -> Result<u64, Stop> {
-        let number = self.answers.len() as u64 + 1;
+    /// The number that the next client request will get.
+    pub(super) fn next_request_number(&self) -> u64 {
+        self.answers.len() as u64 + 1
+    }
+
+    /// Sends a request from a new client, and returns its number. A write uses that number as its value, so no value is
+    /// written twice.
+    pub(super) fn ask(&mut self, node: usize, op: ClientOp, key: u64) -> Result<u64, Stop> {
+        let number = self.next_request_number();
         let id = self.new_id();
         let client = format!("c{number}");
         let to = self.name(node);
-        let body = match is_write {
-            true => json!({ "type": "write", "msg_id": number, "key": key, "value": number }),
-            false => json!({ "type": "read", "msg_id": number, "key": key }),
+        let body = match op {
+            ClientOp::Write => json!({ "type": "write", "msg_id": number, "key": key, "value": number }),
+            ClientOp::Read => json!({ "type": "read", "msg_id": number, "key": key }),
         };
         let line = json!({ "id": id, "src": client, "dest": to, "body": body }).to_string();
         self.answers.insert(number, None);
-        self.note(Happening::Send { id, from: client, to, body })?;
-        self.write(node, id, &line)?;
+        self.record_event(Happening::Send { id, from: client, to, body })?;
+        self.write_to_process(node, id, &line)?;
         Ok(number)
     }
 
-    /// Lets the nodes run until something is found, or for at most this time.
-    pub(super) fn run<T>(&mut self, time: Duration, find: impl Fn(&Self) -> Option<T>) -> Result<Option<T>, Stop> {
-        let end = Instant::now() + time;
+    /// Lets the nodes run until `find` returns a value, or until `limit` has passed. This is the only place that reads
+    /// their output, so between two calls a test sees the network stand still.
+    pub(super) fn run_until<T>(
+        &mut self,
+        limit: Duration,
+        find: impl Fn(&Self) -> Option<T>,
+    ) -> Result<Option<T>, Stop> {
+        let deadline = Instant::now() + limit;
         loop {
             let found = find(self);
-            if found.is_some() || Instant::now() >= end {
+            if found.is_some() || Instant::now() >= deadline {
                 return Ok(found);
             }
             self.setup.check_cancelled()?;
-            match self.lines.1.recv_timeout(TICK) {
-                Ok(line) if line.life == self.nodes[line.node].life => self.read(line.node, line.text)?,
+            match self.line_receiver.recv_timeout(TICK) {
+                Ok(line) if line.incarnation == self.nodes[line.node].incarnation => self.read_line(line)?,
+                // It comes from a process that has been killed since.
                 Ok(_) => {}
                 Err(_) => self.check_processes()?,
             }
             let now = Instant::now();
-            let due = self.take_flights(|flight| flight.due.is_some_and(|due| due <= now));
-            due.into_iter().try_for_each(|flight| self.arrive(flight))?;
-            (0..self.nodes.len()).try_for_each(|node| self.next_request(node))?;
+            for flight in self.take_flights(|flight| flight.due.is_some_and(|due| due <= now)) {
+                self.arrive(flight)?;
+            }
+            for node in 0..self.nodes.len() {
+                self.deliver_next_request(node)?;
+            }
         }
     }
 
+    /// Stops the test if a process has exited with an error.
     fn check_processes(&mut self) -> Result<(), Stop> {
-        let failed = self.nodes.iter_mut().position(|node| node.process.as_mut().is_some_and(Process::has_failed));
-        failed.map_or(Ok(()), |node| Err(self.ended(node)))
+        match self.nodes.iter_mut().position(|node| node.process.as_mut().is_some_and(Process::has_failed)) {
+            Some(node) => Err(self.stop_for_exit(node)),
+            None => Ok(()),
+        }
     }
 
-    fn ended(&mut self, node: usize) -> Stop {
+    /// Why the test stops when a node has exited or closed its output. If that happens before the node has ever
+    /// answered `init`, the command is probably wrong. Any later exit breaks a rule.
+    fn stop_for_exit(&mut self, node: usize) -> Stop {
         let name = self.name(node);
-        let ending = self.nodes[node].process.as_mut().map(Process::ending);
-        let ending = ending.unwrap_or_default();
-        if self.nodes[node].life == 0 && !self.nodes[node].is_ready {
+        let ending = self.nodes[node].process.as_mut().map(Process::ending).unwrap_or_default();
+        let has_never_started = self.nodes[node].incarnation == 0 && !self.nodes[node].is_ready;
+        if has_never_started {
             return Stop::Unusable(format!(
                 "{name} {ending} before it answered `init`: expected a program that reads JSON lines from standard \
                  input. It runs in an empty folder of its own, so build it first, and name its files as arguments"
             ));
         }
-        let last = self.record.events.iter().rev().find_map(|event| match event.what {
-            Happening::Deliver { id } if self.packets.iter().any(|sent| sent.id == id && sent.to == node) => Some(id),
+        let is_for_node = |id: u64| self.packets.iter().any(|packet| packet.id == id && packet.to == node);
+        let last_received = self.record.events.iter().rev().find_map(|event| match event.what {
+            Happening::Deliver { id } if is_for_node(id) => Some(id),
             _ => None,
         });
         let likely = "Its output should name the cause. A common one is an index outside the log, after nextIndex has \
                       fallen for each of several late refusals, or after the node has stepped down.";
-        let finding = Finding::new(Rule::KeepRunning, format!("{name} {ending}."), likely).proved_by(last);
-        Stop::Found(Box::new(Finding {
-            node: Some(name),
-            event: self.record.events.len().saturating_sub(1),
-            ..finding
-        }))
+        self.accuse(node, Finding::new(Rule::KeepRunning, format!("{name} {ending}."), likely).proved_by(last_received))
     }
 
-    fn read(&mut self, from: usize, line: Option<String>) -> Result<(), Stop> {
-        let Some(line) = line else { return Err(self.ended(from)) };
+    /// Stops the test with a violation that no message shows, and attaches it to the latest event.
+    pub(super) fn accuse(&self, node: usize, finding: Finding) -> Stop {
+        let event = self.record.events.len().saturating_sub(1);
+        Stop::Found(Box::new(Finding { node: Some(self.name(node)), event, ..finding }))
+    }
+
+    /// Sends the messages in a line of a node's standard output. Anything else in it counts as the node's log output.
+    fn read_line(&mut self, line: Line) -> Result<(), Stop> {
+        let from = line.node;
+        let Some(text) = line.text else { return Err(self.stop_for_exit(from)) };
         // Two threads can put their messages on one line.
-        for parsed in serde_json::Deserializer::from_str(&line).into_iter::<Value>() {
+        for parsed in serde_json::Deserializer::from_str(&text).into_iter::<Value>() {
             match parsed {
                 Ok(message) if message["dest"].is_string() && message["body"].is_object() => {
                     self.send(from, message)?;
                 }
                 _ => {
-                    self.nodes[from].output.push(&line);
-                    self.oddities.other_line.get_or_insert_with(|| excerpt(&line).into_owned());
+                    self.nodes[from].output.push(&text);
+                    self.oddities.other_line.get_or_insert_with(|| excerpt(&text).into_owned());
                     break;
                 }
             }
@@ -257,125 +342,171 @@ impl<'a> Network<'a> {
         Ok(())
     }
 
+    /// Records a message that a node has written, and sends it on its way.
     fn send(&mut self, from: usize, mut message: Value) -> Result<(), Stop> {
         let dest = message["dest"].as_str().unwrap_or_default().to_string();
         let mut body = message["body"].clone();
-        // The adapter for Go sends the arguments a second time, in an encoding that only Go reads.
-        body.as_object_mut().map(|fields| fields.remove("gob"));
+        // The Go adapter sends the arguments a second time, in an encoding that only Go reads. The receiver needs that
+        // copy, but the referee and the saved run don't.
+        if let Some(fields) = body.as_object_mut() {
+            fields.remove("gob");
+        }
         let Some(to) = self.referee.node(&dest) else { return self.send_to_client(from, dest, body) };
-        if self.referee.is_request(&body) && self.is_flood(from, to) {
+        if self.referee.is_request(&body) && !self.admit_request(from, to) {
             return Ok(());
         }
         let id = self.new_id();
         self.count_bytes(&body)?;
-        self.note(Happening::Send { id, from: self.name(from), to: dest, body })?;
+        self.record_event(Happening::Send { id, from: self.name(from), to: dest, body })?;
         // Maelstrom numbers each message, and some programs insist on that.
         message["id"] = id.into();
         let packet = Packet { id, from, to, meaning: self.referee.meaning(id) };
         self.packets.push(packet);
-        let answered = packet.meaning.reply_to.map(|reply_to| reply_to.request);
-        self.nodes[from].busy.take_if(|(request, _)| Some(*request) == answered);
+        if let Some(reply_to) = packet.meaning.reply_to {
+            // The sender is ready for its next request.
+            self.nodes[from].open_request.take_if(|open| open.id == reply_to.request);
+        }
         self.route(packet, message.to_string())
     }
 
+    /// Handles a message to anyone who is not a node. An answer reaches its client at once, and only the first counts.
     fn send_to_client(&mut self, from: usize, client: String, body: Value) -> Result<(), Stop> {
+        if client == INIT_CLIENT {
+            self.nodes[from].is_ready |= body["type"] == "init_ok";
+            return Ok(());
+        }
         let number = client.strip_prefix('c').and_then(|number| number.parse().ok());
-        match number.and_then(|number| self.answers.get_mut(&number)) {
-            _ if client == STARTER => self.nodes[from].is_ready |= body["type"] == "init_ok",
-            Some(answer @ None) => {
-                *answer = Some(ClientAnswer::of(&body));
-                let id = self.new_id();
-                self.count_bytes(&body)?;
-                self.note(Happening::Send { id, from: self.name(from), to: client, body })?;
-                self.note(Happening::Deliver { id })?;
+        let Some(answer) = number.and_then(|number| self.answers.get_mut(&number)) else {
+            self.oddities.unknown_receiver.get_or_insert_with(|| excerpt(&client).into_owned());
+            return Ok(());
+        };
+        if answer.is_some() {
+            return Ok(());
+        }
+        *answer = Some(ClientAnswer::of(&body));
+        let id = self.new_id();
+        self.count_bytes(&body)?;
+        self.record_event(Happening::Send { id, from: self.name(from), to: client, body })?;
+        self.record_event(Happening::Deliver { id })
+    }
+
+    /// Counts a request against the rate limit of its link, and returns whether it is within that limit.
+    fn admit_request(&mut self, from: usize, to: usize) -> bool {
+        let new_window = || RateWindow { start: Instant::now(), requests: 0 };
+        let window = self.rate_windows.entry((from, to)).or_insert_with(new_window);
+        if window.start.elapsed() > RATE_WINDOW {
+            *window = new_window();
+        }
+        window.requests += 1;
+        let is_within_limit = window.requests <= MAX_REQUESTS_PER_WINDOW;
+        self.oddities.floods |= !is_within_limit;
+        is_within_limit
+    }
+
+    /// Adds a message to the size of the run, and stops the test if that exceeds the limit.
+    fn count_bytes(&mut self, body: &Value) -> Result<(), Stop> {
+        self.bytes += body.to_string().len() + BYTES_PER_MESSAGE;
+        if self.bytes > MAX_MEGABYTES << 20 { Err(Stop::Full) } else { Ok(()) }
+    }
+
+    /// Applies the filter and the partition to a message between two nodes.
+    fn route(&mut self, packet: Packet, line: String) -> Result<(), Stop> {
+        let chosen = (self.filter)(&packet);
+        let crosses_partition = self.cut_off.contains(&packet.from) != self.cut_off.contains(&packet.to);
+        let delivery = if packet.from == packet.to {
+            // No network fault can affect a node's message to itself.
+            Delivery::Pass
+        } else if crosses_partition && chosen != Delivery::Hold {
+            // Holding takes precedence, so that a test can collect an isolated node's messages and deliver them later.
+            Delivery::Lose
+        } else {
+            chosen
+        };
+        let flight = |due| Flight { packet, line: line.clone(), due };
+        match delivery {
+            Delivery::Pass => self.arrive(flight(None)),
+            Delivery::Lose => self.record_event(Happening::Lose { id: packet.id }),
+            Delivery::Hold => self.hold_back(flight(None)),
+            Delivery::Delay(time) => self.hold_back(flight(Some(Instant::now() + time))),
+            Delivery::Repeat => {
+                self.arrive(flight(None))?;
+                self.arrive(flight(None))
             }
-            Some(Some(_)) => {}
-            None => drop(self.oddities.stranger.get_or_insert_with(|| excerpt(&client).into_owned())),
+        }
+    }
+
+    fn hold_back(&mut self, flight: Flight) -> Result<(), Stop> {
+        self.flights.push_back(flight);
+        if self.flights.len() > MAX_HELD
+            && let Some(oldest) = self.flights.pop_front()
+        {
+            self.record_event(Happening::Lose { id: oldest.packet.id })?;
         }
         Ok(())
     }
 
-    fn is_flood(&mut self, from: usize, to: usize) -> bool {
-        let (count, since) = self.bursts.entry((from, to)).or_insert((0, Instant::now()));
-        if since.elapsed() > BURST.1 {
-            *count = 0;
-            *since = Instant::now();
-        }
-        *count += 1;
-        self.oddities.floods |= *count > BURST.0;
-        *count > BURST.0
-    }
-
-    fn count_bytes(&mut self, body: &Value) -> Result<(), Stop> {
-        // The events of a message take about so much in a saved run.
-        self.bytes += body.to_string().len() + 150;
-        if self.bytes > MAX_MEGABYTES << 20 { Err(Stop::Full) } else { Ok(()) }
-    }
-
-    fn route(&mut self, packet: Packet, line: String) -> Result<(), Stop> {
-        let is_cut = self.apart.contains(&packet.from) != self.apart.contains(&packet.to);
-        let flight = |due| Flight { packet, line: line.clone(), due };
-        match (self.filter)(&packet) {
-            _ if packet.from == packet.to => self.arrive(flight(None)),
-            fate if is_cut && fate != Fate::Hold || fate == Fate::Lose => self.note(Happening::Lose { id: packet.id }),
-            Fate::Repeat => self.arrive(flight(None)).and_then(|()| self.arrive(flight(None))),
-            Fate::Hold => self.keep(flight(None)),
-            Fate::Delay(time) => self.keep(flight(Some(Instant::now() + time))),
-            _ => self.arrive(flight(None)),
-        }
-    }
-
-    fn keep(&mut self, flight: Flight) -> Result<(), Stop> {
-        self.flights.push_back(flight);
-        let oldest = if self.flights.len() > MAX_HELD { self.flights.pop_front() } else { None };
-        oldest.map_or(Ok(()), |flight| self.note(Happening::Lose { id: flight.packet.id }))
-    }
-
+    /// Removes the wanted ones from the held and delayed messages, and returns them in order.
     fn take_flights(&mut self, is_wanted: impl Fn(&Flight) -> bool) -> VecDeque<Flight> {
-        let taken;
-        (taken, self.flights) = std::mem::take(&mut self.flights).into_iter().partition(is_wanted);
+        let (taken, remaining) = std::mem::take(&mut self.flights).into_iter().partition(is_wanted);
+        self.flights = remaining;
         taken
     }
 
-    /// Requests wait for their turn, so that the referee can tell what a node knew when it answered.
+    /// Hands a message to its receiver. Raft's requests go through a queue and are delivered one at a time, so that the
+    /// referee can tell what a node knew when it replied.
     fn arrive(&mut self, flight: Flight) -> Result<(), Stop> {
         let Packet { id, to, meaning, .. } = flight.packet;
-        if meaning.is_reply() || meaning.kind == Kind::Other || self.nodes[to].process.is_none() {
-            return self.write(to, id, &flight.line);
+        let is_raft_request = !meaning.is_reply() && meaning.kind != Kind::Other;
+        // A node that is down has no queue. Writing to it records the message as lost.
+        let is_down = self.nodes[to].process.is_none();
+        if !is_raft_request || is_down {
+            return self.write_to_process(to, id, &flight.line);
         }
         let waiting = &mut self.nodes[to].waiting;
         waiting.push_back(flight);
-        if let Some(oldest) = (waiting.len() > MAX_WAITING).then(|| waiting.pop_front()).flatten() {
-            self.note(Happening::Lose { id: oldest.packet.id })?;
+        if waiting.len() > MAX_WAITING
+            && let Some(oldest) = waiting.pop_front()
+        {
+            self.record_event(Happening::Lose { id: oldest.packet.id })?;
         }
-        self.next_request(to)
+        self.deliver_next_request(to)
     }
 
-    fn next_request(&mut self, to: usize) -> Result<(), Stop> {
+    /// Delivers the oldest request in a node's queue, unless the node is still busy with the previous one.
+    fn deliver_next_request(&mut self, to: usize) -> Result<(), Stop> {
         let node = &mut self.nodes[to];
-        if !node.is_ready || node.busy.is_some_and(|(_, since)| since.elapsed() < ANSWER_TIME) {
+        let is_busy = node.open_request.is_some_and(|open| open.delivered_at.elapsed() < REPLY_TIMEOUT);
+        if !node.is_ready || is_busy {
             return Ok(());
         }
         let Some(flight) = node.waiting.pop_front() else { return Ok(()) };
-        node.busy = Some((flight.packet.id, Instant::now()));
-        self.write(to, flight.packet.id, &flight.line)
+        node.open_request = Some(OpenRequest { id: flight.packet.id, delivered_at: Instant::now() });
+        self.write_to_process(to, flight.packet.id, &flight.line)
     }
 
-    fn write(&mut self, to: usize, id: u64, line: &str) -> Result<(), Stop> {
+    /// Writes a message to a node's standard input. It is lost if the node is not running or has stopped reading.
+    fn write_to_process(&mut self, to: usize, id: u64, line: &str) -> Result<(), Stop> {
         let node = &self.nodes[to];
-        let is_taken = node.is_ready && node.process.as_ref().is_some_and(|process| process.write(line));
-        self.note(if is_taken { Happening::Deliver { id } } else { Happening::Lose { id } })
+        let is_delivered = match &node.process {
+            Some(process) if node.is_ready => process.write(line),
+            _ => false,
+        };
+        self.record_event(if is_delivered { Happening::Deliver { id } } else { Happening::Lose { id } })
     }
 
     fn new_id(&mut self) -> u64 {
+        let id = self.next_id;
         self.next_id += 1;
-        self.next_id - 1
+        id
     }
 
-    fn note(&mut self, what: Happening) -> Result<(), Stop> {
+    /// Adds an event to the run and shows it to the referee. Stops the test if it breaks a rule, or shows that the
+    /// program can't be tested.
+    fn record_event(&mut self, what: Happening) -> Result<(), Stop> {
         let event = Event { at: u64::try_from(self.start.elapsed().as_micros()).unwrap_or(u64::MAX), what };
         let finding = self.referee.observe(&event);
         self.record.events.push(event);
+        // In these two cases the referee has misread the program, so they take precedence over any finding.
         if self.referee.began_with_entries() {
             return Err(Stop::Unusable(
                 "a node began with the log of an earlier run: keep its files in its working folder, which is empty at \
@@ -389,6 +520,9 @@ impl<'a> Network<'a> {
                  `--field TYPE=preVote`"
             )));
         }
-        finding.map_or(Ok(()), |finding| Err(Stop::Found(Box::new(finding))))
+        match finding {
+            Some(finding) => Err(Stop::Found(Box::new(finding))),
+            None => Ok(()),
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! What a test sees of a message, and what it can do with it.
+//! What a test can see of a message, and what it can do with it.
 
 use std::time::Duration;
 
@@ -7,6 +7,7 @@ use crate::referee::{Kind, Meaning, NO_TERM};
 /// A message between two nodes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Packet {
+    /// IDs increase in the order of sending.
     pub(super) id: u64,
     pub(super) from: usize,
     pub(super) to: usize,
@@ -14,26 +15,28 @@ pub(super) struct Packet {
 }
 
 impl Packet {
-    pub(super) fn is(&self, kind: Kind) -> bool {
+    pub(super) fn is_request(&self, kind: Kind) -> bool {
         self.meaning.kind == kind && !self.meaning.is_reply()
     }
 
     /// Whether it asks for a vote or a pre-vote.
     pub(super) fn is_campaign(&self) -> bool {
-        self.is(Kind::Vote) || self.is(Kind::PreVote)
+        self.is_request(Kind::Vote) || self.is_request(Kind::PreVote)
     }
 
-    /// Whether it may be a leader's word to a follower. A program may have heartbeats that the referee does not know.
-    pub(super) fn leads(&self) -> bool {
-        self.is(Kind::Append) || self.is(Kind::Snapshot) || self.is(Kind::Other) && self.meaning.term != NO_TERM
+    /// Whether it may be a request from a leader to a follower. That includes unknown messages with a term, because a
+    /// program may have heartbeats that the referee doesn't recognize.
+    pub(super) fn may_be_from_leader(&self) -> bool {
+        let is_unknown_with_term = self.is_request(Kind::Other) && self.meaning.term != NO_TERM;
+        self.is_request(Kind::Append) || self.is_request(Kind::Snapshot) || is_unknown_with_term
     }
 
-    pub(super) fn answers(&self, kind: Kind) -> bool {
+    pub(super) fn is_reply(&self, kind: Kind) -> bool {
         self.meaning.kind == kind && self.meaning.is_reply()
     }
 
-    pub(super) fn grants(&self, kind: Kind) -> bool {
-        self.meaning.kind == kind && self.meaning.reply_to.is_some_and(|reply_to| reply_to.is_positive)
+    pub(super) fn is_positive_reply(&self, kind: Kind) -> bool {
+        self.is_reply(kind) && !self.meaning.is_rejection()
     }
 
     pub(super) fn is_reply_to(&self, request: &Packet) -> bool {
@@ -44,16 +47,23 @@ impl Packet {
         self.is_reply_to(request) && !self.meaning.is_rejection()
     }
 
-    pub(super) fn touches(&self, node: usize) -> bool {
+    /// Whether it accepts an AppendEntries that reaches beyond `index`.
+    pub(super) fn acknowledges_beyond(&self, index: i64) -> bool {
+        self.is_positive_reply(Kind::Append) && self.meaning.end_index > index
+    }
+
+    /// Whether this node is its sender or its receiver.
+    pub(super) fn involves(&self, node: usize) -> bool {
         self.from == node || self.to == node
     }
 }
 
+/// What the network does with a message.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum Delivery {
     Pass,
     Lose,
-    /// Until the test releases it.
+    /// It waits until the test releases it.
     Hold,
     /// It arrives twice.
     Repeat,

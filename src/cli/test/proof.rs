@@ -5,53 +5,78 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use crate::host::output::shortened;
-use crate::referee::{Finding, Happening, Record};
+use crate::referee::{Event, Finding, Happening, Record};
 use crate::types::excerpt;
 
-/// The messages that prove a finding, and the crashes of the accused node between them. A message to that node stands
-/// where it arrived, because only then could the node know it.
+/// If a message is listed at its arrival and took longer than this, its line also says when it was sent.
+const NOTABLE_DELAY_MICROS: u64 = 20_000;
+
+/// One line for each message that proves a finding, and for each crash of the accused node between them.
+///
+/// A message to the accused node is listed at its arrival, because only then could the node know of it. Any other
+/// message is listed at the time it was sent.
 pub(super) fn proof(record: &Record, finding: &Finding) -> Vec<String> {
-    let time = |at: u64| format!("{}.{:03} s", at / 1_000_000, at / 1000 % 1000);
     let events = &record.events[..record.events.len().min(finding.event + 1)];
+    let is_accused = |name: &String| finding.node.as_ref() == Some(name);
+    // By the index of the event at which each line is listed.
     let mut lines = BTreeMap::new();
-    for (place, event) in events.iter().enumerate() {
+    for (index, event) in events.iter().enumerate() {
         match &event.what {
             Happening::Send { id, from, to, body } if finding.messages.contains(id) => {
-                let is_arrival =
-                    |later: &usize| matches!(events[*later].what, Happening::Deliver { id: own } if own == *id);
-                let arrivals: Vec<usize> = (place..events.len()).filter(is_arrival).collect();
-                let shown =
-                    arrivals.first().filter(|_| Some(to) == finding.node.as_ref()).map_or(place, |first| *first);
-                let fate = match arrivals.len() {
-                    0 if place < finding.event => "  (did not arrive)".to_string(),
-                    2.. => "  (arrived twice)".to_string(),
-                    _ if events[shown].at > event.at + 20_000 => format!("  (sent at {})", time(event.at)),
-                    _ => String::new(),
+                let arrivals = arrivals_of(*id, events);
+                let listed_at = match arrivals.first() {
+                    Some(first_arrival) if is_accused(to) => *first_arrival,
+                    _ => index,
                 };
-                lines.insert(shown, format!("{from} → {to}  {}{fate}", body_text(body)));
+                // The message that reveals the finding is the last event, so it never had a chance to arrive.
+                let remark = if arrivals.is_empty() && index < finding.event {
+                    "  (did not arrive)".to_string()
+                } else if arrivals.len() >= 2 {
+                    "  (arrived twice)".to_string()
+                } else if events[listed_at].at > event.at + NOTABLE_DELAY_MICROS {
+                    format!("  (sent at {})", time_text(event.at))
+                } else {
+                    String::new()
+                };
+                lines.insert(listed_at, format!("{from} → {to}  {}{remark}", body_text(body)));
             }
-            Happening::Crash { node } if Some(node) == finding.node.as_ref() && !lines.is_empty() => {
-                lines.insert(place, format!("{node} is killed, and started again"));
+            Happening::Crash { node } if is_accused(node) && !lines.is_empty() => {
+                lines.insert(index, format!("{node} is killed, and started again"));
             }
             _ => {}
         }
     }
-    lines.iter().map(|(place, line)| format!("{}  {line}", time(events[*place].at))).collect()
+    lines.iter().map(|(index, line)| format!("{}  {line}", time_text(events[*index].at))).collect()
 }
 
-/// The type first, and then each field. A long value, such as a list of entries, is cut.
+/// The indexes of the events that deliver a message.
+fn arrivals_of(message: u64, events: &[Event]) -> Vec<usize> {
+    let delivers_it = |index: &usize| matches!(events[*index].what, Happening::Deliver { id } if id == message);
+    (0..events.len()).filter(delivers_it).collect()
+}
+
+fn time_text(micros: u64) -> String {
+    format!("{}.{:03} s", micros / 1_000_000, micros / 1000 % 1000)
+}
+
+/// A body as its type, followed by `name=value` for each field other than the IDs. Long values are shortened.
 fn body_text(body: &Value) -> String {
-    let fields = body.as_object().into_iter().flatten();
-    let fields = fields.filter(|(name, _)| !matches!(name.as_str(), "type" | "msg_id" | "in_reply_to"));
-    let fields = fields.map(|(name, value)| format!("{name}={}", excerpt(&value.to_string())));
-    body["type"].as_str().map(str::to_string).into_iter().chain(fields).collect::<Vec<_>>().join(" ")
+    let mut words = Vec::new();
+    words.extend(body["type"].as_str().map(str::to_string));
+    for (name, value) in body.as_object().into_iter().flatten() {
+        if !matches!(name.as_str(), "type" | "msg_id" | "in_reply_to") {
+            words.push(format!("{name}={}", excerpt(&value.to_string())));
+        }
+    }
+    words.join(" ")
 }
 
+/// Puts each text on a new, indented line. The result begins with a line break, unless it is empty.
 pub(super) fn indented(lines: &[String]) -> String {
     lines.iter().map(|line| format!("\n  {}", one_line(line))).collect()
 }
 
-/// A line break in a program's text could fake a line of the report.
+/// Shortens a text from the tested program, and escapes its line breaks, which could fake lines of the report.
 pub(super) fn one_line(text: &str) -> String {
     shortened(&text.replace('\n', "\\n")).into_owned()
 }

@@ -11,8 +11,7 @@ use crate::referee::{Dialect, Finding, Rule};
 
 pub(super) struct Setup {
     pub(super) program: Program,
-    /// The user's command line, quoted, in two parts: before and after the place of `--only`.
-    pub(super) command: [String; 2],
+    pub(super) command: CommandLine,
     /// The first word of the program, for messages.
     pub(super) name: String,
     pub(super) dialect: Dialect,
@@ -24,18 +23,27 @@ pub(super) struct Setup {
     pub(super) first_number: usize,
     /// The program's election timeout, once the calm test has measured it.
     pub(super) timeout: Duration,
-    /// Set when one test has decided the result.
+    /// Set once a test has decided the result, which cancels all others.
     pub(super) is_decided: AtomicBool,
+}
+
+/// The user's command line, quoted for a shell. It has two parts, so that `--only TEST` can be put between them.
+pub(super) struct CommandLine {
+    /// The command, with the options that affect what a test does.
+    pub(super) options: String,
+    /// The program to test: `-- COMMAND` or `--mit DIR`.
+    pub(super) program: String,
 }
 
 /// Why a test ends before its last step.
 pub(super) enum Stop {
+    /// A rule is broken.
     Found(Box<Finding>),
     /// The situation did not arise; the text says what the test waited for.
     Missed(String),
     /// The program cannot be tested; one sentence with the reason and what to do.
     Unusable(String),
-    /// The messages have reached their limit.
+    /// The messages have reached their size limit.
     Full,
     /// By Ctrl-C, or because another test has decided the result.
     Cancelled,
@@ -43,7 +51,8 @@ pub(super) enum Stop {
 
 impl Setup {
     pub(super) fn check_cancelled(&self) -> Result<(), Stop> {
-        if stop::is_interrupted() || self.is_decided.load(Ordering::Relaxed) { Err(Stop::Cancelled) } else { Ok(()) }
+        let is_cancelled = stop::is_interrupted() || self.is_decided.load(Ordering::Relaxed);
+        if is_cancelled { Err(Stop::Cancelled) } else { Ok(()) }
     }
 
     pub(super) fn cannot_start(&self, error: &io::Error) -> Stop {

@@ -1,16 +1,21 @@
-//! The steps from which the tests are made. Each waits for a condition, and gives up after a multiple of the program's
-//! election timeout.
+//! The steps from which the tests are built. Each one waits for a condition, and gives up after a multiple of the
+//! program's election timeout.
+//!
+//! Where a step takes `what`, that names the awaited event for the report, in case it never happens.
 
 use std::time::{Duration, Instant};
 
-use super::network::Network;
-use super::packet::{Fate, Packet};
+use super::network::{ClientOp, Network};
+use super::packet::{Delivery, Packet};
 use super::setup::Stop;
 use crate::referee::{ClientAnswer, Finding, Kind, Leader, Rule};
 
-pub(super) const START_TIME: Duration = Duration::from_secs(20);
-/// The key of all writes that a test reads again.
+/// How long a node may take to answer `init`.
+pub(super) const INIT_TIMEOUT: Duration = Duration::from_secs(20);
+/// The key of all writes that a directed test reads back.
 pub(super) const KEY: u64 = 1;
+/// The key of writes whose only purpose is to add an entry to a log.
+pub(super) const FILLER_KEY: u64 = 2;
 
 impl Network<'_> {
     pub(super) fn all(&self) -> Vec<usize> {
@@ -23,158 +28,200 @@ impl Network<'_> {
 
     /// Starts these nodes, and waits until they have answered `init`.
     pub(super) fn start_all(&mut self, nodes: &[usize]) -> Result<(), Stop> {
-        nodes.iter().try_for_each(|node| self.start(*node))?;
-        let ready =
-            self.run(START_TIME, |network| nodes.iter().all(|node| network.nodes[*node].is_ready).then_some(()));
-        ready?.ok_or_else(|| Stop::Missed("the answers to `init`".to_string()))
+        for node in nodes {
+            self.start(*node)?;
+        }
+        let are_ready = |network: &Self| nodes.iter().all(|node| network.nodes[*node].is_ready);
+        self.run_while(INIT_TIMEOUT, |network| !are_ready(network))?;
+        if !are_ready(self) {
+            return Err(Stop::Missed("the answers to `init`".to_string()));
+        }
+        Ok(())
     }
 
+    /// Lets the nodes run for as long as a condition holds, but at most for `limit`. Reaching the limit is no error.
+    pub(super) fn run_while(&mut self, limit: Duration, condition: impl Fn(&Self) -> bool) -> Result<(), Stop> {
+        self.run_until(limit, |network| if condition(network) { None } else { Some(()) })?;
+        Ok(())
+    }
+
+    /// Lets the nodes run for this long.
     pub(super) fn pause(&mut self, time: Duration) -> Result<(), Stop> {
-        self.run(time, |_| None::<()>).map(drop)
+        self.run_while(time, |_| true)
     }
 
-    /// Gives a node the time to show a wrong reaction.
+    /// Gives the nodes time to show a wrong reaction to the last step.
     pub(super) fn linger(&mut self) -> Result<(), Stop> {
         self.pause(self.timeout)
     }
 
-    /// `what` names the event, for the case that it does not come.
-    pub(super) fn wait<T>(&mut self, what: &str, find: impl Fn(&Self) -> Option<T>) -> Result<T, Stop> {
-        self.run(self.timeout * 15 + Duration::from_secs(2), find)?.ok_or_else(|| Stop::Missed(what.to_string()))
+    /// Waits until `find` returns a value. If it never does, the test has missed its situation.
+    pub(super) fn await_condition<T>(&mut self, what: &str, find: impl Fn(&Self) -> Option<T>) -> Result<T, Stop> {
+        let limit = self.timeout * 15 + Duration::from_secs(2);
+        self.run_until(limit, find)?.ok_or_else(|| Stop::Missed(what.to_string()))
     }
 
-    /// Waits for such a message, unless one has been sent already.
-    pub(super) fn seen(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
-        self.wait(what, |network| network.packets.iter().rfind(|packet| is_wanted(packet)).copied())
+    /// Returns the latest wanted message of the whole run, and waits for one if none has been sent yet.
+    pub(super) fn await_sent(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
+        self.await_condition(what, |network| network.last_sent(&is_wanted))
     }
 
-    /// The same for a message that needs a leader at work. Some leaders repair a log, or send anything, only when they
-    /// have a new entry, so the node that was last voted for gets a write now and then.
-    pub(super) fn prompted(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
-        let find = |network: &Self| network.packets.iter().rfind(|packet| is_wanted(packet)).copied();
-        for _ in 0..5 {
-            if let Some(found) = self.run(self.timeout * 4 + Duration::from_millis(300), find)? {
+    /// Like [`Self::await_sent`], for a message that needs an active leader. Some leaders repair a log, or send
+    /// anything at all, only when they have a new entry. So the node that last got a vote is sent a write now and then.
+    pub(super) fn await_sent_while_writing(
+        &mut self,
+        what: &str,
+        is_wanted: impl Fn(&Packet) -> bool,
+    ) -> Result<Packet, Stop> {
+        const ROUNDS: usize = 5;
+        let round_time = self.timeout * 4 + Duration::from_millis(300);
+        for _ in 0..ROUNDS {
+            if let Some(found) = self.run_until(round_time, |network| network.last_sent(&is_wanted))? {
                 return Ok(found);
             }
-            let vote = self.packets.iter().rfind(|packet| packet.grants(Kind::Vote));
-            self.ask(vote.map_or(0, |vote| vote.to), true, KEY + 1)?;
+            let last_vote = self.last_sent(|packet| packet.is_positive_reply(Kind::Vote));
+            let likely_leader = last_vote.map_or(0, |vote| vote.to);
+            self.ask(likely_leader, ClientOp::Write, FILLER_KEY)?;
         }
         Err(Stop::Missed(what.to_string()))
     }
 
-    /// Waits for a new such message.
-    pub(super) fn next(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
-        let old = self.packets.len();
-        self.wait(what, |network| network.packets[old..].iter().find(|packet| is_wanted(packet)).copied())
+    /// Waits for the first wanted message that is sent from now on.
+    pub(super) fn await_next(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
+        let already_sent = self.packets.len();
+        self.await_condition(what, |network| network.packets[already_sent..].iter().copied().find(&is_wanted))
     }
 
-    /// Waits until such a message is held, and returns the latest one.
-    pub(super) fn caught(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
-        self.wait(what, |network| network.held().rfind(&is_wanted))
+    /// Waits until a wanted message is held, and returns the latest such message.
+    pub(super) fn await_held(&mut self, what: &str, is_wanted: impl Fn(&Packet) -> bool) -> Result<Packet, Stop> {
+        self.await_condition(what, |network| network.held().rfind(&is_wanted))
     }
 
-    /// Delivers a held request, and waits for the answer. Some programs give none where they would refuse.
-    pub(super) fn put(&mut self, request: Packet) -> Result<(), Stop> {
+    fn last_sent(&self, is_wanted: impl Fn(&Packet) -> bool) -> Option<Packet> {
+        self.packets.iter().copied().rfind(is_wanted)
+    }
+
+    /// The ID of the latest message between two nodes. Every later message has a higher one.
+    pub(super) fn last_packet_id(&self) -> u64 {
+        self.packets.last().map_or(0, |packet| packet.id)
+    }
+
+    /// Delivers a held request, and waits for the reply. Getting none is no error, because some programs stay silent
+    /// instead of rejecting a request.
+    pub(super) fn deliver_and_await_answer(&mut self, request: Packet) -> Result<(), Stop> {
+        // It may have been lost in the meantime, to a crash or because too many messages were held.
         if !self.held().any(|held| held.id == request.id) {
             return Err(Stop::Missed("the moment to deliver a held request".to_string()));
         }
         self.release(|held| held.id == request.id)?;
-        let is_answer = |packet: &&Packet| packet.is_reply_to(&request);
-        self.run(self.timeout, |network| network.packets.iter().rfind(is_answer).copied()).map(drop)
+        self.run_until(self.timeout, |network| network.last_sent(|packet| packet.is_reply_to(&request)))?;
+        Ok(())
     }
 
-    /// Waits a while for the answers to these requests of clients.
+    /// Waits a while for the answers to these client requests. Getting none is no error.
     pub(super) fn await_answers(&mut self, requests: &[u64]) -> Result<(), Stop> {
-        let are_answered = |network: &Self| requests.iter().all(|id| network.answers[id].is_some()).then_some(());
-        self.run(self.timeout * 2, are_answered).map(drop)
+        self.run_while(self.timeout * 2, |network| requests.iter().any(|number| network.answers[number].is_none()))
     }
 
-    /// The last index that the leader of a term has sent.
+    /// The highest index that the leader of a term has sent, or 0 if it has sent none.
     pub(super) fn last_index(&self, term: i64) -> i64 {
-        let appends = self.packets.iter().filter(|packet| packet.is(Kind::Append) && packet.meaning.term == term);
+        let appends =
+            self.packets.iter().filter(|packet| packet.is_request(Kind::Append) && packet.meaning.term == term);
         appends.map(|packet| packet.meaning.end_index).max().unwrap_or(0)
     }
 
-    /// Commits a write among these nodes, which are a connected majority.
+    /// Commits a write among these nodes, which must be a connected majority, and returns their leader.
     pub(super) fn commit(&mut self, among: &[usize]) -> Result<Leader, Stop> {
-        self.succeed(among, true)?;
-        let leader = self.referee.leader();
-        leader.filter(|leader| among.contains(&leader.node)).ok_or_else(|| Stop::Missed("a stable leader".to_string()))
+        self.await_success(among, ClientOp::Write)?;
+        self.leader_among(among).ok_or_else(|| Stop::Missed("a stable leader".to_string()))
     }
 
-    /// Asks these nodes, which are a connected majority, until one has carried out a write or a read.
-    pub(super) fn succeed(&mut self, among: &[usize], is_write: bool) -> Result<(), Stop> {
+    /// The latest leader, if it is one of these nodes.
+    fn leader_among(&self, among: &[usize]) -> Option<Leader> {
+        self.referee.leader().filter(|leader| among.contains(&leader.node))
+    }
+
+    /// Sends client requests to these nodes until one succeeds. The nodes must be a connected majority, so if none
+    /// succeeds in time, they have broken the rule `progress`.
+    pub(super) fn await_success(&mut self, among: &[usize], op: ClientOp) -> Result<(), Stop> {
         let timeout = self.timeout;
+        let limit = timeout * 20 + Duration::from_secs(10);
         let start = Instant::now();
-        let first = self.answers.len() as u64 + 1;
-        let patience = timeout * 20 + Duration::from_secs(10);
-        let is_success = |answer: &Option<_>| matches!(answer, Some(ClientAnswer::Written | ClientAnswer::Read(_)));
-        let is_done = |network: &Self| network.answers.range(first..).any(|(_, answer)| is_success(answer));
-        for turn in 0.. {
-            if is_done(self) {
-                return Ok(());
-            } else if start.elapsed() > patience {
-                break;
-            }
-            let leader = self.referee.leader().map(|leader| leader.node).filter(|leader| among.contains(leader));
-            // If its messages are not understood, a leader is found only by asking.
-            let guess = (!self.referee.recognition.is_complete() || start.elapsed() > timeout * 4)
-                .then(|| among[turn % among.len()]);
-            if let Some(node) = leader.or(guess) {
-                let request = self.ask(node, is_write, KEY)?;
-                let is_over = |network: &Self| (is_done(network) || network.answers[&request].is_some()).then_some(());
-                self.run(timeout * 2, is_over)?;
-            }
-            self.run(timeout / 5, |network| is_done(network).then_some(()))?;
-        }
-        Err(self.stuck(among, is_write, patience))
-    }
-
-    fn stuck(&self, among: &[usize], is_write: bool, patience: Duration) -> Stop {
-        let names: Vec<String> = among.iter().map(|node| self.name(*node)).collect();
-        let request = if is_write { "write" } else { "read" };
-        let seconds = patience.as_secs();
-        let text = format!("{} could reach each other for {seconds} s, and no {request} succeeded.", names.join(", "));
-        let last: Vec<&Packet> =
-            self.packets.iter().rev().filter(|packet| among.contains(&packet.from)).take(6).collect();
-        let ever = |is_wanted: fn(&Packet) -> bool| self.packets.iter().any(is_wanted);
-        let lately = |is_wanted: fn(&Packet) -> bool| last.iter().any(|packet| is_wanted(packet));
-        let likely = if ever(|packet| packet.grants(Kind::Vote)) && !ever(|packet| packet.is(Kind::Append)) {
-            "Votes are granted, but no winner sends AppendEntries. A new leader must send heartbeats at once."
-        } else if !ever(|packet| packet.meaning.end_index > 0) && lately(|packet| packet.grants(Kind::Append)) {
-            "Elections and heartbeats work, but the leader does not append a client's request, or never sends entries."
-        } else if lately(|packet| packet.grants(Kind::Append)) {
-            "The leader does not advance commitIndex, or does not apply entries and answer their clients."
-        } else if lately(|packet| packet.answers(Kind::Append)) {
-            "After a refusal the leader does not lower nextIndex far enough, or the follower refuses what it should accept."
-        } else {
-            "No leader is elected or stays. votedFor is not cleared when the term rises, or a good log is refused, or \
-             timeouts are not random, or a timer is reset without a vote, or a lock is held during a call."
+        // A late answer to an earlier turn counts too, but not one to a request from before this step.
+        let first_request = self.next_request_number();
+        let has_succeeded = |network: &Self| {
+            let mut answers = network.answers.range(first_request..).map(|(_, answer)| answer);
+            answers.any(|answer| matches!(answer, Some(ClientAnswer::Written | ClientAnswer::Read(_))))
         };
-        let finding = Finding::new(Rule::Progress, text, likely).proved_by(last.iter().map(|packet| packet.id));
-        let node = Some(self.name(self.referee.leader().map_or(among[0], |leader| leader.node)));
-        Stop::Found(Box::new(Finding { node, event: self.record.events.len().saturating_sub(1), ..finding }))
+
+        let mut turn = 0;
+        while !has_succeeded(self) {
+            if start.elapsed() > limit {
+                return Err(self.stop_for_no_progress(among, op, limit));
+            }
+            // Normally it is best to wait until a leader shows itself. But the referee may not understand the leader's
+            // messages, or the leader may stay silent until it gets a request. Then the nodes are asked in turn.
+            let should_guess = !self.referee.recognition.is_complete() || start.elapsed() > timeout * 4;
+            let target = match self.leader_among(among) {
+                Some(leader) => Some(leader.node),
+                None if should_guess => Some(among[turn % among.len()]),
+                None => None,
+            };
+            if let Some(node) = target {
+                let request = self.ask(node, op, KEY)?;
+                self.run_while(timeout * 2, |network| !has_succeeded(network) && network.answers[&request].is_none())?;
+            }
+            // Without this pause, a node that refuses at once would be flooded with requests.
+            self.run_while(timeout / 5, |network| !has_succeeded(network))?;
+            turn += 1;
+        }
+        Ok(())
     }
 
-    /// Commits a write, and waits until all nodes have it.
+    /// The finding for a connected majority in which no request has succeeded for the time `waited`. No single message
+    /// is at fault, so it cites the last few, and blames the latest leader if there was one.
+    fn stop_for_no_progress(&self, among: &[usize], op: ClientOp, waited: Duration) -> Stop {
+        const CITED_MESSAGES: usize = 6;
+        let names: Vec<String> = among.iter().map(|node| self.name(*node)).collect();
+        let request = match op {
+            ClientOp::Write => "write",
+            ClientOp::Read => "read",
+        };
+        let seconds = waited.as_secs();
+        let text = format!("{} could reach each other for {seconds} s, and no {request} succeeded.", names.join(", "));
+
+        let newest_first = self.packets.iter().rev().copied();
+        let recent: Vec<Packet> =
+            newest_first.filter(|packet| among.contains(&packet.from)).take(CITED_MESSAGES).collect();
+        let likely = likely_cause_of_no_progress(&self.packets, &recent);
+        let finding = Finding::new(Rule::Progress, text, likely).proved_by(recent.iter().map(|packet| packet.id));
+        let accused = self.referee.leader().map_or(among[0], |leader| leader.node);
+        self.accuse(accused, finding)
+    }
+
+    /// Commits a write, waits until all nodes have it, and returns the leader.
     pub(super) fn settle(&mut self) -> Result<Leader, Stop> {
         let leader = self.commit(&self.all())?;
-        self.others(leader.node).into_iter().try_for_each(|node| self.catch_up(node))?;
+        for follower in self.others(leader.node) {
+            self.catch_up(follower)?;
+        }
         Ok(leader)
     }
 
-    /// Waits until a node has acknowledged all that the latest leader has sent.
+    /// Waits until a node has acknowledged everything that the latest leader has sent.
     pub(super) fn catch_up(&mut self, node: usize) -> Result<(), Stop> {
+        const ROUNDS: usize = 4;
         let what = "a follower to have the leader's entries";
-        // While it waits, the leader may change or get more entries.
-        for _ in 0..4 {
+        // During each wait, the leader may change or get more entries, which moves the goal.
+        for _ in 0..ROUNDS {
             let term = self.referee.leader().map_or(0, |leader| leader.term);
-            let last = self.last_index(term);
-            let has_all = |packet: &Packet| {
-                packet.meaning.term > term || packet.meaning.term == term && packet.meaning.end_index >= last
-            };
-            let ack =
-                self.prompted(what, |packet| packet.from == node && packet.grants(Kind::Append) && has_all(packet))?;
+            let goal = self.last_index(term);
+            let ack = self.await_sent_while_writing(what, |packet| {
+                let is_ack = packet.from == node && packet.is_positive_reply(Kind::Append);
+                let reaches_goal = packet.meaning.term == term && packet.meaning.end_index >= goal;
+                let is_for_later_leader = packet.meaning.term > term;
+                is_ack && (reaches_goal || is_for_later_leader)
+            })?;
             if ack.meaning.end_index >= self.last_index(ack.meaning.term) {
                 return Ok(());
             }
@@ -182,35 +229,72 @@ impl Network<'_> {
         Err(Stop::Missed(what.to_string()))
     }
 
-    /// Gives a leader writes that it cannot commit, and a moment to append them.
-    pub(super) fn strand(&mut self, leader: Leader, count: usize) -> Result<(), Stop> {
-        let last = self.last_index(leader.term);
-        let writes = (0..count).map(|_| self.ask(leader.node, true, KEY + 1)).collect::<Result<Vec<_>, _>>()?;
-        // A leader that waits for an answer from each follower sends them late or never.
-        self.run(self.timeout / 2, |network| (network.last_index(leader.term) > last).then_some(()))?;
-        if self.answers[&writes[0]] == Some(ClientAnswer::Refused) {
+    /// Sends a leader `count` writes, at least one, and gives it a moment to append them. The caller must already have
+    /// kept the leader from reaching a majority.
+    pub(super) fn give_uncommittable_writes(&mut self, leader: Leader, count: usize) -> Result<(), Stop> {
+        let last_before = self.last_index(leader.term);
+        let first_write = self.next_request_number();
+        for _ in 0..count {
+            self.ask(leader.node, ClientOp::Write, FILLER_KEY)?;
+        }
+        // Seeing no new entry is no error: a leader that waits for each follower's reply sends them late or never.
+        self.run_while(self.timeout / 2, |network| network.last_index(leader.term) <= last_before)?;
+        if self.answers[&first_write] == Some(ClientAnswer::Refused) {
             return Err(Stop::Missed("a leader to take a write".to_string()));
         }
         Ok(())
     }
 
-    /// Lets a node whose log differs catch up with the latest leader, and keeps it from disturbing that one.
+    /// Lets a node whose log differs catch up with the latest leader. This replaces the filter with one that drops the
+    /// node's campaigns, which would depose that leader.
     pub(super) fn repair(&mut self, node: usize) -> Result<(), Stop> {
-        self.filter(move |packet| if packet.from == node && packet.is_campaign() { Fate::Lose } else { Fate::Pass });
+        self.set_filter(move |packet| {
+            let is_own_campaign = packet.from == node && packet.is_campaign();
+            if is_own_campaign { Delivery::Lose } else { Delivery::Pass }
+        });
         self.catch_up(node)
     }
 
-    /// Lets only this node ask for votes and send entries, until it leads the latest term.
+    /// Makes `node` the leader of the latest term, and then removes the filter.
     pub(super) fn elect(&mut self, node: usize) -> Result<Leader, Stop> {
-        let before = self.referee.leader().map_or(0, |leader| leader.term - i64::from(leader.node == node));
-        let is_newest = move |packet: &Packet| packet.from == node && packet.meaning.term > before;
-        self.filter(move |packet| match packet {
-            _ if packet.is_campaign() && packet.from != node || packet.leads() && !is_newest(packet) => Fate::Lose,
-            _ => Fate::Pass,
+        // The node needs a term above that of the current leader, unless it is that leader.
+        let min_term = match self.referee.leader() {
+            Some(leader) if leader.node == node => leader.term,
+            Some(leader) => leader.term + 1,
+            None => 1,
+        };
+        let is_from_winner = move |packet: &Packet| packet.from == node && packet.meaning.term >= min_term;
+        // Silencing other leaders makes the node time out, and dropping other campaigns leaves it without a rival.
+        self.set_filter(move |packet| {
+            let is_rival_campaign = packet.is_campaign() && packet.from != node;
+            let is_from_other_leader = packet.may_be_from_leader() && !is_from_winner(packet);
+            if is_rival_campaign || is_from_other_leader { Delivery::Lose } else { Delivery::Pass }
         });
-        let term =
-            self.prompted("a chosen node to be elected", |sent| sent.is(Kind::Append) && is_newest(sent))?.meaning.term;
-        self.filter(|_| Fate::Pass);
-        Ok(Leader { node, term })
+        let append = self.await_sent_while_writing("a chosen node to be elected", |packet| {
+            packet.is_request(Kind::Append) && is_from_winner(packet)
+        })?;
+        self.pass_all();
+        Ok(Leader { node, term: append.meaning.term })
+    }
+}
+
+/// Guesses where a stuck cluster gets stuck, from `all` messages of the run and the most `recent` ones.
+fn likely_cause_of_no_progress(all: &[Packet], recent: &[Packet]) -> &'static str {
+    let was_vote_granted = all.iter().any(|packet| packet.is_positive_reply(Kind::Vote));
+    let was_append_sent = all.iter().any(|packet| packet.is_request(Kind::Append));
+    let were_entries_sent = all.iter().any(|packet| packet.meaning.end_index > 0);
+    let do_followers_accept = recent.iter().any(|packet| packet.is_positive_reply(Kind::Append));
+    let do_followers_reply = recent.iter().any(|packet| packet.is_reply(Kind::Append));
+    if was_vote_granted && !was_append_sent {
+        "Votes are granted, but no winner sends AppendEntries. A new leader must send heartbeats at once."
+    } else if do_followers_accept && !were_entries_sent {
+        "Elections and heartbeats work, but the leader does not append a client's request, or never sends entries."
+    } else if do_followers_accept {
+        "The leader does not advance commitIndex, or does not apply entries and answer their clients."
+    } else if do_followers_reply {
+        "After a refusal the leader does not lower nextIndex far enough, or the follower refuses what it should accept."
+    } else {
+        "No leader is elected or stays. votedFor is not cleared when the term rises, or a good log is refused, or \
+         timeouts are not random, or a timer is reset without a vote, or a lock is held during a call."
     }
 }

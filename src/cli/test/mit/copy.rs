@@ -8,63 +8,104 @@ use crate::sim::Refused;
 const MAX_MEGABYTES: usize = 20;
 const COURSE_PACKAGES: [&str; 4] = ["labrpc", "labgob", "raftapi", "tester1"];
 
-/// Copies Raft to `raft/` in `target`, and the other packages to `p1/`, `p2/` and so on. Returns the first of their
-/// imports that needs another module.
+/// Copies Raft to `raft/` in `target`, and the packages that it imports, directly or not, to `p1/`, `p2/` and so on.
+/// Returns the first import that needs another module, if there is one.
 pub(super) fn copy_packages(
     raft: &Path,
     module: &Module,
     go_root: &Path,
     target: &Path,
 ) -> Result<Option<String>, Refused> {
-    let mut packages = vec![raft.to_path_buf()];
-    let mut copied = 0;
-    let mut bytes = 0;
-    let mut foreign_import = None;
-    while let Some(folder) = packages.get(copied).cloned() {
-        let destination = target.join(name_in_copy(copied));
-        for file in go_files(&folder) {
+    let mut imports = Imports { module, go_root, packages: vec![raft.to_path_buf()], first_foreign: None };
+    let mut total_bytes = 0;
+    // Copying a package can add further ones to the list.
+    let mut number = 0;
+    while let Some(package) = imports.packages.get(number).cloned() {
+        let destination = target.join(name_in_copy(number));
+        for file in go_files(&package) {
             let original = read(&file)?;
-            bytes += original.len();
-            if bytes > MAX_MEGABYTES << 20 {
+            total_bytes += original.len();
+            if total_bytes > MAX_MEGABYTES << 20 {
                 return Err(Refused(format!(
                     "{} and the packages that it imports are too large: --mit copies up to {MAX_MEGABYTES} MB of Go",
                     raft.display()
                 )));
             }
-            let name = file.file_name().unwrap_or_default().to_string_lossy();
-            let text = source::replace_imports(&source::adapt(&name, &original), |import| {
-                if !import.starts_with('.') && go_root.join("src").join(import).is_dir() {
-                    return None;
-                }
-                let Some(package) = find_package(import, &folder, module) else {
-                    // Without a dot, it is a package of a newer Go.
-                    if import.contains('.') {
-                        foreign_import.get_or_insert_with(|| import.to_string());
-                    }
-                    return None;
-                };
-                let number = packages.iter().position(|known| *known == package).unwrap_or_else(|| {
-                    packages.push(package);
-                    packages.len() - 1
-                });
-                Some(format!("course/{}", name_in_copy(number)))
-            });
-            // With this comment, compile errors, panics and log lines name the student's file.
-            let origin = file.display().to_string().replace(char::is_control, "?");
-            write(&destination.join(&*name), &format!("//line {origin}:1:1\n{text}"))?;
-            for (name, hook) in source::hooks(&original) {
-                write(&destination.join(name), &hook)?;
+            copy_file(&file, &original, &destination, |import| imports.redirect(import, &package))?;
+        }
+        number += 1;
+    }
+    copy_test_constants(raft, &target.join(name_in_copy(0)))?;
+    Ok(imports.first_foreign)
+}
+
+/// The packages that the copied files have imported so far.
+struct Imports<'a> {
+    module: &'a Module,
+    go_root: &'a Path,
+    /// The folders of the student's packages. The index of each one determines its name in the copy.
+    packages: Vec<PathBuf>,
+    /// The first import that is neither the student's nor part of the standard library.
+    first_foreign: Option<String>,
+}
+
+impl Imports<'_> {
+    /// If `import` refers to one of the student's packages, adds that to the list and returns its path in the copy.
+    /// Returns `None` for an import that stays as it is. `importer` is the folder of the importing package.
+    fn redirect(&mut self, import: &str, importer: &Path) -> Option<String> {
+        let is_standard_library = !import.starts_with('.') && self.go_root.join("src").join(import).is_dir();
+        if is_standard_library {
+            return None;
+        }
+        let Some(package) = find_package(import, importer, self.module) else {
+            // Other modules have a domain in their path. A path without a dot is in the library of a newer Go.
+            if import.contains('.') {
+                self.first_foreign.get_or_insert_with(|| import.to_string());
             }
-        }
-        copied += 1;
+            return None;
+        };
+        let number = match self.packages.iter().position(|known| *known == package) {
+            Some(number) => number,
+            None => {
+                self.packages.push(package);
+                self.packages.len() - 1
+            }
+        };
+        Some(format!("course/{}", name_in_copy(number)))
     }
-    // A solution passes the course's tests of Raft even if it uses one of their constants.
+}
+
+/// Writes the adapted version of `file`, whose text is `original`, to the folder `destination`, along with any hooks
+/// that it needs. `redirect` returns the new path for each import that changes.
+fn copy_file(
+    file: &Path,
+    original: &str,
+    destination: &Path,
+    redirect: impl FnMut(&str) -> Option<String>,
+) -> Result<(), Refused> {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    let text = source::replace_imports(&source::adapt(&name, original), redirect);
+    // With this comment, compile errors, panics and log lines name the student's file.
+    let origin = file.display().to_string().replace(char::is_control, "?");
+    write(&destination.join(&*name), &format!("//line {origin}:1:1\n{text}"))?;
+    for (hook_name, hook) in source::hooks(original) {
+        write(&destination.join(hook_name), &hook)?;
+    }
+    Ok(())
+}
+
+/// Copies the constants of the course's tests. A solution that uses one still compiles under `go test`, so it has to
+/// compile here too.
+fn copy_test_constants(raft: &Path, destination: &Path) -> Result<(), Refused> {
     for tests in ["test_test.go", "raft_test.go"] {
-        if let Some(text) = read(&raft.join(tests)).ok().filter(|text| !source::package(text).ends_with("_test")) {
-            write(&target.join("raft").join(tests.replace("_test.go", "_test_constants.go")), &source::stub(&text))?;
+        let Ok(text) = read(&raft.join(tests)) else { continue };
+        // The solution can't see the constants of a separate test package.
+        let is_separate_package = source::package(&text).ends_with("_test");
+        if !is_separate_package {
+            write(&destination.join(tests.replace("_test.go", "_test_constants.go")), &source::stub(&text))?;
         }
     }
-    Ok(foreign_import)
+    Ok(())
 }
 
 fn name_in_copy(number: usize) -> String {

@@ -66,13 +66,17 @@ pub(super) fn stub(text: &str) -> String {
     kept
 }
 
+/// The name and value of a constant that needs no other declaration: a string, or a product of integers and time units.
 fn plain_constant(declaration: &str) -> Option<(&str, &str)> {
     let (left, right) = declaration.split_once('=')?;
-    let (name, value) = (left.split_whitespace().next()?, right.split("//").next()?.trim());
+    let name = left.split_whitespace().next()?;
+    let value = right.split("//").next()?.trim();
     let is_number =
         |factor: &str| factor.parse::<i64>().is_ok() || ["time.Millisecond", "time.Second"].contains(&factor);
-    let is_plain = value.split('*').map(str::trim).all(is_number) || (value.starts_with('"') && value.ends_with('"'));
-    (is_plain && !name.starts_with("//")).then_some((name, value))
+    let is_product = value.split('*').map(str::trim).all(is_number);
+    let is_string = value.starts_with('"') && value.ends_with('"');
+    let is_commented_out = name.starts_with("//");
+    ((is_product || is_string) && !is_commented_out).then_some((name, value))
 }
 
 /// Replaces each imported path for which `replacement` returns another.
