@@ -17,7 +17,7 @@ const ITALIC: Style = Style::new().italic();
 
 /// A `say` line that was played. In JSON it is no line of its own, because programs take each line for an event.
 #[derive(Serialize)]
-pub(crate) struct Scene {
+pub(crate) struct SayLine {
     name: Option<String>,
     text: String,
     at: Time,
@@ -40,7 +40,7 @@ pub(crate) struct EventPrinter {
     /// How many lines of the script were seen.
     lines: usize,
     /// The scenes so far, if the output is JSON.
-    pub(crate) scenes: Vec<Scene>,
+    pub(crate) scenes: Vec<SayLine>,
 }
 
 /// The options `--all` and `--json`.
@@ -92,7 +92,7 @@ impl EventPrinter {
                 Some(ScriptAction::Say { name, text }) if self.json => {
                     let name = name.clone();
                     let text = text.clone();
-                    self.scenes.push(Scene { name, text, at: played.at, after_event: self.last_event });
+                    self.scenes.push(SayLine { name, text, at: played.at, after_event: self.last_event });
                 }
                 Some(ScriptAction::Say { text, .. }) => print_styled(&[(PLAIN, "# "), (ITALIC, text)]),
                 Some(ScriptAction::ExpectRefused { .. }) if !self.json => {

@@ -279,7 +279,9 @@ impl Report<'_> {
             println!("No guarantee is checked other than {}.", self.only.join(", "));
         }
         self.explorer.gaps().iter().for_each(|gap| println!("{}", output::shortened(&gap_text(gap))));
-        if let (Some(found), Some(scenario)) = (&self.found, &self.scenario) {
+        if let Some(found) = &self.found
+            && let Some(scenario) = &self.scenario
+        {
             println!("\n{} is broken after {} moves: {}", found.invariant, found.moves, found.text);
             println!("  {} ({})\n\n{scenario}", found.sentence, found.section);
         } else if let Some(stop) = self.stopper.stopped() {

@@ -33,7 +33,10 @@ pub(crate) fn text(cluster: &Playground) -> String {
          commit time: how long a leader needed to commit a new entry; the median and the 99th percentile.\n",
     );
     let answers = &metrics.answer;
-    if let (Some(median), Some(p99), Some(longest)) = (answers.median, answers.p99, answers.longest) {
+    if let Some(median) = answers.median
+        && let Some(p99) = answers.p99
+        && let Some(longest) = answers.longest
+    {
         let count = answers.count;
         let median = rounded_up(median);
         let p99 = rounded_up(p99);

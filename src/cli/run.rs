@@ -10,7 +10,7 @@ use crate::sim::Refused;
 use crate::types::{Span, Time};
 use clap::Args;
 
-use crate::cli::event_printer::{EventPrinter, PrintOptions, Scene};
+use crate::cli::event_printer::{EventPrinter, PrintOptions, SayLine};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
 use crate::cli::{check, metrics, summary};
@@ -75,70 +75,78 @@ pub(crate) struct Replay {
 }
 
 impl Run {
+    /// Plays the scenario and prints its events, writes the requested files, and returns 1 if the run has failed.
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        // The outputs are checked first, so that a bad path is reported before a long run and not after it.
         let mut outputs = Outputs::new([&self.file]);
         let history = outputs.optional(&self.history)?;
         let trace = outputs.optional(&self.trace)?;
         let tla = outputs.optional(&self.tla)?;
         let save = outputs.optional(&self.save)?;
-        let mut scenario = read_scenario(&self.file)?;
-        scenario.settings.seed = self.seed.unwrap_or(scenario.settings.seed);
-        if let Some(span) = &self.span {
-            scenario.length = Some((Time::START + span.parse::<Span>()?).into());
-        }
+
+        let scenario = self.scenario_with_overrides()?;
         let mut run = scenario::Run::new(&scenario)?;
         run.record();
-        let mut tla = tla.map(|file| Tla::start(run.cluster(), file)).transpose()?;
-        let mut trace = trace.map(Trace::new);
+        let tla = tla.map(|file| Tla::start(run.cluster(), file)).transpose()?;
+        let mut step_logs = StepLogs { trace: trace.map(Trace::new), tla };
         let mut printer = EventPrinter::new(run.cluster(), PrintOptions { all: self.all, json: self.json });
         if !self.json && !scenario.title.is_empty() {
             println!("{}\n", output::shortened(&scenario.title));
         }
+
+        // The texts of `expect refused` go through a channel, so that the printer can put them in order with the rest.
         let (sender, refusals) = std::sync::mpsc::channel();
         run.on_refusal = Some(Box::new(move |_, text| drop(sender.send(text))));
+        // The outer error means that a limit stopped the run, and the inner one that the run failed.
         let result = limits::play(&mut run, |cluster| {
             printer.print_lines(cluster, &scenario.script, &refusals);
             printer.print_events(cluster);
-            if let Some(trace) = &mut trace {
-                trace.record_step(cluster);
-            }
-            if let Some(tla) = &mut tla {
-                tla.record_step(cluster);
-            }
-            let mut files = trace.iter().map(|trace| &trace.file).chain(tla.iter().map(|tla| &tla.file));
-            files.try_for_each(|file| check_size(file, cluster))
+            step_logs.record_step(cluster)
         });
         let next_line = run.next_line_index();
         let cluster = run.into_cluster();
-        let cluster = &cluster;
-        printer.print_lines(cluster, &scenario.script, &refusals);
-        let failure = match &result {
-            Ok(verdict) => verdict.as_ref().err().map(ToString::to_string),
+        // The script may have lines after its last step.
+        printer.print_lines(&cluster, &scenario.script, &refusals);
+        let failure_text = match &result {
+            Ok(Ok(())) => None,
+            Ok(Err(failure)) => Some(failure.to_string()),
             Err(stopped) => Some(stopped.to_string()),
         };
-        self.print_end(cluster, failure, &printer.scenes);
-        let saved = || Scenario { title: scenario.title.clone(), ..Scenario::from_run(cluster) }.to_string();
-        // A file that fails takes neither the others nor the verdict with it.
+        self.print_end(&cluster, failure_text, &printer.scenes);
+
+        // The files are written however the run has ended. If one fails, the others and the verdict are unaffected.
         let written = [
-            history.map(|file| file.write(&check::history_text(cluster))),
-            trace.map(|trace| trace.file.finish()),
-            tla.map(Tla::finish),
-            save.map(|file| file.write(&saved())),
+            history.map(|file| file.write(&check::history_text(&cluster))),
+            step_logs.trace.map(|trace| trace.file.finish()),
+            step_logs.tla.map(Tla::finish),
+            save.map(|file| file.write(&saved_run_text(&cluster, &scenario.title))),
         ];
-        written.into_iter().filter_map(|written| written?.err()).for_each(output::report_loss);
-        Ok(match result? {
-            Ok(()) => ExitCode::SUCCESS,
-            Err(failure) => {
-                self.print_failure(&failure, cluster, failed_line(&self.file, &scenario, next_line, &failure));
-                if !matches!(failure, Failure::Broken { .. }) && self.seed.is_none() && self.span.is_none() {
-                    advise_earlier_rules(&self.file, &scenario);
-                }
-                ExitCode::from(1)
-            }
-        })
+        written.into_iter().flatten().filter_map(Result::err).for_each(output::report_loss);
+
+        let Err(failure) = result? else { return Ok(ExitCode::SUCCESS) };
+        self.print_failure(&failure, &cluster, failed_line(&self.file, &scenario, next_line, &failure));
+        // The advice plays the file as it is, so it would say nothing about a run with another seed or length.
+        let is_file_unchanged = self.seed.is_none() && self.span.is_none();
+        let is_script_failure = !matches!(failure, Failure::Broken { .. });
+        if is_script_failure && is_file_unchanged {
+            advise_earlier_rules(&self.file, &scenario);
+        }
+        Ok(ExitCode::from(1))
     }
 
-    fn print_end(&self, cluster: &Playground, failure: Option<String>, scenes: &[Scene]) {
+    /// Reads the scenario, and applies `--seed` and `--for` to it.
+    fn scenario_with_overrides(&self) -> Result<Scenario, Refused> {
+        let mut scenario = read_scenario(&self.file)?;
+        if let Some(seed) = self.seed {
+            scenario.settings.seed = seed;
+        }
+        if let Some(span) = &self.span {
+            scenario.length = Some((Time::START + span.parse::<Span>()?).into());
+        }
+        Ok(scenario)
+    }
+
+    fn print_end(&self, cluster: &Playground, failure: Option<String>, scenes: &[SayLine]) {
         if self.json {
             return summary::print_json(cluster, failure, scenes, self.metrics);
         }
@@ -166,6 +174,37 @@ impl Run {
         let file = quoted_path(&self.file);
         eprintln!("seed {seed}, step {step}; repeat it with: {} run {file} --seed {seed}{span}", program());
     }
+}
+
+/// The outputs that grow with every step: `--trace` and `--tla`.
+struct StepLogs {
+    trace: Option<Trace>,
+    tla: Option<Tla>,
+}
+
+impl StepLogs {
+    /// Appends the latest step to each file. Returns an error, which stops the run, if one has grown too large.
+    fn record_step(&mut self, cluster: &Playground) -> Result<(), Refused> {
+        if let Some(trace) = &mut self.trace {
+            trace.record_step(cluster);
+        }
+        if let Some(tla) = &mut self.tla {
+            tla.record_step(cluster);
+        }
+        // The sizes are checked afterwards, so that both files end with the same step.
+        if let Some(trace) = &self.trace {
+            check_size(&trace.file, cluster)?;
+        }
+        if let Some(tla) = &self.tla {
+            check_size(&tla.file, cluster)?;
+        }
+        Ok(())
+    }
+}
+
+/// The scenario file that `replay` needs to repeat this run.
+fn saved_run_text(cluster: &Playground, title: &str) -> String {
+    Scenario { title: title.to_string(), ..Scenario::from_run(cluster) }.to_string()
 }
 
 fn check_size(trace: &OutputFile, cluster: &Playground) -> Result<(), Refused> {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::cli::event_printer::Scene;
+use crate::cli::event_printer::SayLine;
 use crate::compat::json::with_former_fields;
 use crate::host::output;
 use crate::playground::timeline::RequestRow;
@@ -62,7 +62,7 @@ fn node_state(card: &NodeCard, epoch: &str) -> String {
 }
 
 /// Prints the summary as a JSON object.
-pub(crate) fn print_json(cluster: &Playground, failure: Option<String>, scenes: &[Scene], with_metrics: bool) {
+pub(crate) fn print_json(cluster: &Playground, failure: Option<String>, scenes: &[SayLine], with_metrics: bool) {
     let view = cluster.view_without_messages(None);
     let mut object = json!({
         "end": cluster.moment().to_string(), "hash": view.hash, "failure": failure, "nodes": view.nodes,

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
-use crate::check::{LINEARIZABILITY, LIVENESS};
+use crate::check::{Gap, LINEARIZABILITY, LIVENESS};
 use crate::compat::json::with_former_fields;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::playground;
@@ -97,7 +97,9 @@ impl Swarm {
         let span: Span = self.span.parse()?;
         let mut settings = self.settings.settings()?;
         for (name, value) in [("protocol", &self.protocol), ("bug", &self.bug)] {
-            value.as_ref().map_or(Ok(()), |value| settings.set(name, value))?;
+            if let Some(value) = value {
+                settings.set(name, value)?;
+            }
         }
         let has_protocol =
             self.protocol.is_some() || self.settings.pairs()?.iter().any(|(name, _)| *name == "protocol");
@@ -109,7 +111,9 @@ impl Swarm {
         }
         // Reports invalid settings before any thread starts.
         let cluster = playground::open(&settings)?;
-        if let (Some(LINEARIZABILITY), Some(why)) = (self.invariant.as_deref(), cluster.why_not_linearizable()) {
+        if self.invariant.as_deref() == Some(LINEARIZABILITY)
+            && let Some(why) = cluster.why_not_linearizable()
+        {
             return Err(nothing_to_check(why));
         }
         let config = SwarmConfig { settings, span, invariant: self.invariant.clone(), randomize: !self.plain };
@@ -137,49 +141,64 @@ impl Swarm {
         let pool = pool.map_err(|error| Refused(format!("the threads of the swarm cannot be started: {error}")))?;
         let style = ProgressStyle::with_template("{bar:40} {pos} of {len} runs, {per_sec}, {eta} left");
         let bar = ProgressBar::new(seeds.count).with_style(style.expect("a valid template"));
+        // The pool waits for all seeds that were started. This makes them stop once their results no longer matter.
         let is_over = AtomicBool::new(false);
-        let should_stop = || is_over.load(Ordering::Relaxed) || stopper.should_stop();
-        let run = &|seed| match should_stop() {
-            true => Ok(None),
-            false => {
-                config.start_aimed(seed).map(|mut run| run.finish_until(&should_stop).map(|end| (end, run.gaps())))
-            }
+        let should_stop = &|| is_over.load(Ordering::Relaxed) || stopper.should_stop();
+        let on_failure = |failed: &FailedSeed| {
+            // Set first, because the report may shrink the run, which takes long.
+            is_over.store(!self.keep_going, Ordering::Relaxed);
+            bar.suspend(|| self.report_failure(config, failed, stopper));
         };
-        let mut summary = SwarmSummary::default();
-        let result: Result<(), Refused> = pool.in_place_scope_fifo(|scope| {
-            let mut starts = seeds.iter().map(|seed| {
+        let summary = pool.in_place_scope_fifo(|scope| {
+            let start = |seed| {
                 let (sender, receiver) = mpsc::sync_channel(1);
-                scope.spawn_fifo(move |_| drop(sender.send(run(seed))));
-                (seed, receiver)
-            });
-            let mut running: VecDeque<_> = starts.by_ref().take(SEEDS_AHEAD * threads).collect();
-            while let Some((seed, receiver)) = running.pop_front() {
-                let end = receiver.recv().expect("no thread panics");
-                match end.inspect_err(|_| is_over.store(true, Ordering::Relaxed))? {
-                    // Later seeds may have ended before the stop, and their failures count.
-                    None => summary.next_seed = summary.next_seed.or(Some(seed)),
-                    Some((Ok(passed), gaps)) => {
-                        summary.add(passed);
-                        SwarmGap::count(&mut summary.gaps, seed, gaps);
-                    }
-                    Some((Err(failed), _)) => {
-                        (summary.runs, summary.failed) = (summary.runs + 1, summary.failed + 1);
-                        is_over.store(!self.keep_going, Ordering::Relaxed);
-                        bar.suspend(|| self.report_failure(config, &failed, stopper));
-                        if !self.keep_going {
-                            break;
-                        }
-                    }
-                }
-                bar.set_position(summary.runs);
-                if summary.next_seed.is_none() {
-                    running.extend(starts.next());
-                }
-            }
-            Ok(())
+                // Sending fails only if nobody waits for the result anymore.
+                scope.spawn_fifo(move |_| drop(sender.send(run_seed(config, seed, should_stop))));
+                StartedSeed { seed, result: receiver }
+            };
+            let summary = self.collect_in_order(seeds.iter().map(start), SEEDS_AHEAD * threads, &bar, on_failure);
+            is_over.store(true, Ordering::Relaxed);
+            summary
         });
         bar.finish_and_clear();
-        result.map(|()| summary)
+        summary
+    }
+
+    /// Waits for the results in the order of the seeds, and adds them up. Taking an item from `seeds` starts that seed,
+    /// and at most `max_ahead` are started but not yet counted.
+    fn collect_in_order(
+        &self,
+        mut seeds: impl Iterator<Item = StartedSeed>,
+        max_ahead: usize,
+        bar: &ProgressBar,
+        on_failure: impl Fn(&FailedSeed),
+    ) -> Result<SwarmSummary, Refused> {
+        let mut summary = SwarmSummary::default();
+        let mut running: VecDeque<StartedSeed> = seeds.by_ref().take(max_ahead).collect();
+        while let Some(StartedSeed { seed, result }) = running.pop_front() {
+            match result.recv().expect("no thread panics")? {
+                // The loop goes on, because later seeds may have ended before the stop, and their failures count.
+                SeedResult::Stopped => summary.next_seed = summary.next_seed.or(Some(seed)),
+                SeedResult::Passed { passed, gaps } => {
+                    summary.add(passed);
+                    SwarmGap::count(&mut summary.gaps, seed, gaps);
+                }
+                SeedResult::Failed(failed) => {
+                    summary.runs += 1;
+                    summary.failed += 1;
+                    on_failure(&failed);
+                    if !self.keep_going {
+                        break;
+                    }
+                }
+            }
+            bar.set_position(summary.runs);
+            let was_stopped = summary.next_seed.is_some();
+            if !was_stopped && let Some(next) = seeds.next() {
+                running.push_back(next);
+            }
+        }
+        Ok(summary)
     }
 
     fn report_failure(&self, config: &SwarmConfig, failed: &FailedSeed, stopper: &Stopper) {
@@ -285,6 +304,36 @@ impl Swarm {
             gaps.iter().for_each(|gap| println!("{gap}"));
         }
     }
+}
+
+/// A seed that has been handed to the thread pool.
+struct StartedSeed {
+    seed: u64,
+    result: mpsc::Receiver<Result<SeedResult, Refused>>,
+}
+
+/// How the run of one seed ended.
+enum SeedResult {
+    Passed {
+        passed: Passed,
+        gaps: Vec<Gap>,
+    },
+    Failed(Box<FailedSeed>),
+    /// The swarm was stopped before this run had a result.
+    Stopped,
+}
+
+fn run_seed(config: &SwarmConfig, seed: u64, should_stop: &dyn Fn() -> bool) -> Result<SeedResult, Refused> {
+    // Starting a run plans all its faults, which would be wasted.
+    if should_stop() {
+        return Ok(SeedResult::Stopped);
+    }
+    let mut run = config.start_aimed(seed)?;
+    Ok(match run.finish_until(should_stop) {
+        Some(Ok(passed)) => SeedResult::Passed { passed, gaps: run.gaps() },
+        Some(Err(failed)) => SeedResult::Failed(Box::new(failed)),
+        None => SeedResult::Stopped,
+    })
 }
 
 /// How many runs of this length can start at the same time.

@@ -38,11 +38,8 @@ impl Site {
 
 /// Answers requests until the program ends.
 pub(super) fn serve(listener: TcpListener, mut site: Site) -> io::Result<()> {
-    for name in ["index.html", TEST_PAGE] {
-        if let Some(html) = site.page.files.get_mut(name).filter(|_| !site.watched.is_empty()) {
-            *html = [html, LIVE_RELOAD_TAG.as_bytes()].concat().into();
-            site.page.files.insert("live-reload.js".to_string(), LIVE_RELOAD.into());
-        }
+    if !site.watched.is_empty() {
+        add_live_reload(&mut site.page);
     }
     let routes = Router::new()
         .route("/build.json", get(status))
@@ -53,6 +50,16 @@ pub(super) fn serve(listener: TcpListener, mut site: Site) -> io::Result<()> {
     listener.set_nonblocking(true)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async { axum::serve(tokio::net::TcpListener::from_std(listener)?, routes).await })
+}
+
+/// Adds the script that reloads a page when a watched file changes.
+fn add_live_reload(page: &mut Part) {
+    for name in ["index.html", TEST_PAGE] {
+        if let Some(html) = page.files.get_mut(name) {
+            *html = [html, LIVE_RELOAD_TAG.as_bytes()].concat().into();
+            page.files.insert("live-reload.js".to_string(), LIVE_RELOAD.into());
+        }
+    }
 }
 
 /// Another site can point its own name to 127.0.0.1, and would then read the user's files (DNS rebinding). Any port is
@@ -75,7 +82,8 @@ async fn status(State(site): State<Arc<Site>>) -> Response {
 }
 
 async fn file(State(site): State<Arc<Site>>, uri: Uri) -> Response {
-    if let ("/", None, Some(query)) = (uri.path(), uri.query(), site.query()) {
+    let is_bare_root = uri.path() == "/" && uri.query().is_none();
+    if is_bare_root && let Some(query) = site.query() {
         let page = site.watched.iter().find_map(|watched| watched.latest().part.page).unwrap_or_default();
         return redirect(&format!("/{page}?{query}"), None);
     }
