@@ -54,6 +54,7 @@ impl<P: Protocol> CheckedCluster<P> {
         self.step_by(&mut Agenda::new(&self.cluster), until)
     }
 
+    /// Like [`Self::step_until`], with an agenda that is up to date. Reusing one saves rebuilding it for each step.
     fn step_by(&mut self, agenda: &mut Agenda, until: Time) -> bool {
         let is_due = agenda.step_until(&mut self.cluster, until).expect("the schedule offers only valid steps");
         if is_due {
@@ -68,6 +69,7 @@ impl<P: Protocol> CheckedCluster<P> {
         let mut agenda = Agenda::new(&self.cluster);
         while self.violations.is_empty() && self.cluster.steps() < max_steps {
             if !self.step_by(&mut agenda, until) {
+                // Nothing more is due, so only the time is left to advance.
                 if self.cluster.now() < until {
                     self.cluster.apply(&Step::Until(until)).expect("no event is due before");
                 }
@@ -81,9 +83,11 @@ impl<P: Protocol> CheckedCluster<P> {
     /// Runs the schedule until the liveness check has a result. That is still pending if [`Self::run_until`] stops.
     pub(crate) fn await_progress(&mut self, liveness: &mut LivenessCheck, max_steps: u64) -> LivenessStatus {
         loop {
-            match liveness.poll(&self.cluster) {
-                LivenessStatus::Pending(next) if self.run_until(next, max_steps, &mut |_| ()) => {}
-                status => return status,
+            let status = liveness.poll(&self.cluster);
+            let LivenessStatus::Pending(next_poll) = status else { return status };
+            let has_reached_poll = self.run_until(next_poll, max_steps, &mut |_| ());
+            if !has_reached_poll {
+                return status;
             }
         }
     }

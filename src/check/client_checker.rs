@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 use super::gap::{Gap, Gaps};
 use super::linearizability::{MAX_STATES, OnlineChecker, Op};
-use crate::kv::{KvError, Read, Request, outcome_text};
+use super::violation::CheckInfo;
+use crate::kv::{KvError, Outcome, Read, Request, outcome_text};
 use crate::protocol::{Answer, Protocol};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
@@ -18,20 +19,31 @@ use crate::types::{ClientId, KeyMap, SortedMap, Text};
 
 /// The name of this check, for lists of invariants.
 pub const LINEARIZABILITY: &str = "linearizability";
-/// What the check guarantees.
-pub(super) const SENTENCE: &str =
-    "A single server could have given all answers, each at some moment between request and answer.";
-/// Where the guarantee is defined.
-pub(super) const SECTION: &str = "Herlihy and Wing 1990";
+pub(super) const LINEARIZABILITY_CHECK: CheckInfo = CheckInfo {
+    name: LINEARIZABILITY,
+    sentence: "A single server could have given all answers, each at some moment between request and answer.",
+    section: "Herlihy and Wing 1990",
+};
+
+/// A request that waits for its answer.
+#[derive(Clone, Copy, Hash, Debug)]
+struct PendingRequest {
+    /// Its sequence number among the requests of its client.
+    seq: u64,
+    /// Its ID in the checker of its key.
+    id: u64,
+}
 
 /// Follows the requests of all clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClientChecker {
-    /// Copies of a run share the keys that neither has used since.
+    /// A checker for each key. Copies of a run share the keys that neither has used since.
     keys: KeyMap<Arc<OnlineChecker>>,
-    /// The pending request of each client: its sequence number, and its id in `keys`.
-    pending: SortedMap<ClientId, (u64, u64)>,
+    /// A client has at most one request running. It is missing here if it is not checked.
+    pending: SortedMap<ClientId, PendingRequest>,
+    /// The ID of the latest request.
     last_id: u64,
+    /// How many answers were checked.
     checks: u64,
     /// The number of steps at the last check. None before the first one.
     seen_steps: Option<u64>,
@@ -67,22 +79,31 @@ impl ClientChecker {
     #[inline]
     pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>, gaps: &mut Gaps) -> Result<(), String> {
         let seen_steps = self.seen_steps.replace(cluster.steps());
-        if self.disabled || cluster.is_routine_step() && seen_steps.is_some_and(|seen| seen + 1 == cluster.steps()) {
+        if self.disabled {
             return Ok(());
         }
-        self.check_step(cluster, seen_steps.is_none(), gaps)
+        // Most steps involve neither a client nor an option. But a step that was missed may have changed an option.
+        let has_seen_previous_step = seen_steps.is_some_and(|seen| seen + 1 == cluster.steps());
+        if cluster.is_routine_step() && has_seen_previous_step {
+            return Ok(());
+        }
+        let is_start = seen_steps.is_none();
+        self.check_step(cluster, is_start, gaps)
     }
 
+    /// The part of [`ClientChecker::check`] that most steps skip. `is_start` is true for the first check of a run.
     fn check_step<P: Protocol>(&mut self, cluster: &Cluster<P>, is_start: bool, gaps: &mut Gaps) -> Result<(), String> {
         if let Some(why) = cluster.why_not_linearizable() {
-            self.disable(Gap::NOT_PROMISED, is_start, why, gaps);
+            self.disable();
+            let when = if is_start { "" } else { " after a change of the options" };
+            let text = format!("Linearizability is not checked{when}, because {why}.");
+            gaps.add(LINEARIZABILITY, Gap::NOT_PROMISED, &text);
             return Ok(());
         }
-        if is_start
-            && !cluster.setup().initial_disks.is_empty()
-            && cluster.states().iter().filter_map(Option::as_ref).any(|state| state.last_slot() > 0)
-        {
-            self.disable(Gap::INITIAL_DATA, true, "the run began with entries on its disks", gaps);
+        if is_start && has_initial_entries(cluster) {
+            self.disable();
+            let text = "Linearizability is not checked, because the run began with entries on its disks.";
+            gaps.add(LINEARIZABILITY, Gap::INITIAL_DATA, text);
             return Ok(());
         }
         if !cluster.has_client_events() {
@@ -90,6 +111,7 @@ impl ClientChecker {
         }
         for event in cluster.events() {
             match event {
+                // Retries belong to the same request, which began with the first attempt.
                 StepEvent::Sim(SimEvent::RequestSent { client, request, attempt: 1, .. }) => {
                     self.add_request(*client, request, gaps);
                 }
@@ -102,31 +124,32 @@ impl ClientChecker {
         Ok(())
     }
 
-    fn disable(&mut self, cause: &'static str, is_start: bool, why: &str, gaps: &mut Gaps) {
+    /// Turns the check off for the rest of the run, and forgets all requests.
+    fn disable(&mut self) {
         *self = ClientChecker { disabled: true, ..ClientChecker::default() };
-        let when = if is_start { "" } else { " after a change of the options" };
-        gaps.add(LINEARIZABILITY, cause, &format!("Linearizability is not checked{when}, because {why}."));
     }
 
+    /// Records the call of a request, unless it has no key or asks for less than linearizability.
     fn add_request(&mut self, client: ClientId, request: &Request, gaps: &mut Gaps) {
-        let (Some((_, seq)), Some(key), Some(op)) = (request.origin, request.command.key(), Op::of(&request.command))
-        else {
-            return;
-        };
+        let Some((_, seq)) = request.origin else { return };
+        let Some(key) = request.command.key() else { return };
+        let Some(op) = Op::of(&request.command) else { return };
         self.pending.remove(&client);
         if matches!(request.read, Some(Read::Local | Read::Lease)) {
             let text = "Linearizability is not checked for reads `by local` and `by lease`, which do not ask for it.";
-            return gaps.add(LINEARIZABILITY, Gap::WEAK_READS, text);
+            gaps.add(LINEARIZABILITY, Gap::WEAK_READS, text);
+            return;
         }
         self.last_id += 1;
         let id = self.last_id;
-        self.pending.insert(client, (seq, id));
+        self.pending.insert(client, PendingRequest { seq, id });
         if !self.keys.contains_key(key) {
             self.keys.insert(key.clone(), Arc::new(OnlineChecker::new(request.overwrites())));
         }
-        self.key(key).add_request(id, op);
+        self.checker_of(key).add_request(id, op);
     }
 
+    /// Handles what a client has heard about its request. Ignores requests that `add_request` has not recorded.
     fn check_answer(
         &mut self,
         client: ClientId,
@@ -134,33 +157,24 @@ impl ClientChecker {
         answer: &Answer,
         gaps: &mut Gaps,
     ) -> Result<(), String> {
-        let pending = self.pending.get(&client).copied();
-        let Some((_, id)) = pending.filter(|(seq, _)| request.origin == Some((client, *seq))) else { return Ok(()) };
+        let Some(&PendingRequest { seq, id }) = self.pending.get(&client) else { return Ok(()) };
+        if request.origin != Some((client, seq)) {
+            return Ok(());
+        }
         let Some(key) = request.command.key() else { return Ok(()) };
         match answer {
             Answer::Done(outcome) => {
                 self.pending.remove(&client);
-                let checker = self.key(key);
-                let had_given_up = checker.has_given_up();
-                let is_accepted = checker.check_answer(id, &outcome.into());
-                if !is_accepted || !checker.has_given_up() {
-                    self.checks += 1;
-                } else if !had_given_up {
-                    let text = format!(
-                        "Linearizability is no longer checked for the key {key}: so many requests overlapped that the \
-                         check gave up, at {MAX_STATES} possible states."
-                    );
-                    gaps.add(LINEARIZABILITY, Gap::TOO_MANY_STATES, &text);
-                }
+                let is_explained = self.check_outcome(key, id, outcome, gaps);
+                let command = &request.command;
+                // This particular mistake has a known cause, so it gets a more helpful message.
                 if request.overwrites() && matches!(outcome, Err(KvError::KeyExists(_))) {
                     return Err(format!(
-                        "{client}'s `{}` is refused, but with `overwrite = true` every put succeeds: expected a protocol \
-                         that passes the client's request to `Store::execute`",
-                        request.command
+                        "{client}'s `{command}` is refused, but with `overwrite = true` every put succeeds: expected a \
+                         protocol that passes the client's request to `Store::execute`"
                     ));
                 }
-                if !is_accepted {
-                    let command = &request.command;
+                if !is_explained {
                     let outcome = outcome_text(outcome);
                     return Err(format!(
                         "{client} gets {outcome} for `{command}`, but no order of all requests for {key} explains this \
@@ -168,16 +182,44 @@ impl ClientChecker {
                     ));
                 }
             }
+            // The client stops waiting, but the request may still take effect.
             Answer::Failed | Answer::Expired => {
                 self.pending.remove(&client);
-                self.key(key).give_up(id);
+                self.checker_of(key).give_up(id);
             }
+            // The client will retry, so the request stays pending.
             Answer::Redirect(_) | Answer::Busy => {}
         }
         Ok(())
     }
 
-    fn key(&mut self, key: &Text) -> &mut OnlineChecker {
+    /// Passes an outcome to the checker of its key. Returns false if no order explains it.
+    fn check_outcome(&mut self, key: &Text, id: u64, outcome: &Outcome, gaps: &mut Gaps) -> bool {
+        let checker = self.checker_of(key);
+        let had_given_up = checker.has_given_up();
+        let is_accepted = checker.check_answer(id, &outcome.into());
+        // A checker that has given up accepts every answer, which must not count as a check.
+        let is_unchecked = is_accepted && checker.has_given_up();
+        if !is_unchecked {
+            self.checks += 1;
+        } else if !had_given_up {
+            let text = format!(
+                "Linearizability is no longer checked for the key {key}: so many requests overlapped that the check gave \
+                 up, at {MAX_STATES} possible states."
+            );
+            gaps.add(LINEARIZABILITY, Gap::TOO_MANY_STATES, &text);
+        }
+        is_accepted
+    }
+
+    /// The checker of a key, which is copied first if another run shares it.
+    fn checker_of(&mut self, key: &Text) -> &mut OnlineChecker {
         Arc::make_mut(self.keys.get_mut(key).expect("a request has named the key"))
     }
+}
+
+/// Whether a cluster that has just started has log entries from its initial disks.
+fn has_initial_entries<P: Protocol>(cluster: &Cluster<P>) -> bool {
+    let mut running = cluster.states().iter().flatten();
+    !cluster.setup().initial_disks.is_empty() && running.any(|state| state.last_slot() > 0)
 }

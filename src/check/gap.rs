@@ -17,6 +17,7 @@ pub struct Gap {
     pub text: Text,
 }
 
+// The causes. Programs match on these names, so they must not change.
 impl Gap {
     pub(crate) const NOT_PROMISED: &str = "not-promised";
     pub(crate) const INITIAL_DATA: &str = "initial-data";
@@ -32,6 +33,7 @@ impl Gap {
 pub(crate) struct Gaps(pub(crate) Vec<Gap>);
 
 impl Gaps {
+    /// Adds a gap, unless one with the same text is there already.
     pub(crate) fn add(&mut self, invariant: &'static str, cause: &'static str, text: &str) {
         let place = self.0.iter().take_while(|known| *known.text < *text).count();
         if self.0.get(place).is_none_or(|known| *known.text != *text) {
@@ -40,6 +42,8 @@ impl Gaps {
     }
 
     pub(crate) fn add_all(&mut self, gaps: &[Gap]) {
-        gaps.iter().for_each(|gap| self.add(gap.invariant, gap.cause, &gap.text));
+        for gap in gaps {
+            self.add(gap.invariant, gap.cause, &gap.text);
+        }
     }
 }

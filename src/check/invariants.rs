@@ -3,11 +3,11 @@
 //! An invariant depends on some parts of a node ([`Invariant::depends_on`]). After a step, only the invariants that
 //! depend on a changed part are checked.
 //!
-//! A broken invariant is data and no panic, so that the page can show it and the run can continue.
+//! A broken invariant is returned as data and does not panic, so that the page can show it and the run can continue.
 
-use super::client_checker::{self, ClientChecker, LINEARIZABILITY};
+use super::client_checker::{ClientChecker, LINEARIZABILITY, LINEARIZABILITY_CHECK};
 use super::gap::{Gap, Gaps};
-use super::violation::Violation;
+use super::violation::{CheckInfo, Violation};
 use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
@@ -18,19 +18,20 @@ const MAX_INVARIANTS: usize = 16;
 
 /// The name of the check that no node panics; see [`Protocol::CATCH_PANICS`].
 pub const NO_PANIC: &str = "no-panic";
-const NO_PANIC_SENTENCE: &str = "A node must not panic.";
-const NO_PANIC_SECTION: &str = "any protocol";
+const NO_PANIC_CHECK: CheckInfo =
+    CheckInfo { name: NO_PANIC, sentence: "A node must not panic.", section: "any protocol" };
+/// Its bit in [`InvariantChecker::enabled`], above those of the protocol's invariants.
 const NO_PANIC_BIT: u64 = 1 << MAX_INVARIANTS;
 
 /// Checks invariants, and remembers what they need to know of earlier steps.
 #[derive(Clone, Debug)]
 pub struct InvariantChecker<P: Protocol> {
     invariant_state: P::InvariantState,
-    /// A bit for each enabled invariant, in the order of [`Protocol::invariants`].
+    /// A bit for each enabled invariant, in the order of [`Protocol::invariants`], and [`NO_PANIC_BIT`].
     enabled: u64,
     /// For each part of a node, a bit for each invariant that depends on it.
     dependents: [u16; 32],
-    /// How often each invariant was checked. Small numbers: the model checker keeps a copy for each waiting state.
+    /// How often each invariant was checked. The type is small because the model checker copies it for each state.
     checks: [u32; MAX_INVARIANTS],
     /// Whether invariants are skipped if nothing has changed that they depend on.
     detects_changes: bool,
@@ -41,15 +42,10 @@ pub struct InvariantChecker<P: Protocol> {
 
 impl<P: Protocol> Default for InvariantChecker<P> {
     fn default() -> Self {
-        let dependents = std::array::from_fn(|part| {
-            let invariants = P::invariants().iter().enumerate();
-            invariants
-                .fold(0, |bits, (place, invariant)| bits | u16::from(invariant.depends_on >> part & 1 != 0) << place)
-        });
         InvariantChecker {
             invariant_state: P::InvariantState::default(),
             enabled: u64::MAX,
-            dependents,
+            dependents: std::array::from_fn(invariants_depending_on::<P>),
             checks: [0; MAX_INVARIANTS],
             detects_changes: true,
             clients: Some(Box::default()),
@@ -73,14 +69,10 @@ impl<P: Protocol> InvariantChecker<P> {
     /// like an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
     pub fn general_checks(&self, steps: u64) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
         let clients = self.clients.as_ref().filter(|clients| clients.is_enabled());
-        let clients = clients
-            .map(|clients| (LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION, clients.checks()));
-        clients.into_iter().chain(self.checks_panics().then_some((
-            NO_PANIC,
-            NO_PANIC_SENTENCE,
-            NO_PANIC_SECTION,
-            steps,
-        )))
+        let linearizability = clients.map(|clients| (LINEARIZABILITY_CHECK, clients.checks()));
+        let no_panic = self.checks_panics().then_some((NO_PANIC_CHECK, steps));
+        let checks = linearizability.into_iter().chain(no_panic);
+        checks.map(|(check, count)| (check.name, check.sentence, check.section, count))
     }
 
     /// What the chosen checks have left out so far.
@@ -96,7 +88,9 @@ impl<P: Protocol> InvariantChecker<P> {
 
     /// Stops checking linearizability in a search that has no reads.
     pub(crate) fn stop_without_reads(&mut self) {
-        if self.clients.take().is_some_and(|clients| clients.is_enabled()) {
+        let removed = self.clients.take();
+        // If the check was off already, that is either intended or has a gap of its own.
+        if removed.is_some_and(|clients| clients.is_enabled()) {
             self.gaps.add(LINEARIZABILITY, Gap::NO_READS, "Linearizability is not checked without reads.");
         }
     }
@@ -105,15 +99,20 @@ impl<P: Protocol> InvariantChecker<P> {
         P::CATCH_PANICS && self.enabled & NO_PANIC_BIT != 0
     }
 
-    /// The bit of a check in `enabled`.
+    /// The bit of a check in `enabled`. `None` for an unknown name, and for linearizability, which `clients` controls.
     fn bit(name: &str) -> Option<u64> {
-        let place = P::invariants().iter().position(|invariant| invariant.name == name);
-        place.map(|place| 1 << place).or((P::CATCH_PANICS && name == NO_PANIC).then_some(NO_PANIC_BIT))
+        match P::invariants().iter().position(|invariant| invariant.name == name) {
+            Some(index) => Some(1 << index),
+            None if P::CATCH_PANICS && name == NO_PANIC => Some(NO_PANIC_BIT),
+            None => None,
+        }
     }
 
     /// Hashes what the check of linearizability knows of earlier answers, if it is on.
     pub(crate) fn fold_answers(&self, hasher: &mut StableHasher) {
-        self.clients.iter().for_each(|clients| clients.fold(hasher));
+        if let Some(clients) = &self.clients {
+            clients.fold(hasher);
+        }
     }
 
     /// Checks every invariant after every step from now on, even if nothing has changed that it depends on. This finds
@@ -129,20 +128,21 @@ impl<P: Protocol> InvariantChecker<P> {
     ///
     /// One sentence if the protocol has no invariant of such a name.
     pub fn check_only(&mut self, names: &[impl AsRef<str>]) -> Result<(), String> {
-        let bit = |name: &str| {
-            let bit = Self::bit(name).or_else(|| (name == LINEARIZABILITY).then_some(0));
-            bit.ok_or_else(|| {
-                let known = P::invariants().iter().map(|invariant| invariant.name).chain([LINEARIZABILITY]);
-                let known: Vec<&str> = known.chain(P::CATCH_PANICS.then_some(NO_PANIC)).collect();
-                format!("{} has no invariant `{name}`: expected {}", P::VOCABULARY.title, known.join(", "))
-            })
-        };
-        if names.iter().all(|name| name.as_ref() != LINEARIZABILITY) {
+        let is_chosen = |check: &str| names.iter().any(|name| name.as_ref() == check);
+        if !is_chosen(LINEARIZABILITY) {
             self.clients = None;
         }
-        self.gaps.0.retain(|gap| names.iter().any(|name| name.as_ref() == gap.invariant));
-        self.enabled =
-            names.iter().map(|name| bit(name.as_ref())).try_fold(0, |bits, one| Ok::<_, String>(bits | one?))?;
+        self.gaps.0.retain(|gap| is_chosen(gap.invariant));
+        let mut enabled = 0;
+        for name in names {
+            let name = name.as_ref();
+            match Self::bit(name) {
+                Some(bit) => enabled |= bit,
+                None if name == LINEARIZABILITY => {}
+                None => return Err(unknown_invariant::<P>(name)),
+            }
+        }
+        self.enabled = enabled;
         Ok(())
     }
 
@@ -151,7 +151,9 @@ impl<P: Protocol> InvariantChecker<P> {
         if name == LINEARIZABILITY {
             self.clients = None;
         }
-        self.enabled &= !Self::bit(name).unwrap_or(0);
+        if let Some(bit) = Self::bit(name) {
+            self.enabled &= !bit;
+        }
     }
 
     /// Checks what the last step of the cluster has changed. Call this after every step, because invariants compare a
@@ -168,63 +170,98 @@ impl<P: Protocol> InvariantChecker<P> {
             self.check_node(cluster, changed)?;
         }
         if cluster.changed_nodes().is_empty() {
+            // `check_node` has not run, but a client may have sent a request that the invariants must know of.
             P::remember_requests(&mut self.invariant_state, cluster);
         }
         if let Some(clients) = &mut self.clients
             && let Err(text) = clients.check(cluster, &mut self.gaps)
         {
-            let check = [LINEARIZABILITY, client_checker::SENTENCE, client_checker::SECTION];
-            return Err(Violation::new(check, text, clients.checks(), cluster));
+            return Err(Violation::new(LINEARIZABILITY_CHECK, text, clients.checks(), cluster));
         }
         Ok(())
     }
 
+    /// Checks the enabled invariants that depend on what has changed in one node. If all hold, lets them remember its
+    /// new state.
     fn check_node(&mut self, cluster: &Cluster<P>, changed: NodeId) -> Result<(), Violation> {
+        // Unless it is narrowed down, the change covers all parts of the node.
         let mut change = NodeChange::new(changed, cluster.states(), cluster);
         if self.detects_changes {
             change.parts = P::changed_parts(&self.invariant_state, &change);
         }
-        let mut parts = change.parts;
-        let mut due = 0;
-        while parts != 0 {
-            due |= u64::from(self.dependents[parts.trailing_zeros() as usize]);
-            parts &= parts - 1;
+        let mut affected = 0;
+        for part in set_bits(change.parts.into()) {
+            affected |= u64::from(self.dependents[part]);
         }
-        due &= self.enabled;
-        let checked = due;
-        while due != 0 {
-            let place = due.trailing_zeros() as usize;
-            due &= due - 1;
-            let invariant = &P::invariants()[place];
-            self.checks[place] = self.checks[place].saturating_add(1);
-            (invariant.check)(&self.invariant_state, &change).map_err(|found| {
-                let Contradiction { text, claims } = *found;
+        let due = affected & self.enabled;
+
+        for index in set_bits(due) {
+            let invariant = &P::invariants()[index];
+            self.checks[index] = self.checks[index].saturating_add(1);
+            if let Err(contradiction) = (invariant.check)(&self.invariant_state, &change) {
+                let Contradiction { text, claims } = *contradiction;
                 let Invariant { name, sentence, section, .. } = *invariant;
-                Violation {
-                    claims,
-                    ..Violation::new([name, sentence, section], text, self.checks[place].into(), cluster)
-                }
-            })?;
+                let check = CheckInfo { name, sentence, section };
+                return Err(Violation { claims, ..Violation::new(check, text, self.checks[index].into(), cluster) });
+            }
         }
         P::remember(&mut self.invariant_state, &change);
-        if let Some((name, text)) = P::skipped_invariant(&self.invariant_state)
-            && let Some(bit) = Self::bit(name).filter(|bit| checked & bit != 0)
+
+        // An invariant that the protocol has skipped did not really pass: take back its count, and report the gap.
+        if let Some((name, why)) = P::skipped_invariant(&self.invariant_state)
+            && let Some(bit) = Self::bit(name)
+            && due & bit != 0
         {
             self.checks[bit.trailing_zeros() as usize] -= 1;
-            self.gaps.add(name, Gap::NOT_PROMISED, text);
+            self.gaps.add(name, Gap::NOT_PROMISED, why);
         }
         Ok(())
     }
 }
 
-fn check_no_panic<P: Protocol>(cluster: &Cluster<P>) -> Result<(), Violation> {
-    cluster.events().iter().try_for_each(|event| match event {
-        StepEvent::Sim(SimEvent::Panicked(node, text, _)) => {
-            let text = format!("{} panics: {text}", P::node_name(cluster.config(), *node));
-            let claims = vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }];
-            let check = [NO_PANIC, NO_PANIC_SENTENCE, NO_PANIC_SECTION];
-            Err(Violation { claims, ..Violation::new(check, text, cluster.steps(), cluster) })
+/// The indexes of the bits that are set, from the lowest.
+#[inline]
+fn set_bits(mut bits: u64) -> impl Iterator<Item = usize> {
+    std::iter::from_fn(move || {
+        if bits == 0 {
+            return None;
         }
-        _ => Ok(()),
+        let lowest = bits.trailing_zeros() as usize;
+        // Clears the lowest bit that is set.
+        bits &= bits - 1;
+        Some(lowest)
     })
+}
+
+/// A bit for each invariant that depends on the part of a node with this index.
+fn invariants_depending_on<P: Protocol>(part: usize) -> u16 {
+    let mut bits = 0;
+    for (index, invariant) in P::invariants().iter().enumerate() {
+        let depends_on_part = (invariant.depends_on >> part) & 1 != 0;
+        bits |= u16::from(depends_on_part) << index;
+    }
+    bits
+}
+
+fn unknown_invariant<P: Protocol>(name: &str) -> String {
+    let mut known: Vec<&str> = P::invariants().iter().map(|invariant| invariant.name).collect();
+    known.push(LINEARIZABILITY);
+    if P::CATCH_PANICS {
+        known.push(NO_PANIC);
+    }
+    format!("{} has no invariant `{name}`: expected {}", P::VOCABULARY.title, known.join(", "))
+}
+
+/// Fails if a node has panicked in the last step.
+fn check_no_panic<P: Protocol>(cluster: &Cluster<P>) -> Result<(), Violation> {
+    for event in cluster.events() {
+        if let StepEvent::Sim(SimEvent::Panicked(node, message, _)) = event {
+            let text = format!("{} panics: {message}", P::node_name(cluster.config(), *node));
+            let claims = vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }];
+            // This check runs once per step.
+            let checks = cluster.steps();
+            return Err(Violation { claims, ..Violation::new(NO_PANIC_CHECK, text, checks, cluster) });
+        }
+    }
+    Ok(())
 }

@@ -7,6 +7,7 @@
 
 use std::fmt;
 
+use crate::check::violation::CheckInfo;
 use crate::check::{MissingProgress, Violation};
 use crate::protocol::Protocol;
 use crate::protocol::view::{RoleMark, Window};
@@ -36,36 +37,65 @@ fn are_linked<P: Protocol>(cluster: &Cluster<P>, a: NodeId, b: NodeId) -> bool {
 /// Whether links lose, duplicate and reorder no more messages than they did at the start of the run.
 pub(crate) fn has_usual_links<P: Protocol>(cluster: &Cluster<P>) -> bool {
     let links = &cluster.network().links;
+    let initial = &cluster.setup().link;
     let is_usual = |rules: &LinkRules| {
-        let setup = &cluster.setup().link;
-        rules.loss <= setup.loss && rules.duplication <= setup.duplication && rules.reordering <= setup.reordering
+        rules.loss <= initial.loss && rules.duplication <= initial.duplication && rules.reordering <= initial.reordering
     };
-    let own = |from: Process| links.processes().filter_map(move |to| links.get(from, to).rules);
-    is_usual(&links.ordinary) && links.processes().flat_map(own).all(|rules| is_usual(&rules))
+    let own_rules_from = |from: Process| links.processes().filter_map(move |to| links.get(from, to).rules);
+    is_usual(&links.ordinary) && links.processes().flat_map(own_rules_from).all(|rules| is_usual(&rules))
 }
 
-/// Whether all links between the remaining nodes work. The others may be down, paused or isolated, if the protocol
-/// tolerates so many failures.
+/// Whether a node has no link that works in both directions to any other node. A single node is never cut off.
+fn is_cut_off<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> bool {
+    let mut others = NodeId::all(cluster.count()).filter(|other| *other != id);
+    cluster.count() > 1 && !others.any(|other| are_linked(cluster, id, other))
+}
+
+/// Whether all links between the remaining nodes work. The others may be down, paused or cut off, if the protocol
+/// tolerates that many failures.
 pub(crate) fn is_healed<P: Protocol>(cluster: &Cluster<P>) -> bool {
-    let nodes = || NodeId::all(cluster.count());
-    let is_isolated =
-        |id: NodeId| cluster.count() > 1 && nodes().all(|other| other == id || !are_linked(cluster, id, other));
-    let remaining: NodeSet = nodes().filter(|id| is_running(cluster, *id) && !is_isolated(*id)).collect();
-    u32::from(cluster.count()) <= remaining.len() + u32::from(P::tolerated_failures(cluster.count()))
-        && remaining.iter().all(|a| remaining.iter().all(|b| a == b || are_linked(cluster, a, b)))
+    let count = cluster.count();
+    let remaining: NodeSet =
+        NodeId::all(count).filter(|id| is_running(cluster, *id) && !is_cut_off(cluster, *id)).collect();
+    let failed = u32::from(count) - remaining.len();
+    if failed > u32::from(P::tolerated_failures(count)) {
+        return false;
+    }
+    let reaches_all = |node: NodeId| remaining.iter().all(|other| other == node || are_linked(cluster, node, other));
+    remaining.iter().all(reaches_all)
 }
 
 /// The nodes that can lead with the present logs and links.
 fn electable<P: Protocol>(cluster: &Cluster<P>) -> NodeSet {
-    P::electable(cluster.config(), cluster.states(), &|a, b| {
-        is_running(cluster, a) && is_running(cluster, b) && (a == b || are_linked(cluster, a, b))
-    })
+    let can_talk = |a: NodeId, b: NodeId| {
+        let both_run = is_running(cluster, a) && is_running(cluster, b);
+        both_run && (a == b || are_linked(cluster, a, b))
+    };
+    P::electable(cluster.config(), cluster.states(), &can_talk)
+}
+
+/// Whether some node that is not down considers itself the leader.
+fn has_leader<P: Protocol>(cluster: &Cluster<P>) -> bool {
+    let no_slots = Window { from: 1, count: 0 };
+    cluster.states().iter().flatten().any(|state| state.observe(cluster.config(), no_slots).mark == RoleMark::Crown)
+}
+
+/// What a client lacks that has not been served yet.
+fn missing_for(client: &Client) -> MissingProgress {
+    if client.pending.is_some() {
+        return MissingProgress::Answer(client.id);
+    }
+    match &client.last {
+        Some((_, _, LastAnswer::Unknown, _)) => MissingProgress::Result { client: client.id, expired: false },
+        Some((_, _, LastAnswer::Expired, _)) => MissingProgress::Result { client: client.id, expired: true },
+        _ => MissingProgress::Answer(client.id),
+    }
 }
 
 /// Waits until the cluster has made progress.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct LivenessCheck {
-    /// For each client, how many answers it had at the start of the check; `None` after it got another one.
+    /// For each client, how many answers it had at the start of the check; `None` once it has got a new result.
     unserved: Vec<Option<u64>>,
     /// If links stay cut: the nodes that could lead at every poll so far. Without any, no progress is expected.
     electable: Option<NodeSet>,
@@ -85,7 +115,10 @@ pub struct Stuck {
 impl fmt::Display for Stuck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.missing.fmt(f)?;
-        self.able_node.as_ref().map_or(Ok(()), |node| write!(f, ", though {node} reaches a majority"))
+        if let Some(node) = &self.able_node {
+            write!(f, ", though {node} reaches a majority")?;
+        }
+        Ok(())
     }
 }
 
@@ -103,8 +136,8 @@ pub(crate) enum LivenessStatus {
 }
 
 impl LivenessCheck {
-    /// Starts a check that lasts for [`PATIENCE`]. `links_stay_cut`: whether this is the second case of the module's
-    /// text.
+    /// Starts a check that lasts for [`PATIENCE`]. With `links_stay_cut`, progress is expected only as long as some
+    /// node can lead.
     pub(crate) fn start<P: Protocol>(cluster: &Cluster<P>, links_stay_cut: bool) -> LivenessCheck {
         LivenessCheck {
             unserved: cluster.clients().iter().map(|client| Some(client.answered)).collect(),
@@ -120,9 +153,12 @@ impl LivenessCheck {
             return LivenessStatus::Pending(self.next_poll);
         }
         for (client, unserved) in cluster.clients().iter().zip(&mut self.unserved) {
+            let has_new_answer = unserved.is_some_and(|answered_before| client.answered != answered_before);
             // An answer that leaves the outcome unknown is no progress.
-            let done = matches!(client.last, Some((_, _, LastAnswer::Done(_), _)));
-            *unserved = unserved.filter(|before| client.answered == *before || !done);
+            let has_result = matches!(client.last, Some((_, _, LastAnswer::Done(_), _)));
+            if has_new_answer && has_result {
+                *unserved = None;
+            }
         }
         let Some(missing) = self.missing(cluster) else { return LivenessStatus::Progress };
         if let Some(able) = &mut self.electable {
@@ -140,27 +176,18 @@ impl LivenessCheck {
         LivenessStatus::Pending(self.next_poll)
     }
 
-    /// What is missing for progress: a leader, or an answer for a client.
+    /// What is missing for progress: a leader, or else an answer for the first client that waits for one.
     fn missing<P: Protocol>(&self, cluster: &Cluster<P>) -> Option<MissingProgress> {
-        let config = cluster.config();
-        let no_slots = Window { from: 1, count: 0 };
-        let mut running = cluster.states().iter().filter_map(Option::as_ref);
-        if P::VOCABULARY.has_elections()
-            && !running.any(|state| state.observe(config, no_slots).mark == RoleMark::Crown)
-        {
+        if P::VOCABULARY.has_elections() && !has_leader(cluster) {
             return Some(MissingProgress::Leader);
         }
-        let waits = |(client, unserved): &(&Client, &Option<u64>)| unserved.is_some() && !client.is_done();
-        let client = cluster.clients().iter().zip(&self.unserved).find(waits)?.0;
-        Some(match &client.last {
-            Some((.., LastAnswer::Unknown, _)) if client.pending.is_none() => {
-                MissingProgress::Result { client: client.id, expired: false }
+        for (client, unserved) in cluster.clients().iter().zip(&self.unserved) {
+            // A client that has nothing more to send expects no answer.
+            if unserved.is_some() && !client.is_done() {
+                return Some(missing_for(client));
             }
-            Some((.., LastAnswer::Expired, _)) if client.pending.is_none() => {
-                MissingProgress::Result { client: client.id, expired: true }
-            }
-            _ => MissingProgress::Answer(client.id),
-        })
+        }
+        None
     }
 
     /// The violation to report after [`LivenessStatus::Stuck`].
@@ -169,7 +196,8 @@ impl LivenessCheck {
             None => "If a majority of the nodes runs and can communicate, a leader is elected and clients get answers.",
             Some(_) => "If a node that can win an election reaches a majority, a leader serves clients.",
         };
-        let violation = Violation::new([LIVENESS, sentence, "Raft §5.6, §9.3"], stuck.to_string(), 0, cluster);
+        let check = CheckInfo { name: LIVENESS, sentence, section: "Raft §5.6, §9.3" };
+        let violation = Violation::new(check, stuck.to_string(), 0, cluster);
         Violation { missing_progress: Some(stuck.missing), ..violation }
     }
 }

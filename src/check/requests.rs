@@ -6,7 +6,7 @@
 use serde::{Serialize, Serializer};
 
 use super::linearizability;
-use crate::kv::{Command, KvError, Outcome, Read};
+use crate::kv::{Command, KvError, Outcome, Read, Request};
 use crate::protocol::{Answer, Protocol};
 use crate::sim::{Cluster, LastAnswer, SimEvent, StepEvent};
 use crate::types::{ClientId, PersistentVec, Time};
@@ -114,6 +114,7 @@ impl Serialize for RequestRow {
 pub struct RequestLog {
     /// The timeline keeps many copies of a run, which share most of this list.
     rows: PersistentVec<RequestRow>,
+    /// How many calls and returns there have been.
     events: u64,
 }
 
@@ -128,46 +129,52 @@ impl RequestLog {
         let here = RunPosition { steps: cluster.steps(), at: cluster.now() };
         for event in cluster.events() {
             match event {
-                StepEvent::Sim(SimEvent::RequestSent { request, attempt: 1, .. }) => {
-                    let Some((client, seq)) = request.origin else { continue };
-                    let command = request.command.clone();
-                    let read = request.read;
-                    let call = self.next_event();
-                    self.rows.push(RequestRow {
-                        client,
-                        seq,
-                        command,
-                        read,
-                        call,
-                        returned: None,
-                        answer: None,
-                        asked: here,
-                        ended: None,
-                    });
-                }
+                StepEvent::Sim(SimEvent::RequestSent { request, attempt: 1, .. }) => self.record_call(request, here),
                 StepEvent::Sim(SimEvent::RequestAnswered(_, request, _, answer)) => {
-                    let (answer, is_known) = match answer {
-                        Answer::Done(outcome) => (LastAnswer::Done(outcome.clone()), true),
-                        Answer::Failed => (LastAnswer::Unknown, false),
-                        Answer::Expired => (LastAnswer::Expired, false),
-                        Answer::Redirect(_) | Answer::Busy => continue,
-                    };
-                    let returned = is_known.then(|| self.next_event());
-                    // A client sends one request after another, so the row is near the end.
-                    let is_answered = |row: &RequestRow| request.origin == Some((row.client, row.seq));
-                    let from_end = self.rows.iter().rev().position(is_answered);
-                    let row = from_end.and_then(|from_end| self.rows.get_mut(self.rows.len() - 1 - from_end));
-                    if let Some(row) = row {
-                        row.returned = returned;
-                        row.answer = Some(answer);
-                        row.ended = Some(here);
-                    }
+                    self.record_answer(request, answer, here);
                 }
                 _ => {}
             }
         }
     }
 
+    /// Adds a row for the first attempt of a client's request.
+    fn record_call(&mut self, request: &Request, here: RunPosition) {
+        let Some((client, seq)) = request.origin else { return };
+        let call = self.next_event();
+        self.rows.push(RequestRow {
+            client,
+            seq,
+            command: request.command.clone(),
+            read: request.read,
+            call,
+            returned: None,
+            answer: None,
+            asked: here,
+            ended: None,
+        });
+    }
+
+    /// Completes the row of a request, unless the answer makes its client retry.
+    fn record_answer(&mut self, request: &Request, answer: &Answer, here: RunPosition) {
+        // A request with an unknown outcome gets no return, because it may still take effect later.
+        let (answer, returned) = match answer {
+            Answer::Done(outcome) => (LastAnswer::Done(outcome.clone()), Some(self.next_event())),
+            Answer::Failed => (LastAnswer::Unknown, None),
+            Answer::Expired => (LastAnswer::Expired, None),
+            Answer::Redirect(_) | Answer::Busy => return,
+        };
+        // A client sends one request after another, so the row is near the end.
+        let is_its_row = |row: &RequestRow| request.origin == Some((row.client, row.seq));
+        let Some(from_end) = self.rows.iter().rev().position(is_its_row) else { return };
+        if let Some(row) = self.rows.get_mut(self.rows.len() - 1 - from_end) {
+            row.returned = returned;
+            row.answer = Some(answer);
+            row.ended = Some(here);
+        }
+    }
+
+    /// The number for a new call or return, from 1.
     fn next_event(&mut self) -> u64 {
         self.events += 1;
         self.events

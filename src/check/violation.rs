@@ -30,10 +30,18 @@ pub struct Violation {
     pub missing_progress: Option<MissingProgress>,
 }
 
+/// How reports describe a check. The fields become the first three of a [`Violation`].
+#[derive(Clone, Copy)]
+pub(super) struct CheckInfo {
+    pub(super) name: &'static str,
+    pub(super) sentence: &'static str,
+    pub(super) section: &'static str,
+}
+
 impl Violation {
-    /// A violation at the present moment of a cluster, of the check with this name, sentence and section.
-    pub(super) fn new<P: Protocol>(check: [&'static str; 3], text: String, checks: u64, cluster: &Cluster<P>) -> Self {
-        let [invariant, sentence, section] = check;
+    /// A violation at the present moment of a cluster. `checks` is how often the check has run, including this time.
+    pub(super) fn new<P: Protocol>(check: CheckInfo, text: String, checks: u64, cluster: &Cluster<P>) -> Self {
+        let CheckInfo { name: invariant, sentence, section } = check;
         let at = cluster.now();
         let steps = cluster.steps();
         let checks = u32::try_from(checks).unwrap_or(u32::MAX);

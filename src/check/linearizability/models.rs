@@ -148,8 +148,8 @@ fn apply(value: &Value, action: &Action, (before, after): Effect) -> Option<Valu
     })
 }
 
-/// The prefixes of `goal` that the appends among `actions` can extend to it, the longest first. That is `goal` itself.
-/// An append may be used more than once, so the list can be too long, but never too short.
+/// The prefixes of `goal` that the appends among `actions` can extend to it, from `goal` itself down to the
+/// shortest. An append may be used more than once here, so the list can be too long, but never too short.
 fn extendable_prefixes<'a>(goal: &'a str, actions: &[&Action]) -> Vec<&'a str> {
     // Each prefix only adds shorter ones, so taking the longest first visits none twice.
     let mut unvisited_lengths = BTreeSet::from([goal.len()]);
