@@ -9,7 +9,11 @@ use crate::sim::execute::no_pending_write;
 use crate::sim::{DiskOp, LossReason, QueuedRequest, SEED, SimEvent, Step, StepEvent};
 use crate::types::{ClientId, MAX_NODES, MessageId, NodeId, Span, Time};
 
+/// How much longer than the slowest round trip `spread` makes the gap between two timers.
+const SPREAD_MARGIN: Span = Span::millis(10);
+
 impl<P: Protocol> Cluster<P> {
+    /// Carries out any step that does not happen by itself.
     pub(super) fn apply_admin(&mut self, step: &Step) -> Result<(), Refusal> {
         match step {
             Step::Crash(node) => self.crash(*node),
@@ -48,7 +52,10 @@ impl<P: Protocol> Cluster<P> {
                 self.network.links.isolate(*node);
             }
             Step::Partition(groups) => {
-                groups.iter().flat_map(|group| group.iter()).try_for_each(|node| self.check_node(node))?;
+                for node in groups.iter().flat_map(|group| group.iter()) {
+                    self.check_node(node)?;
+                }
+                // All nodes that are in no group get `None`, so together they form one more group.
                 let group_of = |node: NodeId| groups.iter().position(|group| group.contains(node));
                 self.network.links.partition(&|from, to| group_of(from) != group_of(to));
             }
@@ -56,10 +63,13 @@ impl<P: Protocol> Cluster<P> {
                 self.check_node(*node)?;
                 self.hosts[node.index()].timers.drift = *drift;
             }
-            Step::Disk(node, flush_time) => {
-                node.map_or(Ok(()), |node| self.check_node(node))?;
-                for id in NodeId::all(self.count()).filter(|id| node.is_none_or(|node| node == *id)) {
-                    self.hosts[id.index()].disk.flush_time = *flush_time;
+            Step::Disk(Some(node), flush_time) => {
+                self.check_node(*node)?;
+                self.hosts[node.index()].disk.flush_time = *flush_time;
+            }
+            Step::Disk(None, flush_time) => {
+                for host in &mut self.hosts {
+                    host.disk.flush_time = *flush_time;
                 }
             }
             Step::Traffic(on) => {
@@ -68,11 +78,11 @@ impl<P: Protocol> Cluster<P> {
                     client.plan_random_request(self.now);
                 }
             }
-            Step::Align => self.set_main_timers(&|_, first| first)?,
+            Step::Align => self.space_main_timers(Span::ZERO)?,
             Step::Spread => {
                 // A bit more than a round trip, so that the first node wins its election before the next timer fires.
-                let gap = self.network.links.ordinary.latency.max.0.saturating_mul(2).saturating_add(10_000);
-                self.set_main_timers(&|rank, first| first + Span(gap.saturating_mul(rank)))?;
+                let round_trip = self.network.links.ordinary.latency.max.0.saturating_mul(2);
+                self.space_main_timers(Span(round_trip.saturating_add(SPREAD_MARGIN.0)))?;
             }
             other => unreachable!("`{other}` does not change the environment"),
         }
@@ -81,9 +91,10 @@ impl<P: Protocol> Cluster<P> {
 
     fn crash(&mut self, node: NodeId) -> Result<(), Refusal> {
         self.check_node(node)?;
-        if self.states[node.index()].take().is_none() {
+        if self.states[node.index()].is_none() {
             return Err(refusal!("already-down"(node), "{node} is down already"));
         }
+        self.states[node.index()] = None;
         self.stop_host(node);
         Ok(())
     }
@@ -101,11 +112,11 @@ impl<P: Protocol> Cluster<P> {
         self.events.extend(held.into_iter().map(|flight| StepEvent::Lost(flight, LossReason::Down)));
     }
 
+    /// Crashes a node so that only a part of its oldest unflushed write reaches the disk.
     fn crash_during_write(&mut self, node: NodeId) -> Result<(), Refusal> {
         self.check_running(node)?;
         let host = &mut self.hosts[node.index()];
-        let lost = host.disk.tear(self.rng, node);
-        let lost = lost.ok_or_else(|| no_pending_write(node))?;
+        let lost = host.disk.tear(self.rng, node).ok_or_else(|| no_pending_write(node))?;
         host.timers.disarm_all();
         self.states[node.index()] = None;
         self.changed.insert(node);
@@ -113,6 +124,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Wipes, backs up or restores the disk of a node. Only a backup is possible while the node runs.
     fn change_disk(&mut self, node: NodeId, op: DiskOp) -> Result<(), Refusal> {
         self.check_node(node)?;
         if op != DiskOp::Backup && self.states[node.index()].is_some() {
@@ -137,6 +149,7 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Starts a new node, which must have the next free ID. That does not make it a member: the protocol decides that.
     fn add_node(&mut self, node: NodeId) -> Result<(), Refusal> {
         let next = NodeId(self.count() + 1);
         if !P::VOCABULARY.can_add_nodes {
@@ -145,8 +158,9 @@ impl<P: Protocol> Cluster<P> {
         if self.check_node(node).is_ok() {
             return Err(refusal!("node-exists"(node, next), "{node} is there already: expected {next}"));
         }
-        if next.0 > MAX_NODES || node != next {
-            let expected = if next.0 > MAX_NODES { "no more".to_string() } else { next.to_string() };
+        let is_full = next.0 > MAX_NODES;
+        if is_full || node != next {
+            let expected = if is_full { "no more".to_string() } else { next.to_string() };
             return Err(refusal!("not-next-node"(node), "{node} cannot be the next node: expected {}", expected));
         }
         self.network.links.add_node();
@@ -160,14 +174,20 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Replaces the context that the cluster and all its clients share.
     pub(super) fn set_client_context(&mut self, context: ClientContext) {
         self.client_context = Arc::new(context);
-        self.clients.iter_mut().for_each(|client| client.set_context(self.client_context.clone()));
+        for client in &mut self.clients {
+            client.set_context(self.client_context.clone());
+        }
     }
 
+    /// Hands a command to a running node, unless the protocol refuses it in the present state of that node.
     fn send_admin_command(&mut self, node: NodeId, command: AdminCommand) -> Result<(), Refusal> {
         self.check_running(node)?;
-        command.names().iter().try_for_each(|id| self.check_node(id))?;
+        for named in command.names().iter() {
+            self.check_node(named)?;
+        }
         if let Some(state) = &self.states[node.index()] {
             state.check_admin_command_with_kind(self.config_of(node), command)?;
         }
@@ -196,13 +216,15 @@ impl<P: Protocol> Cluster<P> {
     /// Resumes a paused node. The schedule then delivers the messages that arrived in the meantime.
     fn resume(&mut self, node: NodeId) -> Result<(), Refusal> {
         self.check_node(node)?;
-        if !std::mem::replace(&mut self.hosts[node.index()].paused, false) {
+        if !self.hosts[node.index()].paused {
             return Err(refusal!("not-paused"(node), "{node} is not paused"));
         }
+        self.hosts[node.index()].paused = false;
         self.emit(SimEvent::Resumed(node));
         Ok(())
     }
 
+    /// Restarts all nodes that are down, and resumes all that are paused.
     fn resume_all(&mut self) -> Result<(), Refusal> {
         let stopped: Vec<NodeId> = NodeId::all(self.count())
             .filter(|id| self.states[id.index()].is_none() || self.hosts[id.index()].paused)
@@ -211,7 +233,11 @@ impl<P: Protocol> Cluster<P> {
             return Err(refusal!("all-running"(), "no node is down or paused"));
         }
         for node in stopped {
-            if self.states[node.index()].is_none() { self.restart(node)? } else { self.resume(node)? }
+            if self.states[node.index()].is_none() {
+                self.restart(node)?;
+            } else {
+                self.resume(node)?;
+            }
         }
         Ok(())
     }
@@ -224,8 +250,10 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Postpones the arrival of a message. If the network was going to lose it, it now arrives after all.
     fn delay(&mut self, id: MessageId, span: Span) -> Result<(), Refusal> {
         self.check_not_held(id)?;
+        // The messages are sorted by time, so it has to be taken out and inserted again.
         let mut flight = self.network.take(id)?;
         flight.arrives = flight.arrives + span;
         flight.lost = None;
@@ -236,10 +264,14 @@ impl<P: Protocol> Cluster<P> {
 
     /// Gives a client a request. The client sends it now, or after its running request.
     fn queue_request(&mut self, client: ClientId, request: QueuedRequest) -> Result<(), Refusal> {
-        if let Some(read) = request.read.filter(|_| P::VOCABULARY.reads.is_empty()) {
+        if let Some(read) = request.read
+            && P::VOCABULARY.reads.is_empty()
+        {
             return Err(refusal!("unsupported-read"(read), "{} has no reads by {read}", P::VOCABULARY.title));
         }
-        if let Some(node) = request.to.filter(|node| !self.client_endpoints().contains(node)) {
+        if let Some(node) = request.to
+            && !self.client_endpoints().contains(&node)
+        {
             let endpoints: Vec<String> = self.client_endpoints().iter().map(NodeId::to_string).collect();
             return Err(refusal!(
                 "not-an-endpoint"(node),
@@ -255,22 +287,29 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
-    /// Changes when the running main timers fire. `due` gets the rank of a timer in their current order, and the time
-    /// at which the first one fires.
-    fn set_main_timers(&mut self, due: &dyn Fn(u64, Time) -> Time) -> Result<(), Refusal> {
+    /// Reschedules the running main timers so that they fire `gap` apart, in their present order. The first keeps its
+    /// time, unless it is overdue. Paused nodes are left alone.
+    fn space_main_timers(&mut self, gap: Span) -> Result<(), Refusal> {
         let name = P::VOCABULARY.main_timer.unwrap_or_default();
-        let main =
-            P::Timer::find(name).ok_or_else(|| refusal!("no-main-timer"(), "this protocol has no such timers"))?;
-        let running: Vec<(Time, NodeId)> = NodeId::all(self.count())
-            .filter(|id| !self.hosts[id.index()].paused)
-            .filter_map(|id| self.hosts[id.index()].timers.get(main).map(|timer| (timer.due, id)))
-            .collect();
-        let Some(first) = running.iter().map(|(due, _)| *due).min() else {
+        let Some(main) = P::Timer::find(name) else {
+            return Err(refusal!("no-main-timer"(), "this protocol has no such timers"));
+        };
+        let mut running: Vec<(Time, NodeId)> = Vec::new();
+        for (node, host) in NodeId::all(self.count()).zip(&self.hosts) {
+            if !host.paused
+                && let Some(timer) = host.timers.get(main)
+            {
+                running.push((timer.due, node));
+            }
+        }
+        let Some(first_due) = running.iter().map(|(due, _)| *due).min() else {
             return Err(refusal!("no-timer-running"(timer = name), "no {timer} timer is running"));
         };
-        for timer in &running {
-            let rank = running.iter().filter(|other| *other < timer).count() as u64;
-            self.hosts[timer.1.index()].timers.set_due(main, due(rank, first.max(self.now)));
+        let start = first_due.max(self.now);
+        for &(due, node) in &running {
+            // Of two timers with the same time, that of the lower node comes first.
+            let earlier_timers = running.iter().filter(|other| **other < (due, node)).count() as u64;
+            self.hosts[node.index()].timers.set_due(main, start + Span(gap.0.saturating_mul(earlier_timers)));
         }
         Ok(())
     }

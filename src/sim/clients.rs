@@ -2,7 +2,7 @@
 //!
 //! A client has at most one request running and sends the next one after an answer. It sends the request to the node
 //! that it believes to be the leader, and follows redirects. Without an answer it tries another node. All attempts
-//! carry the same request number, so nodes can recognise retries.
+//! carry the same request number, so nodes can recognize retries.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -11,6 +11,11 @@ use crate::kv::{Command, Outcome, Read, Request, outcome_text};
 use crate::protocol::Answer;
 use crate::rng::{Purpose, Rng};
 use crate::types::{ClientId, NodeId, Span, Spread, Text, Time};
+
+/// Nodes with outdated information can redirect a client in circles. So it backs off once in this many attempts.
+const ATTEMPTS_PER_BACKOFF: u64 = 4;
+/// Random puts choose among this many values.
+const RANDOM_VALUES: usize = 100;
 
 /// How clients behave.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -43,7 +48,8 @@ impl Default for ClientRules {
     }
 }
 
-/// [`ClientRules`] is public and cannot get a field. So this mark follows the keys, none of which has a space.
+/// The last of [`ClientRules::keys`] if puts overwrite. A field would be clearer, but adding one to that public struct
+/// would break the code of users. No real key can be mistaken for this mark, because keys have no spaces.
 const OVERWRITES: &str = "puts overwrite";
 
 impl ClientRules {
@@ -54,6 +60,11 @@ impl ClientRules {
 
     pub(crate) fn overwrites(&self) -> bool {
         self.keys.last().is_some_and(|last| **last == *OVERWRITES)
+    }
+
+    /// The keys of random requests, without the mark [`OVERWRITES`].
+    fn real_keys(&self) -> &[Text] {
+        if self.overwrites() { &self.keys[..self.keys.len() - 1] } else { &self.keys }
     }
 }
 
@@ -170,6 +181,23 @@ pub(super) enum ClientAction {
     Send(NodeId),
 }
 
+/// Where a client sends an attempt.
+#[derive(Clone, Copy)]
+enum Target {
+    /// To the node that the user has chosen.
+    Node(NodeId),
+    /// To the node that the client believes to be the leader, or to a random one if it knows none.
+    Leader,
+    /// To a random node other than this one, which has not answered.
+    Avoiding(NodeId),
+}
+
+/// The cause of a random number that a client draws. `request` numbers its requests, and `draw` tells apart the draws
+/// for one request.
+fn cause(client: ClientId, draw: u64, request: u64) -> [u64; 2] {
+    [(u64::from(client.0) << 32) | draw, request]
+}
+
 impl Client {
     pub(super) fn new(id: ClientId, context: Arc<ClientContext>, traffic: bool) -> Self {
         Client {
@@ -207,64 +235,80 @@ impl Client {
 
     /// Decides when to send the next random request, if the client has nothing else to do.
     pub(super) fn plan_random_request(&mut self, now: Time) {
-        if self.pending.is_none() && self.queue.is_empty() {
-            let ClientContext { rules, rng, .. } = &*self.context;
-            let more = self.traffic && rules.requests.is_none_or(|limit| self.random < limit);
-            let cause = [u64::from(self.id.0), self.latest];
-            let due = more.then(|| now + rng.within(Purpose::Think, cause, rules.think));
-            self.state = ClientState::Idle(due);
+        if self.pending.is_some() || !self.queue.is_empty() {
+            return;
         }
+        let ClientContext { rules, rng, .. } = &*self.context;
+        let has_requests_left = rules.requests.is_none_or(|limit| self.random < limit);
+        self.state = if self.traffic && has_requests_left {
+            let cause = [u64::from(self.id.0), self.latest];
+            ClientState::Idle(Some(now + rng.within(Purpose::Think, cause, rules.think)))
+        } else {
+            ClientState::Idle(None)
+        };
     }
 
     /// Starts the next request, or retries the running one.
     pub(super) fn wake(&mut self, now: Time) -> ClientAction {
         match self.state {
-            ClientState::Idle(_) => {
-                let queued = self.queue.pop_front();
-                let QueuedRequest { command, to, read } = queued.unwrap_or_else(|| {
-                    self.random += 1;
-                    QueuedRequest { command: self.random_command(), to: None, read: None }
-                });
-                self.latest += 1;
-                let request = match read {
-                    Some(read) => Request::with_read(self.id, self.latest, command, read),
-                    None => Request::new(self.id, self.latest, command),
-                };
-                let request = request.for_store(self.context.rules.overwrites());
-                self.pending = Some(Pending { request, seq: self.latest, since: now, attempts: 0 });
-                self.send(to, None, now)
-            }
+            ClientState::Idle(_) => self.start_request(now),
             // The node may be down or cut off, so try another one and forget who the leader was.
             ClientState::Waiting { to, .. } => {
                 self.leader = None;
-                self.send(None, Some(to), now)
+                self.send(Target::Avoiding(to), now)
             }
-            ClientState::NoLeader(_) | ClientState::LeaderBusy(_) => self.send(None, None, now),
+            ClientState::NoLeader(_) | ClientState::LeaderBusy(_) => self.send(Target::Leader, now),
         }
     }
 
-    /// Sends the running request to `to`, or else to the leader, or else to a random node other than `except`.
-    fn send(&mut self, to: Option<NodeId>, except: Option<NodeId>, now: Time) -> ClientAction {
-        let ClientContext { rules, rng, endpoints } = &*self.context;
+    /// Sends the first request in the queue, or a random one if the queue is empty.
+    fn start_request(&mut self, now: Time) -> ClientAction {
+        let QueuedRequest { command, to, read } = match self.queue.pop_front() {
+            Some(queued) => queued,
+            None => {
+                self.random += 1;
+                QueuedRequest { command: self.random_command(), to: None, read: None }
+            }
+        };
+        self.latest += 1;
+        let request = match read {
+            Some(read) => Request::with_read(self.id, self.latest, command, read),
+            None => Request::new(self.id, self.latest, command),
+        };
+        let request = request.for_store(self.context.rules.overwrites());
+        self.pending = Some(Pending { request, seq: self.latest, since: now, attempts: 0 });
+        self.send(to.map_or(Target::Leader, Target::Node), now)
+    }
+
+    /// Makes one more attempt at the running request, and starts to wait for its answer.
+    fn send(&mut self, target: Target, now: Time) -> ClientAction {
         let Some(pending) = &mut self.pending else { return ClientAction::Wait };
         pending.attempts += 1;
-        let cause = [u64::from(self.id.0) << 32 | pending.attempts, pending.seq];
-        let random = || {
-            let others = endpoints.iter().filter(|node| Some(**node) != except);
-            let count = others.clone().count() as u64;
-            let index = usize::try_from(rng.below(Purpose::Target, cause, count)).unwrap_or(0);
-            // If there is no other node, try the same one again.
-            others.clone().nth(index).copied().unwrap_or(endpoints[0])
+        let cause = cause(self.id, pending.attempts, pending.seq);
+        let to = match target {
+            Target::Node(node) => node,
+            Target::Leader => self.leader.unwrap_or_else(|| self.random_endpoint(cause, None)),
+            Target::Avoiding(node) => self.random_endpoint(cause, Some(node)),
         };
-        let to = to.or(self.leader).unwrap_or_else(random);
-        self.state = ClientState::Waiting { to, until: now + rules.timeout };
+        self.state = ClientState::Waiting { to, until: now + self.context.rules.timeout };
         ClientAction::Send(to)
+    }
+
+    /// A random node that accepts requests. It is not `except`, unless there is no other.
+    fn random_endpoint(&self, cause: [u64; 2], except: Option<NodeId>) -> NodeId {
+        let ClientContext { rng, endpoints, .. } = &*self.context;
+        let candidates = || endpoints.iter().copied().filter(|node| Some(*node) != except);
+        let index = usize::try_from(rng.below(Purpose::Target, cause, candidates().count() as u64)).unwrap_or(0);
+        candidates().nth(index).unwrap_or(endpoints[0])
     }
 
     /// Handles an answer. Ignores answers to earlier requests, and redirects in answer to earlier attempts.
     pub(super) fn handle_answer(&mut self, from: NodeId, seq: u64, answer: &Answer, now: Time) -> ClientAction {
-        let Some(pending) = self.pending.as_ref().filter(|p| p.seq == seq) else { return ClientAction::Wait };
-        let is_latest = matches!(self.state, ClientState::Waiting { to, .. } if to == from);
+        let Some(pending) = &self.pending else { return ClientAction::Wait };
+        if pending.seq != seq {
+            return ClientAction::Wait;
+        }
+        let answers_latest_attempt = matches!(self.state, ClientState::Waiting { to, .. } if to == from);
         let ended = match answer {
             Answer::Done(outcome) => {
                 self.leader = Some(from);
@@ -272,17 +316,18 @@ impl Client {
             }
             Answer::Failed => LastAnswer::Unknown,
             Answer::Expired => LastAnswer::Expired,
-            Answer::Busy | Answer::Redirect(_) if !is_latest => return ClientAction::Wait,
+            // The client has moved on to another node, or is backing off already.
+            Answer::Busy | Answer::Redirect(_) if !answers_latest_attempt => return ClientAction::Wait,
             Answer::Busy => {
                 self.leader = Some(from);
                 self.state = ClientState::LeaderBusy(self.retry_time(seq, now));
                 return ClientAction::Wait;
             }
-            // Nodes with outdated information can redirect in circles. So take a break after every fourth attempt.
-            Answer::Redirect(Some(leader)) if pending.attempts % 4 != 0 => {
+            Answer::Redirect(Some(leader)) if pending.attempts % ATTEMPTS_PER_BACKOFF != 0 => {
                 self.leader = Some(*leader);
-                return self.send(None, None, now);
+                return self.send(Target::Leader, now);
             }
+            // Either the node knows no leader, or the redirects may be going in a circle.
             Answer::Redirect(leader) => {
                 self.leader = *leader;
                 self.state = ClientState::NoLeader(self.retry_time(seq, now));
@@ -292,30 +337,35 @@ impl Client {
         self.last = Some((seq, pending.request.command.clone(), ended, now));
         self.pending = None;
         self.answered += 1;
-        // Sends a queued request at once.
+        // Being due now sends a queued request at once. If there is none, `plan_random_request` replaces this time.
         self.state = ClientState::Idle(Some(now));
         self.plan_random_request(now);
         ClientAction::Wait
     }
 
+    /// When to retry the running request after a random backoff.
     fn retry_time(&self, seq: u64, now: Time) -> Time {
         let ClientContext { rules, rng, .. } = &*self.context;
         let attempts = self.pending.as_ref().map_or(0, |pending| pending.attempts);
-        let cause = [u64::from(self.id.0) << 32 | attempts, seq];
-        now + rng.within(Purpose::Backoff, cause, rules.backoff)
+        now + rng.within(Purpose::Backoff, cause(self.id, attempts, seq), rules.backoff)
     }
 
     /// A `get`, `put` or (if allowed) `delete` of a random key, with a value from `val_0` to `val_99`.
     fn random_command(&self) -> Command {
+        // Each draw has its own cause, so that they are independent.
+        const KEY: u64 = 1;
+        const OPERATION: u64 = 2;
+        const VALUE: u64 = 3;
         let ClientContext { rules, rng, .. } = &*self.context;
         let draw = |what: u64, bound: usize| {
-            let cause = [u64::from(self.id.0) << 32 | what, self.random];
-            usize::try_from(rng.below(Purpose::Request, cause, bound as u64)).unwrap_or(0)
+            let number = rng.below(Purpose::Request, cause(self.id, what, self.random), bound as u64);
+            usize::try_from(number).unwrap_or(0)
         };
-        let key = rules.keys[draw(1, rules.keys.len() - usize::from(rules.overwrites()))].clone();
-        match draw(2, if rules.deletes { 3 } else { 2 }) {
+        let key = rules.keys[draw(KEY, rules.real_keys().len())].clone();
+        let operations = if rules.deletes { 3 } else { 2 };
+        match draw(OPERATION, operations) {
             0 => Command::Get { key },
-            1 => Command::Put { key, value: format!("val_{}", draw(3, 100)).into() },
+            1 => Command::Put { key, value: format!("val_{}", draw(VALUE, RANDOM_VALUES)).into() },
             _ => Command::Delete { key },
         }
     }

@@ -6,8 +6,12 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::rng::{Purpose, Rng};
+use crate::rng::{Purpose, Ratio, Rng};
 use crate::types::{NodeId, Span, Spread, Time};
+
+/// The rate of an accurate clock, in parts per million.
+const MILLION: u64 = 1_000_000;
+const PPM_PER_PERCENT: i32 = 10_000;
 
 /// How much faster (or slower, if negative) than virtual time a clock runs. At most 50%. Its text is `+5%`, `-0.25%` or
 /// `0%`.
@@ -22,7 +26,7 @@ impl Drift {
 
     /// A drift in percent, limited to -50 to 50.
     pub fn percent(percent: i32) -> Drift {
-        Drift { ppm: percent.saturating_mul(10_000).clamp(-Self::MAX_PPM, Self::MAX_PPM) }
+        Drift { ppm: percent.saturating_mul(PPM_PER_PERCENT).clamp(-Self::MAX_PPM, Self::MAX_PPM) }
     }
 
     /// Whether the clock runs fast or slow.
@@ -31,23 +35,37 @@ impl Drift {
     }
 
     /// Whether the clock is off by more than this share.
-    pub(crate) fn exceeds(self, bound: crate::rng::Ratio) -> bool {
+    pub(crate) fn exceeds(self, bound: Ratio) -> bool {
         self.ppm.unsigned_abs() > bound.ppm()
     }
 
     /// What a clock with this drift does: `runs 5% fast`.
     pub(crate) fn told(self) -> String {
-        match self.to_string().split_at(1) {
-            ("+", percent) => format!("runs {percent} fast"),
-            ("-", percent) => format!("runs {percent} slow"),
-            _ => "is accurate again".to_string(),
+        match self.ppm {
+            0 => "is accurate again".to_string(),
+            1.. => format!("runs {} fast", self.magnitude_text()),
+            _ => format!("runs {} slow", self.magnitude_text()),
         }
+    }
+
+    /// The drift in percent, without its sign and without trailing zeros: `5%`, `0.25%`.
+    fn magnitude_text(self) -> String {
+        let whole = self.ppm.abs() / PPM_PER_PERCENT;
+        let fraction = self.ppm.abs() % PPM_PER_PERCENT;
+        if fraction == 0 {
+            return format!("{whole}%");
+        }
+        let decimals = format!("{fraction:04}");
+        format!("{whole}.{}%", decimals.trim_end_matches('0'))
     }
 
     /// The virtual time that passes while this clock measures `span`.
     pub fn stretch(self, span: Span) -> Span {
-        let rate = u64::try_from(1_000_000 + i64::from(self.ppm)).unwrap_or(1_000_000);
-        if rate == 1_000_000 { span } else { Span(span.0.saturating_mul(1_000_000) / rate) }
+        if !self.is_off() {
+            return span;
+        }
+        let rate = MILLION.saturating_add_signed(self.ppm.into());
+        Span(span.0.saturating_mul(MILLION) / rate)
     }
 }
 
@@ -58,12 +76,7 @@ impl fmt::Display for Drift {
             1.. => "+",
             _ => "-",
         };
-        let whole = self.ppm.abs() / 10_000;
-        let rest = self.ppm.abs() % 10_000;
-        if rest == 0 {
-            return write!(f, "{sign}{whole}%");
-        }
-        write!(f, "{sign}{whole}.{}%", format!("{rest:04}").trim_end_matches('0'))
+        write!(f, "{sign}{}", self.magnitude_text())
     }
 }
 
@@ -72,12 +85,11 @@ impl FromStr for Drift {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let wrong = || format!("`{text}` is not a drift: expected -50% to +50%, such as +5% or -0.25%");
-        let (sign, share) = match text.as_bytes().first() {
-            Some(b'-') => (-1, &text[1..]),
-            Some(b'+') => (1, &text[1..]),
-            _ => (1, text),
+        let (sign, share) = match text.strip_prefix('-') {
+            Some(share) => (-1, share),
+            None => (1, text.strip_prefix('+').unwrap_or(text)),
         };
-        let ratio: crate::rng::Ratio = share.parse().map_err(|_: String| wrong())?;
+        let ratio: Ratio = share.parse().map_err(|_: String| wrong())?;
         let ppm = sign * i32::try_from(ratio.ppm()).map_err(|_| wrong())?;
         if ppm.abs() > Self::MAX_PPM { Err(wrong()) } else { Ok(Drift { ppm }) }
     }
@@ -110,15 +122,16 @@ impl Timers {
         Timers { running: vec![None; count], first: None, starts: vec![0; count], drift }
     }
 
-    /// Starts a timer, or restarts it.
+    /// Starts or restarts a timer, with a random duration `within` a range, as measured by the clock of the node.
     pub(super) fn arm(&mut self, rng: Rng, node: NodeId, index: usize, within: Spread, now: Time) {
         self.starts[index] += 1;
-        let cause = [u64::from(node.0) << 8 | index as u64, self.starts[index]];
-        let span = self.drift.stretch(rng.within(Purpose::Timer, cause, within));
-        self.running[index] = Some(RunningTimer { started: now, due: now + span });
-        match self.first {
-            Some((due, first)) if first != index && due < now + span => {}
-            _ => self.find_first(),
+        // The duration depends only on the node, the timer and its count, so nothing that happens elsewhere changes it.
+        let cause = [(u64::from(node.0) << 8) | index as u64, self.starts[index]];
+        let due = now + self.drift.stretch(rng.within(Purpose::Timer, cause, within));
+        self.running[index] = Some(RunningTimer { started: now, due });
+        let other_stays_first = self.first.is_some_and(|(first_due, first)| first != index && first_due < due);
+        if !other_stays_first {
+            self.find_first();
         }
     }
 
@@ -160,6 +173,7 @@ impl Timers {
         self.first
     }
 
+    /// Recomputes `first`. It must be called after every change of `running` that could affect it.
     fn find_first(&mut self) {
         let running = self.running.iter().enumerate();
         self.first = running.filter_map(|(index, timer)| timer.map(|timer| (timer.due, index))).min();

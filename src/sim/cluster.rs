@@ -52,7 +52,8 @@ pub struct Cluster<P: Protocol> {
     pub(super) events: Vec<StepEvent<P>>,
     /// Which kinds of events the last step produced.
     pub(super) summary: EventSummary,
-    /// The messages that nodes sent in the last step, unless `summary` says that there are none.
+    /// The messages that nodes sent in the last step. The list is stale if `summary.sent` is empty: it is cleared only
+    /// when a step sends its first message, so that a refused step leaves it intact.
     pub(super) sent: Vec<(MessageId, Slot)>,
     /// The nodes that the last step changed.
     pub(super) changed: NodeSet,
@@ -68,8 +69,21 @@ pub struct Cluster<P: Protocol> {
     pub(super) buffers: Option<Box<Buffers<P>>>,
 }
 
-/// Empty lists for the effects of a node, and for the receipts of its writes that are flushed at once.
-pub(super) type Buffers<P> = (Effects<P>, Vec<<<P as Protocol>::Durable as Durable>::Receipt>);
+/// The lists that a node needs while it handles an input. No effect or receipt stays in them afterward.
+#[derive(Clone, Debug)]
+pub(super) struct Buffers<P: Protocol> {
+    /// What the node wants done.
+    pub(super) effects: Effects<P>,
+    /// The receipts for those of its writes that were flushed at once. The node has yet to handle them.
+    pub(super) receipts: Vec<<P::Durable as Durable>::Receipt>,
+}
+
+// Deriving this would require `P: Default`.
+impl<P: Protocol> Default for Buffers<P> {
+    fn default() -> Self {
+        Buffers { effects: Effects::default(), receipts: Vec::new() }
+    }
+}
 
 impl<P: Protocol> Host<P> {
     pub(super) fn new(id: NodeId, setup: &Setup<P>) -> Self {
@@ -123,8 +137,9 @@ impl<P: Protocol> Cluster<P> {
             cluster.start_node(id);
             cluster.hosts[id.index()].disk.forget_first_start();
         }
-        let now = cluster.now;
-        cluster.clients.iter_mut().for_each(|client| client.plan_random_request(now));
+        for client in &mut cluster.clients {
+            client.plan_random_request(cluster.now);
+        }
         cluster
     }
 
@@ -170,6 +185,8 @@ impl<P: Protocol> Cluster<P> {
     ///
     /// A [`Refusal`], which also has a kind and values.
     pub fn try_apply(&mut self, step: &Step) -> Result<(), Refusal> {
+        // A step checks its preconditions before it changes anything. But `apply_valid` first resets what is known
+        // about the last step, so that must be saved here.
         std::mem::swap(&mut self.events, &mut self.previous_events);
         let changed = self.changed;
         let summary = self.summary;
@@ -186,12 +203,12 @@ impl<P: Protocol> Cluster<P> {
     /// Like [`Cluster::try_apply`], but faster: if the step is refused after all, the events of the last one are lost.
     pub(super) fn apply_valid(&mut self, step: &Step) -> Result<(), Refusal> {
         self.events.clear();
-        (self.changed, self.summary) = Default::default();
-        self.summary.is_scheduled =
+        self.changed = NodeSet::EMPTY;
+        let is_scheduled =
             matches!(step, Step::Deliver(_) | Step::Drop(_) | Step::Timeout(..) | Step::Flush(_) | Step::Wake(_));
+        self.summary = EventSummary { is_scheduled, ..EventSummary::default() };
         self.execute(step)?;
-        // Time that passes is not part of the hash. Otherwise the hash would depend on how often a user looks at the
-        // run.
+        // Passing time is left out of the hash, which would otherwise depend on how often a user looks at the run.
         if !matches!(step, Step::Until(_)) {
             self.steps += 1;
             if self.recorded {
@@ -307,12 +324,13 @@ impl<P: Protocol> Cluster<P> {
 
     /// See [`Effects::take_rules`].
     pub(crate) fn take_rules(&mut self, rules: &mut Vec<u64>) {
-        self.buffers.get_or_insert_default().0.take_rules(rules);
+        self.buffers.get_or_insert_default().effects.take_rules(rules);
     }
 
     /// Saves memory before a copy of the cluster is kept, see [`Protocol::share`].
     pub fn share(&mut self) {
-        P::share(&mut self.states, self.hosts.iter_mut().map(|host| host.disk.durable_mut()).collect());
+        let disks = self.hosts.iter_mut().map(|host| host.disk.durable_mut()).collect();
+        P::share(&mut self.states, disks);
     }
 }
 
@@ -336,16 +354,20 @@ impl<P: Protocol> StepContext<P> for Cluster<P> {
 
     fn notes(&self, node: NodeId, each: &mut dyn FnMut(&P::Note)) {
         for event in self.events() {
-            match event {
-                StepEvent::Noted(by, note) if *by == node => each(note),
-                _ => {}
+            if let StepEvent::Noted(by, note) = event
+                && *by == node
+            {
+                each(note);
             }
         }
     }
 
     fn sent(&self, node: NodeId, each: &mut dyn FnMut(NodeId, &P::Message)) {
-        let sent = if self.summary.sent.contains(node) { &self.sent[..] } else { &[] };
-        for (id, slot) in sent {
+        if !self.summary.sent.contains(node) {
+            // `self.sent` may still be that of an earlier step.
+            return;
+        }
+        for (id, slot) in &self.sent {
             if let Process::Node(to) = id.to
                 && id.from == node.into()
                 && let Some(Flight { payload: Payload::Protocol(message), .. }) = self.network.flight_in(*slot, *id)
@@ -357,8 +379,10 @@ impl<P: Protocol> StepContext<P> for Cluster<P> {
 
     fn new_requests(&self, each: &mut dyn FnMut(ClientId, u64)) {
         for event in self.events() {
-            if let StepEvent::Sim(SimEvent::RequestSent { client, request, attempt: 1, .. }) = event {
-                request.origin.into_iter().for_each(|(_, seq)| each(*client, seq));
+            if let StepEvent::Sim(SimEvent::RequestSent { client, request, attempt: 1, .. }) = event
+                && let Some((_, seq)) = request.origin
+            {
+                each(*client, seq);
             }
         }
     }

@@ -49,13 +49,13 @@ fn read_members(words: &[&str], roles: Roles) -> Result<AdminCommand, String> {
         _ => (words, false),
     };
     let mut parts = words.split(|word| *word == "learners");
-    let set = |words: Option<&[&str]>| words.unwrap_or_default().iter().map(|word| roles.node(word)).collect();
-    let voters: Result<NodeSet, String> = set(parts.next());
-    let learners: Result<NodeSet, String> = set(parts.next());
+    let voters = parts.next().unwrap_or_default();
+    let learners = parts.next().unwrap_or_default();
     if parts.next().is_some() {
         return Err("`learners` appears twice: expected it once, after the voters".to_string());
     }
-    Ok(AdminCommand::Members { voters: voters?, learners: learners?, stay })
+    let read_nodes = |words: &[&str]| words.iter().map(|word| roles.node(word)).collect::<Result<NodeSet, String>>();
+    Ok(AdminCommand::Members { voters: read_nodes(voters)?, learners: read_nodes(learners)?, stay })
 }
 
 impl fmt::Display for AdminCommand {
@@ -73,11 +73,16 @@ impl fmt::Display for AdminCommand {
             AdminCommand::ForceNewCluster(_) => f.write_str("force-new-cluster"),
             AdminCommand::Members { voters, learners, stay } => {
                 f.write_str("members")?;
-                voters.iter().try_for_each(|id| write!(f, " {id}"))?;
+                for id in voters.iter() {
+                    write!(f, " {id}")?;
+                }
                 if !learners.is_empty() {
                     write!(f, " learners {learners}")?;
                 }
-                f.write_str(if *stay { " stay" } else { "" })
+                if *stay {
+                    f.write_str(" stay")?;
+                }
+                Ok(())
             }
         }
     }

@@ -36,14 +36,18 @@ impl<P: Protocol> Cluster<P> {
 
     /// Takes all further random numbers from another seed. Running timers and messages in flight keep their times.
     pub(super) fn set_seed(&mut self, step: &Step, seed: &str) -> Result<(), Refusal> {
-        let wrong = |_| invalid_value(SEED, format!("`{seed}` is not a seed: expected a whole number"));
-        self.rng = Rng::new(seed.parse().map_err(wrong)?);
+        let Ok(number) = seed.parse() else {
+            return Err(invalid_value(SEED, format!("`{seed}` is not a seed: expected a whole number")));
+        };
+        self.rng = Rng::new(number);
+        // Clients have their own copy of the generator.
         self.set_client_context(ClientContext { rng: self.rng, ..ClientContext::clone(&self.client_context) });
         self.emit(SimEvent::EnvironmentChanged(step.clone()));
         Ok(())
     }
 
-    /// Changes an option, for all nodes or for `only` one. The nodes that run get to know it at once.
+    /// Changes an option, for all nodes or for `only` one, and tells those of them that are not down. `step` is the
+    /// step that asks for this, for the event.
     pub(super) fn set_option(
         &mut self,
         step: &Step,
@@ -51,45 +55,52 @@ impl<P: Protocol> Cluster<P> {
         name: &str,
         value: &str,
     ) -> Result<(), Refusal> {
-        only.map_or(Ok(()), |node| self.check_node(node))?;
+        if let Some(node) = only {
+            self.check_node(node)?;
+        }
         let options = P::options();
         // Bugs are injected into the whole cluster.
-        let bug = P::bug_option().filter(|_| only.is_none());
+        let bug = if only.is_none() { P::bug_option() } else { None };
         let Some(option) = options.iter().chain(P::preset()).chain(bug).find(|option| option.name == name) else {
             let known: Vec<&str> = options.iter().map(|option| option.name).collect();
-            return Err(unknown_option(name, &known, P::VOCABULARY.title, only.is_some()));
+            return Err(unknown_option(name, &known, P::VOCABULARY.title, only));
         };
-        let changed = |config: &Arc<P::Config>| {
-            let mut config = P::Config::clone(config);
-            let result = option.choose(&mut config, value).map(|()| Arc::new(config));
-            result.map_err(|why| invalid_value(option.name, why))
+        let with_new_value = |config: &P::Config| -> Result<Arc<P::Config>, Refusal> {
+            let mut config = config.clone();
+            option.choose(&mut config, value).map_err(|why| invalid_value(option.name, why))?;
+            Ok(Arc::new(config))
         };
+
         // Computes all new configurations first, so that nothing changes if one of them is refused.
-        let config = if only.is_none() { changed(&self.config)? } else { self.config.clone() };
         let mut own_configs = Vec::new();
-        for (id, host) in NodeId::all(self.count()).zip(&self.hosts) {
-            let before = match (&host.own_config, only) {
-                (_, Some(node)) if node != id => continue,
-                (Some(own), _) => own,
-                (None, Some(_)) => &self.config,
-                (None, None) => continue,
-            };
-            own_configs.push((id, changed(before)?));
+        if let Some(node) = only {
+            own_configs.push((node, with_new_value(self.config_of(node))?));
+        } else {
+            let shared = with_new_value(&self.config)?;
+            for node in self.nodes_with_own_config().iter() {
+                own_configs.push((node, with_new_value(self.config_of(node))?));
+            }
+            self.config = shared;
         }
-        self.config = config;
-        for (id, own) in own_configs {
-            self.hosts[id.index()].own_config = Some(own).filter(|own| *own != self.config);
-            // Even a node that is down has changed.
-            self.changed.insert(id);
+        for (node, own) in own_configs {
+            // A node that agrees with the cluster again no longer has a configuration of its own.
+            self.hosts[node.index()].own_config = if own == self.config { None } else { Some(own) };
+            // `handle` marks only nodes that run, but even one that is down has changed.
+            self.changed.insert(node);
         }
+
         self.emit(SimEvent::EnvironmentChanged(step.clone()));
-        let affected = NodeId::all(self.count()).filter(|id| only.is_none_or(|node| node == *id));
-        affected.for_each(|id| self.handle(id, Input::ConfigChanged));
+        for node in NodeId::all(self.count()) {
+            if only.is_none_or(|only| only == node) {
+                self.handle(node, Input::ConfigChanged);
+            }
+        }
         Ok(())
     }
 }
 
-fn unknown_option(name: &str, known: &[&str], title: &'static str, for_one_node: bool) -> Refusal {
+/// The refusal for a name that is not among the `known` options of the protocol with this `title`.
+fn unknown_option(name: &str, known: &[&str], title: &'static str, only: Option<NodeId>) -> Refusal {
     if name == "overwrite" {
         let why = "the store cannot change while a cluster runs: start a run with the setting `overwrite = true`";
         return invalid_value("overwrite", why.to_string());
@@ -97,7 +108,7 @@ fn unknown_option(name: &str, known: &[&str], title: &'static str, for_one_node:
     let expected = if known.is_empty() { "none".to_string() } else { known.join(", ") };
     let option = name.to_string();
     let expected = expected + &did_you_mean(name, known);
-    let when = if for_one_node { "for one node while" } else { "while" };
+    let when = if only.is_some() { "for one node while" } else { "while" };
     refusal!("unknown-option"(option), "`{option}` cannot be chosen {} {} runs: expected {}", when, title, expected)
 }
 

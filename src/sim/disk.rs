@@ -10,27 +10,53 @@ use std::sync::Arc;
 use crate::protocol::{After, Durable, Protocol};
 use crate::rng::{Purpose, Rng};
 use crate::sim::Payload;
-use crate::types::{NodeId, Process, Spread, Time};
+use crate::types::{NodeId, Process, Span, Spread, Time};
+
+/// A torn write leaves up to this many of its parts intact; see [`Durable::tear`].
+const MAX_INTACT_PARTS: u64 = 3;
+
+/// A write that is on its way to the disk.
+#[derive(Clone, Debug)]
+struct UnflushedWrite<W> {
+    /// When it will be flushed.
+    due: Time,
+    write: W,
+}
+
+/// A message that must not leave its node before a write is flushed.
+#[derive(Clone, Debug)]
+struct WaitingMessage<M> {
+    /// The number of that write, counted from the beginning of the run.
+    after: u64,
+    to: Process,
+    payload: Payload<M>,
+}
+
+#[derive(Debug)]
+struct Backup<D> {
+    made_at: Time,
+    data: D,
+}
 
 /// The disk of a node.
 #[derive(Clone, Debug)]
 pub struct Disk<P: Protocol> {
     /// What survives a crash.
     durable: P::Durable,
-    /// Unflushed writes, oldest first, and when each will be flushed.
-    pending: VecDeque<(Time, <P::Durable as Durable>::Write)>,
+    /// Unflushed writes, oldest first.
+    pending: VecDeque<UnflushedWrite<<P::Durable as Durable>::Write>>,
     /// The number of writes since the beginning of the run.
     begun: u64,
     /// How many of them were flushed, or lost in a crash.
     flushed: u64,
     /// The number of writes before the node's last start. The node counts its writes from there.
     begun_before_start: u64,
-    /// Messages that wait for a write, with the number of that write, oldest first.
-    outbox: VecDeque<(u64, Process, Payload<P::Message>)>,
+    /// Messages that wait for a write, oldest first.
+    outbox: VecDeque<WaitingMessage<P::Message>>,
     /// How long a write takes.
     pub flush_time: Spread,
-    /// The last backup, and when it was made.
-    backup: Option<Arc<(Time, P::Durable)>>,
+    /// The last backup. Copies of a run share it.
+    backup: Option<Arc<Backup<P::Durable>>>,
 }
 
 impl<P: Protocol> Disk<P> {
@@ -54,19 +80,19 @@ impl<P: Protocol> Disk<P> {
 
     /// Makes a backup of the flushed data. It replaces an earlier one.
     pub(super) fn back_up(&mut self, now: Time) {
-        self.backup = Some(Arc::new((now, self.durable.clone())));
+        self.backup = Some(Arc::new(Backup { made_at: now, data: self.durable.clone() }));
     }
 
     /// Replaces the data with the backup. Returns when the backup was made, or None if there is none.
     pub(super) fn restore_backup(&mut self) -> Option<Time> {
-        let (at, durable) = &**self.backup.as_ref()?;
-        self.durable = durable.clone();
-        Some(*at)
+        let backup = self.backup.as_ref()?;
+        self.durable = backup.data.clone();
+        Some(backup.made_at)
     }
 
     /// The data of the last backup, if there is one.
     pub fn backup(&self) -> Option<&P::Durable> {
-        self.backup.as_ref().map(|backup| &backup.1)
+        self.backup.as_ref().map(|backup| &backup.data)
     }
 
     /// The flushed data: what survives a crash.
@@ -86,13 +112,18 @@ impl<P: Protocol> Disk<P> {
 
     /// The unflushed writes, oldest first.
     pub(super) fn pending_writes(&self) -> impl Iterator<Item = &<P::Durable as Durable>::Write> {
-        self.pending.iter().map(|(_, write)| write)
+        self.pending.iter().map(|unflushed| &unflushed.write)
     }
 
     /// The messages in the outbox. The first value is the number of writes that must be flushed before the message
     /// leaves.
     pub(super) fn waiting_messages(&self) -> impl Iterator<Item = (u64, Process, &Payload<P::Message>)> {
-        self.outbox.iter().map(|(after, to, payload)| (after.saturating_sub(self.flushed), *to, payload))
+        self.outbox.iter().map(|message| (message.after.saturating_sub(self.flushed), message.to, &message.payload))
+    }
+
+    /// Whether writes take no time.
+    pub(super) fn is_instant(&self) -> bool {
+        self.flush_time.max == Span::ZERO
     }
 
     /// Begins a write. Returns a receipt if the write is flushed at once.
@@ -104,14 +135,15 @@ impl<P: Protocol> Disk<P> {
         now: Time,
     ) -> Option<<P::Durable as Durable>::Receipt> {
         self.begun += 1;
-        if self.flush_time.max.0 == 0 && self.pending.is_empty() {
+        // Even if the disk has become instant, a write must queue behind those from when it was slower.
+        if self.is_instant() && self.pending.is_empty() {
             self.flushed = self.begun;
             return Some(self.durable.write(&write));
         }
         let duration = rng.within(Purpose::Flush, [u64::from(node.0), self.begun], self.flush_time);
         // No write finishes before an earlier one.
-        let previous = self.pending.back().map_or(now, |(due, _)| *due);
-        self.pending.push_back(((now + duration).max(previous), write));
+        let previous_due = self.pending.back().map_or(now, |previous| previous.due);
+        self.pending.push_back(UnflushedWrite { due: (now + duration).max(previous_due), write });
         None
     }
 
@@ -134,23 +166,24 @@ impl<P: Protocol> Disk<P> {
     ) -> Option<Payload<P::Message>> {
         let after = match after {
             After::Everything => self.begun,
+            // The node counts its writes from its last start. A message never waits for a write that has not begun.
             After::Write(number) => self.begun.min(self.begun_before_start.saturating_add(number)),
         };
         if after <= self.flushed {
             return Some(payload);
         }
-        self.outbox.push_back((after, to, payload));
+        self.outbox.push_back(WaitingMessage { after, to, payload });
         None
     }
 
     /// When the oldest unflushed write will be flushed.
     pub fn next_flush(&self) -> Option<Time> {
-        self.pending.front().map(|(due, _)| *due)
+        self.pending.front().map(|oldest| oldest.due)
     }
 
-    /// Flushes the oldest unflushed write.
+    /// Flushes the oldest unflushed write. Returns its receipt, or None if all writes are flushed.
     pub(super) fn flush(&mut self) -> Option<<P::Durable as Durable>::Receipt> {
-        let (_, write) = self.pending.pop_front()?;
+        let UnflushedWrite { write, .. } = self.pending.pop_front()?;
         self.flushed = self.begun - self.pending.len() as u64;
         Some(self.durable.write(&write))
     }
@@ -158,24 +191,26 @@ impl<P: Protocol> Disk<P> {
     /// Removes the next message from the outbox that need not wait any longer.
     pub(super) fn release(&mut self) -> Option<(Process, Payload<P::Message>)> {
         // The first message may wait for a later write than a message behind it.
-        let free = self.outbox.iter().position(|(after, _, _)| *after <= self.flushed)?;
-        self.outbox.remove(free).map(|(_, to, payload)| (to, payload))
+        let ready = self.outbox.iter().position(|message| message.after <= self.flushed)?;
+        let WaitingMessage { to, payload, .. } = self.outbox.remove(ready)?;
+        Some((to, payload))
     }
 
     /// Crashes during the oldest unflushed write, so that a random part of it is on the disk. Returns the number of
     /// lost writes, including that one, or None if all writes are flushed.
     pub(super) fn tear(&mut self, rng: Rng, node: NodeId) -> Option<usize> {
-        let (_, write) = self.pending.front()?;
-        let whole = rng.below(Purpose::Tear, [u64::from(node.0), self.begun], 4);
-        self.durable.tear(write, whole);
+        let oldest = self.pending.front()?;
+        let intact_parts = rng.below(Purpose::Tear, [u64::from(node.0), self.begun], MAX_INTACT_PARTS + 1);
+        self.durable.tear(&oldest.write, intact_parts);
         Some(self.crash())
     }
 
-    /// Loses all unflushed writes. Returns their number.
+    /// Loses all unflushed writes, and the messages that wait for them. Returns the number of those writes.
     pub(super) fn crash(&mut self) -> usize {
         let lost = self.pending.len();
         self.pending.clear();
         self.outbox.clear();
+        // Otherwise the messages after a restart would wait for the lost writes.
         self.flushed = self.begun;
         lost
     }
@@ -187,7 +222,7 @@ mod tests {
     use crate::kv::{Command, Request};
     use crate::protocol::{Answer, Effects};
     use crate::protocols::single_server::{Config, SingleServer};
-    use crate::types::{ClientId, Span};
+    use crate::types::ClientId;
 
     const NOW: Time = Time(1_000);
 

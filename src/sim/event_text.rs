@@ -11,7 +11,7 @@ use crate::protocol::{Answer, NodeName, Protocol, Sentence, impl_part, node_id, 
 use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SEED, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
-/// The process that an event is about, if any, and the event.
+/// The subject of an event's sentence, if it continues after the name of a process, and the description of the event.
 type About = (Option<Process>, Description);
 
 impl<P: Protocol> StepEvent<P> {
@@ -30,10 +30,15 @@ impl<P: Protocol> StepEvent<P> {
     pub fn describe(&self, name: NodeName<'_>) -> Option<(Option<Process>, EventText)> {
         match self {
             StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe())),
-            _ => self.describe_with_kind(name).map(|(who, event)| (who, event.write(name).2)),
+            _ => {
+                let (subject, description) = self.describe_with_kind(name)?;
+                let (_, _, text) = description.write(name);
+                Some((subject, text))
+            }
         }
     }
 
+    /// Like [`StepEvent::describe`], but the sentence keeps its kind and its named values.
     pub(crate) fn describe_with_kind(&self, name: NodeName<'_>) -> Option<About> {
         match self {
             StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe_with_kind())),
@@ -49,7 +54,7 @@ impl<P: Protocol> StepEvent<P> {
 
 impl SimEvent {
     fn describe(&self, name: NodeName<'_>) -> Option<About> {
-        let of = |node: &NodeId| Some(Process::Node(*node));
+        let about = |node: &NodeId| Some(Process::Node(*node));
         let (who, weight, text) = match self {
             SimEvent::Sent(_) | SimEvent::Flushed(_) => return None,
             SimEvent::EnvironmentChanged(step) => (None, Key, describe_change(step, name)),
@@ -66,22 +71,26 @@ impl SimEvent {
                 (None, Story, sentence!("message-delayed"(from, to, by), "{from}'s message to {to} is delayed by {by}"))
             }
             SimEvent::TimerFired { node, timer, forced: false } => {
-                (of(node), Detail, sentence!("timer-fired"(timer), "reaches its {timer} timeout"))
+                (about(node), Detail, sentence!("timer-fired"(timer), "reaches its {timer} timeout"))
             }
             SimEvent::TimerFired { node, timer, forced: true } => {
-                (of(node), Story, sentence!("timer-triggered"(timer), "has its {timer} timer triggered by hand"))
+                (about(node), Story, sentence!("timer-triggered"(timer), "has its {timer} timer triggered by hand"))
             }
             SimEvent::Crashed(node, lost) => {
                 let loses = if *lost > 0 { loses(*lost, "unflushed") } else { "; only data on disk survives".into() };
-                (of(node), Key, sentence!("crashed"(lost = *lost as u64), "crashes{}", loses))
+                (about(node), Key, sentence!("crashed"(lost = *lost as u64), "crashes{}", loses))
             }
             SimEvent::Torn(node, lost) => {
                 let more = if *lost > 1 { loses(lost - 1, "more") } else { String::new() };
-                (of(node), Key, sentence!("write-torn"(lost = *lost as u64), "crashes during a write to disk{}", more))
+                (
+                    about(node),
+                    Key,
+                    sentence!("write-torn"(lost = *lost as u64), "crashes during a write to disk{}", more),
+                )
             }
-            SimEvent::Panicked(node, text, _) => (of(node), Key, sentence!("panicked"(text), "panics: {text}")),
-            SimEvent::Restarted(node) => (of(node), Key, sentence!("restarted"(), "restarts from its disk")),
-            SimEvent::Started(node) => (of(node), Key, sentence!("started"(), "is started with an empty disk")),
+            SimEvent::Panicked(node, text, _) => (about(node), Key, sentence!("panicked"(text), "panics: {text}")),
+            SimEvent::Restarted(node) => (about(node), Key, sentence!("restarted"(), "restarts from its disk")),
+            SimEvent::Started(node) => (about(node), Key, sentence!("started"(), "is started with an empty disk")),
             SimEvent::DiskChanged(node, op, time, _) => {
                 let text = match op {
                     DiskOp::Wipe => sentence!("disk-wiped"(), "has its disk wiped: all its data is lost"),
@@ -91,14 +100,18 @@ impl SimEvent {
                         "has its disk restored from the backup of {time}: newer data is lost"
                     ),
                 };
-                (of(node), Key, text)
+                (about(node), Key, text)
             }
             SimEvent::AdminCommand(node, command) => {
                 let command = command.to_string();
-                (of(node), Key, sentence!("admin-command-received"(command), "receives the admin command `{command}`"))
+                (
+                    about(node),
+                    Key,
+                    sentence!("admin-command-received"(command), "receives the admin command `{command}`"),
+                )
             }
-            SimEvent::Paused(node) => (of(node), Key, sentence!("paused"(), "is paused")),
-            SimEvent::Resumed(node) => (of(node), Key, sentence!("resumed"(), "resumes")),
+            SimEvent::Paused(node) => (about(node), Key, sentence!("paused"(), "is paused")),
+            SimEvent::Resumed(node) => (about(node), Key, sentence!("resumed"(), "resumes")),
             SimEvent::RequestSent { client, to, request, attempt } => {
                 let read = request.read.map(|read| format!(" by {read}")).unwrap_or_default();
                 let request = format!("{}{read}", request.command);
@@ -130,10 +143,12 @@ impl SimEvent {
     }
 }
 
+/// ` and loses 2 unflushed writes`, where `which` is the adjective.
 fn loses(writes: usize, which: &str) -> String {
     format!(" and loses {writes} {which} write{}", if writes == 1 { "" } else { "s" })
 }
 
+/// Describes the answer that a client has got from a node.
 fn describe_answer(command: &Command, node: NodeId, answer: &Answer) -> (Weight, Sentence) {
     let text = match answer {
         Answer::Done(outcome) => {
@@ -150,7 +165,9 @@ fn describe_answer(command: &Command, node: NodeId, answer: &Answer) -> (Weight,
         Answer::Redirect(None) => sentence!("request-rejected"(node), "is rejected by {node}, which knows no leader"),
         Answer::Busy => sentence!("request-throttled"(node), "is rejected by {node}, which is overloaded"),
     };
-    (if matches!(answer, Answer::Redirect(_) | Answer::Busy) { Story } else { Key }, text)
+    let ends_request = !matches!(answer, Answer::Redirect(_) | Answer::Busy);
+    let weight = if ends_request { Key } else { Story };
+    (weight, text)
 }
 
 /// Describes a message that has arrived or is lost.
@@ -169,7 +186,9 @@ fn describe_message(id: MessageId, message: &'static str, loss: Option<LossReaso
         }
     };
     let weight = if loss == Some(LossReason::Manual) { Story } else { Detail };
-    (loss.is_none().then_some(to), Description { weight, section: "", landmark: None, sentence })
+    // Only the sentence about an arrival continues after a name.
+    let subject = if loss.is_none() { Some(to) } else { None };
+    (subject, Description { weight, section: "", landmark: None, sentence })
 }
 
 /// Describes a change of links, clocks, disk speed, client traffic or options.
@@ -181,6 +200,7 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
                 groups.iter().map(side).collect::<Vec<_>>().join(" | ")
             };
             let others = if groups.len() == 1 { " | all others" } else { "" };
+            // The named value always has the IDs, while the text uses the names that the protocol gives its nodes.
             let groups = sides(&node_id);
             sentence!("partitioned"(groups), "The network splits: {}{}", sides(name), others)
         }
@@ -202,7 +222,10 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
             sentence!("drift-set"(node, drift = drift.to_string()), "The clock of {node} {}", drift.told())
         }
         Step::Disk(node, value) => {
-            let (nodes, whose) = node.map_or(("all".into(), "all nodes".into()), |id| (id.to_string(), name(id)));
+            let (nodes, whose) = match node {
+                Some(id) => (id.to_string(), name(*id)),
+                None => ("all".to_string(), "all nodes".to_string()),
+            };
             let value = value.to_string();
             sentence!("disk-latency-set"(nodes, value), "The disk latency of {} is set to {value}", whose)
         }
@@ -223,14 +246,18 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
             let timers = if is_timer { "; a timer that is already running keeps its time" } else { "" };
             sentence!("option-set"(option, value, nodes), "The option `{option}` is set to {value}{}{}", on, timers)
         }
-        Step::Align => sentence!("timers-aligned"(), "All nodes will time out at the same time, {}", UNLESS),
-        Step::Spread => sentence!("timers-spread"(), "The nodes will time out one after another, {}", UNLESS),
+        Step::Align => {
+            sentence!("timers-aligned"(), "All nodes will time out at the same time, {}", UNLESS_LEADER_IS_HEARD)
+        }
+        Step::Spread => {
+            sentence!("timers-spread"(), "The nodes will time out one after another, {}", UNLESS_LEADER_IS_HEARD)
+        }
         // The simulation has other events for these steps.
         other => sentence!("note"(), "Changed: {}", other.to_string()),
     }
 }
 
-const UNLESS: &str = "unless they hear from a leader first";
+const UNLESS_LEADER_IS_HEARD: &str = "unless they hear from a leader first";
 
 impl_part!(Links);
 

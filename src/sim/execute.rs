@@ -6,13 +6,16 @@
 use std::hash::Hash;
 
 use crate::panics;
-use crate::protocol::{Answer, Effect, Effects, FullBuild, Input, Protocol, Refusal, TimerName, refusal};
+use crate::protocol::{
+    After, Answer, Durable, Effect, Effects, FullBuild, Input, Protocol, Refusal, TimerName, refusal,
+};
 use crate::sim::clients::ClientAction;
 use crate::sim::cluster::Buffers;
+use crate::sim::network::SentMessage;
 use crate::sim::{ClientState, Cluster, Flight, LossReason, Payload, SimEvent, Step, StepEvent, schedule};
 use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
-/// Calls the code of a node. Returns the text of its panic, see [`Protocol::CATCH_PANICS`].
+/// Calls the code of a node. If the protocol has [`Protocol::CATCH_PANICS`], a panic becomes an error with its message.
 #[inline(always)]
 fn call_node<P: Protocol, T>(call: impl FnOnce() -> T) -> Result<T, String> {
     if P::CATCH_PANICS { panics::catch(call) } else { Ok(call()) }
@@ -23,6 +26,7 @@ pub(super) fn no_pending_write(node: NodeId) -> Refusal {
 }
 
 impl<P: Protocol> Cluster<P> {
+    /// Carries out a step. Each kind of step must check all reasons to refuse it before it changes anything.
     pub(super) fn execute(&mut self, step: &Step) -> Result<(), Refusal> {
         match step {
             Step::Until(time) => self.wait_until(*time),
@@ -35,6 +39,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
+    /// Advances the time, but neither backward nor past a step that is due.
     fn wait_until(&mut self, time: Time) -> Result<(), Refusal> {
         if time < self.now {
             return Err(refusal!(
@@ -42,7 +47,9 @@ impl<P: Protocol> Cluster<P> {
                 "it is {now} already: expected a later time than {time}"
             ));
         }
-        if let Some((due, step)) = schedule::next(self).filter(|(due, _)| *due < time) {
+        if let Some((due, step)) = schedule::next(self)
+            && due < time
+        {
             return Err(refusal!(
                 "step-due"(step = step.to_string(), due, time),
                 "`{step}` is due at {due}, before {time}"
@@ -58,11 +65,15 @@ impl<P: Protocol> Cluster<P> {
     fn find_held(&self, id: MessageId) -> Option<(NodeId, usize)> {
         let Process::Node(node) = id.to else { return None };
         let held = &self.hosts.get(node.index())?.held;
-        // The next message is not there, which saves a search among thousands.
-        if held.is_empty() || self.network.next().is_some_and(|next| next.id == id) {
+        if held.is_empty() {
             return None;
         }
-        Some((node, held.iter().position(|flight| flight.id == id)?))
+        // Most steps are about the next message in flight. Ruling that out first saves a search among thousands.
+        if self.network.next().is_some_and(|next| next.id == id) {
+            return None;
+        }
+        let index = held.iter().position(|flight| flight.id == id)?;
+        Some((node, index))
     }
 
     /// Removes a message that is in flight or has arrived at a paused node.
@@ -84,10 +95,15 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
+    /// Lets a message arrive. A node that is down loses it, and a paused node holds it until it resumes.
     fn deliver(&mut self, id: MessageId) -> Result<(), Refusal> {
-        let paused =
-            matches!(id.to, Process::Node(node) if self.hosts.get(node.index()).is_some_and(|host| host.paused));
-        if paused {
+        // The ID may come from a user, so its receiver need not exist.
+        let is_receiver_paused = match id.to {
+            Process::Node(node) => self.hosts.get(node.index()).is_some_and(|host| host.paused),
+            Process::Client(_) => false,
+        };
+        if is_receiver_paused {
+            // A held message can be delivered a second time, to be read, but only once its node has resumed.
             self.check_not_held(id)?;
         }
         let flight = self.take_message(id)?;
@@ -118,9 +134,11 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Loses a message. Both the schedule and users drop messages, so the reason has to be worked out here.
     fn drop_message(&mut self, id: MessageId) -> Result<(), Refusal> {
         let was_held = self.find_held(id).is_some();
         let flight = self.take_message(id)?;
+        // A held message has crossed its link already, so a cut cannot be what loses it.
         let is_cut = !was_held && self.network.links.is_cut(id.from, id.to);
         let reason = match flight.lost {
             Some((time, reason)) if time <= self.now => reason,
@@ -131,23 +149,21 @@ impl<P: Protocol> Cluster<P> {
         Ok(())
     }
 
+    /// Fires a running timer, even if it is not due yet.
     fn fire_timer(&mut self, node: NodeId, name: &'static str) -> Result<(), Refusal> {
         self.check_running(node)?;
-        let running = P::Timer::find(name).and_then(|index| {
-            let running = self.hosts[node.index()].timers.disarm(index)?;
-            Some((P::Timer::ALL[index], running))
-        });
-        let (timer, running) = running
-            .ok_or_else(|| refusal!("timer-not-running"(node, timer = name), "{node} has no {timer} timer running"))?;
+        let not_running = || refusal!("timer-not-running"(node, timer = name), "{node} has no {timer} timer running");
+        let index = P::Timer::find(name).ok_or_else(not_running)?;
+        let running = self.hosts[node.index()].timers.disarm(index).ok_or_else(not_running)?;
         self.emit(SimEvent::TimerFired { node, timer: name, forced: running.due > self.now });
-        self.handle(node, Input::Timeout(timer));
+        self.handle(node, Input::Timeout(P::Timer::ALL[index]));
         Ok(())
     }
 
+    /// Completes the oldest unflushed write of a node, sends the messages that waited for it, and tells the node.
     fn flush(&mut self, node: NodeId) -> Result<(), Refusal> {
         self.check_running(node)?;
-        let receipt = self.hosts[node.index()].disk.flush();
-        let receipt = receipt.ok_or_else(|| no_pending_write(node))?;
+        let receipt = self.hosts[node.index()].disk.flush().ok_or_else(|| no_pending_write(node))?;
         self.emit(SimEvent::Flushed(node));
         while let Some((to, payload)) = self.hosts[node.index()].disk.release() {
             self.send(node.into(), to, payload);
@@ -175,11 +191,13 @@ impl<P: Protocol> Cluster<P> {
         let host = &mut self.hosts[id.index()];
         host.disk.start_node();
         let config = host.own_config.as_ref().unwrap_or(&self.config);
-        match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut buffers.0)) {
-            Ok(state) => self.states[id.index()] = Some(state),
-            Err(text) => return self.crash_after_panic(id, text),
+        match call_node::<P, _>(|| P::from_disk(id, config, host.disk.durable(), &mut buffers.effects)) {
+            Ok(state) => {
+                self.states[id.index()] = Some(state);
+                self.apply_effects(id, buffers);
+            }
+            Err(text) => self.crash_after_panic(id, text),
         }
-        self.apply_effects(id, buffers);
     }
 
     /// The state with which a node would start from its disk. None if it would panic.
@@ -201,58 +219,81 @@ impl<P: Protocol> Cluster<P> {
         let Some(state) = &mut self.states[id.index()] else { return };
         self.changed.insert(id);
         let config = self.hosts[id.index()].own_config.as_ref().unwrap_or(&self.config);
-        match call_node::<P, _>(|| state.handle(config, input, &mut buffers.0)) {
+        match call_node::<P, _>(|| state.handle(config, input, &mut buffers.effects)) {
             Ok(()) => self.apply_effects(id, buffers),
             Err(text) => self.crash_after_panic(id, text),
         }
     }
 
-    /// Applies the effects of a node, in order. If writes are flushed at once, the node handles that, too.
+    /// Applies the effects of a node in order, and then keeps the empty `buffers` for the next input.
+    ///
+    /// A write that is flushed at once gets no step of its own. The node handles its receipt here, which can cause
+    /// further effects, so this repeats until there are none.
     fn apply_effects(&mut self, id: NodeId, mut buffers: Box<Buffers<P>>) {
-        let (effects, receipts) = &mut *buffers;
+        let Buffers { effects, receipts } = &mut *buffers;
         loop {
             for effect in effects.drain() {
-                let host = &mut self.hosts[id.index()];
-                match effect {
-                    Effect::Persist(write) => {
-                        if self.recorded {
-                            self.events.push(StepEvent::Persisted(id, write.clone()));
-                        }
-                        receipts.extend(host.disk.write(self.rng, id, write, self.now));
-                    }
-                    Effect::Arm { timer, within } => host.timers.arm(self.rng, id, timer.index(), within, self.now),
-                    Effect::Disarm(timer) => drop(host.timers.disarm(timer.index())),
-                    Effect::Note(note) => {
-                        self.summary.noted.insert(id);
-                        self.events.push(StepEvent::Noted(id, note));
-                    }
-                    Effect::Send { to, message, after } => {
-                        debug_assert_ne!(to, id, "a node never sends to itself");
-                        // A node may believe in a member that does not exist.
-                        if usize::from(to.0) > self.states.len() {
-                            continue;
-                        }
-                        if self.recorded {
-                            self.events.push(StepEvent::Outgoing { from: id, to, message: message.clone() });
-                        }
-                        let ready = host.disk.hold(to.into(), Payload::Protocol(message), after);
-                        ready.into_iter().for_each(|payload| self.send(id.into(), to.into(), payload));
-                    }
-                    Effect::Reply { client, seq, answer, after } => {
-                        let ready = host.disk.hold(client.into(), Payload::Answer(seq, answer), after);
-                        ready.into_iter().for_each(|payload| self.send(id.into(), client.into(), payload));
-                    }
-                }
+                self.apply_effect(id, effect, receipts);
             }
-            let Some(state) = self.states[id.index()].as_mut().filter(|_| !receipts.is_empty()) else { break };
+            if receipts.is_empty() {
+                break;
+            }
+            let Some(state) = &mut self.states[id.index()] else { break };
             let config = self.hosts[id.index()].own_config.as_ref().unwrap_or(&self.config);
             for receipt in receipts.drain(..) {
                 if let Err(text) = call_node::<P, _>(|| state.handle(config, Input::Flushed(receipt), effects)) {
-                    return self.crash_after_panic(id, text);
+                    self.crash_after_panic(id, text);
+                    return;
                 }
             }
         }
         self.buffers = Some(buffers);
+    }
+
+    /// Applies one effect of a node. If that is a write which is flushed at once, adds its receipt to `receipts`.
+    #[inline(always)]
+    fn apply_effect(&mut self, id: NodeId, effect: Effect<P>, receipts: &mut Vec<<P::Durable as Durable>::Receipt>) {
+        let host = &mut self.hosts[id.index()];
+        match effect {
+            Effect::Persist(write) => {
+                if self.recorded {
+                    self.events.push(StepEvent::Persisted(id, write.clone()));
+                }
+                if let Some(receipt) = host.disk.write(self.rng, id, write, self.now) {
+                    receipts.push(receipt);
+                }
+            }
+            Effect::Arm { timer, within } => host.timers.arm(self.rng, id, timer.index(), within, self.now),
+            Effect::Disarm(timer) => {
+                host.timers.disarm(timer.index());
+            }
+            Effect::Note(note) => {
+                self.summary.noted.insert(id);
+                self.events.push(StepEvent::Noted(id, note));
+            }
+            Effect::Send { to, message, after } => {
+                debug_assert_ne!(to, id, "a node never sends to itself");
+                // A node may believe in a member that does not exist.
+                if usize::from(to.0) > self.states.len() {
+                    return;
+                }
+                if self.recorded {
+                    self.events.push(StepEvent::Outgoing { from: id, to, message: message.clone() });
+                }
+                self.send_after(id, to.into(), Payload::Protocol(message), after);
+            }
+            Effect::Reply { client, seq, answer, after } => {
+                self.send_after(id, client.into(), Payload::Answer(seq, answer), after);
+            }
+        }
+    }
+
+    /// Sends a message now if the writes that it depends on are flushed. Otherwise it waits in the outbox of the disk.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn send_after(&mut self, from: NodeId, to: Process, payload: Payload<P::Message>, after: After) {
+        if let Some(ready) = self.hosts[from.index()].disk.hold(to, payload, after) {
+            self.send(from.into(), to, ready);
+        }
     }
 
     /// Adds an event to the current step.
@@ -265,7 +306,7 @@ impl<P: Protocol> Cluster<P> {
         self.events.push(StepEvent::Sim(event));
     }
 
-    /// Sends a message over the network.
+    /// Sends a message over the network, and adds its content to the hash of the run.
     fn send(&mut self, from: Process, to: Process, payload: Payload<P::Message>) {
         if let Payload::Protocol(message) = &payload {
             std::mem::discriminant(&payload).hash(&mut self.trace);
@@ -273,9 +314,10 @@ impl<P: Protocol> Cluster<P> {
         } else {
             payload.hash(&mut self.trace);
         }
-        let (id, slot, copy) = self.network.send(self.rng, self.now, from, to, payload);
+        let SentMessage { id, slot, copy } = self.network.send(self.rng, self.now, from, to, payload);
         if let Process::Node(node) = from {
-            if self.summary.sent.is_empty() {
+            let is_first_of_step = self.summary.sent.is_empty();
+            if is_first_of_step {
                 self.sent.clear();
             }
             self.summary.sent.insert(node);
@@ -284,9 +326,12 @@ impl<P: Protocol> Cluster<P> {
         if self.reports_messages {
             self.emit(SimEvent::Sent(id));
         }
-        copy.into_iter().for_each(|copy| self.emit(SimEvent::Duplicated { copy, forced: false }));
+        if let Some(copy) = copy {
+            self.emit(SimEvent::Duplicated { copy, forced: false });
+        }
     }
 
+    /// Ends the wait of a client. If it was waiting for an answer, its attempt has timed out.
     fn wake(&mut self, id: ClientId) -> Result<(), Refusal> {
         self.network.links.check_client(id)?;
         if self.clients[id.index()].due().is_none() {
@@ -308,9 +353,11 @@ impl<P: Protocol> Cluster<P> {
         self.send_request(id, action);
     }
 
+    /// Hands an answer to a client. A late answer to an earlier request causes no event.
     fn answer_client(&mut self, id: ClientId, from: NodeId, seq: u64, answer: &Answer) {
-        let running = self.clients[id.index()].pending.as_ref().filter(|pending| pending.seq == seq);
-        if let Some(pending) = running {
+        if let Some(pending) = &self.clients[id.index()].pending
+            && pending.seq == seq
+        {
             self.emit(SimEvent::RequestAnswered(id, pending.request.clone(), from, answer.clone()));
         }
         let action = self.clients[id.index()].handle_answer(from, seq, answer, self.now);
@@ -319,12 +366,11 @@ impl<P: Protocol> Cluster<P> {
 
     /// Sends a client's running request, if that is what the client wants to do.
     fn send_request(&mut self, id: ClientId, action: ClientAction) {
-        let client = &self.clients[id.index()];
-        if let (ClientAction::Send(to), Some(pending)) = (action, &client.pending) {
-            let request = pending.request.clone();
-            let attempt = pending.attempts;
-            self.emit(SimEvent::RequestSent { client: id, to, request: request.clone(), attempt });
-            self.send(id.into(), to.into(), Payload::Request(request));
-        }
+        let ClientAction::Send(to) = action else { return };
+        let Some(pending) = &self.clients[id.index()].pending else { return };
+        let request = pending.request.clone();
+        let attempt = pending.attempts;
+        self.emit(SimEvent::RequestSent { client: id, to, request: request.clone(), attempt });
+        self.send(id.into(), to.into(), Payload::Request(request));
     }
 }

@@ -18,6 +18,25 @@ pub type PlannedStep = (Time, Step);
 /// Options and values that operators may set, see [`Protocol::FUZZED_OPTIONS`].
 type Options<'a> = &'a [(&'static str, &'static str)];
 
+/// The streams of [`Draws`] that this file uses. Stream 1 is taken by the settings of a swarm.
+const PLAN_STREAM: u64 = 0;
+const PARTITION_STREAM: u64 = 2;
+
+/// The least time between two moments with faults, in milliseconds.
+const MIN_GAP_MS: u64 = 10;
+/// Each plan picks one of these, and adds a random time below it to each gap.
+const EXTRA_GAPS_MS: [u64; 3] = [40, 150, 600];
+/// The same for a [rapid](FaultConfig::rapid) plan.
+const RAPID_EXTRA_GAPS_MS: [u64; 3] = [10, 25, 60];
+/// A node that restarts at once is down for less than this.
+const QUICK_RESTART_MS: u64 = 12;
+/// Operators act at one in this many moments.
+const MOMENTS_PER_ADMIN_ACTION: u64 = 5;
+/// At one in this many of their actions, they also start a node.
+const ADMIN_ACTIONS_PER_NEW_NODE: u64 = 20;
+/// The maximum number of nodes that operators start.
+const MAX_NEW_NODES: u8 = 2;
+
 /// Plans faults of all kinds until `end`, when they are repaired. Depending on the seed, there are 3 to 30 per second.
 ///
 /// Some steps may turn out to be impossible, such as the crash of a node that is down. The caller should skip them.
@@ -52,7 +71,7 @@ pub struct FaultConfig {
     rapid: bool,
     /// Steps to take when all faults are repaired.
     final_steps: Vec<Step>,
-    /// Whether the run also has faults that look at the cluster. They are no part of the plan.
+    /// Whether the run also has faults that look at the cluster. They are not part of the plan.
     pub(crate) is_aimed: bool,
 }
 
@@ -87,6 +106,13 @@ pub enum FaultKind {
     Options,
 }
 
+impl FaultKind {
+    /// Its bit in [`FaultConfig::kinds`].
+    fn bit(self) -> u32 {
+        1 << self as u32
+    }
+}
+
 const KINDS: [FaultKind; 13] = [
     FaultKind::Crash,
     FaultKind::Pause,
@@ -118,9 +144,14 @@ impl FaultConfig {
     /// A random half of all kinds, and all kinds in `needed`.
     pub fn random(seed: u64, needed: &[FaultKind]) -> FaultConfig {
         let rng = Rng::new(seed);
-        // The first part of the cause is 0. In the draws of a plan it is at least 1.
-        let on = |kind: &FaultKind| needed.contains(kind) || rng.below(Purpose::Fault, [0, *kind as u64], 2) == 0;
-        let kinds = KINDS.iter().filter(|kind| on(kind)).fold(0, |kinds, kind| kinds | 1 << *kind as u32);
+        let mut kinds = 0;
+        for kind in KINDS {
+            // `Draws` counts from 1, so a cause that begins with 0 is independent of all plans.
+            let is_drawn = rng.below(Purpose::Fault, [0, kind as u64], 2) == 0;
+            if is_drawn || needed.contains(&kind) {
+                kinds |= kind.bit();
+            }
+        }
         FaultConfig { kinds, ..FaultConfig::all() }
     }
 
@@ -150,7 +181,7 @@ impl FaultConfig {
 
     /// Whether faults of this kind can happen.
     pub fn has(&self, kind: FaultKind) -> bool {
-        self.kinds >> kind as u32 & 1 == 1
+        self.kinds & kind.bit() != 0
     }
 
     /// Whether this step can happen. Steps that repair something always can.
@@ -179,23 +210,27 @@ impl FaultConfig {
     }
 }
 
-fn draw_plan(seed: u64, nodes: u8, options: Options<'_>, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
-    let mut draws = Draws::new(seed, 0);
+/// Draws faults for a cluster that starts with `nodes` nodes, and repairs them all at `end`. Operators act only if
+/// there are `options`.
+///
+/// Each draw advances the sequence, so adding, removing or reordering one changes the plan of every seed.
+fn draw_plan(seed: u64, mut nodes: u8, options: Options<'_>, end: Time, config: &FaultConfig) -> Vec<PlannedStep> {
+    let mut draws = Draws::new(seed, PLAN_STREAM);
     let max_nodes = nodes.saturating_add(MAX_NEW_NODES).min(MAX_NODES);
-    let mut nodes = nodes;
+    let extra_gaps = if config.rapid { RAPID_EXTRA_GAPS_MS } else { EXTRA_GAPS_MS };
+    let extra_gap = extra_gaps[draws.index(extra_gaps.len())];
+    let has_operators = !options.is_empty();
     let mut plan = Vec::new();
-    let longest_gaps = if config.rapid { [10, 25, 60] } else { [40, 150, 600] };
-    let longest_gap = longest_gaps[usize::try_from(draws.below(3)).unwrap_or(0)];
     let mut now = Time::START;
     loop {
-        now = now + Span::millis(10 + draws.below(longest_gap));
+        now = now + Span::millis(MIN_GAP_MS + draws.below(extra_gap));
         if now >= end {
             break;
         }
-        if !options.is_empty() && draws.below(5) == 0 {
+        if has_operators && draws.one_in(MOMENTS_PER_ADMIN_ACTION) {
             let steps = draw_admin_steps(&mut draws, nodes, options);
             let can_grow = nodes < max_nodes && config.has(FaultKind::Members);
-            if can_grow && draws.below(20) == 0 {
+            if can_grow && draws.one_in(ADMIN_ACTIONS_PER_NEW_NODE) {
                 nodes += 1;
                 plan.push((now, Step::Start(NodeId(nodes))));
             }
@@ -206,36 +241,34 @@ fn draw_plan(seed: u64, nodes: u8, options: Options<'_>, end: Time, config: &Fau
         if !config.allows(&step) {
             continue;
         }
-        // Half of the crashed nodes restart at once, before the others notice. Such a node has lost its memory in the
-        // middle of an election or a change.
-        let restart = match step {
-            Step::Crash(node) if draws.below(2) == 0 => Some(Step::Restart(node)),
-            _ => None,
-        };
+        let crashed = if let Step::Crash(node) = step { Some(node) } else { None };
         plan.push((now, step));
-        if let Some(restart) = restart {
-            now = now + Span::millis(draws.below(12));
-            plan.push((now.min(end), restart));
+        // Half of the crashed nodes restart at once, before the others notice. Such a node has lost its memory in the
+        // middle of an election or a membership change.
+        if let Some(node) = crashed
+            && draws.one_in(2)
+        {
+            now = now + Span::millis(draws.below(QUICK_RESTART_MS));
+            plan.push((now.min(end), Step::Restart(node)));
         }
     }
     plan.extend(repair_steps(nodes).into_iter().map(|step| (end, step)));
     plan
 }
 
-/// The maximum number of nodes that operators start.
-const MAX_NEW_NODES: u8 = 2;
-
 /// What operators do at one moment. They do not know which node leads, so they send most admin commands to all nodes.
 fn draw_admin_steps(draws: &mut Draws, nodes: u8, options: Options<'_>) -> Vec<Step> {
-    let some = |draws: &mut Draws| NodeId::all(nodes).filter(|_| draws.below(2) == 0).collect::<NodeSet>();
+    // The width of each range is the weight of its action.
     let command = match draws.below(22) {
         0..=3 => AdminCommand::Transfer(draws.node(nodes)),
         4..=6 => AdminCommand::Add(draws.node(nodes)),
         7..=8 => AdminCommand::Learn(draws.node(nodes)),
         9..=10 => AdminCommand::Remove(draws.node(nodes)),
         11..=13 => {
-            let voters = some(draws).with(draws.node(nodes));
-            AdminCommand::Members { voters, learners: some(draws).minus(voters), stay: draws.below(3) == 0 }
+            // The extra node ensures that there is a voter.
+            let voters = draws.subset(nodes).with(draws.node(nodes));
+            let learners = draws.subset(nodes).minus(voters);
+            AdminCommand::Members { voters, learners, stay: draws.one_in(3) }
         }
         14 => AdminCommand::Leave,
         15 => AdminCommand::Compact,
@@ -243,8 +276,7 @@ fn draw_admin_steps(draws: &mut Draws, nodes: u8, options: Options<'_>) -> Vec<S
         17 => return vec![Step::AdminCommand(draws.node(nodes), AdminCommand::Forget)],
         18..=19 => return vec![Step::Tear(draws.node(nodes))],
         _ => {
-            let index = usize::try_from(draws.below(options.len() as u64)).unwrap_or(0);
-            let (name, value) = options[index];
+            let (name, value) = options[draws.index(options.len())];
             return vec![Step::Set(name.into(), value.into())];
         }
     };
@@ -253,6 +285,7 @@ fn draw_admin_steps(draws: &mut Draws, nodes: u8, options: Options<'_>) -> Vec<S
 
 /// A fault, or the repair of one.
 fn draw_fault(draws: &mut Draws, nodes: u8) -> Step {
+    // The width of each range is the weight of its step.
     match draws.below(29) {
         0..=2 => Step::Crash(draws.node(nodes)),
         3..=6 => Step::Restart(draws.node(nodes)),
@@ -262,8 +295,7 @@ fn draw_fault(draws: &mut Draws, nodes: u8) -> Step {
         10 => Step::Isolate(draws.node(nodes)),
         11 => {
             // The group always contains n1, so that it is never empty. The other nodes form the second group.
-            let group: NodeSet = NodeId::all(nodes).filter(|id| draws.below(2) == 0 || id.0 == 1).collect();
-            Step::Partition(vec![group])
+            Step::Partition(vec![draws.subset(nodes).with(NodeId(1))])
         }
         12..=13 => Step::Cut(draws.links(nodes)),
         14 => Step::Heal(draws.links(nodes)),
@@ -276,7 +308,12 @@ fn draw_fault(draws: &mut Draws, nodes: u8) -> Step {
             Step::Rule(draws.links(nodes), Rule::Latency(Spread::millis(min, min + draws.below(120))))
         }
         23 => Step::Disk(Some(draws.node(nodes)), Spread::millis(0, draws.below(40))),
-        24 => Step::Drift(draws.node(nodes), Drift::percent(i32::try_from(draws.below(41)).unwrap_or(0) - 20)),
+        24 => {
+            let node = draws.node(nodes);
+            // From -20% to +20%.
+            let percent = i32::try_from(draws.below(41)).unwrap_or(0) - 20;
+            Step::Drift(node, Drift::percent(percent))
+        }
         25..=26 => Step::Align,
         _ => Step::Spread,
     }
@@ -303,54 +340,61 @@ pub(crate) fn repair_steps(nodes: u8) -> Vec<Step> {
 /// Some links are cut, in one or both directions, and a minority of the nodes may crash or be paused. One of the
 /// `client_endpoints`, the hub, stays connected to a majority. Whether it can lead also depends on the logs.
 pub fn partial_partition(seed: u64, nodes: u8, client_endpoints: &[NodeId]) -> Vec<Step> {
-    let rng = Rng::new(seed);
-    let mut count = 0;
-    // The second part of the cause is 2 here, 0 in a plan, and 1 in the settings of a swarm. So all numbers are
-    // independent.
-    let mut draw = |bound: u64| {
-        count += 1;
-        rng.below(Purpose::Fault, [count, 2], bound)
-    };
-    if draw(3) != 0 || client_endpoints.is_empty() {
+    let mut draws = Draws::new(seed, PARTITION_STREAM);
+    if !draws.one_in(3) || client_endpoints.is_empty() {
         return Vec::new();
     }
-    let hub = client_endpoints[usize::try_from(draw(client_endpoints.len() as u64)).unwrap_or(0)];
-    // Selects a random minority: the nodes that the hub may lose. Each node has the same chance.
-    let mut to_select = draw(u64::from(nodes - 1) / 2 + 1);
-    let mut minority = NodeSet::EMPTY;
-    for id in NodeId::all(nodes).filter(|id| *id != hub) {
-        let candidates_left = u64::from(nodes - id.0) + u64::from(hub < id);
-        if draw(candidates_left.max(1)) < to_select {
-            to_select -= 1;
-            minority.insert(id);
-        }
-    }
-    let mut steps: Vec<Step> = Vec::new();
+    let hub = client_endpoints[draws.index(client_endpoints.len())];
+    let minority = draw_minority(&mut draws, nodes, hub);
+    let mut steps = Vec::new();
     for id in minority.iter() {
-        match draw(6) {
+        // A third of them crash and a sixth are paused. The others keep running.
+        match draws.below(6) {
             0 | 1 => steps.push(Step::Crash(id)),
             2 => steps.push(Step::Pause(id)),
             _ => {}
         }
     }
-    let cut_quarters = 1 + draw(3);
+
+    // The hub keeps its links to all nodes outside the minority. Of the other pairs, one to three quarters are cut.
+    let joins_hub_to_majority = |one: NodeId, other: NodeId| one == hub && !minority.contains(other);
+    let cut_quarters = 1 + draws.below(3);
     for a in NodeId::all(nodes) {
         for b in NodeId::all(nodes).filter(|b| a < *b) {
-            let is_needed = a == hub && !minority.contains(b) || b == hub && !minority.contains(a);
-            if is_needed || draw(4) >= cut_quarters {
+            if joins_hub_to_majority(a, b) || joins_hub_to_majority(b, a) {
                 continue;
             }
-            steps.push(Step::Cut(match draw(4) {
-                0 => Links::One(a.into(), b.into()),
-                1 => Links::One(b.into(), a.into()),
-                _ => Links::Both(a.into(), b.into()),
-            }));
+            if draws.below(4) < cut_quarters {
+                let links = match draws.below(4) {
+                    0 => Links::One(a.into(), b.into()),
+                    1 => Links::One(b.into(), a.into()),
+                    _ => Links::Both(a.into(), b.into()),
+                };
+                steps.push(Step::Cut(links));
+            }
         }
     }
     steps
 }
 
-/// A sequence of random numbers.
+/// Draws the nodes that the hub may lose: fewer than half of all nodes, possibly none, and never the hub itself.
+fn draw_minority(draws: &mut Draws, nodes: u8, hub: NodeId) -> NodeSet {
+    let largest_minority = u64::from(nodes - 1) / 2;
+    let mut to_select = draws.below(largest_minority + 1);
+    let mut minority = NodeSet::EMPTY;
+    // Selection sampling: taking each node with a chance of `to_select` in `candidates_left` favors none of them.
+    for id in NodeId::all(nodes).filter(|id| *id != hub) {
+        // This node and the later ones. Up to the hub, the 1 for this node and the -1 for the hub cancel out.
+        let candidates_left = u64::from(nodes - id.0) + u64::from(hub < id);
+        if draws.below(candidates_left.max(1)) < to_select {
+            to_select -= 1;
+            minority.insert(id);
+        }
+    }
+    minority
+}
+
+/// A sequence of random numbers. Each depends only on the seed, the stream, and how many were drawn before it.
 pub(crate) struct Draws {
     rng: Rng,
     stream: u64,
@@ -369,15 +413,20 @@ impl Draws {
         self.rng.below(Purpose::Fault, [self.count, self.stream], bound)
     }
 
-    /// True in one of so many cases.
+    /// True with a probability of one in `cases`.
     pub(crate) fn one_in(&mut self, cases: u64) -> bool {
         self.below(cases) == 0
     }
 
-    /// One of these items, if there is any.
+    /// An index into a list of this length.
+    fn index(&mut self, length: usize) -> usize {
+        usize::try_from(self.below(length as u64)).unwrap_or(0)
+    }
+
+    /// One of these items, if there is any. Even an empty list uses up a draw.
     pub(crate) fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
         let items: Vec<T> = items.into_iter().collect();
-        let index = usize::try_from(self.below(items.len().max(1) as u64)).ok()?;
+        let index = self.index(items.len().max(1));
         items.into_iter().nth(index)
     }
 
@@ -391,15 +440,28 @@ impl Draws {
         NodeId(u8::try_from(1 + self.below(u64::from(nodes))).unwrap_or(1))
     }
 
+    /// Each of the first `nodes` nodes with a probability of one half.
+    fn subset(&mut self, nodes: u8) -> NodeSet {
+        let mut subset = NodeSet::EMPTY;
+        for node in NodeId::all(nodes) {
+            if self.one_in(2) {
+                subset.insert(node);
+            }
+        }
+        subset
+    }
+
     /// The links between two nodes, in one or both directions. All links if there is only one node.
     pub(crate) fn links(&mut self, nodes: u8) -> Links {
         if nodes < 2 {
             return Links::All;
         }
-        let a = self.below(u64::from(nodes));
-        let b = (a + 1 + self.below(u64::from(nodes) - 1)) % u64::from(nodes);
-        let id = |index: u64| NodeId(u8::try_from(index + 1).unwrap_or(1)).into();
-        if self.below(2) == 0 { Links::One(id(a), id(b)) } else { Links::Both(id(a), id(b)) }
+        let from = self.node(nodes);
+        // Going 1 to `nodes - 1` places around the ring reaches each other node with the same chance.
+        let NodeId(distance) = self.node(nodes - 1);
+        let to_index = (from.index() + usize::from(distance)) % usize::from(nodes);
+        let to = NodeId(u8::try_from(to_index + 1).unwrap_or(1));
+        if self.one_in(2) { Links::One(from.into(), to.into()) } else { Links::Both(from.into(), to.into()) }
     }
 }
 
@@ -432,7 +494,7 @@ mod tests {
     #[test]
     fn a_plan_has_only_allowed_faults() {
         let end = Time(60_000_000);
-        let only_crashes = FaultConfig { kinds: 1 << FaultKind::Crash as u32, ..FaultConfig::all() };
+        let only_crashes = FaultConfig { kinds: FaultKind::Crash.bit(), ..FaultConfig::all() };
         let plan = draw_plan(7, 5, &[("noop", "true")], end, &only_crashes);
         let is_repair = |step: &Step| matches!(step, Step::Heal(_) | Step::Resume(_) | Step::ResumeAll);
         let is_allowed =

@@ -36,10 +36,13 @@ impl<M> Flight<M> {
 /// Where a message is stored.
 pub(super) type Slot = usize;
 
-/// A message as the order needs it.
+/// The unit of [`Key::due`], in microseconds. With it, 32 bits cover 19 hours.
+const KEY_UNIT: u64 = 16;
+
+/// Stands for a message in [`Flights::order`]. It is small, so that inserting one moves little memory.
 #[derive(Clone, Copy, Debug)]
 struct Key {
-    /// When it is due, in units of 16 µs, but at most after 19 hours. If two are equal, the messages decide.
+    /// When the message is due, rounded down and capped. If two keys are equal in this, [`Flight::rank`] decides.
     due: u32,
     slot: u32,
 }
@@ -47,15 +50,19 @@ struct Key {
 impl Key {
     fn new<M>(flight: &Flight<M>, slot: Slot) -> Key {
         let narrow = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
-        Key { due: narrow(flight.due().0 / 16), slot: narrow(slot as u64) }
+        Key { due: narrow(flight.due().0 / KEY_UNIT), slot: narrow(slot as u64) }
     }
 }
 
+/// A priority queue of messages, from which any message can be removed.
 #[derive(Debug)]
 pub(super) struct Flights<M> {
+    /// A free slot is `None`.
     slots: Vec<Option<Flight<M>>>,
-    /// A key for each slot: the used ones, with the next message last, and then the free ones.
+    /// A key for each slot. The first `used` are those of the messages, sorted with the next message last, where it is
+    /// cheap to remove. The others are the list of free slots, and their times mean nothing.
     order: Vec<Key>,
+    /// The number of messages.
     used: usize,
 }
 
@@ -68,6 +75,7 @@ impl<M> Flights<M> {
         self.slots.get(slot)?.as_ref()
     }
 
+    /// The message of a key that is in use.
     fn at(&self, key: Key) -> &Flight<M> {
         self.get(key.slot as Slot).expect("the slot is used")
     }
@@ -77,36 +85,44 @@ impl<M> Flights<M> {
         self.order[..self.used].iter().rev().map(|key| self.at(*key))
     }
 
+    /// Adds a message. It stays in the returned slot until it is removed.
     #[inline]
     pub(super) fn insert(&mut self, flight: Flight<M>) -> Slot {
-        if self.used == self.slots.len() {
+        let has_free_slot = self.used < self.slots.len();
+        if !has_free_slot {
             self.order.push(Key::new(&flight, self.used));
             self.slots.push(None);
         }
         let slot = self.order[self.used].slot as Slot;
         let key = Key::new(&flight, slot);
         let rank = flight.rank();
-        let keys = &self.order[..self.used];
         self.slots[slot] = Some(flight);
+
+        // The binary search uses only the rounded times. Among equal ones, the messages themselves must be compared.
+        let keys = &self.order[..self.used];
         let mut place = keys.partition_point(|other| other.due > key.due);
         while place < keys.len() && keys[place].due == key.due && self.at(keys[place]).rank() > rank {
             place += 1;
         }
+        // The shift overwrites the first free key, whose slot was taken above.
         self.order.copy_within(place..self.used, place + 1);
         self.order[place] = key;
         self.used += 1;
         slot
     }
 
+    /// Removes the message with this ID, if there is one.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn remove(&mut self, id: MessageId) -> Option<Flight<M>> {
-        // Most callers take the next message. Then no key moves.
+        // Most callers take the next message. Then the search ends at once, and no key moves.
         let place = self.order[..self.used].iter().rposition(|key| self.at(*key).id == id)?;
         self.used -= 1;
+        // Moves its key behind the used ones, where it marks the slot as free.
         for place in place..self.used {
             self.order.swap(place, place + 1);
         }
-        self.slots[self.order[self.used].slot as Slot].take()
+        let slot = self.order[self.used].slot as Slot;
+        self.slots[slot].take()
     }
 }
 

@@ -17,6 +17,11 @@ use crate::protocol::{Refusal, refusal};
 use crate::rng::{Purpose, Ratio, Rng, StableHasher};
 use crate::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};
 
+/// The number in the ID of the first copy of a message, as in `n1->n3#17.2`. The original has 0.
+pub(super) const FIRST_COPY: u8 = 2;
+/// A reordered message is held up for at most this many times the maximum latency of its link.
+const REORDERING_FACTOR: u64 = 3;
+
 /// What a link does to messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct LinkRules {
@@ -96,12 +101,27 @@ pub struct Link {
 /// elsewhere.
 #[derive(Clone, Copy, Debug, Default)]
 struct LinkState {
-    /// When the last message arrives that stays in order.
+    /// The arrival of the last message that stays in order. The next such message must not arrive earlier.
     last_arrival: Time,
     /// The number of messages sent so far.
     sent: u32,
     cut: bool,
+    /// Whether the link is in [`LinkTable::own`]. This spares most messages a search of that list.
     has_rules: bool,
+}
+
+/// The rules of a link that does not follow the ordinary ones.
+#[derive(Clone, Copy, Debug)]
+struct OwnRules {
+    from: Process,
+    to: Process,
+    rules: LinkRules,
+}
+
+impl OwnRules {
+    fn is_for(&self, from: Process, to: Process) -> bool {
+        self.from == from && self.to == to
+    }
 }
 
 /// The links that a step changes.
@@ -126,8 +146,8 @@ impl Links {
     }
 }
 
-/// What will happen to a message.
-pub(super) struct Fate {
+/// What will happen to a message on its way.
+pub(super) struct Transit {
     /// When it arrives, or would arrive if it were not lost.
     pub(super) arrives: Time,
     /// When and why it is lost, if it is.
@@ -141,9 +161,10 @@ pub struct LinkTable {
     clients: u8,
     /// The rules of all links without their own.
     pub ordinary: LinkRules,
+    /// A square matrix with a row for each sender; see [`LinkTable::index`].
     links: Vec<LinkState>,
     /// The links that have their own rules.
-    own: Vec<((Process, Process), LinkRules)>,
+    own: Vec<OwnRules>,
 }
 
 impl LinkTable {
@@ -163,9 +184,12 @@ impl LinkTable {
 
     /// Adds links for a new node.
     pub(super) fn add_node(&mut self) {
+        // The matrix gets wider and the clients move back by one, so the links must be copied one by one.
         let mut grown = LinkTable::new(self.nodes + 1, self.clients, self.ordinary);
         for from in self.processes() {
-            self.processes().for_each(|to| *grown.get_mut(from, to) = self.links[self.index(from, to)]);
+            for to in self.processes() {
+                *grown.get_mut(from, to) = self.links[self.index(from, to)];
+            }
         }
         grown.own = std::mem::take(&mut self.own);
         *self = grown;
@@ -177,12 +201,14 @@ impl LinkTable {
         NodeId::all(self.nodes).map(Process::Node).chain(clients)
     }
 
+    /// Where a link is in `links`. Rows and columns are in the order of [`LinkTable::processes`].
     fn index(&self, from: Process, to: Process) -> usize {
-        let column = |process| match process {
+        let position = |process| match process {
             Process::Node(id) => id.index(),
             Process::Client(id) => usize::from(self.nodes) + id.index(),
         };
-        column(from) * (usize::from(self.nodes) + usize::from(self.clients)) + column(to)
+        let width = usize::from(self.nodes) + usize::from(self.clients);
+        position(from) * width + position(to)
     }
 
     /// The link from one process to another.
@@ -195,7 +221,7 @@ impl LinkTable {
     }
 
     fn own_rules(&self, from: Process, to: Process) -> Option<LinkRules> {
-        self.own.iter().find(|(link, _)| *link == (from, to)).map(|(_, rules)| *rules)
+        self.own.iter().find(|own| own.is_for(from, to)).map(|own| own.rules)
     }
 
     fn get_mut(&mut self, from: Process, to: Process) -> &mut LinkState {
@@ -203,6 +229,7 @@ impl LinkTable {
         &mut self.links[index]
     }
 
+    /// Applies a change to each of some links, which must exist.
     fn update(&mut self, links: Links, change: &mut dyn FnMut(&mut LinkState)) {
         match links {
             Links::All => self.links.iter_mut().for_each(change),
@@ -215,11 +242,15 @@ impl LinkTable {
     }
 
     pub(super) fn cut(&mut self, links: Links) -> Result<(), Refusal> {
-        self.check_links(links).map(|()| self.update(links, &mut |link| link.cut = true))
+        self.check_links(links)?;
+        self.update(links, &mut |link| link.cut = true);
+        Ok(())
     }
 
     pub(super) fn heal(&mut self, links: Links) -> Result<(), Refusal> {
-        self.check_links(links).map(|()| self.update(links, &mut |link| link.cut = false))
+        self.check_links(links)?;
+        self.update(links, &mut |link| link.cut = false);
+        Ok(())
     }
 
     /// Cuts the links between nodes for which `separated` is true, and heals all others between nodes.
@@ -242,31 +273,42 @@ impl LinkTable {
     pub(super) fn set_rule(&mut self, links: Links, rule: Rule) -> Result<(), Refusal> {
         self.check_links(links)?;
         if matches!(rule, Rule::Latency(_)) {
+            // Otherwise new messages would queue behind those that were sent with the old latency.
             self.update(links, &mut |link| link.last_arrival = Time::START);
         }
-        let (from, to) = match links {
+        match links {
             Links::All => {
                 self.ordinary.set(rule);
-                self.own.iter_mut().for_each(|(_, rules)| rules.set(rule));
-                return Ok(());
+                for own in &mut self.own {
+                    own.rules.set(rule);
+                }
             }
-            Links::One(from, to) | Links::Both(from, to) => (from, to),
-        };
-        let back = matches!(links, Links::Both(..)).then_some((to, from));
-        for link in [(from, to)].into_iter().chain(back) {
-            if !std::mem::replace(&mut self.get_mut(link.0, link.1).has_rules, true) {
-                self.own.push((link, self.ordinary));
+            Links::One(from, to) => self.set_own_rule(from, to, rule),
+            Links::Both(a, b) => {
+                self.set_own_rule(a, b, rule);
+                self.set_own_rule(b, a, rule);
             }
-            self.own.iter_mut().filter(|(own, _)| *own == link).for_each(|(_, rules)| rules.set(rule));
         }
         Ok(())
     }
 
+    /// Changes one rule of one link. If the link has no rules of its own yet, it starts from the ordinary ones.
+    fn set_own_rule(&mut self, from: Process, to: Process, rule: Rule) {
+        if let Some(own) = self.own.iter_mut().find(|own| own.is_for(from, to)) {
+            own.rules.set(rule);
+            return;
+        }
+        let mut rules = self.ordinary;
+        rules.set(rule);
+        self.own.push(OwnRules { from, to, rules });
+        self.get_mut(from, to).has_rules = true;
+    }
+
     /// Whether all links between a node and the other nodes are cut, in both directions.
     pub fn is_isolated(&self, id: NodeId) -> bool {
-        let open = |a: NodeId, b: NodeId| !self.get(a.into(), b.into()).cut;
+        let works = |from: NodeId, to: NodeId| !self.is_cut(from.into(), to.into());
         let mut others = NodeId::all(self.nodes).filter(|other| *other != id);
-        self.nodes > 1 && !others.any(|other| open(id, other) || open(other, id))
+        self.nodes > 1 && !others.any(|other| works(id, other) || works(other, id))
     }
 
     /// Whether any link is cut.
@@ -277,20 +319,22 @@ impl LinkTable {
     /// Whether any link duplicates messages.
     pub fn any_duplication(&self) -> bool {
         let duplicates = |rules: &LinkRules| rules.duplication != Ratio::NEVER;
-        duplicates(&self.ordinary) || self.own.iter().any(|(_, rules)| duplicates(rules))
+        duplicates(&self.ordinary) || self.own.iter().any(|own| duplicates(&own.rules))
     }
 
     /// Hashes which links are cut.
     pub(super) fn fold(&self, hasher: &mut StableHasher) {
-        self.links.iter().for_each(|link| hasher.fold(u64::from(link.cut)));
+        for link in &self.links {
+            hasher.fold(u64::from(link.cut));
+        }
     }
 
-    /// A link, to send on it.
+    /// Looks up a link and its rules once, for all that sending a message does with them.
     pub(super) fn open(&mut self, from: Process, to: Process) -> OpenLink<'_> {
         let index = self.index(from, to);
         let state = &mut self.links[index];
-        let own = if state.has_rules { self.own.iter().find(|(link, _)| *link == (from, to)) } else { None };
-        OpenLink { from, to, state, rules: own.map_or(&self.ordinary, |(_, rules)| rules) }
+        let own = if state.has_rules { self.own.iter().find(|own| own.is_for(from, to)) } else { None };
+        OpenLink { from, to, state, rules: own.map_or(&self.ordinary, |own| &own.rules) }
     }
 
     /// Fails if the cluster has no such node.
@@ -310,6 +354,7 @@ impl LinkTable {
         }
     }
 
+    /// Fails if the cluster has no such links.
     fn check_links(&self, links: Links) -> Result<(), Refusal> {
         let check = |process| match process {
             Process::Node(node) => self.check_node(node),
@@ -328,7 +373,7 @@ impl LinkTable {
     }
 }
 
-/// A link with the rules that it follows.
+/// A link that is ready for sending: its state, and the rules that it follows.
 pub(super) struct OpenLink<'a> {
     from: Process,
     to: Process,
@@ -342,41 +387,46 @@ impl OpenLink<'_> {
         self.state.sent += 1;
         let id = MessageId { from: self.from, to: self.to, serial: self.state.sent, copy: 0 };
         let is_copied = rng.happens(Purpose::Duplication, cause(id), self.rules.duplication);
-        (id, is_copied.then_some(MessageId { copy: 2, ..id }))
+        (id, is_copied.then_some(MessageId { copy: FIRST_COPY, ..id }))
     }
 
-    /// Decides what happens to a message that is sent now.
+    /// Decides when a message that is sent now arrives, and whether it is lost before that.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn draw_fate(&mut self, rng: Rng, now: Time, id: MessageId) -> Fate {
+    pub(super) fn draw_transit(&mut self, rng: Rng, now: Time, id: MessageId) -> Transit {
         let cause = cause(id);
         let rules = self.rules;
         let link = &mut *self.state;
         let mut arrives = now + rng.within(Purpose::Latency, cause, rules.latency);
-        let reordered = rng.happens(Purpose::Reordering, cause, rules.reordering);
-        if reordered {
-            let longest = Span(rules.latency.max.0.saturating_mul(3));
+        let is_reordered = rng.happens(Purpose::Reordering, cause, rules.reordering);
+        if is_reordered {
+            let longest = Span(rules.latency.max.0.saturating_mul(REORDERING_FACTOR));
             arrives = arrives + rng.within(Purpose::Overtaking, cause, Spread { min: Span::ZERO, max: longest });
         } else {
             arrives = arrives.max(link.last_arrival);
         }
-        let why = if link.cut {
+        let loss = if link.cut {
             Some(LossReason::Cut)
         } else {
             rng.happens(Purpose::Loss, cause, rules.loss).then_some(LossReason::Random)
         };
-        // Later messages do not wait for a lost message or for a copy.
-        if !reordered && id.copy == 0 && why.is_none() {
+        // Later messages wait only for an original that arrives in order.
+        let is_original = id.copy == 0;
+        if is_original && !is_reordered && loss.is_none() {
             link.last_arrival = arrives;
         }
-        Fate { arrives, lost: why.map(|why| (now + Span(arrives.since(now).0 / 2), why)) }
+        // A lost message disappears halfway, so that a user can still deliver it until then.
+        let lost = loss.map(|reason| (now + Span(arrives.since(now).0 / 2), reason));
+        Transit { arrives, lost }
     }
 }
 
-/// The ID of a message as the cause of random numbers.
+/// Packs the ID of a message into the cause of its random numbers. Different IDs give different causes.
 fn cause(id: MessageId) -> [u64; 2] {
-    let code = |process| match process {
+    /// Tells a client from the node with the same number.
+    const CLIENT_BIT: u64 = 0x80;
+    let byte = |process| match process {
         Process::Node(id) => u64::from(id.0),
-        Process::Client(id) => 0x80 | u64::from(id.0),
+        Process::Client(id) => CLIENT_BIT | u64::from(id.0),
     };
-    [code(id.from) << 16 | code(id.to) << 8 | u64::from(id.copy), u64::from(id.serial)]
+    [(byte(id.from) << 16) | (byte(id.to) << 8) | u64::from(id.copy), u64::from(id.serial)]
 }

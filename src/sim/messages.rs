@@ -69,11 +69,12 @@ impl<P: Protocol> Cluster<P> {
 
     /// The oldest message on a link, of this kind or of any.
     pub fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
-        // The messages of a link are numbered in the order in which they were sent.
         let mut oldest = None;
         for Flight { id, payload, .. } in self.pending_messages() {
-            let is_older = (id.from, id.to) == (from, to) && oldest.is_none_or(|oldest| *id < oldest);
-            if is_older && kind.is_none_or(|kind| message_kind(payload.kind()) == kind) {
+            let is_on_link = id.from == from && id.to == to;
+            // The messages of a link are numbered in the order in which they were sent.
+            let is_older = oldest.is_none_or(|oldest| *id < oldest);
+            if is_on_link && is_older && kind.is_none_or(|kind| message_kind(payload.kind()) == kind) {
                 oldest = Some(*id);
             }
         }

@@ -7,7 +7,7 @@ use crate::protocol::view::{DescribeMessage, MessageView};
 use crate::protocol::{Refusal, refusal};
 use crate::rng::Rng;
 use crate::sim::flights::{Flight, Flights, Slot};
-use crate::sim::links::Fate;
+use crate::sim::links::{FIRST_COPY, Transit};
 use crate::sim::{LinkRules, LinkTable, Payload};
 use crate::types::{MessageId, Process, Span, Time};
 
@@ -39,6 +39,15 @@ pub struct Network<M> {
     flights: Flights<M>,
 }
 
+/// The result of [`Network::send`].
+pub(super) struct SentMessage {
+    pub(super) id: MessageId,
+    /// Where the message is stored, for [`Network::flight_in`].
+    pub(super) slot: Slot,
+    /// The ID of the copy, if the network has duplicated the message.
+    pub(super) copy: Option<MessageId>,
+}
+
 #[cold]
 fn unknown_message(id: MessageId) -> Refusal {
     refusal!("unknown-message"(id), "no message {id} is on its way")
@@ -49,25 +58,18 @@ impl<M: Clone + Eq> Network<M> {
         Network { links: LinkTable::new(nodes, clients, ordinary), flights: Flights::new() }
     }
 
-    /// Sends a message. Returns its ID, its slot, and the ID of the copy if the network duplicates it.
-    pub(super) fn send(
-        &mut self,
-        rng: Rng,
-        now: Time,
-        from: Process,
-        to: Process,
-        payload: Payload<M>,
-    ) -> (MessageId, Slot, Option<MessageId>) {
+    /// Puts a message in flight. Whether and when it arrives is decided now, and separately for its copy if it has one.
+    pub(super) fn send(&mut self, rng: Rng, now: Time, from: Process, to: Process, payload: Payload<M>) -> SentMessage {
         let mut link = self.links.open(from, to);
         let (id, copy) = link.next_id(rng);
         let copied = copy.map(|copy| (copy, payload.clone()));
-        let Fate { arrives, lost } = link.draw_fate(rng, now, id);
+        let Transit { arrives, lost } = link.draw_transit(rng, now, id);
         let slot = self.flights.insert(Flight { id, sent: now, arrives, lost, payload });
         if let Some((id, payload)) = copied {
-            let Fate { arrives, lost } = link.draw_fate(rng, now, id);
+            let Transit { arrives, lost } = link.draw_transit(rng, now, id);
             self.insert(Flight { id, sent: now, arrives, lost, payload });
         }
-        (id, slot, copy)
+        SentMessage { id, slot, copy }
     }
 
     pub(super) fn insert(&mut self, flight: Flight<M>) {
@@ -83,10 +85,11 @@ impl<M: Clone + Eq> Network<M> {
         held: impl Iterator<Item = MessageId> + Clone,
     ) -> Result<MessageId, Refusal> {
         let original = self.flight(id).ok_or_else(|| unknown_message(id))?.clone();
-        let used = || self.flights.iter().map(|flight| flight.id).chain(held.clone());
-        let copy = (2..=u8::MAX).find(|copy| used().all(|other| other != MessageId { copy: *copy, ..id }));
-        let copy = copy.ok_or_else(|| refusal!("too-many-copies"(id), "this message has too many copies already"))?;
-        let copy = MessageId { copy, ..id };
+        let used_ids = || self.flights.iter().map(|flight| flight.id).chain(held.clone());
+        let is_free = |candidate: &MessageId| used_ids().all(|used| used != *candidate);
+        let Some(copy) = (FIRST_COPY..=u8::MAX).map(|copy| MessageId { copy, ..id }).find(is_free) else {
+            return Err(refusal!("too-many-copies"(id), "this message has too many copies already"));
+        };
         let later = Span(self.links.ordinary.latency.min.0 / 2);
         self.insert(Flight { id: copy, arrives: original.arrives + later, lost: None, ..original });
         Ok(copy)

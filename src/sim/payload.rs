@@ -29,6 +29,7 @@ impl<M: DescribeMessage> DescribeMessage for Payload<M> {
     fn bytes(&self) -> u64 {
         match self {
             Payload::Protocol(message) => message.bytes(),
+            // The kind of message, and the request.
             Payload::Request(request) => 1 + request.bytes(),
             // The kind of message, the number of the request, and the kind of answer.
             Payload::Answer(_, answer) => 1 + 8 + 1 + answer_bytes(answer),
@@ -44,6 +45,7 @@ impl<M: DescribeMessage> DescribeMessage for Payload<M> {
     }
 }
 
+/// The size of what an answer carries besides its kind: a value, a key or the ID of a node.
 fn answer_bytes(answer: &Answer) -> u64 {
     match answer {
         Answer::Done(Ok(value)) => value.as_ref().map_or(0, |value| value.len() as u64),
@@ -54,9 +56,14 @@ fn answer_bytes(answer: &Answer) -> u64 {
 }
 
 fn request_view(request: &Request) -> MessageView {
-    let origin = request.origin.map(|(client, seq)| Fact::new("request", format!("{seq} of {client}")));
-    let read = request.read.map(|read| Fact::new("read by", read));
-    let facts = origin.into_iter().chain([Fact::new("command", &request.command)]).chain(read).collect();
+    let mut facts = Vec::new();
+    if let Some((client, seq)) = request.origin {
+        facts.push(Fact::new("request", format!("{seq} of {client}")));
+    }
+    facts.push(Fact::new("command", &request.command));
+    if let Some(read) = request.read {
+        facts.push(Fact::new("read by", read));
+    }
     client_message("request", None, request.command.to_string(), facts)
 }
 

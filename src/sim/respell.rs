@@ -1,10 +1,10 @@
 //! Turns lines and values as people type them into the one spelling that the parsers read: `At 1 s Crash S1  # why`
 //! becomes `at 1s crash n1`.
 //!
-//! Only what was refused is respelt, so a valid line keeps its meaning. Keys, values of the store and sentences are
+//! Only what was refused is respelled, so a valid line keeps its meaning. Keys, values of the store and sentences are
 //! never changed.
 
-use crate::types::fold_name;
+use crate::types::{ClientId, fold_name};
 
 /// What keyboards and word processors of several languages put around a text.
 pub(crate) const QUOTES: [char; 10] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»'];
@@ -33,6 +33,7 @@ const SIGNS: [(&str, &str); 13] = [
 /// Other ways to write the sign of a comparison.
 const COMPARISONS: [(&str, &str); 5] = [("==", "="), ("≠", "!="), ("<>", "!="), ("≤", "<="), ("≥", ">=")];
 
+/// Each unit as the parsers read it, and the singular of its other names.
 const UNITS: [(&str, &[&str]); 4] = [
     ("us", &["usec", "microsecond"]),
     ("ms", &["msec", "millisecond"]),
@@ -43,24 +44,44 @@ const UNITS: [(&str, &[&str]); 4] = [
 /// How many words of a line are tried as the start of its comment. A key, a value or a sentence can contain `#`, too.
 const COMMENT_TRIES: usize = 8;
 
-/// Reads a line as it is, or else respelt and without a comment at its end. `kinds` are the protocol's messages.
+/// How many of the preceding words decide how a word is respelled.
+const CONTEXT_WORDS: usize = 4;
+
+/// Reads a line as it is, or else respelled and without a comment at its end. `kinds` returns the kinds of the
+/// protocol's messages. If no reading succeeds, the error is that of the most likely respelled one.
 pub(crate) fn read_as_typed<T>(
     line: &str,
     kinds: impl FnOnce() -> Vec<&'static str>,
     mut read: impl FnMut(&str) -> Result<T, String>,
 ) -> Result<T, String> {
-    let as_it_is = read(line);
-    if as_it_is.is_ok() {
-        return as_it_is;
+    let error_as_typed = match read(line) {
+        Ok(value) => return Ok(value),
+        Err(why) => why,
+    };
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let kinds = kinds();
+    let mut first_error = None;
+    for end in possible_ends(&words) {
+        match read(&respell(&words[..end], &kinds).join(" ")) {
+            Ok(value) => return Ok(value),
+            Err(why) => first_error = first_error.or(Some(why)),
+        }
     }
-    let (words, kinds): (Vec<&str>, _) = (line.split_whitespace().collect(), kinds());
-    let is_comment = |at: &usize| words[*at].trim_start_matches(INVISIBLE).starts_with('#') || words[*at] == "//";
-    let comments = (0..words.len()).filter(is_comment).take(COMMENT_TRIES);
-    let mut ends: Vec<usize> = comments.chain([words.len()]).collect();
-    // `Put c1 tag #1` is whole, but in `Say "A" # not "B"` the first `#` ends the line.
-    ends.sort_by_key(|end| words.get(*end).is_some_and(|word| !starts_comment(word)));
-    let mut results = ends.into_iter().map(|end| read(&respell(&words[..end], &kinds).join(" ")));
-    results.next().unwrap_or(as_it_is).or_else(|why| results.find_map(Result::ok).ok_or(why))
+    Err(first_error.unwrap_or(error_as_typed))
+}
+
+/// How many words a line may have before its comment, the most likely number first.
+///
+/// In `Say "A" # not "B"` the `#` ends the line, but `Put c1 tag #1` is whole. So a clear start of a comment comes
+/// first, then the whole line, and then the doubtful starts.
+fn possible_ends(words: &[&str]) -> Vec<usize> {
+    let may_start_comment = |word: &str| word.trim_start_matches(INVISIBLE).starts_with('#') || word == "//";
+    let mut ends: Vec<usize> =
+        (0..words.len()).filter(|at| may_start_comment(words[*at])).take(COMMENT_TRIES).collect();
+    ends.push(words.len());
+    let is_doubtful = |end: &usize| words.get(*end).is_some_and(|word| !starts_comment(word));
+    ends.sort_by_key(is_doubtful);
+    ends
 }
 
 /// Whether a word is more likely the start of a comment than a number such as `#1`.
@@ -70,8 +91,13 @@ pub(crate) fn starts_comment(word: &str) -> bool {
 
 /// A text without the comment at its end. Single spaces separate its words.
 pub(crate) fn without_comment(text: &str) -> &str {
-    let is_comment = |at: &usize| text[at + 1..].split(' ').next().is_some_and(starts_comment);
-    text.match_indices(" #").map(|(at, _)| at).find(is_comment).map_or(text, |at| &text[..at])
+    for (space, _) in text.match_indices(" #") {
+        let next_word = text[space + 1..].split(' ').next();
+        if next_word.is_some_and(starts_comment) {
+            return &text[..space];
+        }
+    }
+    text
 }
 
 /// What is between the quotation marks around a text.
@@ -82,153 +108,240 @@ pub(crate) fn unquote(text: &str) -> Option<&str> {
 /// Respells the value of a setting: `150 – 300 ms` becomes `150ms..300ms`.
 pub(crate) fn respell_value(value: &str) -> String {
     let mut words = Vec::new();
-    value.split_whitespace().for_each(|word| push_word(&mut words, word));
+    for word in value.split_whitespace() {
+        push_word(&mut words, word);
+    }
     words.join(" ")
 }
 
-/// The respelt words of a line before its comment. A sentence is one word, and so is a key with its value.
+/// The respelled words of a line before its comment. A sentence is one word, and so is a key with its value.
 pub(crate) fn respell_line(line: &str) -> Vec<String> {
-    let mut words = respell(&line.split_whitespace().collect::<Vec<_>>(), &[]);
-    words.truncate(words.iter().position(|word| word.starts_with('#') || word == "//").unwrap_or(words.len()));
-    words
-}
-
-fn respell(mut rest: &[&str], kinds: &[&str]) -> Vec<String> {
-    let mut words: Vec<String> = Vec::new();
-    // How many words, from the first, the next word can neither join nor depend on.
-    let mut done = 0;
-    let mut is_option = false;
-    while let [word, after @ ..] = rest {
-        let open: Vec<&str> = words[done..].iter().rev().take(4).rev().map(String::as_str).collect();
-        let is_client = |word: &str| word.parse::<crate::types::ClientId>().is_ok();
-        let (taken, kept): (usize, String) = match open[..] {
-            [.., "put", client] if is_client(client) => (rest.len().min(2), rest[..rest.len().min(2)].join(" ")),
-            [.., "get" | "delete", client] if is_client(client) => (1, (*word).to_string()),
-            [.., "no", "kv", _] => (1, (*word).to_string()),
-            [.., before, "kv", _] if before != "same" => (rest.len().min(3), rest[..rest.len().min(3)].join(" ")),
-            [.., "answer", _, "=" | "!="] | [.., "fact", _] | [.., "because"] => (rest.len(), rest.join(" ")),
-            [.., "say" | "note" | "hint"] => (rest.len(), sentence(rest)),
-            [.., "ask" | "goal"] => {
-                let end = sentence_end(rest);
-                (end, sentence(&rest[..end]))
-            }
-            [.., "deliver" | "drop" | "duplicate" | "delay", link]
-                if link.contains("->") && !link.ends_with('>') && word.starts_with(char::is_alphabetic) =>
-            {
-                (1, (*kinds.iter().find(|kind| fold_name(kind) == fold_name(word)).unwrap_or(word)).to_string())
-            }
-            _ => {
-                is_option |= open.last() == Some(&"set");
-                let mut fresh = words.split_off(words.len() - open.len());
-                // The value of `set priority n1=2` has its own `=`.
-                match is_option {
-                    true if fresh.last().is_some_and(|last| last == "set") => {
-                        fresh.extend(word.splitn(2, '=').filter(|part| !part.is_empty()).map(|part| {
-                            let is_name = word.starts_with(part);
-                            if is_name { part.to_ascii_lowercase().replace('-', "_") } else { respell_value(part) }
-                        }));
-                    }
-                    true if *word == "=" => {}
-                    true => push_word(&mut fresh, word),
-                    false => push_with_signs(&mut fresh, word),
-                }
-                words.append(&mut fresh);
-                rest = after;
-                continue;
-            }
-        };
-        words.push(kept);
-        done = words.len();
-        rest = &rest[taken..];
+    let typed: Vec<&str> = line.split_whitespace().collect();
+    let mut words = respell(&typed, &[]);
+    if let Some(comment) = words.iter().position(|word| word.starts_with('#') || word == "//") {
+        words.truncate(comment);
     }
     words
 }
 
-/// A sentence in straight quotation marks, after the name of its scene if it has one.
+/// Respells the words of a line from left to right. The words that are respelled already tell whether the next one
+/// belongs to the grammar, or is data such as a key or a sentence. `kinds` are the kinds of the protocol's messages.
+fn respell(typed: &[&str], kinds: &[&str]) -> Vec<String> {
+    let mut words: Vec<String> = Vec::new();
+    // The words up to and including the latest data. They are final, and no context: a key named `say` is no verb.
+    let mut settled = 0;
+    let mut is_after_set = false;
+    let mut rest = typed;
+    while let Some(word) = rest.first() {
+        let context_start = words.len().saturating_sub(CONTEXT_WORDS).max(settled);
+        let context: Vec<&str> = words[context_start..].iter().map(String::as_str).collect();
+        if let Some(Data { text, typed_words }) = take_data(&context, rest, kinds) {
+            words.push(text);
+            settled = words.len();
+            rest = &rest[typed_words..];
+            continue;
+        }
+        is_after_set |= context.last() == Some(&"set");
+        // The functions below may join the word to the last one, so they must not see the settled words.
+        let mut unsettled = words.split_off(context_start);
+        if is_after_set {
+            push_option_word(&mut unsettled, word);
+        } else {
+            push_with_signs(&mut unsettled, word);
+        }
+        words.append(&mut unsettled);
+        rest = &rest[1..];
+    }
+    words
+}
+
+/// A part of a line to which the spelling rules of the grammar do not apply. It becomes a single word.
+struct Data {
+    text: String,
+    /// How many typed words it stands for; at least one.
+    typed_words: usize,
+}
+
+/// The data at the start of `rest`, if the `context` before it calls for data. `rest` must not be empty.
+fn take_data(context: &[&str], rest: &[&str], kinds: &[&str]) -> Option<Data> {
+    let verbatim = |count: usize| {
+        let typed_words = count.min(rest.len());
+        Data { text: rest[..typed_words].join(" "), typed_words }
+    };
+    let quoted_sentence = |typed_words: usize| Data { text: sentence(&rest[..typed_words]), typed_words };
+    let is_client = |word: &str| word.parse::<ClientId>().is_ok();
+    let is_whole_link = |word: &str| word.contains("->") && !word.ends_with('>');
+    let next = rest[0];
+    Some(match context {
+        // A key and a value.
+        [.., "put", client] if is_client(client) => verbatim(2),
+        // A key.
+        [.., "get" | "delete", client] if is_client(client) => verbatim(1),
+        [.., "no", "kv", _] => verbatim(1),
+        // A key, a sign and a value.
+        [.., before, "kv", _] if *before != "same" => verbatim(3),
+        // Text up to the end of the line.
+        [.., "answer", _, "=" | "!="] | [.., "fact", _] | [.., "because"] => verbatim(rest.len()),
+        [.., "say" | "note" | "hint"] => quoted_sentence(rest.len()),
+        // A sentence that a condition may follow.
+        [.., "ask" | "goal"] => quoted_sentence(sentence_end(rest)),
+        // The kind of a message, which must not be lowercased. It gets the protocol's own spelling, if there is one.
+        [.., "deliver" | "drop" | "duplicate" | "delay", link]
+            if is_whole_link(link) && next.starts_with(char::is_alphabetic) =>
+        {
+            let known = kinds.iter().copied().find(|kind| fold_name(kind) == fold_name(next));
+            Data { text: known.unwrap_or(next).to_string(), typed_words: 1 }
+        }
+        _ => return None,
+    })
+}
+
+/// A sentence in straight quotation marks, after the name of its scene if it has one. Text without quotation marks
+/// around it stays as it is.
 fn sentence(words: &[&str]) -> String {
     let text = words.join(" ");
     let (name, quoted) = text.split_at(text.find(QUOTES).unwrap_or(0));
-    unquote(quoted.trim_end_matches(IGNORED_AT_END)).map_or_else(|| text.clone(), |inner| format!("{name}\"{inner}\""))
+    match unquote(quoted.trim_end_matches(IGNORED_AT_END)) {
+        Some(inner) => format!("{name}\"{inner}\""),
+        None => text,
+    }
 }
 
-/// How many words the sentence before a condition has. The condition can end in a quoted value: `answer c1 = "a"`.
+/// How many words the sentence before a condition has: those up to its closing quotation mark, or all if there is none.
 fn sentence_end(words: &[&str]) -> usize {
-    let ends = || (1..=words.len()).rev().filter(|end| words[end - 1].ends_with(QUOTES));
-    ends().find(|end| *end == 1 || !words[end - 2].ends_with('=')).or_else(|| ends().next_back()).unwrap_or(words.len())
+    let quote_ends = || (0..words.len()).filter(|at| words[*at].ends_with(QUOTES));
+    // The condition can have quotation marks too, as in `answer c1 = "a"`.
+    let is_compared_value = |at: usize| at > 0 && words[at - 1].ends_with('=');
+    let last_word = quote_ends().rfind(|at| !is_compared_value(*at)).or_else(|| quote_ends().next());
+    last_word.map_or(words.len(), |at| at + 1)
 }
 
-/// Adds a word in which `|` and the sign of a comparison can lack their spaces: `n1>=2`.
-fn push_with_signs(words: &mut Vec<String>, word: &str) {
-    let mut word = COMPARISONS.iter().fold(word.to_string(), |word, (sign, plain)| word.replace(sign, plain));
-    // In `n1->n2` and `n1<->n2` they are parts of an arrow.
-    let is_sign = |c: char| c == '=' || ("<>!".contains(c) && !word.contains(['-', '–', '—', '−']));
+/// Adds a word that comes after `set`: `Pre-Vote=true` becomes `pre_vote true`.
+fn push_option_word(words: &mut Vec<String>, word: &str) {
+    let is_first = words.last().is_some_and(|last| last == "set");
+    if !is_first {
+        // A lone `=` only separates the name from the value. Any other belongs to the value, as in `set priority n1=2`.
+        if word != "=" {
+            push_word(words, word);
+        }
+        return;
+    }
+    for part in word.splitn(2, '=').filter(|part| !part.is_empty()) {
+        let is_name = word.starts_with(part);
+        words.push(if is_name { part.to_ascii_lowercase().replace('-', "_") } else { respell_value(part) });
+    }
+}
+
+/// Adds a word in which `|` and the sign of a comparison may lack their spaces: `n1>=2` becomes three words.
+fn push_with_signs(words: &mut Vec<String>, typed: &str) {
+    let mut word = typed.to_string();
+    for (sign, plain) in COMPARISONS {
+        word = word.replace(sign, plain);
+    }
+    // In `n1->n2` and `n1<->n2`, the angle brackets are parts of an arrow.
+    let may_be_link = word.contains(['-', '–', '—', '−']);
+    let is_sign = |c: char| c == '=' || (!may_be_link && "<>!".contains(c));
     if let Some(start) = word.find(is_sign) {
         let end = word[start..].find(|c| !is_sign(c)).map_or(word.len(), |length| start + length);
         word = format!("{} {} {}", &word[..start], &word[start..end], &word[end..]);
     }
     for part in word.replace('|', " | ").split_whitespace() {
-        // The answer of a client is data.
-        match &words[..] {
-            [.., answer, _, sign] if answer == "answer" && sign.ends_with('=') => words.push(part.to_string()),
-            _ => push_word(words, part),
+        // In `answer c1=OK`, the part after the sign is data.
+        let is_answer = matches!(&words[..], [.., answer, _, sign] if answer == "answer" && sign.ends_with('='));
+        if is_answer {
+            words.push(part.to_string());
+        } else {
+            push_word(words, part);
         }
     }
 }
 
-/// Adds a word of the grammar, and joins it to the one before if both are parts of a time, a range or a link.
+/// Respells a word of the grammar and adds it. It is joined to the last word if both are parts of the same thing.
 fn push_word(words: &mut Vec<String>, typed: &str) {
-    let visible = typed.replace(INVISIBLE, "");
-    let mut word = unquote(&visible).unwrap_or(&visible).trim_end_matches(IGNORED_AT_END).to_ascii_lowercase();
-    for (sign, plain) in SIGNS {
-        word = word.replace(sign, plain);
-    }
+    let mut word = plain_form(typed);
     // `n1,n2` is a list, but `1,5s` may be a fraction or a thousand times as much.
     if word.starts_with(char::is_alphabetic) && word.contains(',') {
-        return word.split(',').for_each(|part| push_word(words, part));
+        for part in word.split(',') {
+            push_word(words, part);
+        }
+        return;
     }
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let starts_number = |text: &str| text.starts_with(|c: char| c.is_ascii_digit());
-    let joins = |last: &mut String| {
-        let unit = word.split(['.', '-', '#']).next().and_then(unit);
-        ["->", "--", ".."].iter().any(|sign| last.ends_with(sign) || word.starts_with(sign))
-            || (last.ends_with(|c: char| c.is_ascii_digit()) && unit.is_some())
-            || (starts_number(last) && word == "-")
-            || (last.ends_with(['-', '+']) && starts_number(&word))
-            || (["node", "server", "client"].contains(&last.as_str()) && is_number(&word))
-    };
-    if let Some(last) = words.pop_if(joins) {
+    if let Some(last) = words.pop_if(|last| belong_together(last, &word)) {
         word.insert_str(0, &last);
     }
-    if !word.is_empty() {
-        words.push(if starts_number(&word) { respell_amount(&word) } else { respell_names(&word) });
+    if starts_with_digit(&word) {
+        words.push(respell_amount(&word));
+    } else if !word.is_empty() {
+        words.push(respell_names(&word));
     }
 }
 
+/// A word in lowercase and with plain signs, without invisible characters, quotation marks and final punctuation.
+fn plain_form(typed: &str) -> String {
+    let visible = typed.replace(INVISIBLE, "");
+    let unquoted = unquote(&visible).unwrap_or(&visible);
+    let mut word = unquoted.trim_end_matches(IGNORED_AT_END).to_ascii_lowercase();
+    for (sign, plain) in SIGNS {
+        word = word.replace(sign, plain);
+    }
+    word
+}
+
+/// Whether two words in a row are parts of one link, range, time, number or name.
+fn belong_together(first: &str, second: &str) -> bool {
+    let is_number = !second.is_empty() && second.bytes().all(|byte| byte.is_ascii_digit());
+    // More can follow the unit, as in `10 ms..20 ms`.
+    let starts_with_unit = second.split(['.', '-', '#']).next().and_then(unit).is_some();
+
+    // `n1 -> n2`, `10ms .. 20ms`
+    let meet_at_connector = ["->", "--", ".."].iter().any(|sign| first.ends_with(sign) || second.starts_with(sign));
+    // `150 ms`
+    let is_amount = first.ends_with(|c: char| c.is_ascii_digit()) && starts_with_unit;
+    // The first two words of `150 - 300`
+    let opens_range = starts_with_digit(first) && second == "-";
+    // `+ 5%`, and the rest of that range
+    let is_number_after_sign = first.ends_with(['-', '+']) && starts_with_digit(second);
+    // `node 3`
+    let is_name = matches!(first, "node" | "server" | "client") && is_number;
+    meet_at_connector || is_amount || opens_range || is_number_after_sign || is_name
+}
+
+fn starts_with_digit(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_digit())
+}
+
+/// The unit that a word names, as the parsers read it: `s` for `seconds`.
 fn unit(word: &str) -> Option<&'static str> {
     let singular = word.strip_suffix('s').unwrap_or(word);
     UNITS.iter().find(|(unit, names)| *unit == word || names.contains(&singular)).map(|(unit, _)| *unit)
 }
 
-/// Respells a number, a time or a range: `3.0`, `2sec`, `150-300ms`.
+/// Respells a number, a time or a range: `3.0`, `2sec` and `150-300ms` become `3`, `2s` and `150ms..300ms`.
 fn respell_amount(word: &str) -> String {
-    let split = |amount: &'_ str| {
-        let (number, rest) = amount.split_at(amount.find(|c: char| c.is_alphabetic()).unwrap_or(amount.len()));
-        (number.to_string(), unit(rest).unwrap_or(rest).to_string())
-    };
-    let range = ["..", "--", "-"].iter().find_map(|sign| word.split_once(sign));
-    match range.map(|(min, max)| (split(min), split(max))) {
-        Some(((min, own), (max, unit))) if own.is_empty() => format!("{min}{unit}..{max}{unit}"),
-        Some(((min, own), (max, unit))) => format!("{min}{own}..{max}{unit}"),
-        None => {
-            let (number, unit) = split(word);
-            format!("{}{unit}", number.strip_suffix(".0").filter(|_| unit.is_empty()).unwrap_or(&number))
-        }
+    // `--` must be tried before `-`, which is a part of it.
+    if let Some((min, max)) = ["..", "--", "-"].iter().find_map(|sign| word.split_once(sign)) {
+        let (min, min_unit) = split_unit(min);
+        let (max, max_unit) = split_unit(max);
+        let min_unit = if min_unit.is_empty() { max_unit } else { min_unit };
+        return format!("{min}{min_unit}..{max}{max_unit}");
     }
+    let (number, unit) = split_unit(word);
+    if unit.is_empty() {
+        return number.strip_suffix(".0").unwrap_or(number).to_string();
+    }
+    format!("{number}{unit}")
+}
+
+/// Splits an amount at its first letter, and respells the rest if that is a known unit.
+fn split_unit(amount: &str) -> (&str, &str) {
+    let (number, rest) = amount.split_at(amount.find(char::is_alphabetic).unwrap_or(amount.len()));
+    (number, unit(rest).unwrap_or(rest))
 }
 
 /// Respells the nodes and clients in a word: the paper's `s1->s2` becomes `n1->n2`.
 pub(crate) fn respell_names(word: &str) -> String {
-    let name = |part: &str| {
+    let respell_part = |part: &str| {
+        // `number` includes the separator that ends the part.
         let (name, number) = part.split_at(part.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
         match name {
             "s" | "server" | "node" => format!("n{number}"),
@@ -236,5 +349,5 @@ pub(crate) fn respell_names(word: &str) -> String {
             _ => part.to_string(),
         }
     };
-    word.split_inclusive(['-', '>', '.']).map(name).collect()
+    word.split_inclusive(['-', '>', '.']).map(respell_part).collect()
 }

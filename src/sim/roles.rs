@@ -4,6 +4,8 @@ use crate::protocol::{Refusal, refusal};
 use crate::sim::Links;
 use crate::types::{NodeId, Process};
 
+// The public parsers return their errors as text, so these two are recognized by comparing with the constants. Code
+// that passes them on must not reword them.
 const NO_LEADER: &str = "no node leads";
 const NO_FOLLOWER: &str = "no running node is a follower";
 
@@ -72,8 +74,9 @@ impl Roles {
         let arrow = if text.contains("->") { "->" } else { "--" };
         let Some((from, to)) = text.split_once(arrow) else { return text.parse() };
         // Replaces the roles with nodes, and reads the result.
-        let end =
-            |end: &str| if Roles::named_in(end) { self.node(end).map(|node| node.to_string()) } else { Ok(end.into()) };
-        format!("{}{arrow}{}", end(from)?, end(to)?).parse()
+        let resolve = |end: &str| -> Result<String, String> {
+            if Roles::named_in(end) { Ok(self.node(end)?.to_string()) } else { Ok(end.to_string()) }
+        };
+        format!("{}{arrow}{}", resolve(from)?, resolve(to)?).parse()
     }
 }

@@ -26,25 +26,43 @@ mod due {
     pub(super) const CLIENT: u64 = 5;
 }
 
-/// A possible step as a number, so that the next one is the least: 53 bits for the time, 3 for what is due, and 8 for
-/// the node or client. No processor can predict which step wins, and a minimum needs no branch.
+/// The lowest bits of a [`rank`] hold the number of a node or client.
+const ID_BITS: u32 = 8;
+/// The next bits hold a constant of [`due`]. The time gets the remaining 53, which suffice for [`Time::END`].
+const DUE_BITS: u32 = 3;
+const TIME_SHIFT: u32 = ID_BITS + DUE_BITS;
+const DUE_MASK: u64 = (1 << DUE_BITS) - 1;
+/// The rank if nothing is due. Its time is [`Time::END`].
+const NEVER: u64 = u64::MAX;
+
+/// Packs a possible step into a number, so that the least number is the next step. An overdue step is due `now`.
+///
+/// This is for speed: a CPU cannot predict which step wins, and a minimum of integers needs no branch.
 fn rank(time: Time, now: Time, due: u64, id: u8) -> u64 {
-    time.0.max(now.0) << 11 | due << 8 | u64::from(id)
+    (time.0.max(now.0) << TIME_SHIFT) | (due << ID_BITS) | u64::from(id)
 }
 
-/// Ranks are compared four at a time.
+/// Room for all nodes and clients, rounded up because ranks are compared four at a time.
 const RANKS: usize = (MAX_NODES + MAX_CLIENTS).next_multiple_of(4) as usize;
+
+/// The step that happens next.
+struct NextStep {
+    time: Time,
+    step: Step,
+    /// The only node or client that the step can change.
+    process: Process,
+}
 
 /// The first step of each node and client. It stays valid while the cluster changes only by [`Agenda::step_until`],
 /// because such a step changes only one of them.
 pub(crate) struct Agenda {
-    /// The [`rank`] for each node, and then for each client.
+    /// The [`rank`] for each node, and then for each client. The rest are [`NEVER`].
     ranks: [u64; RANKS],
 }
 
 impl Agenda {
     pub(crate) fn new<P: Protocol>(cluster: &Cluster<P>) -> Self {
-        let mut agenda = Agenda { ranks: [u64::MAX; RANKS] };
+        let mut agenda = Agenda { ranks: [NEVER; RANKS] };
         for id in NodeId::all(cluster.count()) {
             agenda.update(cluster, id.into());
         }
@@ -54,77 +72,95 @@ impl Agenda {
         agenda
     }
 
+    /// Recomputes the rank of a node or client that may have changed.
     #[inline]
     fn update<P: Protocol>(&mut self, cluster: &Cluster<P>, process: Process) {
         let now = cluster.now();
-        let offer = |time: Option<Time>, due, id| time.map_or(u64::MAX, |time| rank(time, now, due, id));
+        let rank_if_due = |time: Option<Time>, due, id| time.map_or(NEVER, |time| rank(time, now, due, id));
         match process {
             Process::Node(id) => {
                 let host = cluster.host(id);
-                let timer = offer(host.timers.next().map(|(time, _)| time), due::TIMER, id.0);
-                let mut first = offer(host.disk.next_flush(), due::FLUSH, id.0).min(timer);
+                let timer = rank_if_due(host.timers.next().map(|(time, _)| time), due::TIMER, id.0);
+                let flush = rank_if_due(host.disk.next_flush(), due::FLUSH, id.0);
+                let mut first = flush.min(timer);
                 if !host.held.is_empty() {
+                    // After a pause, the node looks at its clock before it reads these messages.
                     let due = if expired_deadline(host, now).is_some() { due::DEADLINE } else { due::HELD };
                     first = first.min(rank(now, now, due, id.0));
                 }
-                self.ranks[id.index()] = if host.paused { u64::MAX } else { first };
+                self.ranks[id.index()] = if host.paused { NEVER } else { first };
             }
             Process::Client(id) => {
-                self.ranks[cluster.hosts.len() + id.index()] =
-                    offer(cluster.clients[id.index()].due(), due::CLIENT, id.0);
+                let wake = cluster.clients[id.index()].due();
+                self.ranks[cluster.hosts.len() + id.index()] = rank_if_due(wake, due::CLIENT, id.0);
             }
         }
     }
 
-    /// The next step, its time, and the node or client that it can change.
+    /// The next step, or `None` if nothing will ever happen again.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn next<P: Protocol>(&self, cluster: &Cluster<P>) -> Option<(Time, Step, Process)> {
+    fn next<P: Protocol>(&self, cluster: &Cluster<P>) -> Option<NextStep> {
         let now = cluster.now();
+        // The network keeps its messages sorted, so they need no entry in `ranks`.
         let flight = cluster.network().next();
-        let mut first = flight.map_or(u64::MAX, |flight| rank(flight.due(), now, due::MESSAGE, 0));
-        for &[a, b, c, d] in &self.ranks.as_chunks().0[..(cluster.hosts.len() + cluster.clients.len()).div_ceil(4)] {
+        let mut first = flight.map_or(NEVER, |flight| rank(flight.due(), now, due::MESSAGE, 0));
+        let (groups, _) = self.ranks.as_chunks::<4>();
+        let used_groups = (cluster.hosts.len() + cluster.clients.len()).div_ceil(4);
+        for &[a, b, c, d] in &groups[..used_groups] {
             first = first.min(a.min(b).min(c.min(d)));
         }
-        let time = Time(first >> 11);
-        let id = NodeId(first.to_le_bytes()[0]);
-        let timeout = |timer: usize| Step::Timeout(id, P::Timer::ALL[timer].name());
-        let step = match first >> 8 & 7 {
-            _ if time.max(now) >= Time::END => return None,
+
+        let time = Time(first >> TIME_SHIFT);
+        if time.max(now) >= Time::END {
+            return None;
+        }
+        let [number, ..] = first.to_le_bytes();
+        let node = NodeId(number);
+        let timeout = |timer: usize| Step::Timeout(node, P::Timer::ALL[timer].name());
+        let step = match (first >> ID_BITS) & DUE_MASK {
+            due::DEADLINE => timeout(expired_deadline(cluster.host(node), now)?),
+            due::FLUSH => Step::Flush(node),
+            due::HELD => Step::Deliver(cluster.host(node).held.front()?.id),
             due::MESSAGE => {
                 let Flight { id, lost, .. } = *flight?;
+                // The link may have been cut since the message was sent.
                 let is_lost = lost.is_some() || cluster.network().links.is_cut(id.from, id.to);
-                return Some((time, if is_lost { Step::Drop(id) } else { Step::Deliver(id) }, id.to));
+                let step = if is_lost { Step::Drop(id) } else { Step::Deliver(id) };
+                return Some(NextStep { time, step, process: id.to });
             }
-            due::DEADLINE => timeout(expired_deadline(cluster.host(id), now)?),
-            due::FLUSH => Step::Flush(id),
-            due::HELD => Step::Deliver(cluster.host(id).held.front()?.id),
-            due::TIMER => timeout(cluster.host(id).timers.next()?.1),
-            _ => return Some((time, Step::Wake(ClientId(id.0)), ClientId(id.0).into())),
+            due::TIMER => {
+                let (_, timer) = cluster.host(node).timers.next()?;
+                timeout(timer)
+            }
+            // Only `due::CLIENT` is left.
+            _ => {
+                let client = ClientId(number);
+                return Some(NextStep { time, step: Step::Wake(client), process: client.into() });
+            }
         };
-        Some((time, step, id.into()))
+        Some(NextStep { time, step, process: node.into() })
     }
 
-    /// See [`step_until`].
+    /// Like the function [`step_until`], and keeps this agenda up to date.
     pub(crate) fn step_until<P: Protocol>(&mut self, cluster: &mut Cluster<P>, until: Time) -> Result<bool, Refused> {
-        match &self.next(cluster) {
-            Some((time, step, process)) if *time <= until => {
-                // `Step::Until(time)` would do the same, but it would look for the next step again.
-                cluster.now = *time;
-                cluster.apply_valid(step)?;
-                self.update(cluster, *process);
-                Ok(true)
-            }
-            _ => Ok(false),
+        let Some(next) = &self.next(cluster) else { return Ok(false) };
+        if next.time > until {
+            return Ok(false);
         }
+        // `Step::Until` would do the same, but it would look for the next step again.
+        cluster.now = next.time;
+        cluster.apply_valid(&next.step)?;
+        self.update(cluster, next.process);
+        Ok(true)
     }
 }
 
 /// The next step and its time. None if nothing will ever happen again.
 pub fn next<P: Protocol>(cluster: &Cluster<P>) -> Option<(Time, Step)> {
-    Agenda::new(cluster).next(cluster).map(|(time, step, _)| (time, step))
+    Agenda::new(cluster).next(cluster).map(|next| (next.time, next.step))
 }
 
-/// The index of the first deadline that expired before now.
+/// The index of the first timer that is a deadline and expired before `now`.
 fn expired_deadline<P: Protocol>(host: &Host<P>, now: Time) -> Option<usize> {
     let expired = |timer: usize| host.timers.get(timer).is_some_and(|running| running.due < now);
     (0..P::Timer::ALL.len()).find(|timer| P::Timer::ALL[*timer].is_deadline() && expired(*timer))

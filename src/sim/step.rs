@@ -109,6 +109,8 @@ impl DiskOp {
 
     /// The word in steps.
     pub(super) fn name(self) -> &'static str {
-        DiskOp::ALL[self as usize].0
+        // `ALL` is in the order of the variants.
+        let (name, _) = DiskOp::ALL[self as usize];
+        name
     }
 }

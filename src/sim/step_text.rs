@@ -35,6 +35,7 @@ const FIRST_WORDS: &str = "crash, restart, pause, resume, timeout, isolate, part
 impl Step {
     /// Whether some step begins with this word.
     pub fn is_first_word(word: &str) -> bool {
+        // The list is written for users, so it contains an "or" that is no step.
         word != "or" && FIRST_WORDS.split([',', ' ']).any(|known| known == word)
     }
 
@@ -84,9 +85,8 @@ impl Step {
                 Step::AdminCommand(roles.node(node)?, AdminCommand::read(command, roles)?)
             }
             ("tell", _) => return usage("n1 transfer n3"),
-            ("set", [name, value @ .., node])
-                if !value.is_empty() && (node.parse::<NodeId>().is_ok() || Roles::named_in(node)) =>
-            {
+            // A value can have several words, so only the form of the last word tells whether a node follows it.
+            ("set", [name, value @ .., node]) if !value.is_empty() && is_node_or_role(node) => {
                 Step::SetOn(roles.node(node)?, (*name).into(), value.join(" ").into(), FullBuild)
             }
             ("set", [name, value @ ..]) if !value.is_empty() => Step::Set((*name).into(), value.join(" ").into()),
@@ -134,6 +134,11 @@ impl Step {
     }
 }
 
+fn is_node_or_role(word: &str) -> bool {
+    word.parse::<NodeId>().is_ok() || Roles::named_in(word)
+}
+
+/// Finds a timer among those of the protocol. `name` is None if the step names none and the protocol has no main timer.
 fn parse_timer(name: Option<&str>, timers: &[&'static str]) -> Result<&'static str, String> {
     let name = name.ok_or("this protocol has no timers")?;
     timers
@@ -165,6 +170,7 @@ impl FromStr for Links {
     }
 }
 
+/// Reads `n1 n2 | n3 n4 n5`. No group may be empty, and no node may appear twice.
 fn parse_groups(words: &[&str], roles: Roles) -> Result<Vec<NodeSet>, String> {
     let mut seen = NodeSet::EMPTY;
     let mut groups = vec![NodeSet::EMPTY];
@@ -191,6 +197,7 @@ fn parse_groups(words: &[&str], roles: Roles) -> Result<Vec<NodeSet>, String> {
 /// too.
 fn parse_request(line: &str, verb: &str, client: &str, words: &[&str], roles: Roles) -> Result<Step, String> {
     let client = client.parse()?;
+    // The optional parts are taken from the end, and only if a word is left before them, which can be the key.
     let (words, read) = match words {
         [words @ .., "by", read] if verb == "get" && !words.is_empty() => (words, Some(read.parse()?)),
         _ => (words, None),
@@ -199,9 +206,8 @@ fn parse_request(line: &str, verb: &str, client: &str, words: &[&str], roles: Ro
         [words @ .., "to", node] if !words.is_empty() => (words, Some(roles.node(node)?)),
         _ => (words, None),
     };
-    let complete = words.len() == if verb == "put" { 2 } else { 1 };
-    if !complete {
-        let expected = if verb == "put" { "KEY VALUE" } else { "KEY" };
+    let (operands, expected) = if verb == "put" { (2, "KEY VALUE") } else { (1, "KEY") };
+    if words.len() != operands {
         return Err(format!("`{line}` is not a request: expected `{verb} {client} {expected}`"));
     }
     let command = Command::read(&[&[verb], words].concat())?;
@@ -244,14 +250,7 @@ impl fmt::Display for Step {
             Step::Heal(Links::All) => ("heal", &[]),
             Step::Heal(links) => ("heal", &[links]),
             Step::Isolate(node) => ("isolate", &[node]),
-            Step::Partition(groups) => {
-                f.write_str("partition")?;
-                for (i, group) in groups.iter().enumerate() {
-                    f.write_str(if i > 0 { " |" } else { "" })?;
-                    group.iter().try_for_each(|id| write!(f, " {id}"))?;
-                }
-                return Ok(());
-            }
+            Step::Partition(groups) => return write_partition(f, groups),
             Step::Rule(links, Rule::Latency(value)) => ("latency", &[links, value]),
             Step::Rule(links, Rule::Loss(value)) => ("loss", &[links, value]),
             Step::Rule(links, Rule::Duplication(value)) => ("duplication", &[links, value]),
@@ -261,18 +260,45 @@ impl fmt::Display for Step {
             Step::Disk(None, value) => ("disk all", &[value]),
             Step::Request { client, command, to, read } => {
                 write!(f, "{} {client}", command.op())?;
-                command.key().map_or(Ok(()), |key| write!(f, " {key}"))?;
-                command.value().map_or(Ok(()), |value| write!(f, " {value}"))?;
-                to.map_or(Ok(()), |node| write!(f, " to {node}"))?;
-                return read.map_or(Ok(()), |read| write!(f, " by {read}"));
+                if let Some(key) = command.key() {
+                    write!(f, " {key}")?;
+                }
+                if let Some(value) = command.value() {
+                    write!(f, " {value}")?;
+                }
+                if let Some(node) = to {
+                    write!(f, " to {node}")?;
+                }
+                if let Some(read) = read {
+                    write!(f, " by {read}")?;
+                }
+                return Ok(());
             }
-            Step::Traffic(on) => (if *on { "traffic on" } else { "traffic off" }, &[]),
+            Step::Traffic(true) => ("traffic on", &[]),
+            Step::Traffic(false) => ("traffic off", &[]),
             Step::Align => ("align", &[]),
             Step::Spread => ("spread", &[]),
         };
         f.write_str(verb)?;
-        operands.iter().try_for_each(|operand| write!(f, " {operand}"))
+        for operand in operands {
+            write!(f, " {operand}")?;
+        }
+        Ok(())
     }
+}
+
+/// Writes `partition n1 n2 | n3 n4 n5`.
+fn write_partition(f: &mut fmt::Formatter<'_>, groups: &[NodeSet]) -> fmt::Result {
+    f.write_str("partition")?;
+    for (index, group) in groups.iter().enumerate() {
+        if index > 0 {
+            f.write_str(" |")?;
+        }
+        for id in group.iter() {
+            write!(f, " {id}")?;
+        }
+    }
+    Ok(())
 }
 
 #[cfg(test)]
