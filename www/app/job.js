@@ -84,7 +84,8 @@ export class WorkerJob {
   terminate() {
     this.#worker?.terminate();
     this.#worker = undefined;
-    this.#sent = this.#sentBeforeStart = 0;
+    this.#sent = 0;
+    this.#sentBeforeStart = 0;
     this.isRunning = false;
   }
 

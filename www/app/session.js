@@ -211,7 +211,8 @@ export class Session extends SessionQueries {
    * @returns {Promise<boolean>} false if another request has followed this one
    */
   async #isLastRequest() {
-    const request = (this.#requestCount += 1);
+    this.#requestCount += 1;
+    const request = this.#requestCount;
     await Promise.resolve();
     return request === this.#requestCount;
   }

@@ -36,13 +36,15 @@ export const methodSelect = (labels, chosen, choose) =>
 
 /**
  * @param {Search} search
- * @param {(go: () => void) => void} seek is to call `go`, after which a run may come
+ * @param {(startSearch: () => void) => void} onSearch must call `startSearch`, after which a run may be found
  */
-export function searchButton(search, seek) {
+export function searchButton(search, onSearch) {
   // An exploration would find the same run again.
-  const hasMore = search.found && search.subject?.method === 'fuzz';
-  const label = search.isRunning ? 'Stop' : hasMore ? 'Find another run' : 'Search';
-  const click = () => (search.isRunning ? search.stop() : seek(() => (hasMore ? search.skip() : search.start())));
+  const canFindAnother = search.found && search.subject?.method === 'fuzz';
+  const startLabel = canFindAnother ? 'Find another run' : 'Search';
+  const label = search.isRunning ? 'Stop' : startLabel;
+  const startSearch = () => (canFindAnother ? search.skip() : search.start());
+  const click = () => (search.isRunning ? search.stop() : onSearch(startSearch));
   return html`<button type="button" class="search-button" @click=${click}>${label}</button>`;
 }
 

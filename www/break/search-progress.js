@@ -58,9 +58,10 @@ export function searchProgress(search) {
   const doubled = (2 * (search.explorer.status?.max_states ?? 0)).toLocaleString('en');
   const button = (/** @type {string} */ label, /** @type {() => void} */ run) =>
     html`<button type="button" @click=${run}>${label}</button>`;
+  const unfinishedClass = search.isRunning ? 'running' : '';
   return html`${phases.map(
     ({ word, rest, isDone }) =>
-      html`<span class="phase ${isDone ? 'done' : search.isRunning ? 'running' : ''}"
+      html`<span class="phase ${isDone ? 'done' : unfinishedClass}"
         ><strong role="status">${word}</strong> ${rest}</span
       > `,
   )}
@@ -104,5 +105,7 @@ function explorerFigures({ explorer, options, subject }) {
  * @param {Search} search
  * @returns {[name: string, value: string][]}
  */
-export const searchFigures = (search) =>
-  !search.subject ? [] : search.subject.method === 'fuzz' ? swarmFigures(search) : explorerFigures(search);
+export function searchFigures(search) {
+  if (!search.subject) return [];
+  return search.subject.method === 'fuzz' ? swarmFigures(search) : explorerFigures(search);
+}

@@ -83,7 +83,9 @@ export function newsOf(event, memory) {
   }
   // Another process means that the node has restarted between two polls.
   if (earlier.state !== 'up' || earlier.pid !== card.pid || !old) {
-    memory.election = memory.write = memory.preVoteTerm = undefined;
+    memory.election = undefined;
+    memory.write = undefined;
+    memory.preVoteTerm = undefined;
     return major(arrivalText(id, old, node));
   }
   const change = { ...event, old, node, time };

@@ -144,9 +144,12 @@ export function nextScene(timeline) {
   const first = firstNews(timeline);
   if (!first?.news) return sampleScene(events.splice(0), cards);
   // What follows from it may be in the next reports. Anything later than those is unlikely to belong to it.
-  if (first.poll === polls) return undefined;
+  const isFromLatestPoll = first.poll === polls;
+  if (isFromLatestPoll) return undefined;
   const skipped = events.splice(0, events.indexOf(first));
-  const end = events.findIndex(({ news, poll }, at) => at > 0 && (news || poll > first.poll + 1));
+  const startsNextScene = (/** @type {Event} */ event) =>
+    event !== first && (event.news || event.poll > first.poll + 1);
+  const end = events.findIndex(startsNextScene);
   const own = events.splice(0, end < 0 ? events.length : end);
 
   const isShown = (/** @type {Flight | undefined} */ flight) => {

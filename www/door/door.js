@@ -263,7 +263,10 @@ export class Door {
   #update() {
     const stage = this.#stage;
     const look = this.#lookOf(stage.scenes);
-    if (JSON.stringify(look) !== JSON.stringify(this.#look)) stage.look = this.#look = look;
+    if (JSON.stringify(look) !== JSON.stringify(this.#look)) {
+      this.#look = look;
+      stage.look = look;
+    }
     root.dataset.door = stage.scenes.number > 1 ? 'told' : 'running';
     this.#hasSplit ||= Boolean(stage.scenes.current?.frames.at(-1)?.cuts.length);
     root.toggleAttribute('data-hint', look.calloutNode !== undefined && !this.#hasSplit);

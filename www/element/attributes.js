@@ -32,12 +32,20 @@ export class ClusterAttributes {
     const errors = [];
     for (const name of names) {
       const value = element.getAttribute(name) ?? '';
-      const protocol = accepted.get('protocol');
-      const found = parse((each) => (each === name ? value : each === 'protocol' ? protocol : undefined)).errors;
-      if (found.length === 0) accepted.set(name, value);
-      else if (this.#refused.get(name) !== value) errors.push(...found);
-      if (found.length === 0) this.#refused.delete(name);
-      else this.#refused.set(name, value);
+      // Each attribute is checked alone, so that one wrong value doesn't reject the others.
+      const alone = new Map([
+        ['protocol', accepted.get('protocol')],
+        [name, value],
+      ]);
+      const ownErrors = parse((each) => alone.get(each)).errors;
+      if (ownErrors.length === 0) {
+        accepted.set(name, value);
+        this.#refused.delete(name);
+      } else {
+        const isReported = this.#refused.get(name) === value;
+        if (!isReported) errors.push(...ownErrors);
+        this.#refused.set(name, value);
+      }
     }
     for (const name of accepted.keys()) if (!names.includes(name)) accepted.delete(name);
     return { ...parse((name) => accepted.get(name)), errors };

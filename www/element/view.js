@@ -230,7 +230,8 @@ export class ElementView {
       if (opening !== this.#opening || content.signal.aborted) return content.destroy();
       this.#content?.destroy();
       this.#content = content;
-      this.#next = this.#spareSession = undefined;
+      this.#next = undefined;
+      this.#spareSession = undefined;
       page.dataset.theme = this.#theme;
       setContent(this.#root, page);
       this.setVisible(this.#isVisible);

@@ -123,11 +123,11 @@ export class Lecture {
   /**
    * Takes over the lecture of another window.
    *
-   * @param {number} patience milliseconds
+   * @param {number} timeout in milliseconds
    * @returns {Promise<boolean>} whether there is one
    */
-  join(patience) {
-    return this.#steps.join(patience);
+  join(timeout) {
+    return this.#steps.join(timeout);
   }
 
   get place() {
@@ -176,7 +176,8 @@ export class Lecture {
   get talk() {
     if (!this.#place) return undefined;
     const { lecture, part } = this.#place;
-    const place = !this.isPage ? 'part' : part < 0 ? 'title' : 'end';
+    const page = part < 0 ? 'title' : 'end';
+    const place = this.isPage ? page : 'part';
     const isChanged = this.isInterrupted;
     const hasQuestion = this.question !== undefined;
     return { ...lecture, place, part, isChanged, hasQuestion, poll: pollOn(this.#stage) };
@@ -353,8 +354,11 @@ export class Lecture {
   /** Those of the lecturer come first, because the answer to the story's question may be the next scene. */
   async #findQuestions() {
     const ofStory = await this.#stage.question();
-    const { questions = [] } = (!this.isInterrupted && this.lecture?.parts[this.#place?.part ?? -1]) || {};
-    const own = questions.filter(({ after }) => (after ? after === this.#scenes.scriptedNumber : this.#stage.isOver));
+    const part = this.isInterrupted ? undefined : this.lecture?.parts[this.#place?.part ?? -1];
+    // A question names the scene that it follows, or 0 for the end of its part.
+    const isDue = (/** @type {Question} */ { after }) =>
+      after ? after === this.#scenes.scriptedNumber : this.#stage.isOver;
+    const own = (part?.questions ?? []).filter(isDue);
     return ofStory ? [...own, ofStory] : own;
   }
 

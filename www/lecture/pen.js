@@ -35,7 +35,9 @@ export class Pen {
 
   /** Takes the spotlight, then the pen, then neither. */
   takeNextTool() {
-    this.#tool = this.#tool === undefined ? 'spotlight' : this.#tool === 'spotlight' ? 'draw' : undefined;
+    if (this.#tool === undefined) this.#tool = 'spotlight';
+    else if (this.#tool === 'spotlight') this.#tool = 'draw';
+    else this.#tool = undefined;
     this.#layer.dataset.tool = this.#tool ?? '';
     if (this.#tool !== 'spotlight') this.#share({ spotlight: null });
   }

@@ -33,6 +33,9 @@ export { isNewerLecture } from './load-lecture.js';
  * @property {string | null} [projector] the ID of a lecture to join as its projector
  */
 
+/** How long to wait for another window, in milliseconds. A window that has the file can start without one. */
+const JOIN_TIMEOUT = { withFile: 500, withoutFile: 10_000 };
+
 /** The lecture of this window. Another one takes its place, in all windows. @type {Lecture | undefined} */
 let current;
 
@@ -70,7 +73,8 @@ class LectureWindow {
     this.#partTitle.className = 'lecture-part';
     page.append(this.#card, this.#partTitle);
     const channel = openChannel(id);
-    const lecture = (this.lecture = new Lecture(app, stage, channel ?? NO_CHANNEL));
+    const lecture = new Lecture(app, stage, channel ?? NO_CHANNEL);
+    this.lecture = lecture;
     const say = (/** @type {string} */ text) => app.setFeedback('caption', text);
     /** @type {import('./windows.js').Host<import('./actions.js').TalkCommand>} */
     const host = {
@@ -98,11 +102,10 @@ class LectureWindow {
 
   /** @returns {import('./windows.js').Shown<import('./actions.js').TalkCommand> | undefined} */
   get #shown() {
-    const { talk, scenes, question, isPage, asksNext } = this.lecture;
+    const { talk, scenes, question, isPage } = this.lecture;
     if (!talk || !this.#stage.isVisible) return undefined;
     const { poll } = talk;
-    const { tag, texts, translate } = this.#language;
-    const { audience, start } = lectureTexts(tag);
+    const { tag, translate } = this.#language;
     const next = isPage ? undefined : scenes.nextSentence;
     const isAsked = poll && isUnanswered(poll);
     return {
@@ -117,33 +120,47 @@ class LectureWindow {
         [...stepActions(talk, tag), { label: pageTexts(tag).questions, key: '/', local: 'questions' }],
         windowActions({ maySteer: true, isPresenter: this.#isPresenter }, tag),
       ]),
-      forward: isAsked ? audience.reveal : asksNext ? audience.ask : talk.place === 'title' ? start : texts.next,
+      forward: this.#forwardLabel(talk),
       tools: isAsked ? handsForm(poll, (...hands) => this.lecture.countHands(...hands), this.#language) : undefined,
     };
   }
 
+  /**
+   * What the forward key does next.
+   *
+   * @param {import('./actions.js').Talk} talk
+   */
+  #forwardLabel({ poll, place }) {
+    const { audience, start } = lectureTexts(this.#language.tag);
+    if (isUnanswered(poll)) return audience.reveal;
+    if (this.lecture.asksNext) return audience.ask;
+    return place === 'title' ? start : this.#language.texts.next;
+  }
+
   #update() {
-    const { lecture, isPage, talk } = this.lecture;
+    const { isPage, talk } = this.lecture;
     this.#window.pen.clear();
     this.#window.render();
     this.#page.toggleAttribute('data-card', isPage);
-    const isTitle = talk?.place === 'title';
-    const { translate } = this.#language;
     // A title can give an answer away, and beside one it has no room.
     this.#partTitle.textContent = talk && !this.#stage.answer ? partText(talk, this.#language) : '';
     this.#partTitle.hidden = !this.#partTitle.textContent;
-    render(
-      !isPage || !lecture
-        ? ''
-        : isTitle
-          ? html`<h1>${translate(lecture.title)}</h1>
-              <p>${translate(lecture.subtitle)}</p>
-              ${lecture.warnings?.map((warning) => html`<small role="alert">${warning}</small>`)}
-              ${this.#cardButtons('title')}`
-          : html`<h1>${translate(lecture.end)}</h1>
-              ${this.#cardButtons('end')}`,
-      this.#card,
-    );
+    render(this.#cardTemplate(), this.#card);
+  }
+
+  /** The title page or the last page, if one of them is visible. */
+  #cardTemplate() {
+    const { lecture, isPage, talk } = this.lecture;
+    if (!isPage || !lecture) return '';
+    const { translate } = this.#language;
+    if (talk?.place === 'title') {
+      return html`<h1>${translate(lecture.title)}</h1>
+        <p>${translate(lecture.subtitle)}</p>
+        ${lecture.warnings?.map((warning) => html`<small role="alert">${warning}</small>`)}
+        ${this.#cardButtons('title')}`;
+    }
+    return html`<h1>${translate(lecture.end)}</h1>
+      ${this.#cardButtons('end')}`;
   }
 
   /**
@@ -223,7 +240,7 @@ export async function openLecture(app, stage, page, { name, text, warning, prese
   const { lecture } = new LectureWindow(app, stage, page, { id, isPresenter });
   current = lecture;
   markAddress(name, [isPresenter ? 'presenter' : 'projector', id]);
-  const hasJoined = known ? await lecture.join(file ? 500 : 10_000) : false;
+  const hasJoined = known ? await lecture.join(file ? JOIN_TIMEOUT.withFile : JOIN_TIMEOUT.withoutFile) : false;
   if (!hasJoined && !file) throw new Error(lectureTexts(stage.language.tag).noOtherWindow);
   if (!hasJoined && file) {
     const steps = storedFor('lecture-place', id)?.steps;

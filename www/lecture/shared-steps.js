@@ -63,12 +63,12 @@ export class SharedSteps {
   /**
    * Takes the steps of another window.
    *
-   * @param {number} patience milliseconds
+   * @param {number} timeout in milliseconds
    * @returns {Promise<boolean>} whether there is one
    */
-  join(patience) {
+  join(timeout) {
     return new Promise((done) => {
-      const timer = setTimeout(() => this.#onAnswer?.(false), patience);
+      const timer = setTimeout(() => this.#onAnswer?.(false), timeout);
       this.#onAnswer = (hasAnswer) => {
         clearTimeout(timer);
         this.#onAnswer = undefined;
@@ -177,7 +177,9 @@ export class SharedSteps {
   async #startAgain({ first, steps, hash }) {
     // With more than two windows there is more than one answer.
     const isKnown = this.count === first + steps.length - 1 && this.#follower.hash() === hash;
-    for (const step of isKnown ? [] : steps) await this.#follower.apply(step, { isReplay: true });
+    if (!isKnown) {
+      for (const step of steps) await this.#follower.apply(step, { isReplay: true });
+    }
     this.#first = first;
     this.#steps = [...steps];
     this.#follower.onChange?.(this.#steps);

@@ -42,7 +42,11 @@ const namesIn = ({ text }) => (text.match(/^.*?(?= · )/gm) ?? []).join(' ');
  *
  * @param {Section} section
  */
-const weightOf = ({ href }) => (FOR_FEW.test(href) ? 0.3 : /[#/]/.test(href) ? 1 : 1.25);
+function weightOf({ href }) {
+  if (FOR_FEW.test(href)) return 0.3;
+  const beginsMainPage = !/[#/]/.test(href);
+  return beginsMainPage ? 1.25 : 1;
+}
 
 /**
  * @param {string} text of a section

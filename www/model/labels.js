@@ -79,7 +79,8 @@ function nodeSentence({ name, up, node: { role, mark, epoch } }, vocabulary) {
   // A name such as `acceptor 2` has said the role already.
   if (name.startsWith(role)) return `${name} ${mark === 'crown' && epoch ? 'leads' : 'is running'}${when}`;
   if (role.endsWith('ing')) return `${name} is ${role}${when}`;
-  const article = mark === 'crown' ? 'the' : /^[aeiou]/.test(role) ? 'an' : 'a';
+  if (mark === 'crown') return `${name} is the ${role}${when}`;
+  const article = /^[aeiou]/.test(role) ? 'an' : 'a';
   return `${name} is ${article} ${role}${when}`;
 }
 

@@ -82,8 +82,11 @@ const withMajority = (ids) => ({ ids, needed: Math.floor(ids.length / 2) + 1 });
  * @returns {NodeCard | undefined}
  */
 export function findObserver(view) {
+  /** @type {Record<string, number>} */
+  const rankByMark = { crown: 2, seeking: 1 };
+  // The role counts first, then the epoch, then the length of the log.
   const rank = (/** @type {NodeCard['node']} */ { mark, epoch, last_slot }) =>
-    (mark === 'crown' ? 2e12 : mark === 'seeking' ? 1e12 : 0) + (epoch?.number ?? 0) * 1e6 + last_slot;
+    (rankByMark[mark] ?? 0) * 1e12 + (epoch?.number ?? 0) * 1e6 + last_slot;
   return view.nodes.filter((card) => card.up).sort((a, b) => rank(b.node) - rank(a.node))[0];
 }
 

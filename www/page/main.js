@@ -51,8 +51,9 @@ async function openPage() {
     return live;
   });
   const door = dataset.door ? new Door(stage) : undefined;
+  const startRecording = () => (door ? door.playRecording() : playRecording(stage, earlyKeys.signal));
   // A reload opens the run of this tab, and not the start of the story.
-  const recording = resumes ? undefined : door ? door.playRecording() : playRecording(stage, earlyKeys.signal);
+  const recording = resumes ? undefined : startRecording();
   /** @type {Promise<import('../story/live-scenes.js').LiveScenes>} */
   const live = Promise.all([loaded, recording])
     .then(([{ wasm, start }]) => start(wasm, { stage, door, resumes, earlyKeys }))

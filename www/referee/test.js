@@ -63,7 +63,8 @@ function showRun(title) {
  */
 async function open(file) {
   closer.abort();
-  const { signal: closed } = (closer = new AbortController());
+  closer = new AbortController();
+  const closed = closer.signal;
   player.pause();
   showRun();
   find('.error').textContent = '';

@@ -24,7 +24,7 @@ import { unpackScene } from './unpack-scene.js';
 
 const PROTOCOL = 'raft-room-1';
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
-const FINAL = ['no-room', 'wrong-key', 'version', 'replaced'];
+const FINAL_REASONS = ['no-room', 'wrong-key', 'version', 'replaced'];
 /**
  * The pause before an attempt doubles from `first` to `longest`. A master that has refused gets the longest at once.
  */
@@ -32,7 +32,7 @@ const BACKOFF = { first: 500, longest: 8000 };
 /** A socket can die without an event. So it gets a ping after a silence, which is shorter while the user waits. */
 const SILENCE = { idle: 15_000, waiting: 2000 };
 /** How long the master has to say anything, after a ping or to a new socket. All times are milliseconds. */
-const PATIENCE = 10_000;
+const RESPONSE_TIMEOUT = 10_000;
 const KEY = 'key';
 
 /** A command has no reply, because the connection is lost. */
@@ -115,17 +115,21 @@ export class Connection {
     else {
       this.#key = storedSecret(KEY);
       this.#takeTicket();
-      addEventListener('hashchange', () => this.#takeTicket() && this.reconnect());
+      addEventListener('hashchange', () => {
+        if (this.#takeTicket()) this.reconnect();
+      });
     }
     addEventListener('online', () => this.#wake());
     addEventListener('offline', () => this.#wake());
-    document.addEventListener('visibilitychange', () => document.hidden || this.#wake());
+    document.addEventListener('visibilitychange', () => {
+      if (!document.hidden) this.#wake();
+    });
     this.#connect();
   }
 
   /** Whether only the user can bring about another attempt. */
   get hasGivenUp() {
-    return FINAL.includes(this.bye?.reason ?? '');
+    return FINAL_REASONS.includes(this.bye?.reason ?? '');
   }
 
   /** Why there is no connection, and what to do about it. */
@@ -146,7 +150,7 @@ export class Connection {
   send(command) {
     if (!this.isOnline) return Promise.reject(new Disconnected(roomTexts().notSent));
     const id = this.#transmit(command);
-    if (this.#waiting.size === 0 && !this.#isPinged) this.#watch(SILENCE.waiting);
+    if (this.#waiting.size === 0 && !this.#isPinged) this.#pingAfter(SILENCE.waiting);
     return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
   }
 
@@ -178,7 +182,7 @@ export class Connection {
     const url = new URL(`../api/socket${this.#code ? `?room=${encodeURIComponent(this.#code)}` : ''}`, location.href);
     const secrets = { participant: this.#token, ticket: this.#ticket, key: this.#key };
     const offer = Object.entries(secrets).find(([, secret]) => secret);
-    this.#after(PATIENCE, () => this.#lose());
+    this.#setTimer(RESPONSE_TIMEOUT, () => this.#handleLoss());
     // A page that was opened as a file has no master.
     if (!url.protocol.startsWith('http')) return;
     const socket = new WebSocket(url.href.replace('http', 'ws'), offer ? [PROTOCOL, offer.join('.')] : [PROTOCOL]);
@@ -188,7 +192,7 @@ export class Connection {
       this.#receive(
         JSON.parse(typeof data === 'string' ? data : new TextDecoder().decode(unzlibSync(new Uint8Array(data)))),
       );
-    socket.onclose = () => this.#lose();
+    socket.onclose = () => this.#handleLoss();
     this.#socket = socket;
   }
 
@@ -196,16 +200,16 @@ export class Connection {
   #receive(message) {
     const waiting = message.type === 'reply' ? this.#waiting.get(message.id) : undefined;
     if (message.type === 'reply') this.#waiting.delete(message.id);
-    this.#watch(this.#waiting.size > 0 ? SILENCE.waiting : SILENCE.idle);
+    this.#pingAfter(this.#waiting.size > 0 ? SILENCE.waiting : SILENCE.idle);
     switch (message.type) {
       case 'reply':
         return message.error === undefined
           ? waiting?.resolve(message.result)
           : waiting?.reject(new Error(message.error));
       case 'bye':
-        return this.#lose(message);
+        return this.#handleLoss(message);
       case 'hello':
-        this.#greet(message);
+        this.#handleHello(message);
         break;
       case 'scene': {
         const scene = unpackScene(message);
@@ -225,10 +229,12 @@ export class Connection {
   }
 
   /** @param {Hello} hello */
-  #greet(hello) {
+  #handleHello(hello) {
     this.hello = hello;
-    this.isOnline = this.#isCatchingUp = true;
-    this.bye = this.#ticket = undefined;
+    this.isOnline = true;
+    this.#isCatchingUp = true;
+    this.bye = undefined;
+    this.#ticket = undefined;
     this.#failures = 0;
     this.#key = hello.key ?? this.#key;
     if (this.#token) storedSecret(`token.${this.#code}`, this.#token);
@@ -241,27 +247,35 @@ export class Connection {
     return this.#lastId;
   }
 
-  /** @param {number} silence */
-  #watch(silence) {
+  /**
+   * Pings the master unless a message arrives first, and gives up on the socket if the ping gets no response either.
+   *
+   * @param {number} silence in milliseconds
+   */
+  #pingAfter(silence) {
     this.#isPinged = false;
-    this.#after(silence, () => {
+    this.#setTimer(silence, () => {
       this.#isPinged = true;
       this.#transmit({ do: 'ping' });
-      this.#after(PATIENCE, () => this.#lose());
+      this.#setTimer(RESPONSE_TIMEOUT, () => this.#handleLoss());
     });
   }
 
   /** After sleep or a change of the network, neither a pause nor an open socket means anything. */
   #wake() {
-    if (this.isOnline) return this.#isPinged || this.#watch(0);
+    if (this.isOnline) {
+      if (!this.#isPinged) this.#pingAfter(0);
+      return;
+    }
     // The socket that is opening may have used up the ticket.
-    if (this.hasGivenUp || (this.#ticket && this.#socket)) return undefined;
+    const isRedeemingTicket = this.#ticket && this.#socket;
+    if (this.hasGivenUp || isRedeemingTicket) return;
     this.#disconnect();
-    return this.#connect();
+    this.#connect();
   }
 
   /** @param {Bye} [bye] */
-  #lose(bye) {
+  #handleLoss(bye) {
     this.#disconnect();
     if (bye?.reason === 'wrong-key') {
       const wasTicket = this.#ticket !== undefined;
@@ -273,11 +287,12 @@ export class Connection {
     }
     // That the master has shut down stays true while nobody answers.
     this.bye = bye ?? (this.bye?.reason === 'shutdown' ? this.bye : undefined);
-    const doublings = bye && bye.reason !== 'shutdown' ? Infinity : this.#failures;
+    const wasRefused = bye && bye.reason !== 'shutdown';
+    const backoff = wasRefused ? BACKOFF.longest : Math.min(BACKOFF.longest, BACKOFF.first * 2 ** this.#failures);
     this.#failures += 1;
     // The random part keeps 200 phones from coming back in the same moment.
-    const pause = Math.min(BACKOFF.longest, BACKOFF.first * 2 ** doublings) * (0.5 + Math.random() / 2);
-    if (!this.hasGivenUp) this.#after(pause, () => this.#connect());
+    const pause = backoff * (0.5 + Math.random() / 2);
+    if (!this.hasGivenUp) this.#setTimer(pause, () => this.#connect());
     if (!this.hello && !bye) this.#findObstacle();
     return this.#update();
   }
@@ -288,7 +303,10 @@ export class Connection {
     if (this.#failures > 1) this.#obstacle ??= 'unreachable';
     const reply = await fetch(new URL('../api/ping', location.href)).catch(() => undefined);
     const isLost = reply ? reply.status >= 500 : location.protocol !== 'file:';
-    this.#obstacle = isLost ? 'unreachable' : reply?.status === 204 ? 'blocked' : 'noMaster';
+    // A master answers a ping with 204. If it does, then something between it and this page blocks only sockets.
+    if (isLost) this.#obstacle = 'unreachable';
+    else if (reply?.status === 204) this.#obstacle = 'blocked';
+    else this.#obstacle = 'noMaster';
     this.#update();
   }
 
@@ -302,10 +320,12 @@ export class Connection {
   }
 
   /**
+   * There is only one timer, so this cancels whatever was scheduled before.
+   *
    * @param {number} millis
    * @param {() => void} run
    */
-  #after(millis, run) {
+  #setTimer(millis, run) {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(run, millis);
   }

@@ -55,7 +55,11 @@ export class RoomStage {
     this.#player = new ScenePlayer(this.#figure, all, signal, { language, onChange, onRest() {} });
     watchSize(host, signal, () => fitSentence(this.#sentence));
     // Nothing moves in a hidden page, but the room has gone on.
-    document.addEventListener('visibilitychange', () => (this.finish(), onChange()), { signal });
+    const skipToEnd = () => {
+      this.finish();
+      onChange();
+    };
+    document.addEventListener('visibilitychange', skipToEnd, { signal });
   }
 
   /** The state of the cluster at the end of the scene. */
@@ -104,7 +108,10 @@ export class RoomStage {
     if (!told.cue || !this.isMoving) return this.#say(told);
     // An event that has been told stays true until the picture reaches the news, but a state may not.
     if (!staysTrue) this.#say(told.meanwhile ?? told);
-    this.#player.cue(told.cue, 0, () => (this.#say(told), queueMicrotask(this.#onChange)));
+    this.#player.cue(told.cue, 0, () => {
+      this.#say(told);
+      queueMicrotask(this.#onChange);
+    });
   }
 
   /**
@@ -134,7 +141,8 @@ export class RoomStage {
     this.#words = words;
     const sentence = this.#language.translate(words.sentence, words.event);
     if (sentence === this.sentence) return;
-    this.#sentence.textContent = this.sentence = sentence;
+    this.sentence = sentence;
+    this.#sentence.textContent = sentence;
     fitSentence(this.#sentence);
   }
 }

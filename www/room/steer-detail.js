@@ -179,11 +179,8 @@ export class Detail {
     this.#load(row, client.id, number);
     const { messages = [], error = '' } = this.#history.id === row.id ? this.#history : {};
     // Of an old request, only the messages are up to date.
-    const outcome = answer
-      ? `, and answered after ${duration(micros)}: ${answer}`
-      : row.isOld
-        ? '.'
-        : '. No answer yet.';
+    const withoutAnswer = row.isOld ? '.' : '. No answer yet.';
+    const outcome = answer ? `, and answered after ${duration(micros)}: ${answer}` : withoutAnswer;
     return html`<h3>Request ${number} of ${clientName(client.id)}: ${commandText(text)}</h3>
       <p>Sent at ${formatMoment(at)}${outcome}</p>
       <p class="error">${error || nothing}</p>

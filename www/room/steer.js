@@ -22,7 +22,8 @@ function draw() {
   const { overview } = master;
   tree.update(overview?.rooms ?? []);
   const needsKey = master.bye?.reason === 'wrong-key' || (!overview && host.querySelector('.entrance'));
-  render(needsKey ? entranceTemplate() : overview ? overviewTemplate(overview) : nothing, host);
+  if (needsKey) render(entranceTemplate(), host);
+  else render(overview ? overviewTemplate(overview) : nothing, host);
   if (tree.selected?.id === started) {
     started = '';
     document.getElementById('projector')?.focus();
@@ -54,9 +55,13 @@ function search(text) {
 function overviewTemplate(overview) {
   const onStart = (/** @type {string} */ code) => {
     search('');
-    tree.select((started = code));
+    started = code;
+    tree.select(code);
   };
-  const onSearch = (/** @type {{ target: HTMLInputElement }} */ { target }) => (tree.find(target.value), draw());
+  const onSearch = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
+    tree.find(target.value);
+    draw();
+  };
   return html`${overview.warnings.map((text) => html`<p class="warning" role="alert">${text}</p>`)}
     <div class="columns">
       <section class="rooms" aria-labelledby="rooms-title" ?hidden=${overview.rooms.length === 0}>

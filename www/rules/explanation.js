@@ -138,7 +138,8 @@ export class ExplanationView {
 
   /** Only those that the visible branch has, too. */
   #highlightCauses() {
-    const last = (this.#highlightedSteps = this.#sharedSteps);
+    const last = this.#sharedSteps;
+    this.#highlightedSteps = last;
     if (this.#answer) this.#highlight(findCauses(this.#answer.chain.filter(({ steps }) => steps <= last)));
   }
 

@@ -38,7 +38,10 @@ export const TWO_LINES = ['vote', 'previousEntry', 'followCommit', 'countVotes',
  * @param {number} a
  * @param {number} b
  */
-const compare = (a, b) => (a < b ? '<' : a > b ? '>' : '=');
+function compare(a, b) {
+  if (a < b) return '<';
+  return a > b ? '>' : '=';
+}
 /**
  * @param {number} first
  * @param {number} last
@@ -79,7 +82,8 @@ const checkTerm =
   ({ term, own, passes }, { node }, { said }) => ({
     hasFired: !passes,
     lines: [`term {${term}} ${compare(term, own)} currentTerm {${own}}${passes ? '' : ` ⇒ *${result} = false*`}`],
-    deviates: term < own === Boolean(passes),
+    // Figure 2 lets a request pass exactly if its term is not stale.
+    deviates: passes ? term < own : term >= own,
     ...(!passes && { rank: 9 }),
     sentence: passes ? said.termAccepted(node, term) : said.termRefused(node, term, own),
   });
@@ -114,14 +118,20 @@ const RULES = {
     const voted = votedFor ? `n${votedFor}` : 'null';
     const isTaken = votedFor > 0 && voted !== from;
     const order = term === ownTerm ? compare(index, ownIndex) : compare(term, ownTerm);
-    const why = grants ? 'granted' : isTaken ? 'taken' : order === '<' ? 'behind' : 'refused';
+    const isBehind = order === '<';
+    const shouldGrant = !isTaken && !isBehind;
+    /** @type {keyof typeof said.vote} */
+    let why = 'refused';
+    if (grants) why = 'granted';
+    else if (isTaken) why = 'taken';
+    else if (isBehind) why = 'behind';
     return {
       hasFired: true,
       lines: [
         `(lastLogTerm {${term}}, lastLogIndex *${index}*) ${order} ${words.mine} ({${ownTerm}}, *${ownIndex}*)`,
         `votedFor *${voted}* ⇒ *voteGranted = ${Boolean(grants)}*`,
       ],
-      deviates: Boolean(grants) === (isTaken || order === '<'),
+      deviates: Boolean(grants) !== shouldGrant,
       rank: 8,
       sentence: said.vote[why](node, from, voted),
     };
@@ -131,15 +141,17 @@ const RULES = {
   previousEntry: ({ index, term, ownTerm, last, compacted, passes }, { node, records }, { said, words }) => {
     const isCompacted = index > 0 && index < compacted;
     const isMissing = index > last;
-    const found = isMissing ? 'missing' : isCompacted ? 'compacted' : index === 0 ? 'start' : undefined;
-    const own = found
-      ? words[found](index, last)
-      : `log[*${index}*].term {${ownTerm}} ${term === ownTerm ? '=' : '≠'} {${term}}`;
-    const why = passes ? 'passed' : isMissing ? 'missing' : 'differs';
+    let own = `log[*${index}*].term {${ownTerm}} ${term === ownTerm ? '=' : '≠'} {${term}}`;
+    if (isMissing) own = words.missing(index, last);
+    else if (isCompacted) own = words.compacted(index);
+    else if (index === 0) own = words.start();
+    const shouldPass = isCompacted || (!isMissing && term === ownTerm);
+    const whyNot = isMissing ? 'missing' : 'differs';
+    const why = passes ? 'passed' : whyNot;
     return {
       hasFired: !passes,
       lines: [`prevLogIndex *${index}*, prevLogTerm {${term}}`, `${own}${passes ? '' : ' ⇒ *success = false*'}`],
-      deviates: Boolean(passes) !== (isCompacted || (!isMissing && term === ownTerm)),
+      deviates: Boolean(passes) !== shouldPass,
       ...(!passes && { rank: 9 }),
       ...(!records.invalid && { sentence: said.previousEntry[why](node, index, ownTerm, term) }),
       notes: [isCompacted && 'compacted'],

@@ -141,10 +141,12 @@ export class StageRules {
       html`<button type="button" title=${label} aria-label=${label} @click=${run}>
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg>
       </button>`;
+    const withoutStep = report ? texts.earlier : '–';
+    const position = this.#at >= 0 ? texts.step(this.#at + 1, this.#steps.length) : withoutStep;
     const controls = [
       button(texts.first, 'M6 4V20M19 4L11 12L19 20', () => this.#goTo(0)),
       button(texts.back, 'M15 4L7 12L15 20', () => this.#back()),
-      html`<span>${this.#at >= 0 ? texts.step(this.#at + 1, this.#steps.length) : report ? texts.earlier : '–'}</span>`,
+      html`<span>${position}</span>`,
       button(texts.next, 'M9 4L17 12L9 20', () => this.#next()),
     ];
     this.#panel.show({ report, isRaft, isResting, controls });

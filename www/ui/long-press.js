@@ -46,7 +46,8 @@ export function detectLongPress(element, onLongPress) {
     { capture: true },
   );
   return () => {
-    const press = wasLong ? 'long press' : isMouse ? 'click' : 'tap';
+    const shortPress = isMouse ? 'click' : 'tap';
+    const press = wasLong ? 'long press' : shortPress;
     wasLong = false;
     isMouse = false;
     return press;

@@ -24,8 +24,8 @@ export function guaranteeRows(checks, allGaps) {
   const rows = [...names].map((invariant) => {
     const check = checks.find((each) => each.invariant === invariant);
     const gaps = allGaps.filter((gap) => gap.invariant === invariant && gap.cause !== 'broken').map(({ text }) => text);
-    const state = check?.violation ? 'broken' : gaps.length > 0 ? 'not fully checked' : 'holds';
-    return { invariant, state, check, gaps };
+    if (check?.violation) return { invariant, state: 'broken', check, gaps };
+    return { invariant, state: gaps.length > 0 ? 'not fully checked' : 'holds', check, gaps };
   });
   const steps = (/** @type {GuaranteeRow} */ row) => row.check?.violation?.steps ?? 0;
   rows.sort((one, other) => steps(one) - steps(other));

@@ -44,6 +44,10 @@ const EXAMPLES = { number: '16', span: '50ms', spread: '150ms..300ms', share: '5
 /** @param {Event} event */
 const valueOf = (event) => /** @type {HTMLInputElement | HTMLSelectElement} */ (event.currentTarget).value;
 
+/** The width of a text field in characters, by the kind of its value. @type {Record<string, number>} */
+const FIELD_SIZES = { spread: 13, text: 12 };
+const DEFAULT_FIELD_SIZE = 7;
+
 export class OptionsPanel {
   #host;
   #app;
@@ -195,7 +199,7 @@ export class OptionsPanel {
     return html`<label
       >${label}
       <input
-        size=${kind === 'spread' ? 13 : kind === 'text' ? 12 : 7}
+        size=${FIELD_SIZES[kind] ?? DEFAULT_FIELD_SIZE}
         title=${EXAMPLES[kind] ? `For example ${EXAMPLES[kind]}` : nothing}
         autocomplete="off"
         spellcheck="false"

@@ -135,7 +135,15 @@ class SharedMoment {
           <button type="button" title=${this.#fileName} @click=${save}>Save as file</button>
           ${
             this.#app.canShow('embed')
-              ? html`<button type="button" @click=${() => (closeDialog(body), this.#app.show('embed'))}>Embed…</button>`
+              ? html`<button
+                  type="button"
+                  @click=${() => {
+                    closeDialog(body);
+                    this.#app.show('embed');
+                  }}
+                >
+                  Embed…
+                </button>`
               : nothing
           }
           <span class="note" role="status">${part === 'text' ? result : ''}</span>
