@@ -20,7 +20,7 @@ const ASIDES = ['can-be-committed', 'other-entry'];
  *
  * @type {Record<string, boolean>}
  */
-const OUTCOMES = { leads: true, 'would-win': true, 'would-lose': false };
+const ELECTION_VERDICTS = { leads: true, 'would-win': true, 'would-lose': false };
 
 /**
  * The verdict on an entry, and as many of its reasons as fit.
@@ -33,12 +33,19 @@ export function entryLines(claims, { translate }) {
     .filter(({ kind }) => !ASIDES.includes(kind))
     .map((claim) => ({ kind: claim.kind, text: translate(claim.text, [claim]) }));
   const verdicts = lines.filter(({ kind }) => VERDICTS.includes(kind));
+  const notCommitted = lines.filter(({ kind }) => kind === 'not-committed');
+  const reasons = lines.filter((line) => !verdicts.includes(line) && !notCommitted.includes(line));
   // The question says already that the entry is not committed, so the first reason counts for more.
-  const [reason, ...others] = lines.filter((line) => !verdicts.includes(line) && line.kind !== 'not-committed');
-  const wanted = [...verdicts, reason ?? [], ...lines.filter(({ kind }) => kind === 'not-committed'), ...others].flat();
+  const byPriority = [...verdicts, ...reasons.slice(0, 1), ...notCommitted, ...reasons.slice(1)];
+  // Verdicts are shown even if they exceed the limit.
+  const shown = new Set(verdicts);
   let letters = 0;
-  const shown = wanted.filter((line) => (letters += line.text.length) <= MAX_LETTERS || verdicts.includes(line));
-  return lines.filter((line) => shown.includes(line)).map(({ text }) => text);
+  for (const line of byPriority) {
+    letters += line.text.length;
+    if (letters > MAX_LETTERS) break;
+    shown.add(line);
+  }
+  return lines.filter((line) => shown.has(line)).map(({ text }) => text);
 }
 
 /**
@@ -50,18 +57,32 @@ export function entryLines(claims, { translate }) {
  */
 export function electionLines(claims, { tag, translate }) {
   const say = (/** @type {AnswerClaim} */ claim) => translate(claim.text, [claim]);
-  const lines = claims.flatMap((claim, at) => {
-    if (!(claim.kind in OUTCOMES)) return [];
-    const { slow, lossy } = claim.values;
-    // A win that depends on a condition is told with that condition.
-    const reason = claim.kind.startsWith('would-') && !slow && !lossy ? claims[at + 1] : claim;
-    const hasReason = reason === claim || (reason && !(reason.kind in OUTCOMES));
-    const verdict = lectureTexts(tag).questions[OUTCOMES[claim.kind] && !slow ? 'yes' : 'no'];
-    const others = claims
-      .filter((each) => each !== reason && each.kind === 'would-refuse' && each.values.node === claim.values.node)
+  const texts = lectureTexts(tag);
+  const lines = [];
+  for (const [at, claim] of claims.entries()) {
+    if (!(claim.kind in ELECTION_VERDICTS)) continue;
+    const { node, slow } = claim.values;
+    const wins = ELECTION_VERDICTS[claim.kind] && !slow;
+    const reason = firstReason(claim, claims[at + 1]);
+    const otherRefusers = claims
+      .filter((other) => other !== reason && other.kind === 'would-refuse' && other.values.node === node)
       .map(({ values }) => String(values.who));
-    const more = others.length > 0 ? ` ${lectureTexts(tag).alsoRefuse(others)}` : '';
-    return `${claim.values.node}: ${verdict}. ${hasReason ? say(reason) : ''}${more}`;
-  });
+    const alsoRefuse = otherRefusers.length > 0 ? ` ${texts.alsoRefuse(otherRefusers)}` : '';
+    lines.push(`${node}: ${texts.questions[wins ? 'yes' : 'no']}. ${reason ? say(reason) : ''}${alsoRefuse}`);
+  }
   return [...lines, ...claims.filter(({ kind }) => kind === 'entries-under-way').map(say)];
+}
+
+/**
+ * The claim that explains the verdict on a node, if any does.
+ *
+ * @param {AnswerClaim} verdict
+ * @param {AnswerClaim | undefined} next the claim after it
+ */
+function firstReason(verdict, next) {
+  // A win that depends on a condition is told with that condition.
+  const isConditional = verdict.values.slow || verdict.values.lossy;
+  if (verdict.kind === 'leads' || isConditional) return verdict;
+  const isAboutNextNode = next !== undefined && next.kind in ELECTION_VERDICTS;
+  return isAboutNextNode ? undefined : next;
 }

@@ -79,7 +79,7 @@ export class PhoneWrite {
    *
    * @param {Language} language
    * @param {{ isMoving: boolean }} picture
-   * @returns {[string, '' | 'ok' | 'failed']}
+   * @returns {import('./phone-poll.js').Status}
    */
   status(language, { isMoving }) {
     const texts = phoneTexts(language.tag).write;
@@ -88,16 +88,19 @@ export class PhoneWrite {
     if (this.#error?.isOffline && this.#master.isOnline) this.#error = undefined;
     // The field that was wrong has gone.
     if (this.#error?.field && !this.#master.room?.freeText) this.#error = undefined;
-    if (this.#error) return [this.#error.text(texts), 'failed'];
-    if (this.#isSending) return [texts.sending, ''];
-    if (!write) return [this.#master.room?.freeText ? texts.invitation : texts.choose, ''];
+    if (this.#error) return { text: this.#error.text(texts), tone: 'failed' };
+    if (this.#isSending) return { text: texts.sending };
+    if (!write) return { text: this.#master.room?.freeText ? texts.invitation : texts.choose };
     const what = `${write.key}=${write.value}`;
-    const client = write.client?.slice(1);
-    if (write.answer === undefined || (client && isMoving && this.#master.scene?.id === this.#scene))
-      return [client ? texts.sent(what, client) : texts.queued(what, write.place ?? 1), ''];
-    if (write.isOk) return [texts.done(what), 'ok'];
-    if (!client) return [texts.notSent(what), 'failed'];
-    return [write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer), 'failed'];
+    const clientNumber = write.client?.slice(1);
+    const isAnswerStillPlaying = clientNumber && isMoving && this.#master.scene?.id === this.#scene;
+    if (write.answer === undefined || isAnswerStillPlaying) {
+      return { text: clientNumber ? texts.sent(what, clientNumber) : texts.queued(what, write.place ?? 1) };
+    }
+    if (write.isOk) return { text: texts.done(what), tone: 'ok' };
+    if (!clientNumber) return { text: texts.notSent(what), tone: 'failed' };
+    const text = write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer);
+    return { text, tone: 'failed' };
   }
 
   /**
@@ -125,7 +128,7 @@ export class PhoneWrite {
    */
   template(language, { isOpen, isMoving }) {
     const texts = phoneTexts(language.tag).write;
-    const [status, mood] = this.status(language, { isMoving });
+    const status = this.status(language, { isMoving });
     const { freeText, keys = [], values = [] } = this.#master.room ?? {};
     const input = (/** @type {'key' | 'value'} */ name) =>
       html`<input
@@ -158,7 +161,7 @@ export class PhoneWrite {
     return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
       ${field('key', keys)} ${field('value', values)}
       <button class="primary" aria-disabled=${this.#isWaiting}>${texts.submit}</button>
-      <p id="write-status" role="status" class=${mood}>${status}</p>
+      <p id="write-status" role="status" class=${status.tone ?? ''}>${status.text}</p>
     </form>`;
   }
 }

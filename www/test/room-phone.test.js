@@ -122,7 +122,7 @@ test('a write tells its place, its client and its answer, and marks the client u
   const write = new PhoneWrite(master, () => {});
   const show = (id, more, isMoving = false) => {
     Object.assign(master, { scene: { id }, you: { write: { key: 'x', value: '1', ...more } } });
-    return [write.status(ENGLISH, { isMoving })[0], write.look(ENGLISH) !== undefined];
+    return [write.status(ENGLISH, { isMoving }).text, write.look(ENGLISH) !== undefined];
   };
   const done = { client: 'c4', answer: 'OK', isOk: true };
   assert.deepEqual(show(1, { place: 12 }), ['x=1 is number 12 in the queue.', false]);
@@ -140,11 +140,11 @@ test('a write whose reply was lost is followed once the master tells of it', asy
   const submitted = write.submit({ elements: { namedItem: () => ({ value: 'x' }) } });
   page.socket.onclose();
   await submitted;
-  assert.match(write.status(ENGLISH, { isMoving: false })[0], /before the reply/);
+  assert.match(write.status(ENGLISH, { isMoving: false }).text, /before the reply/);
   page.wait(500);
   page.socket.greet();
   page.socket.push({ type: 'you', write: { key: 'x', value: 'x', place: 3 } });
-  assert.equal(write.status(ENGLISH, { isMoving: false })[0], 'x=x is number 3 in the queue.');
+  assert.equal(write.status(ENGLISH, { isMoving: false }).text, 'x=x is number 3 in the queue.');
 });
 
 test('a file to take home is named with its room and the date of its user', () => {

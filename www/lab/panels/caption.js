@@ -57,38 +57,57 @@ export class Caption {
     }
     this.#caption = nextCaption(this.#caption, session.events, wall, player.isPlaying);
     const event = this.#caption?.event;
-    const last = this.#announced.at(-1);
-    if (event !== last && (!player.isPlaying || wall - this.#announcedAt >= ANNOUNCE_EVERY)) {
-      this.#announced = event ? eventsToAnnounce(session.events, event, last?.number ?? 0) : [];
-      this.#announcedAt = wall;
-    }
+    this.#announce(event, wall);
+
     const error = this.#app.feedback('caption');
     if (error !== this.#error.text) this.#error = { text: error, since: wall };
-    if (error !== '' && wall - this.#error.since > errorDuration(error)) return this.#app.setFeedback('caption');
-    const { violation } = session.view;
+    const hasErrorExpired = error !== '' && wall - this.#error.since > errorDuration(error);
+    // The next frame renders without the error.
+    if (hasErrorExpired) return this.#app.setFeedback('caption');
+
     const isStuck = lacksMajority(session.view);
-    const used = [event, this.#announced, error, violation?.at, session.vocabulary, isStuck];
-    if (used.every((each, i) => each === this.#rendered[i])) return;
-    this.#rendered = used;
-    const isAlone = session.view.nodes.length === 1;
-    render(
-      html`${violation ? violationTemplate(violation) : nothing}
-        <p class="caption ${event?.weight ?? ''}" ?hidden=${violation !== undefined}>
-          <span>${this.#sentence(event) ?? reword(session.vocabulary.sentence)}</span> ${citation(event?.section ?? '')}
-          ${
-            isStuck
-              ? html`<button type="button" @click=${() => this.#app.run('recover-all')}>
-                  ${isAlone ? 'No server runs: restart it' : 'No majority is left: restart all servers'}
-                </button>`
-              : nothing
-          }
-        </p>
-        <p class="feedback" role="status">${error}</p>
-        <p class="visually-hidden" aria-live="polite">
-          ${this.#announced.map((each) => this.#sentence(each)).join('. ')}
-        </p>`,
-      this.#host,
-    );
+    const inputs = [event, this.#announced, error, session.view.violation?.at, session.vocabulary, isStuck];
+    const isUnchanged = inputs.every((input, i) => input === this.#rendered[i]);
+    if (isUnchanged) return;
+    this.#rendered = inputs;
+    render(this.#template(event, error, { isStuck }), this.#host);
+  }
+
+  /**
+   * Updates what screen readers read. While time runs that is throttled, because they could not keep up.
+   *
+   * @param {EventLine | undefined} event of the caption
+   * @param {number} wall
+   */
+  #announce(event, wall) {
+    const { session, player } = this.#app;
+    const last = this.#announced.at(-1);
+    const isTooSoon = player.isPlaying && wall - this.#announcedAt < ANNOUNCE_EVERY;
+    if (event === last || isTooSoon) return;
+    this.#announced = event ? eventsToAnnounce(session.events, event, last?.number ?? 0) : [];
+    this.#announcedAt = wall;
+  }
+
+  /**
+   * @param {EventLine | undefined} event
+   * @param {string} error
+   * @param {{ isStuck: boolean }} cluster whether too few servers run for a majority
+   */
+  #template(event, error, { isStuck }) {
+    const { view, vocabulary } = this.#app.session;
+    const { violation } = view;
+    const recoverButton = html`<button type="button" @click=${() => this.#app.run('recover-all')}>
+      ${view.nodes.length === 1 ? 'No server runs: restart it' : 'No majority is left: restart all servers'}
+    </button>`;
+    return html`${violation ? violationTemplate(violation) : nothing}
+      <p class="caption ${event?.weight ?? ''}" ?hidden=${violation !== undefined}>
+        <span>${this.#sentence(event) ?? reword(vocabulary.sentence)}</span> ${citation(event?.section ?? '')}
+        ${isStuck ? recoverButton : nothing}
+      </p>
+      <p class="feedback" role="status">${error}</p>
+      <p class="visually-hidden" aria-live="polite">
+        ${this.#announced.map((each) => this.#sentence(each)).join('. ')}
+      </p>`;
   }
 
   /** @param {EventLine | undefined} event */
