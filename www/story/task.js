@@ -2,7 +2,6 @@
 // tasks.
 
 import { html, nothing } from 'lit-html';
-import { fromErrorText } from '../app/result.js';
 import { button, taskTitle } from './controls.js';
 
 /** @typedef {import('../app/app.js').App} App */
@@ -121,7 +120,8 @@ export class Task {
   async #restart({ showsSolution }) {
     const app = this.#app;
     const error = app.player.travel((session) => session.restartGoal(showsSolution));
-    if (!app.finish('caption', fromErrorText(error))) return;
+    app.setFeedback('caption', error);
+    if (error !== undefined) return;
     await this.#actions.leave();
     if (showsSolution) this.#actions.play();
   }
