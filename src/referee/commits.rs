@@ -136,7 +136,7 @@ impl Referee {
             return;
         }
         let Some(latest_leader) = self.leader() else { return };
-        // A node that has never won a term can only be passing on a leader's answer.
+        // A node that has never won a term relies on a leader's commit, so the finding describes the latest leader.
         let term = self.leader_terms.last_won_by(node).map_or(latest_leader.term, |(term, _)| term);
 
         let may_hold_write = |entry| self.commits.first_appearance(entry, self.event_index) > write.sent_at;
@@ -197,9 +197,10 @@ impl Referee {
             let count = self.names.len();
             let text =
                 format!("{name} {action}, but it cannot know that {needed} of the {count} nodes store the entry.");
-            let likely = "matchIndex is set from the leader's or the follower's whole log, and not to prevLogIndex plus \
-                          the number of entries in the answered request. Or the majority is too small, or an answer \
-                          counts twice or in a later term, or the client is answered before the entry is committed.";
+            let likely = "matchIndex is set from the leader's or the follower's whole log, and not to prevLogIndex \
+                          plus the number of entries in the answered request. Or the majority is too small, or an \
+                          answer counts twice or in a later term, or the client is answered before the entry is \
+                          committed.";
             Finding::new(rule, text, likely)
         };
         finding.depends_on_numbering = self.claim_depends_on_numbering(claim);

@@ -238,7 +238,8 @@ impl<'a> Fields<'a> {
         if value.is_null() { Some(-1) } else { bounded_integer(value) }
     }
 
-    /// The value of a boolean field. One that the user has named may also be a word or a number, where 1 means true.
+    /// The value of a boolean field. One that the user has named may also be a word or a number. Then 1 and the words
+    /// below mean true, and everything else means false.
     pub(super) fn flag(&self, field: Field) -> Option<bool> {
         const YES_WORDS: [&str; 6] = ["true", "yes", "ok", "success", "granted", "accepted"];
         Some(match self.get(field)? {

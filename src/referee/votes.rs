@@ -139,8 +139,10 @@ impl Referee {
     /// A node must not vote for a candidate whose log is less up to date than its own (§5.4.1).
     ///
     /// The candidate's log is compared with `min_log`, which the voter had for as long as the request was pending. The
-    /// voter's real log was at least as up to date as that, whenever it handled the request. As in Figure 2, this also
-    /// applies to a vote that the node has already granted once.
+    /// voter's real log was at least as up to date as that, whenever it handled the request.
+    ///
+    /// Figure 2 compares the logs even for a candidate that already has the node's vote, and so does this check. A
+    /// program that repeats such a vote without comparing them is safe, but can be reported here.
     fn check_up_to_date(&mut self, id: u64, node: usize, pending: &PendingRequest, candidate_log: Position) {
         if !self.count_if_enabled(Rule::UpToDateVote) {
             return;
