@@ -47,21 +47,29 @@ pub(crate) struct Bugs {
     json: bool,
 }
 
-/// A bug with its protocol: the name in files, and the name for people.
-type ListedBug = (&'static str, &'static str, &'static Bug);
+/// A bug with the protocol that it belongs to.
+struct ListedBug {
+    /// The protocol's name in files and options.
+    protocol: &'static str,
+    /// The protocol's name for people.
+    title: &'static str,
+    bug: &'static Bug,
+}
 
+/// The bugs of all protocols, grouped by protocol.
 fn all_bugs() -> Vec<ListedBug> {
-    let bugs_of = |card: crate::playground::ProtocolCard| {
-        let name = card.words.protocol;
-        let title = card.words.title;
-        bugs(name).unwrap_or_default().iter().map(move |bug| (name, title, bug))
-    };
-    protocols().into_iter().flat_map(bugs_of).collect()
+    let mut all = Vec::new();
+    for card in protocols() {
+        for bug in bugs(card.words.protocol).unwrap_or_default() {
+            all.push(ListedBug { protocol: card.words.protocol, title: card.words.title, bug });
+        }
+    }
+    all
 }
 
 /// The first protocol that has this bug.
 pub(super) fn protocol_of(name: &str) -> Option<&'static str> {
-    all_bugs().into_iter().find(|(_, _, bug)| bug.name == name).map(|(protocol, ..)| protocol)
+    all_bugs().into_iter().find(|listed| listed.bug.name == name).map(|listed| listed.protocol)
 }
 
 impl Bugs {
@@ -71,15 +79,15 @@ impl Bugs {
         }
         let mut chosen = all_bugs();
         if let Some(name) = &self.name {
-            chosen.retain(|(_, _, bug)| bug.name == *name);
+            chosen.retain(|listed| listed.bug.name == *name);
             if chosen.is_empty() {
-                let known: Vec<&str> = all_bugs().iter().map(|(_, _, bug)| bug.name).collect();
+                let known: Vec<&str> = all_bugs().iter().map(|listed| listed.bug.name).collect();
                 let hint = did_you_mean(name, &known);
                 return Err(Refused(format!("there is no bug `{name}`: expected {}{hint}", known.join(", "))));
             }
         }
         if self.json {
-            let list: Vec<Value> = chosen.iter().map(|(protocol, _, bug)| bug_json(protocol, bug)).collect();
+            let list: Vec<Value> = chosen.iter().map(|listed| bug_json(listed.protocol, listed.bug)).collect();
             println!("{:#}", Value::Array(list));
         } else if self.name.is_some() {
             chosen.iter().for_each(explain);
@@ -213,10 +221,10 @@ fn bug_json(protocol: &str, bug: &Bug) -> Value {
 }
 
 fn print_list(all: &[ListedBug]) {
-    let name_width = all.iter().map(|(_, _, bug)| bug.name.len()).max().unwrap_or(0);
-    let invariant_width = all.iter().map(|(_, _, bug)| bug.breaks.len()).max().unwrap_or(0);
+    let name_width = all.iter().map(|listed| listed.bug.name.len()).max().unwrap_or(0);
+    let invariant_width = all.iter().map(|listed| listed.bug.breaks.len()).max().unwrap_or(0);
     let mut previous = "";
-    for (_, title, bug) in all {
+    for ListedBug { title, bug, .. } in all {
         if *title != previous {
             println!("{}{title}", if previous.is_empty() { "" } else { "\n" });
             previous = title;
@@ -227,7 +235,7 @@ fn print_list(all: &[ListedBug]) {
     println!("Inject one: --set bug=NAME, `bug = \"NAME\"` in a scenario file, `set bug NAME` in a script");
 }
 
-fn explain((_, title, bug): &ListedBug) {
+fn explain(ListedBug { title, bug, .. }: &ListedBug) {
     let needs: Vec<&str> = bug.needs.iter().map(|need| need.text()).collect();
     let with: Vec<String> = bug.with.iter().map(|(name, value)| format!("{name} = {value}")).collect();
     println!("{title}: {}\n\n{}\n", bug.label, bug.sentence);

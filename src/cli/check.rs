@@ -101,13 +101,19 @@ impl Check {
         let verdicts = file.judge_keys(limit);
         let judgement = &verdicts.judgement;
         let verdict = in_one_line(&file.verdict_text(judgement, self.steps));
-        if !self.json && !matches!(judgement, Judgement::Undecided { .. }) {
-            println!("{verdict}");
-        }
-        match judgement {
-            _ if self.json => println!("{}", with_former_fields(to_json(&file, &verdicts, limit))),
-            Judgement::NotLinearizable(refutation) => print_refusal(&file, refusal(&file, refutation, limit)),
-            _ => {}
+        if self.json {
+            println!("{}", with_former_fields(to_json(&file, &verdicts, limit)));
+        } else {
+            match judgement {
+                Judgement::Linearizable { .. } => println!("{verdict}"),
+                Judgement::NotLinearizable(refutation) => {
+                    // The verdict comes first, because the search for a small conflict can take long.
+                    println!("{verdict}");
+                    print_refusal(&file, refusal(&file, refutation, limit));
+                }
+                // This verdict is printed as the error below.
+                Judgement::Undecided { .. } => {}
+            }
         }
         match judgement {
             Judgement::Linearizable { .. } => Ok(ExitCode::SUCCESS),

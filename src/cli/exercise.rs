@@ -129,7 +129,9 @@ impl ExerciseCommand {
         let mut outputs = Outputs::default();
         let moodle_file = outputs.optional(&self.moodle)?;
         let qti_file = outputs.optional(&self.qti)?;
-        if let Some((path, _)) = self.qti.as_ref().zip(qti_file.as_ref()).filter(|(_, file)| !file.is_regular()) {
+        if let Some(path) = &self.qti
+            && qti_file.as_ref().is_some_and(|file| !file.is_regular())
+        {
             let name = path.display();
             return Err(Refused(format!("`--qti {name}` names no regular file: expected a name such as quiz.zip")));
         }

@@ -145,9 +145,8 @@ impl Explore {
         };
         let bounds = self.bounds(&cluster)?;
         let mut explorer = cluster.explore(bounds.clone(), search)?;
-        if let (Some(why), [only]) = (why_answers_are_unchecked(&cluster), &self.invariant[..])
-            && only == LINEARIZABILITY
-        {
+        let checks_only_linearizability = self.invariant == [LINEARIZABILITY];
+        if checks_only_linearizability && let Some(why) = why_answers_are_unchecked(&cluster) {
             return Err(nothing_to_check(why));
         }
         let stopper = self.stop.watch();
@@ -162,7 +161,8 @@ impl Explore {
         if self.json {
             println!("{}", report.json());
         } else {
-            report.print(search == Search::Depth && bounds.depth < u16::MAX);
+            let may_miss_states = search == Search::Depth && bounds.depth < u16::MAX;
+            report.print(may_miss_states);
             print!("{}", written.unwrap_or_default());
         }
         Ok(if report.found.is_some() { ExitCode::from(1) } else { stopper.exit_code() })
@@ -237,12 +237,15 @@ fn explore_with_progress(explorer: &mut dyn AnyExplorer, threads: usize, stopper
     let mut slice = MIN_SLICE;
     let mut start = Instant::now();
     while explorer.advance_with(slice, threads) == Status::Running {
-        let time = std::mem::replace(&mut start, Instant::now()).elapsed();
-        slice = if time < SLICE_TIME { slice * 2 } else { MIN_SLICE.max(slice / 2) };
+        // Adjust the size of the next slice, so that it takes about `SLICE_TIME`.
+        slice = if start.elapsed() < SLICE_TIME { slice * 2 } else { MIN_SLICE.max(slice / 2) };
+        start = Instant::now();
         let ExploreProgress { states, depth, waiting, .. } = explorer.progress();
+        let used_before = used;
+        used = memory::used();
         // The next slice may need twice as much as the last one, and tables are copied when they grow.
-        let before = std::mem::replace(&mut used, memory::used());
-        if stopper.should_stop_before(2 * used.saturating_sub(before) + explorer.bytes_to_grow()) {
+        let expected_growth = 2 * used.saturating_sub(used_before) + explorer.bytes_to_grow();
+        if stopper.should_stop_before(expected_growth) {
             break;
         }
         bar.set_message(format!("{states} states, {depth} moves deep, {waiting} waiting"));

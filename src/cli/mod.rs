@@ -165,8 +165,10 @@ fn print_usage(usage: clap::Error) -> ExitCode {
     // clap repeats arguments in its messages, so it gets them again in a form that is safe to print.
     let safe = |word: OsString| output::shortened(&output::printable(&word.to_string_lossy())).into_owned();
     let words: Vec<String> = std::env::args_os().map(safe).collect();
-    let mut parts = words.iter().flat_map(|word| word.split('=')).skip_while(|part| *part != "--color");
-    set_color(parts.nth(1).and_then(|choice| choice.parse().ok()).unwrap_or_default());
+    // Parsing has not produced any arguments, so look for `--color WHEN` or `--color=WHEN` by hand.
+    let parts = words.iter().flat_map(|word| word.split('='));
+    let color = parts.skip_while(|part| *part != "--color").nth(1);
+    set_color(color.and_then(|choice| choice.parse().ok()).unwrap_or_default());
     let usage = Cli::try_parse_from(words).err().unwrap_or(usage);
     output::print_usage(&usage);
     ExitCode::from(if usage.use_stderr() { 2 } else { 0 })
@@ -219,5 +221,12 @@ pub fn main() -> ExitCode {
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };
-    output::exit_status(result.inspect_err(|why| output::report(why)).unwrap_or(ExitCode::from(2)), printed)
+    let status = match result {
+        Ok(status) => status,
+        Err(why) => {
+            output::report(why);
+            ExitCode::from(2)
+        }
+    };
+    output::exit_status(status, printed)
 }

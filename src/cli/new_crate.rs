@@ -65,11 +65,15 @@ impl NewCrate {
         let documents = DOCUMENTS.map(|(file, text)| (file, link_to_repository(text)));
         let common = [(".gitignore", "/target/\n".to_string()), ("Cargo.toml", manifest)];
         let files = files.iter().chain(&documents).chain(&common).map(|(file, text)| (*file, text.as_bytes()));
-        let written = source::write_files(folder, files).and_then(|()| match library {
-            Library::Copy => source::write_files(&folder.join(COPY), source::FILES.iter().copied()),
-            _ => Ok(()),
-        });
-        written.inspect_err(|_| drop(std::fs::remove_dir_all(folder))).map_err(refuse)?;
+        let mut written = source::write_files(folder, files);
+        if written.is_ok() && matches!(library, Library::Copy) {
+            written = source::write_files(&folder.join(COPY), source::FILES.iter().copied());
+        }
+        if let Err(error) = written {
+            // `create_dir` has succeeded, so the folder holds nothing of the user's.
+            let _ = std::fs::remove_dir_all(folder);
+            return Err(refuse(error));
+        }
         match library {
             Library::Copy => println!("The crate has its own copy of the playground in {COPY}/; see --library."),
             Library::Folder(path) => {

@@ -62,13 +62,11 @@ impl Shrink {
         let trials = progress.trials;
         if self.json {
             let invariant = shrinker.invariant();
-            println!(
-                "{}",
-                with_former_fields(
-                    json!({ "invariant": invariant, "title": title, "from": from, "steps": left, "trials": trials,
-                "scenario": text, "stopped_early": stopper.stopped().map(Stop::name) })
-                )
-            );
+            let object = json!({
+                "invariant": invariant, "title": title, "from": from, "steps": left, "trials": trials,
+                "scenario": text, "stopped_early": stopper.stopped().map(Stop::name),
+            });
+            println!("{}", with_former_fields(object));
         } else if let Some(command) = written {
             println!("{title}");
             println!("Shrunk from {from} steps to {left}, after {trials} trials.");
@@ -109,7 +107,11 @@ pub(crate) fn check_length(steps: u64, max_bytes: u64) -> Result<(), Refused> {
 pub(crate) fn write_finding(out: Option<OutputFile>, text: &str) -> Option<String> {
     let out = out?;
     let line = out.run_command().map(|command| format!("Run it with: {command}\n"));
-    out.write(text).map_err(output::report_loss).ok().map(|()| line.unwrap_or_default())
+    if let Err(why) = out.write(text) {
+        output::report_loss(why);
+        return None;
+    }
+    Some(line.unwrap_or_default())
 }
 
 /// Shrinks to the end or until the search stops, and checks that the result still fails as it says. Shows the progress

@@ -47,6 +47,9 @@ impl Tla {
     ///
     /// If the run did something that the specification does not allow. Then no file is written.
     pub(crate) fn finish(self) -> Result<(), Refused> {
-        self.error.map_or_else(|| self.file.finish(), Err)
+        match self.error {
+            Some(error) => Err(error),
+            None => self.file.finish(),
+        }
     }
 }

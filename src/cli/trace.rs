@@ -16,12 +16,43 @@ type Log = BTreeMap<u64, Value>;
 /// Writes the steps of a run.
 pub(crate) struct Trace {
     pub(crate) file: OutputFile,
-    /// The state and the log of each node after the last step.
-    nodes: Vec<(Value, Log)>,
+    nodes: Vec<TracedNode>,
     /// The number of the last step; `None` before the first call.
     step: Option<u64>,
     /// The number of the last event that was written.
     last_event: u64,
+}
+
+/// A node as of the last step that was written.
+#[derive(Clone, Default)]
+struct TracedNode {
+    /// From [`node_state`], or null before the first step.
+    state: Value,
+    log: Log,
+}
+
+impl TracedNode {
+    /// The first index of the log that can differ in `new_state`. Committed slots never change, so the rest of the log
+    /// is all that has to be read. The lower commit index counts, because a node can forget its commit index.
+    fn first_changeable_index(&self, new_state: &Value) -> u64 {
+        let committed = |state: &Value| state["committed"].as_u64().unwrap_or(0);
+        committed(&self.state).min(committed(new_state)) + 1
+    }
+
+    /// Takes over the node's new state, and its log from `first_index` on. Returns the fields that have changed, each
+    /// with its old and its new value.
+    fn update(&mut self, new_state: Value, first_index: u64, new_tail: Log) -> Map<String, Value> {
+        let mut changes = differences(&self.state, &new_state);
+        let old_tail = self.log.split_off(&first_index);
+        let removed = slots_only_in(&old_tail, &new_tail);
+        let added = slots_only_in(&new_tail, &old_tail);
+        if !removed.is_empty() || !added.is_empty() {
+            changes.insert("slots".to_string(), json!({ "before": removed, "after": added }));
+        }
+        self.log.extend(new_tail);
+        self.state = new_state;
+        changes
+    }
 }
 
 impl Trace {
@@ -36,36 +67,32 @@ impl Trace {
         }
         self.step = Some(cluster.steps());
         let mut line = serde_json::to_value(cluster.transition()).expect("a transition is plain data");
-        let states: Vec<Value> = cluster.view_without_messages(None).nodes.iter().map(node_state).collect();
-        self.nodes.resize(states.len(), (Value::Null, Log::new()));
-        // Committed slots never change, so only the rest of each log is read.
-        let committed =
-            |old: &Value, new: &Value| old["committed"].as_u64().min(new["committed"].as_u64()).unwrap_or(0);
-        let first: Vec<u64> = self.nodes.iter().zip(&states).map(|((old, _), new)| committed(old, new) + 1).collect();
-        let new_ends = read_logs(cluster, &first);
-        let mut changed = Map::new();
-        for (((state, log), (new_state, new_end)), first) in
-            self.nodes.iter_mut().zip(states.into_iter().zip(new_ends)).zip(first)
-        {
-            let mut differences = differences(state, &new_state);
-            let old_end = log.split_off(&first);
-            let removed = slots_only_in(&old_end, &new_end);
-            let added = slots_only_in(&new_end, &old_end);
-            if !removed.is_empty() || !added.is_empty() {
-                differences.insert("slots".to_string(), json!({ "before": removed, "after": added }));
-            }
-            if !differences.is_empty() {
-                changed.insert(new_state["id"].as_str().unwrap_or_default().to_string(), Value::Object(differences));
-            }
-            log.extend(new_end);
-            *state = new_state;
-        }
+        let changed = self.update_nodes(cluster);
         let events = cluster.logged_events(self.last_event);
         self.last_event = events.last().map_or(self.last_event, |event| event.line.number);
         line["events"] = json!(events);
         line["changed"] = Value::Object(changed);
         line["format"] = FORMAT.into();
         self.file.append(&format!("{line}\n"));
+    }
+
+    /// Brings `self.nodes` up to date, and returns what has changed, by node ID. Unchanged nodes are left out.
+    fn update_nodes(&mut self, cluster: &Playground) -> Map<String, Value> {
+        let states: Vec<Value> = cluster.view_without_messages(None).nodes.iter().map(node_state).collect();
+        self.nodes.resize(states.len(), TracedNode::default());
+        let first_indexes: Vec<u64> =
+            self.nodes.iter().zip(&states).map(|(node, state)| node.first_changeable_index(state)).collect();
+        let tails = read_logs(cluster, &first_indexes);
+
+        let mut changed = Map::new();
+        for (index, (state, tail)) in states.into_iter().zip(tails).enumerate() {
+            let node = &mut self.nodes[index];
+            let changes = node.update(state, first_indexes[index], tail);
+            if !changes.is_empty() {
+                changed.insert(node.state["id"].as_str().unwrap_or_default().to_string(), Value::Object(changes));
+            }
+        }
+        changed
     }
 }
 

@@ -51,6 +51,12 @@ pub(crate) struct Watch {
     metrics: bool,
 }
 
+/// A step from the command line, and the moment at which to apply it.
+struct TimedStep {
+    when: Moment,
+    text: String,
+}
+
 impl Watch {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         let mut settings = self.settings.settings()?;
@@ -77,45 +83,53 @@ impl Watch {
             println!("{}hash {:016x}", summary::gaps(&cluster), cluster.hash());
         }
         stopped.iter().for_each(output::report);
-        Ok(ExitCode::from(if broken.is_some() { 1 } else { 2 * u8::from(stopped.is_some()) }))
+        if broken.is_some() {
+            Ok(ExitCode::from(1))
+        } else if stopped.is_some() {
+            Ok(ExitCode::from(2))
+        } else {
+            Ok(ExitCode::SUCCESS)
+        }
     }
 
-    /// Prints the events up to `end`, or up to the last step if that is later. Returns why the run was stopped before.
-    fn play(
-        &self,
-        cluster: &mut Playground,
-        steps: Vec<(Moment, String)>,
-        end: Time,
-    ) -> Result<Option<Refused>, Refused> {
+    /// Applies the steps, and prints all events up to `end`, or up to the last step if that is later. If a limit stops
+    /// the run early, it returns the reason as `Ok`, so that the caller can still print the summary.
+    fn play(&self, cluster: &mut Playground, steps: Vec<TimedStep>, end: Time) -> Result<Option<Refused>, Refused> {
         let mut printer = EventPrinter::new(cluster, PrintOptions { all: self.all, json: self.json });
-        let last = steps.last().map_or(Time::START, |(when, _)| when.at);
-        let mut limits = Limits::until(end.max(last));
-        let end = (end >= last).then_some((end.into(), None));
+        let last_step_at = steps.last().map_or(Time::START, |step| step.when.at);
+        let mut limits = Limits::until(end.max(last_step_at));
         printer.print_events(cluster);
-        for (when, step) in steps.into_iter().map(|(when, step)| (when, Some(step))).chain(end) {
-            while when.steps != Some(cluster.steps()) && cluster.step_until(when.at)? {
-                printer.print_events(cluster);
-                if let Err(why) = limits.check(cluster) {
-                    return Ok(Some(why));
-                }
+        for step in steps {
+            if let Some(why) = advance_and_print(cluster, step.when, &mut printer, &mut limits)? {
+                return Ok(Some(why));
             }
-            cluster.advance_to(when)?;
-            step.map(|step| cluster.apply(&step)).transpose()?;
+            cluster.apply(&step.text)?;
+            printer.print_events(cluster);
+        }
+        if end >= last_step_at {
+            if let Some(why) = advance_and_print(cluster, end.into(), &mut printer, &mut limits)? {
+                return Ok(Some(why));
+            }
             printer.print_events(cluster);
         }
         Ok(None)
     }
 
-    /// The steps with their moments. Fails if a step can never be carried out.
-    fn script(&self, settings: &Settings) -> Result<Vec<(Moment, String)>, Refused> {
+    /// Parses the steps on the command line. Fails if one can never be carried out.
+    fn script(&self, settings: &Settings) -> Result<Vec<TimedStep>, Refused> {
         let card = playground::card(&settings.protocol)?;
         let mut validator = Validator::new(settings, &card, false)?;
         let mut steps = Vec::new();
         for timed in &self.steps {
             let has_at = timed.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at"));
             let text = if has_at { timed.clone() } else { format!("at {timed}") };
-            let line = timed.contains(' ').then(|| Line::read(&text, &card, &mut |line| validator.check_line(line)));
-            let Some(Some(Line { wait: Some(Wait::At(when)), action: Some(action) })) = line.transpose()? else {
+            // A single word can't be both a time and a step.
+            let line = if timed.contains(' ') {
+                Line::read(&text, &card, &mut |line| validator.check_line(line))?
+            } else {
+                None
+            };
+            let Some(Line { wait: Some(Wait::At(when)), action: Some(action) }) = line else {
                 let expected = "expected a time and a step, such as `400ms crash n3`";
                 return Err(Refused(format!("`{timed}` is not complete: {expected}")));
             };
@@ -123,8 +137,27 @@ impl Watch {
             if !matches!(action, ScriptAction::Step(_) | ScriptAction::ByRole(_)) {
                 Step::parse(&action.to_string(), &card.timers)?;
             }
-            steps.push((when, action.to_string()));
+            steps.push(TimedStep { when, text: action.to_string() });
         }
         Ok(steps)
     }
+}
+
+/// Runs the cluster up to a moment, and prints the events after each step on the way. Returns the reason if a limit
+/// stops it before that.
+fn advance_and_print(
+    cluster: &mut Playground,
+    moment: Moment,
+    printer: &mut EventPrinter,
+    limits: &mut Limits,
+) -> Result<Option<Refused>, Refused> {
+    // A moment such as `600ms#312` names a step, and further steps at the same time must not be taken yet.
+    while moment.steps != Some(cluster.steps()) && cluster.step_until(moment.at)? {
+        printer.print_events(cluster);
+        if let Err(why) = limits.check(cluster) {
+            return Ok(Some(why));
+        }
+    }
+    cluster.advance_to(moment)?;
+    Ok(None)
 }

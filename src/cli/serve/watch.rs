@@ -45,9 +45,11 @@ impl Watched {
         std::thread::spawn(move || {
             loop {
                 std::thread::sleep(POLL);
-                if std::mem::replace(&mut times, read_times()) == times {
+                let new_times = read_times();
+                if new_times == times {
                     continue;
                 }
+                times = new_times;
                 let result = make().inspect_err(|errors| eprintln!("{errors}"));
                 let mut latest = latest.lock().expect("no thread panics with the lock");
                 match result {

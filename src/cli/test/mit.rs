@@ -47,6 +47,7 @@ pub(super) fn build(dir: &Path, work: &Path) -> Result<PathBuf, Refused> {
 
     let program = work.join(format!("node{}", std::env::consts::EXE_SUFFIX));
     // Under an older Go, a solution that needs the new loops would compile, but misbehave through no fault of its own.
+    // A second build prints the compiler's escape analysis, which shows whether any loop variable is affected.
     let lacks_new_loops = go.version < GO_WITH_NEW_LOOPS && module.go_version >= GO_WITH_NEW_LOOPS;
     let mut output = go::build(&target, &program, &[])?;
     if output.is_success && lacks_new_loops {
@@ -152,6 +153,7 @@ impl Module {
 
     /// Keeps the requirements only if Raft needs them, because those of the other labs may not have been downloaded.
     fn write_for_copy(&self, target: &Path, installed_go: u32, needs_other_modules: bool) -> Result<(), Refused> {
+        // The copy keeps the student's semantics of loops, but can't ask for a newer Go than the installed one.
         let version = self.go_version.max(GO_WITH_NEW_LOOPS - 1).min(installed_go);
         let mut text = format!("module course\ngo 1.{version}\n");
         if needs_other_modules {
@@ -166,21 +168,26 @@ impl Module {
     }
 }
 
+/// The first argument of a directive in a `go.mod`, such as the version after `go`.
 fn directive<'a>(go_mod: &'a str, name: &str) -> Option<&'a str> {
     go_mod.lines().find_map(|line| {
         let mut words = line.split_whitespace();
-        (words.next()? == name).then_some(words.next()?.trim_matches('"'))
+        if words.next()? != name {
+            return None;
+        }
+        Some(words.next()?.trim_matches('"'))
     })
 }
 
 /// The place and the name of a loop's variable that outlives its iteration, if this line of the compiler's escape
-/// analysis is about one.
+/// analysis is about one. Such a line looks like `raft.go:120:9: moved to heap: peer`, and the place is `raft.go:120`.
 fn shared_loop_variable(line: &str) -> Option<(&str, &str)> {
     let (position, name) = line.split_once(": moved to heap: ")?;
     let (place, column) = position.rsplit_once(':')?;
     let (file, number) = place.rsplit_once(':')?;
     let text = read(Path::new(file)).ok()?;
     let code = text.lines().nth(number.parse::<usize>().ok()?.checked_sub(1)?)?;
+    // A variable that is declared after the loop's `:=`, such as in a body on the same line, is not the loop's own.
     let is_in_header = column.parse::<usize>().ok()? <= code.find(":=")?;
     (code.trim_start().starts_with("for ") && is_in_header).then_some((place, name))
 }
@@ -196,8 +203,11 @@ fn read(file: &Path) -> Result<String, Refused> {
 }
 
 fn write(file: &Path, text: &str) -> Result<(), Refused> {
-    let written = file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, text));
-    written.map_err(|error| cannot_be("written", file, &error))
+    let cannot_write = |error| cannot_be("written", file, &error);
+    if let Some(folder) = file.parent() {
+        fs::create_dir_all(folder).map_err(cannot_write)?;
+    }
+    fs::write(file, text).map_err(cannot_write)
 }
 
 fn cannot_be(participle: &str, path: &Path, error: &std::io::Error) -> Refused {

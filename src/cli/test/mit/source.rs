@@ -12,6 +12,7 @@ pub(super) fn has_line(text: &str, start: &str) -> bool {
     text.lines().any(|line| line.starts_with(start))
 }
 
+/// The name in the file's package clause, or an empty string if it has none.
 pub(super) fn package(text: &str) -> &str {
     header(text).skip_while(|(_, token)| *token != "package").nth(1).map_or("", |(_, name)| name)
 }
@@ -53,7 +54,11 @@ pub(super) fn stub(text: &str) -> String {
     let mut kept = format!("package {}\nimport \"time\"\nvar _ time.Duration\n", package(text));
     let mut is_in_constants = false;
     for line in text.lines() {
-        is_in_constants = line.starts_with("const (") || (is_in_constants && !line.starts_with(')'));
+        if line.starts_with("const (") {
+            is_in_constants = true;
+        } else if line.starts_with(')') {
+            is_in_constants = false;
+        }
         let function = line.strip_prefix("func ").and_then(|rest| rest.split_once('(')).map(|(name, _)| name);
         let constant = line.strip_prefix("const ").or(is_in_constants.then_some(line));
         if let Some(name) = function.filter(|name| name.contains("Annotat")) {
@@ -97,6 +102,7 @@ fn header(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut offset = 0;
     let tokens = std::iter::from_fn(move || {
         let rest = &text[offset..];
+        // The length of a token that ends with `end`, which is searched for after the first `from` bytes.
         let through = |end: &str, from: usize| rest[from..].find(end).map_or(rest.len(), |at| from + at + end.len());
         let length = match rest.chars().next()? {
             '/' if rest.starts_with("//") => through("\n", 2),
@@ -108,6 +114,7 @@ fn header(text: &str) -> impl Iterator<Item = (usize, &str)> {
         offset += length;
         Some((offset - length, &rest[..length]))
     });
+    // Skip comments, spaces and punctuation, and stop at the first declaration.
     let significant = tokens.filter(|(_, token)| token.starts_with(|c| c == '"' || is_in_word(c)));
     significant.take_while(|(_, token)| !["const", "func", "type", "var"].contains(token))
 }
