@@ -77,8 +77,9 @@ impl Explorer {
     /// How much memory this instance of the wasm module uses, in bytes. It never decreases.
     #[must_use]
     pub fn memory(&self) -> f64 {
+        const BYTES_PER_PAGE: usize = 65_536;
         #[allow(clippy::cast_precision_loss)]
-        let bytes = (core::arch::wasm32::memory_size::<0>() * 65_536) as f64;
+        let bytes = (core::arch::wasm32::memory_size::<0>() * BYTES_PER_PAGE) as f64;
         bytes
     }
 }
