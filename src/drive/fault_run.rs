@@ -89,7 +89,7 @@ impl FaultPlan {
         let mut links_stay_cut = false;
         if !fault_config.has(FaultKind::Members) {
             let endpoints = P::client_endpoints(config);
-            let star = fault_config.is_aimed.then(|| aimed::star(seed, nodes, &endpoints)).flatten();
+            let star = if fault_config.is_aimed { aimed::star(seed, nodes, &endpoints) } else { None };
             let partition = star.unwrap_or_else(|| faults::partial_partition(seed, nodes, &endpoints));
             links_stay_cut = !partition.is_empty();
             let lasting =
@@ -200,7 +200,10 @@ impl<P: Protocol> FaultRun<P> {
         // Catches a panic, so that the seed is reported. This is unwind safe: after a panic, only `taken` is read.
         let run = std::panic::AssertUnwindSafe(|| {
             let end = self.advance_to(limit);
-            self.checked.violations.first().map(|violation| Err(Failed::Broken(violation.clone()))).or(end)
+            match self.checked.violations.first() {
+                Some(violation) => Some(Err(Failed::Broken(violation.clone()))),
+                None => end,
+            }
         });
         std::panic::catch_unwind(run).unwrap_or_else(|payload| {
             let text = payload.downcast_ref::<String>().cloned();
@@ -228,22 +231,26 @@ impl<P: Protocol> FaultRun<P> {
     fn follow_plan(&mut self, until: Time, limit: u64) -> bool {
         loop {
             let planned = self.plan.steps.get(self.next).map(|(at, _)| *at);
+            // At equal times, the planned fault goes first.
             let aimed = self.aimed.moments.last().copied().filter(|moment| planned.is_none_or(|at| *moment < at));
             let Some(at) = aimed.or(planned).filter(|at| *at <= until) else { return true };
             if !self.checked.run_until(at, limit, &mut |_| ()) {
                 return false;
             }
             if aimed.is_some() {
-                self.strike();
+                self.inject_aimed_fault();
             } else {
+                let (_, step) = self.plan.steps[self.next].clone();
                 self.next += 1;
-                self.take(self.plan.steps[self.next - 1].1.clone());
+                self.take(step);
             }
         }
     }
 
-    /// None if it stops before the end, at the limit of steps or at a violation.
+    /// Applies the remaining faults, and then waits for progress. Returns `None` if it stops before the end, at the
+    /// limit of steps or at a violation. A later call with a higher limit goes on from there.
     fn advance_to(&mut self, limit: u64) -> Option<Result<Passed, Failed>> {
+        // The initial state can already break an invariant.
         if self.steps() == 0 {
             self.checked.check();
         }

@@ -181,7 +181,8 @@ impl ExploreConfig {
                 let steps = value.split(';').map(|step| step.trim().to_string());
                 self.extra_steps = steps.filter(|step| !step.is_empty()).collect();
             }
-            "invariant" => self.invariant = Some(value.to_string()).filter(|name| !name.is_empty()),
+            "invariant" if value.is_empty() => self.invariant = None,
+            "invariant" => self.invariant = Some(value.to_string()),
             "depth" if value.is_empty() => self.depth = u16::MAX,
             "depth" => {
                 let number = value.parse().ok().filter(|number| *number > 0);

@@ -10,7 +10,7 @@ use crate::drive::explore::Status;
 use crate::playground::Schedule;
 use crate::search::bug_exploration::BugExploration;
 use crate::search::bug_recipes::{SearchMethod, recipe_for};
-use crate::search::swarm::Start;
+use crate::search::swarm::StartFn;
 use crate::search::{FailedSeed, SeedRun, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 
@@ -78,7 +78,7 @@ const MOVES_PER_TURN: u64 = 6_000;
 /// Searches for a run that fails.
 pub struct Fuzzer {
     config: SwarmConfig,
-    start: Start,
+    start: StartFn,
     seed: u64,
     /// The distance from one seed to the next.
     stride: u64,
@@ -168,10 +168,14 @@ impl Fuzzer {
         match &mut self.found {
             Some(Finding::Seed(_, None)) => Ok(false),
             Some(Finding::Seed(_, Some(shrinker)) | Finding::Schedule(_, shrinker)) => Ok(shrinker.advance(steps)),
-            None => self.search(steps).map(|()| self.has_more_to_do()),
+            None => {
+                self.search(steps)?;
+                Ok(self.has_more_to_do())
+            }
         }
     }
 
+    /// Alternates between the seeds and the exploration, until there is a failure or `steps` are used up.
     fn search(&mut self, steps: u64) -> Result<(), Refused> {
         let mut left = steps.max(1);
         while self.found.is_none() && left > 0 {
@@ -182,6 +186,7 @@ impl Fuzzer {
                     left -= events;
                 }
                 Turn::Exploration { until } if self.moves() < until => {
+                    // `left` counts events. One turn's moves count as much as one turn's events.
                     let moves = (until - self.moves()).min((left * MOVES_PER_TURN).div_ceil(EVENTS_PER_TURN));
                     self.explore(moves)?;
                     left = left.saturating_sub((moves * EVENTS_PER_TURN).div_ceil(MOVES_PER_TURN));
@@ -231,7 +236,10 @@ impl Fuzzer {
                 }
                 Some(Err(failed)) => {
                     self.finished_seeds += 1;
-                    let shrinker = failed.failing_run().transpose()?.map(Shrinker::new).transpose()?;
+                    let shrinker = match failed.failing_run() {
+                        Some(run) => Some(Shrinker::new(run?)?),
+                        None => None,
+                    };
                     self.found = Some(Finding::Seed(Box::new(failed), shrinker));
                     return Ok(());
                 }
@@ -298,9 +306,13 @@ impl Fuzzer {
 
 fn shrunk_failure(seed: Option<u64>, invariant: &str, text: String, shrinker: &Shrinker) -> FoundFailure {
     let progress = shrinker.progress();
-    let scenario = shrinker.scenario().to_string();
-    let from = progress.from;
-    let left = progress.left;
-    let done = progress.done;
-    FoundFailure { seed, invariant: invariant.to_string(), text, from, left, done, scenario }
+    FoundFailure {
+        seed,
+        invariant: invariant.to_string(),
+        text,
+        from: progress.from,
+        left: progress.left,
+        done: progress.done,
+        scenario: shrinker.scenario().to_string(),
+    }
 }

@@ -4,9 +4,10 @@
 //! network. Here all repairs stay, and only faults go.
 
 use crate::check::LIVENESS;
-use crate::search::swarm::Start;
+use crate::search::swarm::StartFn;
 use crate::search::{FailedSeed, SwarmConfig};
 use crate::sim::faults::PlannedStep;
+use crate::sim::{Rule, Step};
 use crate::types::Time;
 
 impl SwarmConfig {
@@ -23,24 +24,27 @@ impl SwarmConfig {
     /// The same for a run that began with `start`. Returns the shortest run so far when it is told to stop.
     pub(crate) fn shrink_liveness_until(
         &self,
-        start: Start,
+        start: StartFn,
         mut failed: FailedSeed,
         should_stop: &dyn Fn() -> bool,
     ) -> FailedSeed {
         let seed = failed.settings.seed;
         let end = Time::START + self.span;
         let start = || start(self, seed).expect("this seed has run before");
+        // Runs the seed with this plan. If it is still stuck, that run becomes the result.
         let mut keep_if_stuck = |faults: &[PlannedStep], repairs: &[PlannedStep], moments: &[Time]| {
             let mut again = start();
             *again.run.planned_steps() = [faults, repairs].concat();
             if let Some(all) = again.run.aimed_moments() {
                 *all = moments.to_vec();
             }
-            let stuck =
-                again.finish_until(should_stop).and_then(Result::err).filter(|again| again.invariant() == LIVENESS);
-            let Some(stuck) = stuck else { return false };
-            failed = stuck;
-            true
+            match again.finish_until(should_stop) {
+                Some(Err(stuck)) if stuck.invariant() == LIVENESS => {
+                    failed = stuck;
+                    true
+                }
+                _ => false,
+            }
         };
         // The plan, not the steps that were taken: a repair that had nothing to do may be needed in a shorter run.
         let mut run = start().run;
@@ -50,10 +54,20 @@ impl SwarmConfig {
         remove_chunks(&mut moments, should_stop, |fewer| keep_if_stuck(&faults, &repairs, fewer));
         remove_chunks(&mut faults, should_stop, |fewer| keep_if_stuck(fewer, &repairs, &moments));
         // These repairs restore the settings, so they change nothing unless a fault of their kind is left.
-        for kind in ["latency", "disk", "drift", "traffic"] {
-            let is_of_kind = |(_, step): &PlannedStep| step.to_string().starts_with(kind);
-            let others: Vec<_> = repairs.iter().filter(|step| !is_of_kind(step)).cloned().collect();
-            if moments.is_empty() && !faults.iter().any(is_of_kind) && keep_if_stuck(&faults, &others, &moments) {
+        let kinds: [fn(&Step) -> bool; 4] = [
+            |step| matches!(step, Step::Rule(_, Rule::Latency(_))),
+            |step| matches!(step, Step::Disk(..)),
+            |step| matches!(step, Step::Drift(..)),
+            |step| matches!(step, Step::Traffic(_)),
+        ];
+        for is_of_kind in kinds {
+            // An aimed fault can be of any kind.
+            let may_be_needed = !moments.is_empty() || faults.iter().any(|(_, step)| is_of_kind(step));
+            if may_be_needed {
+                continue;
+            }
+            let others: Vec<_> = repairs.iter().filter(|(_, step)| !is_of_kind(step)).cloned().collect();
+            if keep_if_stuck(&faults, &others, &moments) {
                 repairs = others;
             }
         }

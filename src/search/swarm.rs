@@ -63,45 +63,42 @@ impl SwarmConfig {
         self.draw_with(seed, Faults::Blind)
     }
 
+    /// The draws from `SeedRng` form one sequence, so adding, removing or reordering one changes the run of every seed.
     fn draw_with(&self, seed: u64, kind: Faults) -> Result<(Settings, FaultConfig), Refused> {
         let is_aimed = kind == Faults::Aimed;
         let bug = self.bug();
-        let mut base = self.settings.clone();
+        // `fixed` has the settings that neither the random choices below nor the faults may change.
+        let mut fixed = self.settings.clone();
+        // A bug may need certain settings to show, but those of the user win.
         for (name, value) in bug.iter().flat_map(|bug| bug.with) {
-            if !chosen_options(&base).iter().any(|chosen| chosen == name) && base.chosen(name).is_none() {
-                base.set(name, value)?;
+            if !has_option(&fixed, name) && fixed.chosen(name).is_none() {
+                fixed.set(name, value)?;
             }
         }
         if !self.randomize {
-            let faults = FaultConfig::all()
-                .with_fixed_options(chosen_options(&base))
-                .with_final_steps(initial_conditions(&base));
-            return Ok((Settings { seed, traffic: true, ..base }, faults));
+            let faults = respecting(FaultConfig::all(), &fixed);
+            return Ok((Settings { seed, traffic: true, ..fixed }, faults));
         }
+
         let mut rng = SeedRng { rng: Rng::new(seed), count: 0 };
         let breaks_liveness = bug.is_some_and(|bug| bug.breaks == LIVENESS);
-        if breaks_liveness && can_have_one_fast_node(&base.protocol) && rng.below(2) == 0 {
-            let is_open = |name: &str| match name {
-                "network.latency" => base.environment.latency.is_none(),
-                "clocks.n1" => base.environment.clocks.is_empty(),
-                _ => !chosen_options(&base).iter().any(|chosen| chosen == name),
-            };
-            let open: Vec<_> = ONE_FAST_NODE.iter().filter(|(name, _)| is_open(name)).collect();
-            open.into_iter().try_for_each(|(name, value)| base.set(name, value))?;
+        if breaks_liveness && can_have_one_fast_node(&fixed.protocol) && rng.below(2) == 0 {
+            make_one_node_fast(&mut fixed)?;
         }
         if is_aimed {
-            add_variants(seed, &mut base)?;
+            add_variants(seed, &mut fixed)?;
         }
-        let mut settings = rng.sizes(&base, Settings { seed, traffic: true, ..base.clone() });
-        rng.options(&base, &mut settings)?;
-        rng.environment(&base, &mut settings)?;
-        let needed: Vec<FaultKind> =
-            bug.iter().flat_map(|bug| bug.needs).flat_map(|need| kinds(*need)).copied().collect();
-        let faults = FaultConfig::random(seed, &needed)
-            .with_fixed_options(chosen_options(&base))
-            .with_final_steps(initial_conditions(&base));
+        let mut settings = rng.sizes(&fixed, Settings { seed, traffic: true, ..fixed.clone() });
+        rng.options(&fixed, &mut settings)?;
+        rng.environment(&fixed, &mut settings)?;
+
+        let needs = bug.iter().flat_map(|bug| bug.needs);
+        let needed_kinds: Vec<FaultKind> = needs.flat_map(|need| kinds(*need)).copied().collect();
+        let mut faults = respecting(FaultConfig::random(seed, &needed_kinds), &fixed);
         // Most bugs need several faults within a short time.
-        let mut faults = if bug.is_some() && rng.below(2) == 0 { faults.rapid() } else { faults };
+        if bug.is_some() && rng.below(2) == 0 {
+            faults = faults.rapid();
+        }
         faults.is_aimed = is_aimed;
         Ok((settings, faults))
     }
@@ -142,6 +139,7 @@ impl SwarmConfig {
         invariant.filter(|invariant| ![ANY_INVARIANT, LIVENESS].contains(invariant))
     }
 
+    /// Starts a run with what [`SwarmConfig::draw`] returns.
     fn start_with(&self, (settings, faults): (Settings, FaultConfig)) -> Result<SeedRun, Refused> {
         let mut run = playground::start_fault_run(&settings, self.span, &faults, self.only_invariant())?;
         // A slow clock does harm on a leader, but by itself such a node hardly ever times out first.
@@ -166,19 +164,24 @@ impl SwarmConfig {
 }
 
 /// [`SwarmConfig::start`] or [`SwarmConfig::start_aimed`].
-pub(crate) type Start = fn(&SwarmConfig, u64) -> Result<SeedRun, Refused>;
+pub(crate) type StartFn = fn(&SwarmConfig, u64) -> Result<SeedRun, Refused>;
 
 /// Gives a run each variant of its protocol with a probability of one sixth, unless it contradicts an option that is
 /// set. In half of the runs, puts overwrite.
 fn add_variants(seed: u64, settings: &mut Settings) -> Result<(), Refused> {
     // The streams below belong to the plan, to `SeedRng`, to the partial partition and to the aimed faults.
     let mut draws = Draws::new(seed, 4);
+    const OVERWRITE: &[(&str, &str)] = &[("overwrite", "true")];
     let variants = playground::swarm_variants(&settings.protocol)?.iter().map(|variant| (*variant, 6));
-    for (variant, cases) in variants.chain([(&[("overwrite", "true")][..], 2)]) {
-        let contradicts =
-            |(name, value): &(&str, &str)| settings.options.iter().any(|set| set.0 == *name && set.1 != *value);
-        if draws.one_in(cases) && !variant.iter().any(contradicts) {
-            variant.iter().try_for_each(|(name, value)| settings.set(name, value))?;
+    for (variant, one_in) in variants.chain([(OVERWRITE, 2)]) {
+        let is_drawn = draws.one_in(one_in);
+        let has_other_value = |(name, value): &(&str, &str)| {
+            settings.options.iter().any(|(set_name, set_value)| set_name == name && set_value != value)
+        };
+        if is_drawn && !variant.iter().any(has_other_value) {
+            for (name, value) in variant {
+                settings.set(name, value)?;
+            }
         }
     }
     Ok(())
@@ -196,9 +199,30 @@ fn can_have_one_fast_node(protocol: &str) -> bool {
         && playground::validate(&settings).is_ok()
 }
 
-/// The names of the protocol options that are set.
-fn chosen_options(settings: &Settings) -> Vec<String> {
-    settings.options.iter().map(|(name, _)| (*name).to_string()).collect()
+/// Applies those settings of [`ONE_FAST_NODE`] that are not set yet.
+fn make_one_node_fast(settings: &mut Settings) -> Result<(), Refused> {
+    for (name, value) in ONE_FAST_NODE {
+        let is_set = match name {
+            "network.latency" => settings.environment.latency.is_some(),
+            "clocks.n1" => !settings.environment.clocks.is_empty(),
+            _ => has_option(settings, name),
+        };
+        if !is_set {
+            settings.set(name, value)?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether this option of the protocol is set.
+fn has_option(settings: &Settings, name: &str) -> bool {
+    settings.options.iter().any(|(set, _)| *set == name)
+}
+
+/// Makes the faults leave the options of these settings alone, and restore their environment in the end.
+fn respecting(faults: FaultConfig, fixed: &Settings) -> FaultConfig {
+    let options: Vec<String> = fixed.options.iter().map(|(name, _)| (*name).to_string()).collect();
+    faults.with_fixed_options(options).with_final_steps(initial_conditions(fixed))
 }
 
 /// Steps that restore the initial links, disks and clocks after the faults.
@@ -341,8 +365,8 @@ impl SeedRng {
     }
 
     /// Chooses the number of nodes and clients. Most runs have three or five; all are small, so that a run is quick.
-    fn sizes(&mut self, base: &Settings, mut settings: Settings) -> Settings {
-        for size in cluster_sizes(base).iter().filter(|size| base.chosen(size.name).is_none()) {
+    fn sizes(&mut self, fixed: &Settings, mut settings: Settings) -> Settings {
+        for size in cluster_sizes(fixed).iter().filter(|size| fixed.chosen(size.name).is_none()) {
             let most = size.most.min(if size.name == "num_clients" { 5 } else { 7 });
             let any = size.least + self.below(most - size.least + 1);
             let usual = [3, 5].into_iter().filter(|n| (size.least..=most).contains(n));
@@ -354,13 +378,13 @@ impl SeedRng {
     }
 
     /// Changes half of the options that are safe to change.
-    fn options(&mut self, base: &Settings, settings: &mut Settings) -> Result<(), Refused> {
+    fn options(&mut self, fixed: &Settings, settings: &mut Settings) -> Result<(), Refused> {
         let options = playground::fuzzed_options(&settings.protocol)?;
         let mut previous = "";
         for (name, _) in options {
             // An option has one row for each of its values, and the rows are adjacent.
             let is_new = std::mem::replace(&mut previous, name) != *name;
-            if is_new && self.below(2) == 0 && !chosen_options(base).iter().any(|chosen| chosen == name) {
+            if is_new && self.below(2) == 0 && !has_option(fixed, name) {
                 let values: Vec<&str> =
                     options.iter().filter(|(other, _)| other == name).map(|(_, value)| *value).collect();
                 settings.set(name, values[self.index(values.len())])?;
@@ -370,9 +394,10 @@ impl SeedRng {
     }
 
     /// Changes half of the rules of links, disks and clocks.
-    fn environment(&mut self, base: &Settings, settings: &mut Settings) -> Result<(), Refused> {
-        let environment = &base.environment;
+    fn environment(&mut self, fixed: &Settings, settings: &mut Settings) -> Result<(), Refused> {
+        let environment = &fixed.environment;
         let mut change = |is_set: bool, name: &str, values: &[&str]| {
+            // Half of these indexes are out of range, which leaves the setting as it is.
             let index = self.index(2 * values.len());
             match values.get(index) {
                 Some(value) if !is_set => Ok(settings.set(name, value)?),

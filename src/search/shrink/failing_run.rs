@@ -37,6 +37,15 @@ pub(super) struct ConfirmedFailure {
     pub(super) steps: u64,
 }
 
+/// The result of one replay.
+struct Replay {
+    failure: Option<ConfirmedFailure>,
+    /// Whether the cluster made progress in the end. Only checked for `liveness`.
+    has_progress: bool,
+    /// How many steps were simulated.
+    steps: u64,
+}
+
 impl FailingRun {
     /// Runs a scenario. The run breaks the last invariant that the script expects to break, or else the first one that
     /// breaks.
@@ -140,17 +149,18 @@ impl FailingRun {
 
     /// Like [`FailingRun::replay`], but gives up after `max_steps`. Also returns how many steps were simulated.
     pub(super) fn replay_within(&self, max_steps: u64) -> (Option<ConfirmedFailure>, u64) {
-        let (failure, _, steps) = self.replay_once(max_steps);
+        let Replay { failure, steps, .. } = self.replay_once(max_steps);
         if failure.is_none() || !self.needs_control_run || !self.has_unsafe_options() {
             return (failure, steps);
         }
         // The control run has no limit: it must not pass only because it was stopped early.
-        let (control_failure, has_progress, control_steps) = self.control_run().replay_once(u64::MAX);
+        let control = self.control_run().replay_once(u64::MAX);
         // If links stay cut, a correct cluster may be unable to elect a leader. Then nothing is missing, but there is
         // no progress either.
-        let control_passes = control_failure.is_none() && (has_progress || self.invariant != LIVENESS);
+        let is_inconclusive = self.invariant == LIVENESS && !control.has_progress;
+        let control_passes = control.failure.is_none() && !is_inconclusive;
         let confirmed = if control_passes { failure } else { None };
-        (confirmed, steps + control_steps)
+        (confirmed, steps + control.steps)
     }
 
     /// Whether the run has an injected bug or turns a safety rule off, at the start or later.
@@ -169,16 +179,18 @@ impl FailingRun {
         FailingRun { settings: self.settings.clone().without_unsafe_options(), actions, ..self.clone() }
     }
 
-    /// Replays the run once. Returns the failure, whether the cluster made progress (only checked for `liveness`), and
-    /// how many steps were simulated.
-    fn replay_once(&self, max_steps: u64) -> (Option<ConfirmedFailure>, bool, u64) {
+    /// Replays the run once, without its control run.
+    fn replay_once(&self, max_steps: u64) -> Replay {
         // A candidate can be a run that no schedule would produce. If it makes the program panic, it is rejected.
         let replay = std::panic::AssertUnwindSafe(|| {
             playground::replay_actions(&self.settings, &self.actions, self.end, &self.invariant, max_steps)
         });
-        let Ok(Ok(result)) = std::panic::catch_unwind(replay) else { return (None, false, self.actions.len() as u64) };
+        let Ok(Ok(result)) = std::panic::catch_unwind(replay) else {
+            return Replay { failure: None, has_progress: false, steps: self.actions.len() as u64 };
+        };
         let ReplayResult { done, violation, progress, steps } = result;
-        (violation.map(|violation| ConfirmedFailure { done, violation, steps }), progress, steps)
+        let failure = violation.map(|violation| ConfirmedFailure { done, violation, steps });
+        Replay { failure, has_progress: progress, steps }
     }
 
     /// Removes actions that had no effect, and everything after the violation.
@@ -240,7 +252,3 @@ fn depends_on_clocks(settings: &Settings, steps: &[TimedStep], end: Time, invari
     let replayed = playground::record_actions(&settings, &steps, end, invariant, RecordMode::Waits);
     replayed.is_ok_and(|replayed| replayed.violation.is_none())
 }
-
-/// What a pass of the shrinker proposes: `None` after the last index, `Some(None)` if there is nothing to
-/// try at this index.
-pub(super) type Candidate = Option<Option<FailingRun>>;

@@ -13,6 +13,7 @@
 //! | `shrinker` | tries several orders, and keeps the shortest result |
 //! | `to_scenario` | writes the result as a scenario |
 
+mod candidate;
 pub(super) mod cluster_size;
 mod failing_run;
 mod passes;

@@ -2,7 +2,7 @@
 
 use crate::drive::replay::Action;
 use crate::search::FailingRun;
-use crate::search::shrink::failing_run::Candidate;
+use crate::search::shrink::candidate::Candidate;
 use crate::search::shrink::remove::{
     Cursor, chunk_at, remove_chunk, remove_client, remove_nodes, remove_pair, simplify_settings,
 };
@@ -42,13 +42,14 @@ pub(super) enum Pass {
 }
 
 impl Pass {
-    /// The candidate at the cursor.
-    pub(super) fn next(self, run: &FailingRun, cursor: &mut Cursor) -> Candidate {
+    /// The candidate at the cursor, or `None` at the end of the pass.
+    pub(super) fn next(self, run: &FailingRun, cursor: &mut Cursor) -> Option<Candidate> {
         match self {
             Pass::RemoveActions => remove_chunk(run, cursor, 1, None),
             Pass::ReplaceWithSettle => remove_chunk(run, cursor, 2, Some(&Action::Settle)),
             Pass::SettleBetweenActions => {
-                chunk_at(run.actions.len(), 3, cursor).map(|chunk| settle_between_actions(run, chunk))
+                let chunk = chunk_at(run.actions.len(), 3, cursor)?;
+                Some(Candidate::try_or_skip(settle_between_actions(run, chunk)))
             }
             Pass::RemoveCopies => remove_copy(run, cursor.at),
             Pass::RemoveRetries => remove_retry(run, cursor.at),

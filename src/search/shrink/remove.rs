@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use crate::drive::replay::{Action, NumberedAction, Renumber};
 use crate::search::FailingRun;
+use crate::search::shrink::candidate::Candidate;
 use crate::search::shrink::cluster_size::{cluster_sizes, node_count, remove_process};
-use crate::search::shrink::failing_run::Candidate;
 use crate::search::shrink::simpler_settings::simpler_settings;
 use crate::types::{ClientId, NodeId};
 
@@ -15,13 +15,13 @@ pub(super) fn remove_chunk(
     cursor: &mut Cursor,
     min_size: usize,
     replacement: Option<&Action>,
-) -> Candidate {
+) -> Option<Candidate> {
     let chunk = chunk_at(run.actions.len(), min_size, cursor)?;
     let number = run.actions[chunk.start].number;
     let replacement: Vec<NumberedAction> =
         replacement.into_iter().map(|action| NumberedAction { number, action: action.clone() }).collect();
     let actions = [&run.actions[..chunk.start], &replacement, &run.actions[chunk.end..]].concat();
-    Some(Some(FailingRun { actions, ..run.clone() }))
+    Some(Candidate::Try(FailingRun { actions, ..run.clone() }))
 }
 
 /// The chunk at the cursor, from the end of the run to its start, first in large chunks and then in smaller ones.
@@ -33,6 +33,7 @@ pub(super) fn chunk_at(count: usize, min_size: usize, cursor: &mut Cursor) -> Op
     if cursor.size == 0 {
         *cursor = Cursor { at: 0, size: (count / 2).max(min_size), has_helped: false };
     }
+    // At the start of the run, begin again at its end with half the size. The smallest size repeats while it helps.
     while cursor.at + min_size > count {
         if cursor.size == min_size && !cursor.has_helped {
             return None;
@@ -46,7 +47,8 @@ pub(super) fn chunk_at(count: usize, min_size: usize, cursor: &mut Cursor) -> Op
 /// Pairs are only tried in runs with at most this many actions.
 const MAX_ACTIONS_FOR_PAIRS: usize = 80;
 
-pub(super) fn remove_pair(run: &FailingRun, at: usize) -> Candidate {
+/// Removes two actions. `at` counts through all pairs of indexes, of which only those in falling order are tried.
+pub(super) fn remove_pair(run: &FailingRun, at: usize) -> Option<Candidate> {
     let count = run.actions.len();
     let first = at.checked_div(count)?;
     let second = at % count;
@@ -54,35 +56,36 @@ pub(super) fn remove_pair(run: &FailingRun, at: usize) -> Candidate {
         return None;
     }
     if second >= first {
-        return Some(None);
+        return Some(Candidate::Skip);
     }
     let mut actions = run.actions.clone();
     actions.remove(first);
     actions.remove(second);
-    Some(Some(FailingRun { actions, ..run.clone() }))
+    Some(Candidate::Try(FailingRun { actions, ..run.clone() }))
 }
 
 /// Removes two nodes, or one: a majority often gets smaller only with the second node.
-pub(super) fn remove_nodes(run: &FailingRun, at: usize) -> Candidate {
+pub(super) fn remove_nodes(run: &FailingRun, at: usize) -> Option<Candidate> {
     let count = node_count(&run.settings);
     let pairs = count * count;
+    // `at` counts through all pairs of nodes, and then through the single nodes.
     let (first, second) = match at {
         _ if at < pairs => (at / count, Some(at % count)),
         _ if at < pairs + count => (at - pairs, None),
         _ => return None,
     };
     if second.is_some_and(|second| second >= first) {
-        return Some(None);
+        return Some(Candidate::Skip);
     }
     // The node with the higher number goes first, so that the other keeps its number.
     let mut smaller = run.clone();
     for node in [Some(first), second].into_iter().flatten() {
         match without_node(&smaller, node) {
             Some(without) => smaller = without,
-            None => return Some(None),
+            None => return Some(Candidate::Skip),
         }
     }
-    Some(Some(smaller))
+    Some(Candidate::Try(smaller))
 }
 
 /// The same run without a node, by its index. `None` if the cluster needs all nodes of this kind.
@@ -104,28 +107,29 @@ fn without_node(run: &FailingRun, index: usize) -> Option<FailingRun> {
 }
 
 /// Removes a client, or merges it with a client that has a lower number.
-pub(super) fn remove_client(run: &FailingRun, at: usize) -> Candidate {
+pub(super) fn remove_client(run: &FailingRun, at: usize) -> Option<Candidate> {
     let sizes = cluster_sizes(&run.settings);
     let clients = sizes.iter().find(|size| size.name == "num_clients")?;
     let count = usize::try_from(clients.value).ok()?;
+    // `at` counts through all pairs of clients. A client that is paired with itself is removed, and not merged.
     let removed = at / count;
     let other = at % count;
     if removed >= count {
         return None;
     }
     if clients.value <= clients.least || other > removed {
-        return Some(None);
+        return Some(Candidate::Skip);
     }
     let id = |index: usize| ClientId(u8::try_from(index + 1).unwrap_or(u8::MAX));
     let renumber =
         if other == removed { Renumber::WithoutClient(id(removed)) } else { Renumber::Merge(id(removed), id(other)) };
     let settings = remove_process(&run.settings, clients, renumber);
-    Some(Some(FailingRun { settings, actions: renumber.actions(&run.actions), ..run.clone() }))
+    Some(Candidate::Try(FailingRun { settings, actions: renumber.actions(&run.actions), ..run.clone() }))
 }
 
-pub(super) fn simplify_settings(run: &FailingRun, at: usize) -> Candidate {
+pub(super) fn simplify_settings(run: &FailingRun, at: usize) -> Option<Candidate> {
     let settings = simpler_settings(&run.settings).into_iter().nth(at)?;
-    Some(Some(FailingRun { settings, ..run.clone() }))
+    Some(Candidate::Try(FailingRun { settings, ..run.clone() }))
 }
 
 /// The position of a pass.

@@ -2,6 +2,7 @@
 
 use crate::drive::replay::{Action, NumberedAction, ReplayedAction};
 use crate::search::FailingRun;
+use crate::search::shrink::candidate::Candidate;
 use crate::search::shrink::failing_run::ConfirmedFailure;
 use crate::search::shrink::passes::Pass;
 use crate::search::shrink::remove::Cursor;
@@ -141,16 +142,24 @@ impl ShrinkStrategy {
             self.start_next_pass(passes.len(), attempts);
             return Some(0);
         };
-        let (accepted, steps) = candidate.map_or((false, 0), |candidate| self.try_candidate(candidate, attempts));
+        let (accepted, steps) = match candidate {
+            Candidate::Try(run) => self.try_candidate(run, attempts),
+            Candidate::Skip => (false, 0),
+        };
         pass.advance(&mut self.cursor, accepted);
         self.has_helped |= accepted;
         Some(steps)
     }
 
+    /// After the last of the `passes`, repeats the round if it has helped, and otherwise starts the next round.
     fn start_next_pass(&mut self, passes: usize, attempts: &mut Attempts) {
         self.cursor = Cursor::default();
         self.pass = (self.pass + 1) % passes;
-        if self.pass > 0 || std::mem::take(&mut self.has_helped) {
+        if self.pass > 0 {
+            return;
+        }
+        if self.has_helped {
+            self.has_helped = false;
             return;
         }
         self.round += 1;
@@ -171,7 +180,8 @@ impl ShrinkStrategy {
             NumberedAction { number: done.action.number, action: action.clone() }
         };
         let actions = self.failure.done.iter().map(renamed).collect();
-        self.try_candidate(FailingRun { actions, ..self.run.clone() }, attempts).0
+        let (accepted, _) = self.try_candidate(FailingRun { actions, ..self.run.clone() }, attempts);
+        accepted
     }
 
     /// Replays a candidate that is not known to pass, and keeps it if it fails. Returns whether it was kept, and how
@@ -185,17 +195,19 @@ impl ShrinkStrategy {
         // A candidate with fewer actions may need more steps, but not many more.
         let max_steps = self.failure.steps.saturating_mul(2).saturating_add(1_000);
         let (failure, steps) = candidate.replay_within(max_steps);
-        let trimmed = failure.map(|failure| (candidate.trim(&failure), failure));
-        let Some((run, failure)) = trimmed.filter(|(run, _)| !attempts.keeps_disks_safe || run.replaces_disks_safely())
-        else {
-            if attempts.rejected.len() >= MAX_REJECTED {
-                attempts.rejected = SortedMap::default();
+        if let Some(failure) = failure {
+            let run = candidate.trim(&failure);
+            let has_another_cause = attempts.keeps_disks_safe && !run.replaces_disks_safely();
+            if !has_another_cause {
+                self.run = run;
+                self.failure = failure;
+                return (true, steps);
             }
-            attempts.rejected.insert(hash, ());
-            return (false, steps);
-        };
-        self.run = run;
-        self.failure = failure;
-        (true, steps)
+        }
+        if attempts.rejected.len() >= MAX_REJECTED {
+            attempts.rejected = SortedMap::default();
+        }
+        attempts.rejected.insert(hash, ());
+        (false, steps)
     }
 }

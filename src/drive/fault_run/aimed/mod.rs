@@ -123,7 +123,7 @@ impl<P: Protocol> FaultRun<P> {
     }
 
     /// Carries out the aimed fault whose moment has come.
-    pub(super) fn strike(&mut self) {
+    pub(super) fn inject_aimed_fault(&mut self) {
         let Some(moment) = self.aimed.moments.pop() else { return };
         let mut draws = Draws::new(self.checked.cluster.setup().seed, moment.0);
         let is_last = moment == last_moment(self.plan.end);
