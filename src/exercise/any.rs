@@ -11,16 +11,21 @@ use super::question::AnyQuestion;
 use super::{Exercise, ExerciseKind, MAX_LEVEL, protocols, quorums, reads, retries, snapshots};
 use crate::rng::Rng;
 
-type DrawQuestion = fn(&mut Draw, u8) -> Option<AnyQuestion>;
+#[derive(Clone, Copy)]
+struct LaterKind {
+    name: &'static str,
+    /// Makes one attempt to draw a question of a level.
+    draw: fn(&mut Draw, u8) -> Option<AnyQuestion>,
+}
 
 /// The kinds after those of [`ExerciseKind`]. The place of a kind decides its random numbers, so a new one goes to the
 /// end.
-const LATER: [(&str, DrawQuestion); 5] = [
-    ("safe-read", reads::draw),
-    ("retry", retries::draw),
-    ("snapshot", snapshots::draw),
-    ("quorum", quorums::draw),
-    ("protocols", protocols::draw),
+const LATER: [LaterKind; 5] = [
+    LaterKind { name: "safe-read", draw: reads::draw },
+    LaterKind { name: "retry", draw: retries::draw },
+    LaterKind { name: "snapshot", draw: snapshots::draw },
+    LaterKind { name: "quorum", draw: quorums::draw },
+    LaterKind { name: "protocols", draw: protocols::draw },
 ];
 
 /// A kind of exercise: a place in [`ExerciseKind::ALL`], or after it.
@@ -40,10 +45,10 @@ impl AnyKind {
 
     /// The name in links and on the command line.
     pub fn name(self) -> &'static str {
-        self.variant().map_or_else(|| self.later().0, ExerciseKind::name)
+        self.variant().map_or_else(|| self.later().name, ExerciseKind::name)
     }
 
-    fn later(self) -> (&'static str, DrawQuestion) {
+    fn later(self) -> LaterKind {
         LATER[self.0 - ExerciseKind::ALL.len()]
     }
 
@@ -54,7 +59,7 @@ impl AnyKind {
             Some(kind) => Exercise::generate(kind, seed, level).question.into(),
             None => (0..)
                 .map(|attempt| Draw::new(Rng::new(u64::from(seed)), self.0 as u64 + 1, level, attempt))
-                .filter_map(|mut draw| self.later().1(&mut draw, level))
+                .filter_map(|mut draw| (self.later().draw)(&mut draw, level))
                 .find(|question| super::is_worth_asking(&question.choices))
                 .expect("the attempts never end"),
         };

@@ -61,17 +61,28 @@ pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
 }
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (count, length) = [(3, 4), (5, 6), (7, 7)][usize::from(level) - 1];
+    let (count, length): (usize, usize) = match level {
+        1 => (3, 4),
+        2 => (5, 6),
+        _ => (7, 7),
+    };
+    let last_index = length as u64;
     // At the first level, all entries are of one term.
-    let older = if level == 1 { 0 } else { draw.between(1, length as u64 - 2) };
+    let older = if level == 1 { 0 } else { draw.between(1, last_index - 2) };
     let mut terms: Vec<u64> = (0..older).map(|_| draw.between(1, 2)).collect();
     terms.sort_unstable();
     let log: Vec<u64> = terms.into_iter().chain(std::iter::repeat(3)).take(length).collect();
-    let matches: Vec<u64> = (1..count).map(|_| draw.between(0, length as u64)).collect();
+    let matches: Vec<u64> = (1..count).map(|_| draw.between(0, last_index)).collect();
     let question = commit_index(&log, &matches);
     let answer: u64 = question.answer().first()?.parse().ok()?;
-    // At the highest level, it is sometimes not enough to count copies.
-    let is_trap = answer != reached_by_majority(&[matches, vec![length as u64]].concat());
+
+    // A trap: a majority has an entry, but it is of an older term, so counting replicas gives the wrong answer.
+    let on_majority = reached_by_majority(&[matches, vec![last_index]].concat());
+    let is_trap = answer != on_majority;
     let wants_trap = level == 3 && draw.pick_once(&[true, false]);
-    (answer < length as u64 && (answer > 0 || is_trap) && is_trap == wants_trap).then_some(question)
+    let is_trivial = answer == last_index || (answer == 0 && !is_trap);
+    if is_trivial || is_trap != wants_trap {
+        return None;
+    }
+    Some(question)
 }

@@ -92,9 +92,8 @@ impl Exercise {
         };
         // Most situations have a boring answer. Then the next attempt draws another one.
         let attempts = (0..).map(|attempt| Draw::new(Rng::new(u64::from(seed)), kind as u64, level, attempt));
-        let questions = attempts.filter_map(|mut draw| draw_question(&mut draw, level));
-        let question =
-            { questions }.find(|question| is_worth_asking(&question.choices)).expect("the attempts never end");
+        let mut questions = attempts.filter_map(|mut draw| draw_question(&mut draw, level));
+        let question = questions.find(|question| is_worth_asking(&question.choices)).expect("the attempts never end");
         Exercise { kind, seed, level, question }
     }
 }

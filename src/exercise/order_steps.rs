@@ -7,19 +7,20 @@ use crate::scenario::Choice;
 
 /// One term: a node wins the election and adds an entry. Then these nodes get its whole log.
 #[derive(Clone, PartialEq, Eq)]
-struct Reign {
+struct LeaderTerm {
     leader: usize,
     followers: Vec<usize>,
 }
 
+/// The number in the name of the node at this index: 1 for n1.
 fn number(place: usize) -> u8 {
     u8::try_from(place + 1).expect("a small cluster")
 }
 
 /// The logs after these terms. An error says why a node cannot win.
-fn replay(nodes: usize, reigns: &[&Reign]) -> Result<Vec<Vec<u64>>, String> {
+fn replay(nodes: usize, terms: &[&LeaderTerm]) -> Result<Vec<Vec<u64>>, String> {
     let mut cluster: Vec<RaftNode> = (0..nodes).map(|place| RaftNode::new(number(place), nodes, 0, &[], "")).collect();
-    for (term, Reign { leader, followers }) in (1..).zip(reigns) {
+    for (term, LeaderTerm { leader, followers }) in (1..).zip(terms) {
         let log = cluster[*leader].log();
         let last = (log.len() as u64, log.last().copied().unwrap_or(0));
         let refuses = |place: &usize| *place != *leader && !cluster[*place].votes_for(number(*leader), term, last);
@@ -54,42 +55,48 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
     all
 }
 
+/// The choice that the terms happened in this `order`. It is right if they lead to `logs`.
+fn judge(terms: &[LeaderTerm], order: &[usize], logs: &[Vec<u64>]) -> Choice {
+    let ordered: Vec<&LeaderTerm> = order.iter().map(|place| &terms[*place]).collect();
+    let (is_right, reason) = match replay(logs.len(), &ordered) {
+        Err(why) => (false, why),
+        Ok(result) => match (0..logs.len()).find(|node| result[*node] != logs[*node]) {
+            Some(node) => {
+                (false, format!("This order leads to another log of n{}: {}.", node + 1, log_text(&result[node])))
+            }
+            None => (true, "This order leads to exactly these logs.".to_string()),
+        },
+    };
+    let id = order.iter().map(|place| (place + 1).to_string()).collect::<Vec<_>>().join(" ");
+    Choice { id, is_right, reason }
+}
+
+/// Draws a few terms, shows them shuffled with the logs that they lead to, and offers every order as a choice.
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (nodes, terms) = [(3, 3), (5, 3), (5, 4)][usize::from(level) - 1];
-    let mut reigns: Vec<Reign> = Vec::new();
-    for _ in 0..terms {
+    let nodes = if level == 1 { 3 } else { 5 };
+    let term_count = if level == 3 { 4 } else { 3 };
+    let mut terms: Vec<LeaderTerm> = Vec::new();
+    for _ in 0..term_count {
         let leader = draw.place(nodes);
         let followers = (0..nodes).filter(|place| *place != leader && draw.between(0, 2) == 0).collect();
-        let reign = Reign { leader, followers };
-        if reigns.contains(&reign) {
+        let term = LeaderTerm { leader, followers };
+        // Two equal terms could be swapped, so that two orders would be right.
+        if terms.contains(&term) {
             return None;
         }
-        reigns.push(reign);
+        terms.push(term);
     }
-    let logs = replay(nodes, &reigns.iter().collect::<Vec<_>>()).ok()?;
-    draw.shuffle(&mut reigns);
+    // The attempt fails if one of the drawn leaders cannot win its election.
+    let logs = replay(nodes, &terms.iter().collect::<Vec<_>>()).ok()?;
+    draw.shuffle(&mut terms);
 
-    let choice = |order: Vec<usize>| {
-        let result = replay(nodes, &order.iter().map(|place| &reigns[*place]).collect::<Vec<_>>());
-        let is_right = result.as_ref() == Ok(&logs);
-        let reason = match result {
-            Err(why) => why,
-            Ok(_) if is_right => "This order leads to exactly these logs.".to_string(),
-            Ok(other) => {
-                let place = (0..nodes).find(|place| other[*place] != logs[*place]).unwrap_or(0);
-                format!("This order leads to another log of n{}: {}.", place + 1, log_text(&other[place]))
-            }
-        };
-        let id = order.iter().map(|place| (place + 1).to_string()).collect::<Vec<_>>().join(" ");
-        Choice { id, is_right, reason }
-    };
-    let choices = orders(terms).into_iter().map(choice).collect();
-    let event = |Reign { leader, followers }: &Reign| ExerciseEvent::Term {
+    let choices = orders(term_count).iter().map(|order| judge(&terms, order, &logs)).collect();
+    let event = |LeaderTerm { leader, followers }: &LeaderTerm| ExerciseEvent::Term {
         leader: number(*leader),
         followers: followers.iter().map(|place| number(*place)).collect(),
     };
     let text = "All logs were empty. Then these events happened, one in each term. What was their order?";
     let nodes = (1..).zip(&logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).collect();
-    let events = reigns.iter().map(event).collect();
+    let events = terms.iter().map(event).collect();
     Some(ExerciseQuestion { nodes, events, ..ExerciseQuestion::new(text, AnswerForm::Order, choices) })
 }

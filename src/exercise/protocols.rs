@@ -51,18 +51,22 @@ impl Protocol {
         settings.set("num_clients", "3")?;
         settings.set("overwrite", "true")?;
         let mut cluster = open(&settings)?;
+        // c3 prepares the value, so that the last answer of c1 is the one to `requests`.
         cluster.apply("put c3 x 1")?;
         while cluster.view_without_messages(Some(1)).clients[2].answered == 0 {
             cluster.advance(REQUEST)?;
         }
         cluster.advance(REQUEST)?;
+
+        // Multi-Paxos numbers its leader processes after the acceptors, and each crashes with its server.
         for server in NodeSet::first(servers).minus(side).iter() {
             cluster.apply(&format!("crash {server}"))?;
             if is_paxos && server.0 <= PAXOS_LEADERS {
                 cluster.apply(&format!("crash {}", NodeId(servers + server.0)))?;
             }
         }
-        if is_paxos || self == Protocol::Raft {
+        let elects_leader = is_paxos || self == Protocol::Raft;
+        if elects_leader {
             cluster.advance(ELECTION)?;
         }
         let first = side.iter().next().map_or(1, |server| server.0);
@@ -93,11 +97,13 @@ const WRITE: &str = "put c1 x 2";
 
 /// c1 reads on its side of a partition, after c2 has tried to write on either side.
 fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
-    let is_near = draw.between(0, 2) == 0;
+    let is_on_same_side = draw.between(0, 2) == 0;
     let rest = NodeSet::first(servers).minus(side);
-    let requests = &["put c2 x 2", "get c1 x"][usize::from(!is_near)..];
+    // Only the side of c1 is simulated, and a write on the other side cannot reach it.
+    let requests: &[&str] = if is_on_same_side { &["put c2 x 2", "get c1 x"] } else { &["get c1 x"] };
     let mut choices = Vec::new();
     for protocol in Protocol::ALL {
+        // The value that c1 reads, or 0 if it gets none.
         let outcome = match protocol.play(servers, side, requests).expect("these steps are possible") {
             None => 0,
             Some(answer) if answer.contains('1') => 1,
@@ -122,7 +128,7 @@ fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
          runs a read as a transaction on all servers. Which statements are true?",
         names_of(side),
         names_of(rest),
-        names_of(if is_near { side } else { rest }),
+        names_of(if is_on_same_side { side } else { rest }),
         names_of(side)
     );
     AnyQuestion::new(text, AnswerForm::Several, choices)

@@ -37,11 +37,11 @@ pub(super) enum Reaction {
 
 /// What the state machine does with a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Treatment {
-    /// It executes it, with success or not.
-    Executed(bool),
-    /// It repeats the reply from the session: a success or not.
-    Repeated(bool),
+pub(super) enum ApplyResult {
+    /// It executes the request.
+    Executed { is_ok: bool },
+    /// It repeats the reply from the client's session.
+    Repeated { is_ok: bool },
     /// It skips it, because the client has sent a later one.
     Outdated,
 }
@@ -118,6 +118,7 @@ impl RaftNode {
         let mut out = Effects::default();
         self.raft.handle(&self.config, input, &mut out);
         let mut effects = out.as_slice().to_vec();
+        // Each finished write can cause further effects, which are appended and then handled in turn.
         let mut done = 0;
         while done < effects.len() {
             if let Effect::Persist(write) = &effects[done] {
@@ -166,15 +167,17 @@ impl RaftNode {
         let commit = LogIndex::ZERO;
         let append = AppendEntries { term: Term(term), prev_index, prev_term, entries, commit, round: 1 };
         let effects = self.deliver(NodeId(from), Message::AppendEntries(append));
-        let has =
-            |test: fn(&Note) -> bool| effects.iter().any(|effect| matches!(effect, Effect::Note(note) if test(note)));
-        if has(|note| matches!(note, Note::StaleAppend { .. })) {
+        let has_noted = |is_wanted: fn(&Note) -> bool| {
+            effects.iter().any(|effect| matches!(effect, Effect::Note(note) if is_wanted(note)))
+        };
+        // The order matters: a node that replaces entries also notes that it has stored some.
+        if has_noted(|note| matches!(note, Note::StaleAppend { .. })) {
             Reaction::OldTerm
-        } else if has(|note| matches!(note, Note::LogMismatch { .. })) {
+        } else if has_noted(|note| matches!(note, Note::LogMismatch { .. })) {
             Reaction::Refused
-        } else if has(|note| matches!(note, Note::ConflictRemoved { .. })) {
+        } else if has_noted(|note| matches!(note, Note::ConflictRemoved { .. })) {
             Reaction::Replaced
-        } else if has(|note| matches!(note, Note::EntriesStored { .. })) {
+        } else if has_noted(|note| matches!(note, Note::EntriesStored { .. })) {
             Reaction::Added
         } else {
             Reaction::Unchanged
@@ -227,19 +230,19 @@ impl RaftNode {
     }
 
     /// As a leader that is [alone](RaftNode::alone), commits and applies a request.
-    pub(super) fn apply(&mut self, request: Arc<Request>) -> Treatment {
+    pub(super) fn apply(&mut self, request: Arc<Request>) -> ApplyResult {
         for effect in self.handle(Input::Request(request)) {
             match effect {
                 Effect::Note(Note::Applied { applied: Applied::Executed(outcome), .. }) => {
-                    return Treatment::Executed(outcome.is_ok());
+                    return ApplyResult::Executed { is_ok: outcome.is_ok() };
                 }
                 Effect::Note(Note::Applied { applied: Applied::Duplicate(outcome), .. }) => {
-                    return Treatment::Repeated(outcome.is_ok());
+                    return ApplyResult::Repeated { is_ok: outcome.is_ok() };
                 }
                 _ => {}
             }
         }
-        Treatment::Outdated
+        ApplyResult::Outdated
     }
 
     /// Takes a snapshot. Returns its `lastIncludedIndex`.

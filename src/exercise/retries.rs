@@ -2,7 +2,7 @@
 
 use super::draw::Draw;
 use super::question::{AnswerForm, AnyQuestion};
-use super::raft_node::{RaftNode, Treatment};
+use super::raft_node::{ApplyResult, RaftNode};
 use crate::kv::{Command, Request};
 use crate::scenario::Choice;
 use crate::types::ClientId;
@@ -30,42 +30,42 @@ impl LoggedRequest {
 }
 
 /// What a node does with each entry, and the value of x afterwards: 0 if it has none.
-fn apply(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> (Vec<Treatment>, u64) {
+fn apply(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> (Vec<ApplyResult>, u64) {
     let mut node = RaftNode::alone(has_sessions);
-    let mut treatments = Vec::new();
+    let mut results = Vec::new();
     let mut value = 0;
     for request in log {
-        let treatment =
+        let result =
             node.apply(Request::new(ClientId(request.client), request.serial, request.command()).for_store(overwrites));
-        if treatment == Treatment::Executed(true) {
+        if matches!(result, ApplyResult::Executed { is_ok: true }) {
             value = request.value;
         }
-        treatments.push(treatment);
+        results.push(result);
     }
-    (treatments, value)
+    (results, value)
 }
 
-/// Why the entry at this place is treated so.
-fn explain(log: &[LoggedRequest], place: usize, treatment: Treatment) -> String {
+/// Why the entry at this place has this result.
+fn explain(log: &[LoggedRequest], place: usize, result: ApplyResult) -> String {
     let LoggedRequest { client, value, .. } = log[place];
     let index = place + 1;
     let first = log.iter().position(|request| *request == log[place]).unwrap_or(place) + 1;
-    let effect = match (treatment, value) {
-        (Treatment::Repeated(is_ok), _) => {
+    let effect = match (result, value) {
+        (ApplyResult::Repeated { is_ok }, _) => {
             let reply = if is_ok { "a success" } else { "a failure" };
             return format!(
                 "Entry {index} repeats entry {first}, so it is not executed. The session still holds the reply, {reply}."
             );
         }
-        (Treatment::Outdated, _) => {
+        (ApplyResult::Outdated, _) => {
             return format!(
                 "Entry {index} is not executed, since the session of c{client} holds a higher serial number."
             );
         }
-        (Treatment::Executed(true), 0) => "deletes x".to_string(),
-        (Treatment::Executed(true), _) => format!("sets x to {value}"),
-        (Treatment::Executed(false), 0) => "fails, since x has no value at that point".to_string(),
-        (Treatment::Executed(false), _) => "fails, since x has a value at that point".to_string(),
+        (ApplyResult::Executed { is_ok: true }, 0) => "deletes x".to_string(),
+        (ApplyResult::Executed { is_ok: true }, _) => format!("sets x to {value}"),
+        (ApplyResult::Executed { is_ok: false }, 0) => "fails, since x has no value at that point".to_string(),
+        (ApplyResult::Executed { is_ok: false }, _) => "fails, since x has a value at that point".to_string(),
     };
     let again = if first < index { "Without sessions, a retry is executed like a new request. " } else { "" };
     format!("{again}Entry {index} {effect}.")
@@ -98,36 +98,36 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     let has_sessions = level == 3 || draw.pick_once(&[true, true, false]);
     let overwrites = level == 1;
     let log = draw_log(draw, level);
-    let (treatments, value) = apply(&log, has_sessions, overwrites);
+    let (results, value) = apply(&log, has_sessions, overwrites);
     // The answer has to depend on whether there are sessions.
-    let (other_treatments, other_value) = apply(&log, !has_sessions, overwrites);
-    let succeeds = |treatment| matches!(treatment, Treatment::Executed(true) | Treatment::Repeated(true));
+    let (other_results, other_value) = apply(&log, !has_sessions, overwrites);
+    let succeeds =
+        |result| matches!(result, ApplyResult::Executed { is_ok: true } | ApplyResult::Repeated { is_ok: true });
     let mut choices = Vec::new();
     let (form, question) = if level == 2 {
-        let sessions_matter =
-            (0..log.len()).any(|place| succeeds(treatments[place]) != succeeds(other_treatments[place]));
+        let sessions_matter = (0..log.len()).any(|place| succeeds(results[place]) != succeeds(other_results[place]));
         if !sessions_matter {
             return None;
         }
-        for (place, treatment) in treatments.iter().enumerate() {
+        for (place, result) in results.iter().enumerate() {
             let id = format!("entry {}", place + 1);
-            let reason = explain(&log, place, *treatment);
-            choices.push(Choice { id, is_right: succeeds(*treatment), reason });
+            let reason = explain(&log, place, *result);
+            choices.push(Choice { id, is_right: succeeds(*result), reason });
         }
         (AnswerForm::Several, "For which entries is the reply to the client a success?")
     } else {
         let sessions_matter = value != other_value;
         // The highest level is about a copy that arrives after a later request of its client.
-        let is_too_easy = level == 3 && !treatments.contains(&Treatment::Outdated);
+        let is_too_easy = level == 3 && !results.contains(&ApplyResult::Outdated);
         if !sessions_matter || is_too_easy {
             return None;
         }
-        let last_change = treatments.iter().rposition(|treatment| *treatment == Treatment::Executed(true))?;
+        let last_change = results.iter().rposition(|result| *result == ApplyResult::Executed { is_ok: true })?;
         for option in [0].into_iter().chain(VALUES) {
             let Some(place) = log.iter().rposition(|request| request.value == option) else { continue };
             let is_right = option == value;
             let place = if is_right { last_change } else { place };
-            let reason = explain(&log, place, treatments[place]);
+            let reason = explain(&log, place, results[place]);
             let reason = format!("{reason} The last change of x comes from entry {}.", last_change + 1);
             choices.push(Choice {
                 id: if option == 0 { "none".to_string() } else { option.to_string() },

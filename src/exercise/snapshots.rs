@@ -42,19 +42,23 @@ fn draw_how_far(draw: &mut Draw) -> Option<AnyQuestion> {
     Some(AnyQuestion { nodes: commit_index(&log, &matches).nodes, ..question })
 }
 
+/// Level 1 asks how far a leader can compact, level 2 who needs its snapshot, and level 3 what a follower keeps.
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     if level == 1 {
         return draw_how_far(draw);
     }
     let past = draw_past(draw, SERVERS, TERM, 3);
     let mut logs = past.logs;
-    logs.swap(0, past.leaders.last()?.0);
+    // The last leader becomes n1.
+    let (last_leader, _) = past.leaders.last()?;
+    logs.swap(0, *last_leader);
     let log = &logs[0];
     if !(4..=8).contains(&log.len()) {
         return None;
     }
+    // The last index in the snapshot. At least one entry follows it.
     let end = draw.place(log.len() - 2) + 2;
-    // The length of a log does not give the answer.
+    // Some follower must have a log that is long enough but conflicts, so that lengths do not give the answer away.
     let is_trap = |other: &Vec<u64>| other.len() >= end + usize::from(level - 2) && common(log, other) < end;
     if !logs.iter().any(is_trap) || !can_be_committed(&logs, log, end) {
         return None;
@@ -69,6 +73,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
         let is_right = if level == 2 {
             leader.snapshot_for(&mut follower).is_some()
         } else {
+            // A follower with an empty log makes the leader send its snapshot, which this one might not need.
             let snapshot = leader.snapshot_for(&mut RaftNode::new(number, SERVERS, TERM, &[], ""))?;
             follower.install(snapshot);
             !follower.log().is_empty()

@@ -59,6 +59,11 @@ fn question(
     ExerciseQuestion { events, ..ExerciseQuestion::new(text, AnswerForm::One, choices) }
 }
 
+/// A request from each candidate to each voter, in the order of the candidates.
+fn all_requests(candidates: &[u8], voters: &[u8]) -> Vec<(u8, u8)> {
+    candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).collect()
+}
+
 /// Two servers ask for votes, and their requests arrive in any order.
 fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     let servers = draw.pick(&[4, 5]);
@@ -66,10 +71,7 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     draw.shuffle(&mut all);
     let (candidates, voters) = all.split_at_mut(2);
     candidates.sort_unstable();
-    let candidates = &*candidates;
-    let voters = &*voters;
-    let mut requests: Vec<(u8, u8)> =
-        candidates.iter().flat_map(|candidate| voters.iter().map(move |voter| (*candidate, *voter))).collect();
+    let mut requests = all_requests(candidates, voters);
     draw.shuffle(&mut requests);
     let text = format!(
         "The servers n1 to n{servers} elect a leader. {} ask for votes in the same term. Their requests arrive in this order. \
@@ -80,41 +82,52 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     question(text, servers, candidates, &votes(servers, candidates, &requests), events)
 }
 
+/// The election timer of a server, which runs out after so many milliseconds.
+#[derive(Clone, Copy)]
+struct Timer {
+    server: u8,
+    after: u64,
+}
+
 /// Some servers have crashed, and the timers of the others run out. Several can run out before the first request
 /// arrives.
 fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
-    let (least, most, most_down) = if level == 2 { (3, 5, 1) } else { (5, 7, 3) };
-    let servers = u8::try_from(draw.between(least, most)).ok()?;
+    let servers = if level == 2 { draw.between(3, 5) } else { draw.between(5, 7) };
+    let servers = u8::try_from(servers).ok()?;
+    let most_down = if level == 2 { 1 } else { 3 };
     let down = u8::try_from(draw.between(1, most_down)).ok()?;
     let up: Vec<u8> = (down + 1..=servers).collect();
     let mut order = up.clone();
     draw.shuffle(&mut order);
-    // At the highest level, it is never enough to find the first timer.
-    let candidates = draw.between(u64::from(level) - 1, up.len() as u64);
-    let first = draw.between(150, 200);
+    // At the highest level there are at least two, so it is never enough to find the first timer.
+    let candidate_count = usize::try_from(draw.between(u64::from(level) - 1, up.len() as u64)).ok()?;
+
     // The candidates ask before they get a request. All others hear the winner before their timers run out.
-    let mut times = vec![(order[0], first)];
-    for (place, server) in (1..).zip(&order[1..]) {
-        let time = if place < candidates { draw.between(1, LATENCY - 1) } else { draw.between(5 * LATENCY, 100) };
-        times.push((*server, first + time));
+    let first = draw.between(150, 200);
+    let mut timers = vec![Timer { server: order[0], after: first }];
+    for (place, &server) in order.iter().enumerate().skip(1) {
+        let is_candidate = place < candidate_count;
+        let delay = if is_candidate { draw.between(1, LATENCY - 1) } else { draw.between(5 * LATENCY, 100) };
+        timers.push(Timer { server, after: first + delay });
     }
-    times.sort_by_key(|(_, time)| *time);
-    if times.windows(2).any(|pair| pair[0].1 == pair[1].1) {
+    timers.sort_by_key(|timer| timer.after);
+    // With equal times, the order of the requests would be open.
+    if timers.windows(2).any(|pair| pair[0].after == pair[1].after) {
         return None;
     }
-    let (candidates, voters) = times.split_at(usize::try_from(candidates).ok()?);
-    let candidates: Vec<u8> = candidates.iter().map(|(server, _)| *server).collect();
+
+    let by_time: Vec<u8> = timers.iter().map(|timer| timer.server).collect();
+    let (candidates, voters) = by_time.split_at(candidate_count);
     // Earlier requests arrive first. A candidate has voted for itself, so requests to it change nothing.
-    let requests: Vec<(u8, u8)> =
-        candidates.iter().flat_map(|from| voters.iter().map(move |(to, _)| (*from, *to))).collect();
-    let events = times.iter().map(|(server, after)| ExerciseEvent::Timer { server: *server, after: *after }).collect();
+    let requests = all_requests(candidates, voters);
+    let events = timers.iter().map(|&Timer { server, after }| ExerciseEvent::Timer { server, after }).collect();
     let crashed: Vec<u8> = (1..=down).collect();
     let text = format!(
         "Of the servers n1 to n{servers}, {} crashed. Unless something resets them, the timers of the others run out after \
          these times. A message takes {LATENCY} ms. Which server wins the first election?",
         if down == 1 { "n1 has".to_string() } else { format!("{} have", server_names(&crashed)) }
     );
-    Some(question(text, servers, &up, &votes(servers, &candidates, &requests), events))
+    Some(question(text, servers, &up, &votes(servers, candidates, &requests), events))
 }
 
 pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {

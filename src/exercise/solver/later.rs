@@ -85,14 +85,17 @@ pub(super) fn is_quorum(question: &AnyQuestion, choice: &str) -> bool {
     if text.contains("directly") {
         let old = numbers(text);
         let all: BTreeSet<usize> = old.iter().chain(&group).copied().collect();
-        return (0..1 << (all.last().expect("there are servers") + 1)).any(|bits: usize| {
-            let (one, other): (Vec<usize>, Vec<usize>) = all.iter().partition(|server| bits >> **server & 1 == 1);
+        // Bit n says on which side server n is.
+        let splits = 1_usize << (all.last().expect("there are servers") + 1);
+        return (0..splits).any(|bits| {
+            let (one, other): (Vec<usize>, Vec<usize>) = all.iter().partition(|server| (bits >> **server) & 1 == 1);
             is_majority(&one, &old) && is_majority(&other, &group)
         });
     }
     let old = between(text, "old voters are", "new");
     let new = between(text, "new ones are", ".");
-    is_majority(&group, &new) && (text.contains("is the new one") || is_majority(&group, &old))
+    let is_joint = !text.contains("is the new one");
+    if is_joint { is_majority(&group, &new) && is_majority(&group, &old) } else { is_majority(&group, &new) }
 }
 
 /// Counts the servers that a client reaches.
