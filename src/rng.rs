@@ -145,13 +145,15 @@ impl FromStr for Ratio {
         let wrong = || format!("`{text}` is not a percentage: expected 0% to 100%, such as 5% or 0.25%");
         let number = text.strip_suffix('%').ok_or_else(wrong)?;
         let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
-        let digits = |s: &str| !s.is_empty() && s.len() <= 4 && s.bytes().all(|b| b.is_ascii_digit());
-        if !digits(whole) || !digits(fraction) {
+        // One part per million is 0.0001%. The limit on the length also rules out an overflow below.
+        let is_short_number = |part: &str| (1..=4).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit());
+        if !is_short_number(whole) || !is_short_number(fraction) {
             return Err(wrong());
         }
-        let fraction = format!("{fraction:0<4}");
-        let parts: (u32, u32) = (whole.parse().map_err(|_| wrong())?, fraction.parse().map_err(|_| wrong())?);
-        let ppm = parts.0 * 10_000 + parts.1;
+        let percent: u32 = whole.parse().map_err(|_| wrong())?;
+        // Padded with zeros, the fraction is in parts per million: the 25 in 0.25% becomes 2500.
+        let fraction_ppm: u32 = format!("{fraction:0<4}").parse().map_err(|_| wrong())?;
+        let ppm = percent * 10_000 + fraction_ppm;
         if ppm <= 1_000_000 { Ok(Ratio { ppm }) } else { Err(wrong()) }
     }
 }

@@ -80,9 +80,10 @@ impl Viewstamped {
     }
 
     fn set_timer(&self, context: &mut Context<Self>) {
-        match self.is_primary() {
-            true => context.set_heartbeat(HEARTBEAT),
-            false => context.set_timer(3 * HEARTBEAT..6 * HEARTBEAT),
+        if self.is_primary() {
+            context.set_heartbeat(HEARTBEAT);
+        } else {
+            context.set_timer(3 * HEARTBEAT..6 * HEARTBEAT);
         }
     }
 
@@ -147,6 +148,7 @@ impl Viewstamped {
     }
 
     fn append(&mut self, from: usize, entries: &[Entry], context: &mut Context<Self>) {
+        // The first `known` of these entries are in the log already. Entries that would leave a gap are ignored.
         let known = self.disk.log.len().saturating_sub(from);
         if from <= self.disk.log.len() && known < entries.len() {
             self.disk.log.extend_from_slice(&entries[known..]);
@@ -205,9 +207,10 @@ impl Node for Viewstamped {
     }
 
     fn timeout(&mut self, context: &mut Context<Self>) {
-        match self.is_primary() && self.is_heard(context) {
-            true => self.prepare(context),
-            false => self.begin_view(self.disk.view + 1, context),
+        if self.is_primary() && self.is_heard(context) {
+            self.prepare(context);
+        } else {
+            self.begin_view(self.disk.view + 1, context);
         }
     }
 
@@ -237,6 +240,7 @@ impl Node for Viewstamped {
                 if view > self.disk.view {
                     self.begin_view(view, context);
                 }
+                // Once the view has begun, a late log is of no use.
                 if view == self.disk.view && self.leader().is_none() {
                     self.offer(from, disk, context);
                 }

@@ -36,7 +36,9 @@ pub(crate) fn unknown_name(typed: &str, what: &str, list: &str) -> String {
 fn distance(folded: &str, name: &str) -> Option<usize> {
     let name = fold_name(name);
     let errors = strsim::osa_distance(folded, &name);
-    (errors <= folded.len() / 3 || (folded.len() > 3 && name.contains(folded))).then_some(errors)
+    let has_few_errors = errors <= folded.len() / 3;
+    let is_part_of_name = folded.len() > 3 && name.contains(folded);
+    (has_few_errors || is_part_of_name).then_some(errors)
 }
 
 /// At most the first 200 characters of a text, and `…` if it has more.

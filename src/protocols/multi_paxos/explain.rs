@@ -16,23 +16,25 @@ const MULTI: &str = "Paxos Made Simple §3";
 /// The last slot in which this process has a client's request: accepted, proposed or chosen.
 pub(super) fn slot_of(process: &MultiPaxos, origin: (ClientId, u64)) -> Option<u64> {
     let is_wanted = |request: &Request| request.origin == Some(origin);
-    let chosen = |learned: &Learned| {
-        learned.chosen.iter().filter(|(_, request)| is_wanted(request)).map(|(slot, _)| slot).last()
+    let last_chosen = |learned: &Learned| {
+        let (slot, _) = learned.chosen.iter().filter(|(_, request)| is_wanted(request)).last()?;
+        Some(slot)
     };
     let slot = match process {
         MultiPaxos::Acceptor(acceptor) => {
             acceptor.accepted.iter().filter(|(_, (_, request))| is_wanted(request)).map(|(slot, _)| slot).last()
         }
-        MultiPaxos::Replica(replica) => chosen(&replica.learned),
+        MultiPaxos::Replica(replica) => last_chosen(&replica.learned),
         MultiPaxos::Leader(leader) => {
             let proposed = match &leader.phase {
                 Phase::Leading { open, .. } => {
+                    // A proposal stays open even if the leader learns that another command was chosen for its slot.
                     let undecided = open.iter().filter(|(slot, _)| leader.learned.chosen.get(**slot).is_none());
                     undecided.filter(|(_, proposal)| is_wanted(&proposal.request)).map(|(slot, _)| *slot).next_back()
                 }
                 Phase::Waiting | Phase::Preparing { .. } => None,
             };
-            proposed.max(chosen(&leader.learned))
+            proposed.max(last_chosen(&leader.learned))
         }
     };
     slot.map(|slot| slot.0)

@@ -111,11 +111,13 @@ impl Leader {
     /// Repeats messages that have no answer, and reports a failure to clients that have waited too long. An active
     /// leader also announces itself, so that the other leaders keep waiting.
     fn resend(&mut self, config: &Config, out: Out<'_>) {
-        let without = |answered: NodeSet| config.all(Kind::Acceptor).filter(move |id| !answered.contains(*id));
+        let acceptors_except = |answered: NodeSet| config.all(Kind::Acceptor).filter(move |id| !answered.contains(*id));
         match &mut self.phase {
             Phase::Waiting => return,
             Phase::Preparing { ballot, promised, .. } => {
-                without(*promised).for_each(|to| out.send(to, Message::Prepare { ballot: *ballot }));
+                for to in acceptors_except(*promised) {
+                    out.send(to, Message::Prepare { ballot: *ballot });
+                }
             }
             Phase::Leading { ballot, open, .. } => {
                 for (&slot, proposal) in open.iter_mut() {
@@ -130,8 +132,9 @@ impl Leader {
                     if proposal.waited == 1 {
                         continue;
                     }
-                    let accept = || Message::Accept { ballot: *ballot, slot, request: proposal.request.clone() };
-                    without(proposal.accepted).for_each(|to| out.send(to, accept()));
+                    for to in acceptors_except(proposal.accepted) {
+                        out.send(to, Message::Accept { ballot: *ballot, slot, request: proposal.request.clone() });
+                    }
                 }
                 let ballot = *ballot;
                 if !self.keeps_majority(config, ballot, out) {
@@ -240,9 +243,10 @@ impl Leader {
         if of != *ballot || !promised.insert(from) {
             return;
         }
-        for (slot, latest) in theirs.iter() {
-            if accepted.get(slot).is_none_or(|known| known.0 < latest.0) {
-                accepted.insert(slot, latest.clone());
+        // For each slot, only the proposal with the highest ballot counts (Paxos Made Simple §2.2).
+        for (slot, proposal @ (their_ballot, _)) in theirs.iter() {
+            if accepted.get(slot).is_none_or(|(known_ballot, _)| known_ballot < their_ballot) {
+                accepted.insert(slot, proposal.clone());
             }
         }
         if promised.len() >= majority(u32::from(config.acceptors)) {

@@ -61,6 +61,7 @@ pub(super) fn read_questions(
     read
 }
 
+/// Reads one `[[part.question]]`. An error is the end of a sentence that says why the question is left out.
 fn read_question(
     source: &str,
     table: &Value<'_>,
@@ -82,27 +83,36 @@ fn read_question(
     let is_blank = |text: &String| text.trim().is_empty();
     if is_blank(&text) {
         return wrong("it needs a `text`, such as text = \"Who leads?\".");
-    } else if !(2..=LETTERS.len()).contains(&labels.len()) || labels.iter().any(is_blank) {
+    }
+    if !(2..=LETTERS.len()).contains(&labels.len()) || labels.iter().any(is_blank) {
         return wrong("it needs 2 to 8 `choices` that are not empty, such as choices = [\"Yes\", \"No\"].");
     }
     let letters = &LETTERS[..labels.len()];
-    if right.is_empty() || !right.iter().all(|letter| letters.contains(&letter.as_str())) {
+    let names_only_choices = right.iter().all(|letter| letters.contains(&letter.as_str()));
+    if right.is_empty() || !names_only_choices {
         let last = letters[letters.len() - 1];
         return wrong(&format!(
             "`right` needs the letter of each right choice, from A to {last}, as in right = \"B\"."
         ));
-    } else if reasons.len() > 1 && reasons.len() != labels.len() {
+    }
+    if reasons.len() > 1 && reasons.len() != labels.len() {
         return wrong("`why` needs one text, or a list with a text for each choice.");
     }
     let choice = |(at, label)| LectureChoice {
         id: String::from(LETTERS[at]),
         label,
         is_right: right.iter().any(|letter| letter == LETTERS[at]),
+        // A single reason serves all choices.
         reason: reasons.get(at).or(reasons.first()).cloned().unwrap_or_default(),
     };
     let choices: Vec<_> = labels.into_iter().enumerate().map(choice).collect();
     let kind = if choices.iter().filter(|choice| choice.is_right).count() == 1 { "one" } else { "several" };
-    let scene = read_scene(&scene.map_or(Some(String::new()), scalar).unwrap_or("?".into()));
+    let scene = match scene {
+        // A list or a table becomes an ID that no scene has, which later causes a warning.
+        Some(scene) => read_scene(&scalar(scene).unwrap_or("?".into())),
+        None => String::new(),
+    };
+    // `LecturePart::edit` sets `after`, once the story is known.
     Ok(LectureQuestion { text, kind: kind.to_string(), choices, scene, after: 0 })
 }
 
@@ -110,8 +120,12 @@ fn read_question(
 fn letters_of(typed: &str, labels: &[String]) -> Vec<String> {
     let letters: Vec<String> = typed.split(',').map(|letter| letter.trim().to_ascii_uppercase()).collect();
     let is_words = typed.contains(char::is_alphabetic) && letters.iter().any(|letter| letter.len() > 1);
-    let named = labels.iter().zip(LETTERS).find(|(label, _)| is_words && label.eq_ignore_ascii_case(typed));
-    named.map_or(letters, |(_, letter)| vec![letter.to_string()])
+    if is_words
+        && let Some((_, letter)) = labels.iter().zip(LETTERS).find(|(label, _)| label.eq_ignore_ascii_case(typed))
+    {
+        return vec![letter.to_string()];
+    }
+    letters
 }
 
 #[cfg(test)]

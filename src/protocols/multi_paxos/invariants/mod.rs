@@ -1,5 +1,5 @@
 //! The invariants of Multi-Paxos, which are checked after every step. They work like those of Raft, see
-//! `src/raft/invariants/mod.rs`.
+//! `src/raft/verify/invariants/mod.rs`.
 
 use std::hash::Hash;
 
@@ -188,7 +188,7 @@ fn chosen_at<'a>(change: &NodeChange<'a, MultiPaxos>, id: NodeId, slot: SlotId) 
 /// Adds the command that the changed process knows for a slot, which has this digest, and all processes that know
 /// another one.
 fn add_different_commands(
-    found: Box<Contradiction>,
+    mut found: Box<Contradiction>,
     change: &NodeChange<'_, MultiPaxos>,
     slot: SlotId,
     digest: u64,
@@ -198,14 +198,20 @@ fn add_different_commands(
         let origin = request.origin.map_or(String::new(), |(client, seq)| format!(", request {seq} of {client}"));
         found.has(id, slot.0, format_args!("{command}{origin}"))
     };
-    let own = chosen_at(change, change.node, slot);
-    let found = own.into_iter().fold(found, |found, request| add(found, change.node, request));
-    let all = (1u8..).take(change.nodes.len()).map(NodeId).filter_map(|id| Some((id, chosen_at(change, id, slot)?)));
-    let others: Vec<_> = all.filter(|(_, request)| request.digest() != digest).collect();
-    if others.is_empty() {
-        return found.was(slot.0, format_args!("a different command, earlier"));
+    if let Some(own) = chosen_at(change, change.node, slot) {
+        found = add(found, change.node, own);
     }
-    others.into_iter().fold(found, |found, (id, request)| add(found, id, request))
+    let mut has_other = false;
+    for id in (1..).map(NodeId).take(change.nodes.len()) {
+        if let Some(request) = chosen_at(change, id, slot)
+            && request.digest() != digest
+        {
+            found = add(found, id, request);
+            has_other = true;
+        }
+    }
+    // The process that had learned the other command may have lost it since.
+    if has_other { found } else { found.was(slot.0, format_args!("a different command, earlier")) }
 }
 
 /// Calls `each` for every slot that the process has applied in this step, with the result.
@@ -269,6 +275,7 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
     let Some(learned) = change.state().and_then(learned) else { return Ok(()) };
     let config = change.context.config();
     for (slot, digest) in past.new_slots(learned, change.node) {
+        // The slot was checked when the first process learned it.
         if past.chosen.get(slot).is_some() {
             continue;
         }
@@ -285,14 +292,16 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
                 holders.len()
             ));
             let command = chosen_at(change, id, slot).map_or(String::new(), |request| request.command.to_string());
-            let found = found.has(id, slot.0, format_args!("learns {command}"));
-            let others = config.all(Kind::Acceptor).filter(|id| !holders.contains(*id));
-            return Err(others.fold(found, |found, id| match change.context.disk(id).accepted.get(slot) {
-                Some((at, request)) => {
-                    found.has(id, slot.0, format_args!("on disk: {}, accepted in {at}", request.command))
-                }
-                None => found.has(id, slot.0, format_args!("nothing on disk")),
-            }));
+            let mut found = found.has(id, slot.0, format_args!("learns {command}"));
+            for other in config.all(Kind::Acceptor).filter(|id| !holders.contains(*id)) {
+                found = match change.context.disk(other).accepted.get(slot) {
+                    Some((ballot, request)) => {
+                        found.has(other, slot.0, format_args!("on disk: {}, accepted in {ballot}", request.command))
+                    }
+                    None => found.has(other, slot.0, format_args!("nothing on disk")),
+                };
+            }
+            return Err(found);
         }
     }
     Ok(())
