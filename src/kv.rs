@@ -150,8 +150,13 @@ impl Command {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.op())?;
-        self.key().map_or(Ok(()), |key| write!(f, " {key}"))?;
-        self.value().map_or(Ok(()), |value| write!(f, " {value}"))
+        if let Some(key) = self.key() {
+            write!(f, " {key}")?;
+        }
+        if let Some(value) = self.value() {
+            write!(f, " {value}")?;
+        }
+        Ok(())
     }
 }
 
@@ -266,14 +271,12 @@ pub struct Request {
 impl Request {
     /// Creates request number `seq` of `client`.
     pub fn new(client: ClientId, seq: u64, command: Command) -> Arc<Self> {
-        Request::with_origin(Some((client, seq)), command)
+        Arc::new(Request::from_parts(Some((client, seq)), command, None))
     }
 
     /// Creates request number `seq` of `client`, a `get` that is answered in the given way.
     pub fn with_read(client: ClientId, seq: u64, command: Command, read: Read) -> Arc<Self> {
-        let origin = Some((client, seq));
-        let digest = StableHasher::of(&(origin, &command, read));
-        Arc::new(Request { origin, command, read: Some(read), digest, overwrites: false })
+        Arc::new(Request::from_parts(Some((client, seq)), command, Some(read)))
     }
 
     /// Creates a [`Command::Noop`] without a client.
@@ -283,12 +286,17 @@ impl Request {
 
     /// Creates a command without a client. Nothing waits for its outcome.
     pub fn without_client(command: Command) -> Arc<Self> {
-        Request::with_origin(None, command)
+        Arc::new(Request::from_parts(None, command, None))
     }
 
-    fn with_origin(origin: Option<(ClientId, u64)>, command: Command) -> Arc<Self> {
-        let digest = StableHasher::of(&(origin, &command));
-        Arc::new(Request { origin, command, read: None, digest, overwrites: false })
+    /// A request for a store that does not overwrite, with its digest.
+    fn from_parts(origin: Option<(ClientId, u64)>, command: Command, read: Option<Read>) -> Self {
+        // The hashes of stored runs depend on digests, so the two forms must stay as they are.
+        let digest = match read {
+            Some(read) => StableHasher::of(&(origin, &command, read)),
+            None => StableHasher::of(&(origin, &command)),
+        };
+        Request { origin, command, read, digest, overwrites: false }
     }
 
     /// The same request for a store that overwrites, or for one that does not.
@@ -338,13 +346,10 @@ impl Serialize for Request {
 
 impl<'de> Deserialize<'de> for Request {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let (origin, command, read, overwrites) = <(Option<(u8, u64)>, _, Option<Read>, _)>::deserialize(from)?;
+        let (origin, command, read, overwrites): (Option<(u8, u64)>, Command, Option<Read>, bool) =
+            Deserialize::deserialize(from)?;
         let origin = origin.map(|(client, seq)| (ClientId(client), seq));
-        let digest = match read {
-            Some(read) => StableHasher::of(&(origin, &command, read)),
-            None => StableHasher::of(&(origin, &command)),
-        };
-        Ok(Request { origin, command, read, digest, overwrites })
+        Ok(Request { overwrites, ..Request::from_parts(origin, command, read) })
     }
 }
 

@@ -33,9 +33,11 @@ pub fn reached_by<T: Ord + Copy + Default>(needed: usize, reached: &[T]) -> T {
     // There are only a few voters, so counting for each value is faster than sorting.
     let mut highest: Option<&T> = None;
     for value in reached {
-        if highest.is_none_or(|highest| value > highest)
-            && reached.iter().filter(|other| *other >= value).count() >= needed
-        {
+        if highest.is_some_and(|highest| value <= highest) {
+            continue;
+        }
+        let voters_that_reached_it = reached.iter().filter(|other| *other >= value).count();
+        if voters_that_reached_it >= needed {
             highest = Some(value);
         }
     }
